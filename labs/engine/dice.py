@@ -82,7 +82,7 @@ class Dice:
 
     @property
     def state(self) -> int:
-        return (self._counter - len(self._ahead) * GAMMA) & MASK
+        return (self._counter - len(self._ahead) * GAMMA) & MASK if self._ahead else self._counter
 
     @state.setter
     def state(self, state: int) -> None:

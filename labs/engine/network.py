@@ -133,7 +133,8 @@ class Link:
         return now
 
     def dump(self) -> tuple[int, int, dict[str, Any]]:
-        return self._counter(), self.free_at_us, {} if self.nominal else self.condition()
+        counter = self._counter() if self.skipped else self.dice.state
+        return counter, self.free_at_us, {} if self.nominal else self.condition()
 
     def load(self, dice: int, free_at_us: int, condition: dict[str, Any]) -> None:
         self.dice.state, self.free_at_us = dice, free_at_us

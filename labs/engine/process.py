@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from copy import copy
-from itertools import compress
-from operator import is_not
 from typing import Any
 
 from labs.engine.dice import Dice, seed_of
@@ -104,9 +102,9 @@ def difference(old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, Any]
     splice.
     """
     changed: dict[str, Any] = {}
-    for name in compress(new, map(is_not, new.values(), map(old.get, new))):
-        before, value = old.get(name), new[name]
-        if before == value:
+    for name, value in new.items():
+        before = old.get(name)
+        if before is value or before == value:
             continue
         changed[name] = (
             splice(before, value)
