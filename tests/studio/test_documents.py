@@ -31,6 +31,12 @@ def test_the_fixes_lead_from_an_empty_board_to_three_boxes():
     assert problems(design, brief) == []
 
 
+def test_parts_regions_and_zones_are_read_in_any_case():
+    written = {"id": "Shop", "part": "Service", "region": "Tokyo", "zones": ["A", "b"]}
+    [box] = read_design({"boxes": [written]}).boxes
+    assert (box.id, box.part, box.region, box.zones) == ("Shop", "service", "tokyo", ("a", "b"))
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_a_design_is_read_in_the_usual_encodings(encoding):
     design = read_design(DESIGN)

@@ -13,6 +13,7 @@ from typing import Annotated, Any, Literal, TypeVar
 
 import msgspec
 from msgspec import Meta
+from msgspec.structs import force_setattr
 
 from labs.catalog.studio.mistakes import located
 from labs.catalog.studio.palette import NAMED_BY_BRIEF, PARTS, WIRE, ZONES
@@ -51,6 +52,9 @@ class Box(Document, frozen=True, kw_only=True):
     settings: Settings = {}
 
     def __post_init__(self) -> None:
+        force_setattr(self, "part", self.part.lower())
+        force_setattr(self, "region", self.region.lower())
+        force_setattr(self, "zones", tuple(zone.lower() for zone in self.zones))
         check_among(f"The part of {self.title}", self.part, PARTS)
         check_among(f"The region of {self.title}", self.region, regions.NAMES)
         if not self.zones or len(set(self.zones) & set(ZONES)) < len(self.zones):
