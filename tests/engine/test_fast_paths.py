@@ -12,7 +12,7 @@ from labs.engine.dice import Dice
 from labs.engine.dump import dump
 from labs.engine.network import Link, LinkSpec
 from labs.engine.node import Context
-from labs.engine.testing import play
+from labs.engine.testing import play, play_challenge
 from labs.parts import bench, service_time
 from labs.parts.policy import Call
 
@@ -65,6 +65,19 @@ def test_a_run_under_chaos_is_the_same_without_the_fast_context_and_rests(seed, 
     never = property(lambda _: False, lambda *_: None)
     for invariant in LIVENESS:
         monkeypatch.setattr(invariant, "rests", never, raising=False)
+    assert played() == quick
+
+
+@pytest.mark.parametrize("name", ["minority-write", "figure-7"])
+def test_a_goal_that_waits_for_some_fields_misses_nothing(name, monkeypatch):
+    challenge = next(one for one in find("raft").challenges if one.name == name)
+
+    def played():
+        return play_challenge(find("raft"), challenge, challenge.solution, 60_000_000).run.digest
+
+    quick = played()
+    everything = property(lambda _: None, lambda *_: None)
+    monkeypatch.setattr(challenge.goal, "waits_for", everything, raising=False)
     assert played() == quick
 
 
