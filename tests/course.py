@@ -1,5 +1,5 @@
-"""The course in the database of a test: imported once in a process, then put back row by row, which
-takes a fiftieth of the time.
+"""Rows that take long to make: made once in a process, then put back as they were, which takes a
+fiftieth of the time.
 """
 
 import io
@@ -12,17 +12,30 @@ rows: dict[str, bytes] = {}  # by table; those that had some before, such as the
 
 def put_course(searchable=True):
     """`searchable`: with the search index, which takes most of the time."""
-    if not rows:
-        before = counts()
-        call_command("content", "import", "--no-posters", verbosity=0, stdout=io.StringIO())
-        assert not before["lessons_question"], "some lessons were there already"
-        rows.update({name: taken(name) for name, n in counts().items() if n and not before[name]})
+    if rows:
+        put({name: one for name, one in rows.items() if searchable or "searchentry" not in name})
         return
+    before = counts()
+    call_command("content", "import", "--no-posters", verbosity=0, stdout=io.StringIO())
+    assert not before["lessons_question"], "some lessons were there already"
+    rows.update({name: taken(name) for name, n in counts().items() if n and not before[name]})
+
+
+def added_by(make):
+    """Calls it, and gives the rows that it added, for `put`."""
+    before = {name: set(taken(name).splitlines(keepends=True)) for name in counts()}
+    make()
+    added = {
+        name: b"".join(row for row in taken(name).splitlines(keepends=True) if row not in old)
+        for name, old in before.items()
+    }
+    return {name: content for name, content in added.items() if content}
+
+
+def put(tables):
     with transaction.atomic(), connection.cursor() as cursor:
-        for table, content in rows.items():
-            if table == "lessons_searchentry" and not searchable:
-                continue
-            with cursor.copy(f'COPY "{table}" FROM STDIN (FORMAT BINARY)') as copy:
+        for table, content in tables.items():
+            with cursor.copy(f'COPY "{table}" FROM STDIN') as copy:
                 copy.write(content)
 
 
@@ -38,6 +51,6 @@ def counts():
 def taken(table):
     with (
         connection.cursor() as cursor,
-        cursor.copy(f'COPY "{table}" TO STDOUT (FORMAT BINARY)') as copy,
+        cursor.copy(f'COPY "{table}" TO STDOUT') as copy,
     ):
         return b"".join(copy)

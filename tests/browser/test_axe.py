@@ -20,6 +20,14 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.searches]
 
 AXE = (files("axe_playwright_python") / "axe.min.js").read_text()
 GRAVE = ("serious", "critical")
+# A lab gets no frame meanwhile: drawing it would take longer than the rules.
+RUN_AXE = """async () => {
+  const waiting = [...document.querySelectorAll("lab-run")].filter((lab) => lab.raf);
+  for (const lab of waiting) cancelAnimationFrame(lab.raf);
+  const { violations } = await axe.run({ resultTypes: ["violations"] });
+  for (const lab of waiting) lab.frame(performance.now());
+  return violations;
+}"""
 READY = "() => { const p = document.querySelector('lab-run'); return p.view && p.now?.state; }"
 PLAY = (
     "() => { const p = document.querySelector('lab-run'); if (!p.clock.playing) "
@@ -81,7 +89,7 @@ def permissions():
 def violations(page, path):
     """Each as one line: where, the rule, how grave, what it says."""
     page.evaluate(AXE)
-    found = page.evaluate("() => axe.run({ resultTypes: ['violations'] })")["violations"]
+    found = page.evaluate(RUN_AXE)
     return [
         f"{path}: {node['target']}: {one['id']} ({one['impact']}): "
         f"{' '.join((node.get('failureSummary') or '').split())[:240]}"

@@ -26,12 +26,14 @@ from labs.engine import limits
 from labs.engine.chunks import Chunk
 from labs.engine.chunks import Run as EngineRun
 from labs.engine.commands import Command
+from labs.engine.dump import dump, load
 from labs.engine.simulation import Simulation
 from labs.pages.panels import panel_modules, panel_sheets, panels_of
 from labs.pages.source import source
 
 ROOT = Path(__file__).resolve().parents[2]
 HOST = "player.test"  # tests/conftest.py sends the browser to this machine for it
+EMPTY = "/empty/"
 TYPES = {
     ".js": "text/javascript",
     ".css": "text/css",
@@ -58,13 +60,23 @@ class Replay:
         self.engine = EngineRun(Simulation(lab, parameters, seed))
         self.log = log
         self.chunks: list[Chunk] = []
+        self.dumps: list[bytes] = []  # after each chunk
         self.computing = threading.Lock()
+
+    def begin_like(self, shorter: Replay) -> None:
+        """Takes what the last command does not change from the replay that lacks it."""
+        with shorter.computing:
+            same = sum(chunk.to_us <= self.log[-1].at_us for chunk in shorter.chunks)
+            self.chunks, self.dumps = shorter.chunks[:same], shorter.dumps[:same]
+        if same:
+            self.engine = load(self.engine.simulation.lab, self.dumps[-1])
 
     def chunk(self, index: int) -> Chunk:
         """Counted from 1."""
         with self.computing:
             while len(self.chunks) < index:
                 self.chunks.append(self.engine.next_chunk(self.log))
+                self.dumps.append(dump(self.engine))
         return self.chunks[index - 1]
 
 
@@ -72,8 +84,16 @@ REPLAYS: dict[bytes, Replay] = {}
 
 
 def replay(lab: Any, parameters: dict[str, Any], seed: int, log: list[Command]) -> Replay:
-    key = msgspec.json.encode([lab.slug, parameters, seed, log], order="deterministic")
-    return REPLAYS.setdefault(key, Replay(lab, parameters, seed, log))
+    key, shorter = (
+        msgspec.json.encode([lab.slug, parameters, seed, commands], order="deterministic")
+        for commands in (log, log[:-1])
+    )
+    if key not in REPLAYS:
+        made = Replay(lab, parameters, seed, log)
+        if shorter in REPLAYS:
+            made.begin_like(REPLAYS[shorter])
+        REPLAYS[key] = made
+    return REPLAYS[key]
 
 
 class StageRun:
@@ -177,9 +197,7 @@ class Stage:
         self.body = ""
         self.lab = "raft"
         self.more_panels: list[dict[str, Any]] = []  # beside those that the lab declares
-        page.on("pageerror", lambda error: self.errors.append(str(error)))
-        page.on("console", lambda message: self._complained(message))
-        page.route_web_socket(re.compile(r"/ws/runs/"), self._socket)
+        self.requested: list[str] = []  # addresses, also those that the browser had in its cache
 
     @property
     def online(self) -> bool:
@@ -194,7 +212,7 @@ class Stage:
             self.page.route(f"{self.origin}/**", lambda route: route.abort("internetdisconnected"))
         self._online = online
 
-    def _complained(self, message: Any) -> None:
+    def complained(self, message: Any) -> None:
         # The browser itself reports a network that a test took away.
         if message.type == "error" and "ERR_INTERNET_DISCONNECTED" not in message.text:
             self.errors.append(message.text)
@@ -344,6 +362,8 @@ class Stage:
             return as_json(source(self.lab))
         if found := re.fullmatch(r"/runs/([0-9a-f-]{36})/family/", path):
             return as_json(self.family(found[1])) if found[1] in self.runs else NOT_FOUND
+        if path == EMPTY:
+            return 200, "text/html", b""
         if path == "/favicon.ico":
             return 200, TYPES[".svg"], b""
         return 200, "text/html", self.document().encode()
@@ -370,7 +390,7 @@ class Stage:
 
     # Sockets
 
-    def _socket(self, socket: Any) -> None:
+    def connected(self, socket: Any) -> None:
         name = socket.url.rstrip("/").rsplit("/", 1)[1]
         if not self.online:
             socket.close(code=1001)
@@ -585,15 +605,36 @@ def origin(server: Server) -> str:
     return server.origin
 
 
+@pytest.fixture(scope="session")
+def tab(browser: Any, browser_context_args: dict[str, Any], server: Server) -> Iterator[Any]:
+    """One tab serves all stages: a lab opens in it twice as fast as in a new one."""
+    tab = browser.new_page(**browser_context_args)
+    tab.on("pageerror", lambda error: server.stage.errors.append(str(error)))
+    tab.on("console", lambda message: server.stage.complained(message))
+    tab.on("request", lambda request: server.stage.requested.append(request.url))
+    tab.route_web_socket(re.compile(r"/ws/runs/"), lambda socket: server.stage.connected(socket))
+    yield tab
+    tab.close()
+
+
 @pytest.fixture
-def stage(page: Any, server: Server, settings: Any) -> Iterator[Stage]:
+def stage(tab: Any, server: Server, settings: Any) -> Iterator[Stage]:
     """A page with nothing on it yet; at the end the browser must not have complained."""
     settings.STORAGES = settings.STORAGES | {
         "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
     }
-    server.stage = stage = Stage(page, server.origin)
+    server.stage = stage = Stage(tab, server.origin)
+    size = tab.viewport_size
     yield stage
-    assert stage.errors == []
+    errors = list(stage.errors)
+    tab.unroute_all()
+    tab.goto(server.origin + EMPTY)
+    tab.evaluate("() => (localStorage.clear(), sessionStorage.clear())")
+    tab.context.clear_cookies()
+    tab.emulate_media(color_scheme="light", reduced_motion="no-preference")
+    tab.set_viewport_size(size)
+    tab.mouse.move(0, 0)
+    assert errors == []
 
 
 @pytest.fixture

@@ -287,15 +287,13 @@ def test_heat_shows_the_numbers_nodes_told_at_the_end_of_each_half_second(
 def test_a_chart_is_loaded_when_it_is_looked_at_and_its_lines_are_the_metric_rows(
     stage: Any,
 ) -> None:
-    asked: list[str] = []
-    stage.page.on("request", lambda request: asked.append(request.url))
     run = a_run(stage, "sharding", "tenth-ring", 6)
     page = stage.page
     scrub(page, 5.2)
-    assert not any("plotly.min" in url for url in asked)
+    assert not any("plotly.min" in url for url in stage.requested)
     tab(page, "Latency of reads")
     drawn(page)
-    assert sum("plotly.min" in url for url in asked) == 1
+    assert sum("plotly.min" in url for url in stage.requested) == 1
     for i, name in enumerate(("p50", "p95", "p99")):
         rows = [
             row
@@ -320,7 +318,7 @@ def test_a_chart_is_loaded_when_it_is_looked_at_and_its_lines_are_the_metric_row
     expect(line).to_have_attribute("d", re.compile(f"^M[^L]+(L[^L]+){{{len(told)},}}$"))
     tab(page, "Throughput")
     drawn(page)
-    assert sum("plotly.min" in url for url in asked) == 1
+    assert sum("plotly.min" in url for url in stage.requested) == 1
     assert (
         player(
             page, "shown.box.data[2].y.every((value) => value === 0) && shown.box.data[2].y.length"
@@ -589,11 +587,11 @@ def test_the_word_in_a_node_stays_within_its_shape(stage: Any, lab: str, longest
 # What it costs
 
 
-def play(page: Any, from_s: float, seconds: float) -> list[float]:
+def play(page: Any, from_s: float, to_s: float) -> list[float]:
     """Milliseconds of script in each frame while it plays."""
     scrub(page, from_s)
     return page.evaluate(
-        """async (seconds) => {
+        """async (to_us) => {
           const p = document.querySelector("lab-run");
           const costs = [];
           const frame = p.frame;
@@ -603,12 +601,12 @@ def play(page: Any, from_s: float, seconds: float) -> list[float]:
             costs.push(performance.now() - begun);
           };
           p.transport.play();
-          await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+          while (p.clock.t_us < to_us) await new Promise(requestAnimationFrame);
           p.transport.pause();
           delete p.frame;
           return costs;
         }""",
-        seconds,
+        to_s * 1e6,
     )
 
 
@@ -624,13 +622,13 @@ def test_a_run_of_2000_requests_a_second_plays_smoothly(
 ) -> None:
     a_run(stage, lab, "steady", 12)
     page = stage.page
-    player(page, "(p.clock.speed = 1)")
+    player(page, "(p.clock.speed = 4)")
     probe = page.context.new_cdp_session(page)
     for name in tabs:
         tab(page, name)
         if page.locator(".chart-field:visible").count():
             drawn(page)
-        costs = sorted(play(page, 2, 4))
+        costs = sorted(play(page, 2, 6))
         p95 = costs[int(len(costs) * 0.95)] if costs else 0.0
         probe.send("HeapProfiler.collectGarbage")
         heap_mb = probe.send("Runtime.getHeapUsage")["usedSize"] / 1e6

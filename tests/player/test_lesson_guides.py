@@ -9,14 +9,12 @@ import pytest
 from django.template import Context, Engine
 
 from labs.catalog import find
-from labs.engine.chunks import Run
-from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of
 from lessons.content import course_files
 from lessons.content.blocks import GuideBlock, LabBlock
 from lessons.content.references import values_of
 from tests.lab_page import FIND, player, until
-from tests.player.conftest import template
+from tests.player.conftest import replay, template
 
 GUIDES = [
     pytest.param(guide, lab, id=f"{file.number}-{guide.key}")
@@ -29,8 +27,13 @@ GUIDES = [
 READS_US = 4_000_000  # what a reader lets the run play before the next deed
 SPEED = 10
 STEP_MS_MAX = 60_000
-# A fast player asks for minutes ahead, which busy labs take long to compute.
-UNTIL_US_QUIET, UNTIL_US_BUSY = 90_000_000, 26_000_000
+UNTIL_US_QUIET, UNTIL_US_BUSY = 90_000_000, 26_000_000  # a guide is done within this time
+# A fast player would ask far ahead, and the next command would throw all of that away.
+ASK_FOR_LITTLE = f"""() => {{ {FIND}
+  const requests = Object.getPrototypeOf(p.session.requests);
+  const send = requests.send;
+  requests.send = function (t_us) {{ send.call(this, t_us, 1); }};
+}}"""
 # The page itself slows down again, so that the run does not race on while this process is busy.
 HURRY = f"""([from_us, step]) => {{ {FIND}
   const there = step === null
@@ -48,10 +51,10 @@ def open_lesson(stage: Any, guide: GuideBlock, block: LabBlock) -> None:
     scenario = lab.scenario(block.scenario)
     parameters = values_of(block.parameters, lab.info())
     log = commands_of(scenario.script)
-    simulation = Simulation(lab, scenario.parameters | parameters, scenario.seed)
-    poster = Run(simulation).next_chunk(log)
+    played = replay(lab, lab.check_parameters(scenario.parameters | parameters), scenario.seed, log)
+    poster = played.chunk(1)
     stage.lab = lab.slug
-    stage.until_us_max = UNTIL_US_BUSY if simulation.flows else UNTIL_US_QUIET
+    stage.until_us_max = UNTIL_US_BUSY if played.engine.simulation.flows else UNTIL_US_QUIET
     steps = Engine().from_string(template("lessons/blocks/guide.html"))
     page = (
         stage.partial(
@@ -65,6 +68,7 @@ def open_lesson(stage: Any, guide: GuideBlock, block: LabBlock) -> None:
     )
     stage.open(scenario.name, around=page)
     until(stage.page, "p.playback.state && p.view.cluster.plan")
+    stage.page.evaluate(ASK_FOR_LITTLE)
 
 
 def let_play(page: Any, step: int | None = None) -> None:

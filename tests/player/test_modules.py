@@ -49,11 +49,9 @@ def test_a_page_names_every_module_that_the_browser_loads_for_its_lab(
     """Otherwise the browser finds out about a module only when another one imports it."""
     stage.lab = slug
     named = set(with_imports(PLAYER)) | set(panel_modules(find(slug)))
-    requested = []
-    stage.page.on("request", lambda request: requested.append(request.url))
     stage.open(find(slug).scenarios[0].name)
     until(stage.page, "p.view.tabs.panels.every(Boolean)")
-    modules = {url.partition("/static/")[2] for url in requested if url.endswith(".js")}
+    modules = {url.partition("/static/")[2] for url in stage.requested if url.endswith(".js")}
     assert modules - {"plotly/plotly.min.js"} == named
 
 

@@ -82,7 +82,7 @@ def bob(person):
 
 @pytest.fixture
 def instructor(person):
-    user = person("ines", is_staff=True)
+    user = person("ines", is_staff=True, pk=1_000_000)  # the same in rows that are put back
     user.groups.add(Group.objects.get(name="Instructors"))
     return user
 

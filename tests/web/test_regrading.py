@@ -10,6 +10,7 @@ import sys
 from decimal import Decimal
 
 import pytest
+from django.contrib.contenttypes.models import ContentType
 from django.core.management import CommandError, call_command
 
 from academy.classes import members
@@ -35,6 +36,7 @@ from lessons import revisions
 from lessons.models import Question, Quiz
 from lessons.questions import model
 from lessons.questions.types import single
+from tests.course import added_by, put
 from tests.quiz_source import LONG, VOTES, keyed, quiz_of
 
 RIGHT = quiz_of(VOTES, LONG)
@@ -57,17 +59,31 @@ def publish(db, lesson_source):
     return lambda text: revisions.take_file(lesson_source(extra=text))[0]
 
 
+@pytest.fixture(scope="module")
+def school_rows():
+    """By the ids of the content types, which a test with real transactions makes anew."""
+    return {}
+
+
 @pytest.fixture
-def school(publish, taught, person):
+def school(publish, taught, person, school_rows):
     """Twelve students of ines, with the quiz in the gradebook and every answer marked."""
-    publish(WRONG)
-    students = [person(f"s{n:02}") for n in range(1, 13)]
-    made = taught(*students)
-    schedule = QuizSchedule.objects.create(quiz=Quiz.objects.get(), school_class=made)
-    cell_values.add_schedule(schedule)
-    for student, answers in zip(students, ANSWERS, strict=True):
-        take(student, schedule, dict(zip(("q-votes", "q-long"), answers, strict=True)))
-    return made
+
+    def make():
+        publish(WRONG)
+        students = [person(f"s{n:02}") for n in range(1, 13)]
+        made = taught(*students)
+        schedule = QuizSchedule.objects.create(quiz=Quiz.objects.get(), school_class=made)
+        cell_values.add_schedule(schedule)
+        for student, answers in zip(students, ANSWERS, strict=True):
+            take(student, schedule, dict(zip(("q-votes", "q-long"), answers, strict=True)))
+
+    types = ContentType.objects.latest("pk").pk
+    if types in school_rows:
+        put(school_rows[types])
+    else:
+        school_rows[types] = added_by(make)
+    return QuizSchedule.objects.get().school_class
 
 
 def take(student, schedule, answers):
