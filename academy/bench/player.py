@@ -29,6 +29,7 @@ HEAD = re.compile(rb'\{"kind":"chunk","revision":(\d+),"index":(\d+),"from_us":(
 # as static/player/chunk_requests.js
 LEAD_US_MIN, LEAD_US_MAX, LEAD_US_PER_CALM_S = 2_000_000, 4_000_000, 1_000_000 / 15
 ASK_AGAIN_S, ASK_S_MIN, ASK_AGAIN_US = 1.0, 0.1, 700_000
+PACE_MIN = 0.25
 DIGEST_END = 34  # of a chunk's text: 32 digits and what closes the frame
 TICK_S = 0.05  # requests wait for the next tick, so that this process wakes less often
 DAY_S = 24 * 3600
@@ -91,7 +92,7 @@ class Player:
         returns: bool = False,
     ) -> None:
         self.url, self.headers, self.origin, self.seen = url, headers, origin, seen
-        self.speed, self.every_s = speed, every_s
+        self.speed, self.pace, self.every_s = speed, max(speed, PACE_MIN), every_s
         self.t_us, self.ready_us, self.index, self.revision = 0.0, 0, 0, 0
         self.have = 0  # the revision of the last chunk
         self.greeted = False
@@ -200,7 +201,7 @@ class Player:
             return math.inf
         again = self.ready_us < self.asked_us
         pause_s = ASK_AGAIN_S if again else ASK_S_MIN
-        low_us = (ASK_AGAIN_US if again else self.lead_us(now)) * max(self.speed, 1)
+        low_us = (ASK_AGAIN_US if again else self.lead_us(now)) * self.pace
         return max(self.asked_at + pause_s, now + self.seconds_to(self.ready_us - low_us))
 
     def seconds_to(self, t_us: float) -> float:
@@ -229,7 +230,7 @@ class Player:
             self.stood_ms = 0.0
 
     def ask(self, now: float) -> None:
-        high_us = (3 * self.lead_us(now) - 2 * LEAD_US_MIN) * max(self.speed, 1)
+        high_us = (3 * self.lead_us(now) - 2 * LEAD_US_MIN) * self.pace
         self.asked_at, self.asked_us = now, int(min(self.t_us + high_us + 1, self.until_us_max))
         self.say(kind="need", until_us=self.asked_us, at_us=int(self.t_us), speed=self.speed)
 
@@ -314,7 +315,7 @@ class Player:
         self.revision = command["revision"] = revision
         self.accepted.append(command["id"])
         self.asked_at = self.calm_since = time.monotonic()
-        self.asked_us = command["at_us"] + int(LEAD_US_MIN * max(self.speed, 1))
+        self.asked_us = command["at_us"] + int(LEAD_US_MIN * self.pace)
         if command["counts"]:
             self.seen.accepted.append((self.asked_at - command["at"]) * 1000)
         if "early" in command:

@@ -12,6 +12,7 @@ const ASK_AGAIN_MS = 1000; // a lost task is covered by asking again
 // but not while more is ahead, times speed: busy workers take their time
 const ASK_AGAIN_US = 700_000;
 const ASK_MS_MIN = 100;
+const PACE_MIN = 0.25; // a slower player keeps this lead, so that it can speed up without a stall
 
 export class ChunkRequests {
   constructor(session) {
@@ -24,8 +25,13 @@ export class ChunkRequests {
   /** A command was accepted. The server computes the shortest lead after it unasked. */
   acted(at_us) {
     this.calm_ms = performance.now();
-    const until_us = at_us + LEAD_US_MIN * Math.max(this.speed, 1);
+    const until_us = at_us + LEAD_US_MIN * this.pace;
     this.last = { want: { kind: "need", until_us }, at_ms: this.calm_ms };
+  }
+
+  /** What the lead is multiplied by. */
+  get pace() {
+    return Math.max(this.speed, this.session.host === "simulator" ? PACE_MIN : 1);
   }
 
   get lead_us() {
@@ -42,7 +48,7 @@ export class ChunkRequests {
     const { connection, store, recorded } = this.session;
     if (recorded) return;
     this.speed = speed;
-    const want = this.wanted(t_us, Math.max(speed, 1));
+    const want = this.wanted(t_us, this.pace);
     if (want && connection?.status === "asleep") connection.connect();
     if (!want || connection?.status !== "live") return;
     const now_ms = performance.now();
@@ -70,9 +76,7 @@ export class ChunkRequests {
 
   hasTime({ kind, at_us }) {
     const ahead_us = this.session.store.until_us - at_us;
-    return (
-      kind === "need" && !this.lacksAnswer() && ahead_us > ASK_AGAIN_US * Math.max(this.speed, 1)
-    );
+    return kind === "need" && !this.lacksAnswer() && ahead_us > ASK_AGAIN_US * this.pace;
   }
 
   has(until_us) {

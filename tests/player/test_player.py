@@ -513,6 +513,16 @@ def test_a_silent_worker_is_told_and_asked_again(stage: Any) -> None:
     until(stage.page, "p.playback.here && p.now.t_us >= 40000000")
 
 
+@pytest.mark.parametrize(("speed", "lead_us"), [(0.1, 500_000), (1, 2_000_000)])
+def test_the_lead_follows_the_speed(stage: Any, speed: float, lead_us: int) -> None:
+    live(stage)
+    calm = "Object.defineProperty(p.session.requests, 'lead_us', { value: 2e6 })"
+    player(stage.page, f"void ({calm}, p.transport.setSpeed({speed}), p.transport.jump(19.9e6))")
+    until(stage.page, "p.playback.here && p.now.t_us === 19.9e6")
+    need = next(frame for frame in stage.said if frame.get("at_us") == 19_900_000)
+    assert need["until_us"] == 19_900_000 + lead_us + 1
+
+
 def test_a_stall_and_the_wait_after_a_click_are_reported(stage: Any) -> None:
     live(stage, 1.0)
     stage.silent = {"need"}

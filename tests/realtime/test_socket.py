@@ -140,6 +140,23 @@ def test_stopping_the_leader_replaces_the_future_and_brings_another_leader(live_
         assert leaders[0][5]["term"] == 2
 
 
+@pytest.mark.parametrize(("speed", "ahead_us"), [(0.1, 500_000), (1, 2_000_000), (5, 10_000_000)])
+def test_what_is_computed_after_a_command_follows_the_speed(
+    live_site, alice, run, monkeypatch, speed, ahead_us
+):
+    asked = []
+
+    async def ask(demand, request):
+        asked.append(request)
+
+    monkeypatch.setattr(consumers.Demand, "ask", ask)
+    with Tab(live_site, alice, run.pk) as tab:
+        tab.hello()
+        tab.say("need", until_us=1, at_us=0, speed=speed)
+        tab.act(0, 1_000_000, node="leader")
+    assert asked[-1].until_us == 1_000_000 + ahead_us
+
+
 def test_a_player_that_comes_back_gets_what_it_lacks_and_nothing_twice(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
