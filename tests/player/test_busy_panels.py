@@ -590,10 +590,10 @@ def test_the_word_in_a_node_stays_within_its_shape(stage: Any, lab: str, longest
 def play(page: Any, from_s: float, to_s: float) -> list[float]:
     """Milliseconds of script in each frame while it plays."""
     scrub(page, from_s)
-    return page.evaluate(
-        """async (to_us) => {
+    page.evaluate(
+        """() => {
           const p = document.querySelector("lab-run");
-          const costs = [];
+          const costs = (p.costs = []);
           const frame = p.frame;
           p.frame = function (now_ms) {
             const begun = performance.now();
@@ -601,13 +601,10 @@ def play(page: Any, from_s: float, to_s: float) -> list[float]:
             costs.push(performance.now() - begun);
           };
           p.transport.play();
-          while (p.clock.t_us < to_us) await new Promise(requestAnimationFrame);
-          p.transport.pause();
-          delete p.frame;
-          return costs;
-        }""",
-        to_s * 1e6,
+        }"""
     )
+    until(page, f"p.clock.t_us >= {to_s * 1e6}")
+    return player(page, "(p.transport.pause(), delete p.frame, p.costs)")
 
 
 @pytest.mark.parametrize(
