@@ -46,7 +46,7 @@ log = logging.getLogger(__name__)
 AHEAD_US_MAX = 60_000_000  # how far past the frontier one `need` may ask
 # computed unasked after a command, times the speed; the next command would throw more away
 AFTER_COMMAND_US = 2_000_000
-PACE_MIN = 0.25
+PACE_MIN = 0.25  # a lower speed counts as this one, as in static/player/chunk_requests.js
 SOUGHT_SECONDS = 5
 JUDGED_SECONDS = 25
 STORE_AGAIN_SECONDS = (0.5, 1, 2, 2, 2, 2, 2, 2)
@@ -349,14 +349,15 @@ class RunConsumer(AsyncWebsocketConsumer):
         if done.run == self.run_id:
             self.revision = done.revision
             if self.player is not None:  # the worker of a recording reads the log
-                ahead_us = min(round(AFTER_COMMAND_US * self._pace()), AHEAD_US_MAX)
-                await self._guarded(self._ask(done.at_us + ahead_us, 0, done.at_us, rewinds=True))
+                until_us = done.at_us + self._lead_us()
+                await self._guarded(self._ask(until_us, 0, done.at_us, rewinds=True))
         await self._say(acceptance(done, frame.id))
 
-    def _pace(self) -> float:
-        """What the lead is multiplied by, as in static/player/chunk_requests.js."""
+    def _lead_us(self) -> int:
+        """How far the run is computed after a command. The browser expects the same distance."""
         assert self.run is not None
-        return max(self.speed, PACE_MIN if self.run.host == Run.Host.SIMULATOR else 1)
+        slowest = PACE_MIN if self.run.host == Run.Host.SIMULATOR else 1
+        return min(round(AFTER_COMMAND_US * max(self.speed, slowest)), AHEAD_US_MAX)
 
     async def _stored(self, frame: CommandFrame) -> runs.Accepted:
         """Outlasts a short failure of PostgreSQL, since a socket that ends may lose its seat."""

@@ -348,17 +348,17 @@ class Simulation(Outages):
     def tell(self, event: Event) -> None:
         """Show an event to the goals that watch its kind."""
         for name in self.listeners[type(event)]:
-            self._show(name, event)
-
-    def _show(self, name: str, event: Event) -> None:
-        goal = self.goals[name]
-        percent, text = goal.percent, goal.text
-        if percent >= 100:
-            return
-        goal.observe(event, self)
-        if goal.percent != percent or goal.text != text:
-            goal.evidence = goal.evidence[-limits.EVIDENCE_MAX :]
-            self.emit(GoalEvent, name, goal.percent / 100, goal.text, list(goal.evidence))
+            goal = self.goals[name]
+            only = goal.waits_for
+            if only is not None and type(event) is StateEvent and only.isdisjoint(event.changed):
+                continue
+            percent, text = goal.percent, goal.text
+            if percent >= 100:
+                continue
+            goal.observe(event, self)
+            if goal.percent != percent or goal.text != text:
+                goal.evidence = goal.evidence[-limits.EVIDENCE_MAX :]
+                self.emit(GoalEvent, name, goal.percent / 100, goal.text, list(goal.evidence))
 
     def limit(self, name: str, text: str) -> None:
         """Say that a limit was reached, once in a chunk."""
@@ -607,14 +607,8 @@ class Simulation(Outages):
         if snapshot == before:
             return
         changed = difference(before, snapshot)
-        process.state_seq = self.seq = self.seq + 1
-        if self.record:
-            event = StateEvent(self.seq, self.now_us, process.id, changed)
-            self.events.append(event)
-            for name in self.listeners.get(StateEvent, ()):
-                waits_for = self.goals[name].waits_for
-                if waits_for is None or not waits_for.isdisjoint(changed):
-                    self._show(name, event)
+        process.state_seq = self.seq + 1
+        self.emit(StateEvent, process.id, changed)
         woken, watching = _concerned(tuple(self.lab.invariants), tuple(changed))
         for number in woken:
             self.invariants[number].rests = False

@@ -29,7 +29,7 @@ export class ChunkRequests {
     this.last = { want: { kind: "need", until_us }, at_ms: this.calm_ms };
   }
 
-  /** What the lead is multiplied by. */
+  /** The speed that the lead is calculated for. */
   get pace() {
     return Math.max(this.speed, this.session.host === "simulator" ? PACE_MIN : 1);
   }

@@ -108,12 +108,10 @@ class LogMatching(Invariant):
 
     def check(self, process: Process, simulation: Simulation) -> Violation | None:
         mine = raft(process)
-        log, start = mine.disk.log, mine.disk.snapshot.last_included_index
         for id in simulation.servers:
             other = simulation.processes[id]
-            disk = other.node.disk
-            if disk.snapshot.last_included_index == start and log[: len(disk.log)] == disk.log:
-                continue  # this log continues the other
+            if other is process:
+                continue
             index = self.first_difference(mine, raft(other))
             if index:
                 text = (
@@ -129,8 +127,8 @@ class LogMatching(Invariant):
         none.
         """
         start_a, start_b = a.disk.snapshot.last_included_index, b.disk.snapshot.last_included_index
-        if start_a == start_b and a.disk.log == b.disk.log[: len(a.disk.log)]:
-            return 0
+        if start_a == start_b and a.disk.log[: len(b.disk.log)] == b.disk.log[: len(a.disk.log)]:
+            return 0  # one log continues the other
         first = max(start_a, start_b)  # entries up to here are in one of the snapshots
         logs = a.disk.log[first - start_a :], b.disk.log[first - start_b :]
         last = min(map(len, logs))
