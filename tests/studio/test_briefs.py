@@ -13,17 +13,18 @@ from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
 from labs.studio.trial import play
 
-SEEDS = range(1, 51)
+FEW, MANY = range(1, 3), range(1, 51)
 
 
+@pytest.mark.parametrize("seeds", [FEW, pytest.param(MANY, marks=pytest.mark.soak)], ids=len)
 @pytest.mark.parametrize("slug", briefs())
-def test_the_reference_design_meets_its_brief_under_every_seed(slug):
+def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
     brief, runs = briefs()[slug], {}
-    verdict = judge(reference(slug), brief, SEEDS, explain=False, known=runs)
+    verdict = judge(reference(slug), brief, seeds, explain=False, known=runs)
     assert [(day.name, day.seed, day.text) for day in verdict.days if not day.met] == []
     assert (verdict.mark_percent, verdict.problems) == (100, ())
-    assert len(runs) >= len(SEEDS) * (len(brief.days) + 1)
-    for run in list(runs.values())[: len(SEEDS)]:
+    assert len(runs) >= len(seeds) * (len(brief.days) + 1)
+    for run in list(runs.values())[: len(seeds)]:
         assert sum(box.get("cost", 0) for box in run["boxes"].values()) <= brief.budget_dollars
 
 
