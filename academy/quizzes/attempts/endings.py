@@ -91,6 +91,17 @@ def end_by_staff(pk: uuid.UUID) -> None:
         end(Ending(attempt=attempt, items=items_of([attempt])[pk], why=Why.STAFF, at=policy.now()))
 
 
+@transaction.atomic
+def complete_double(pk: uuid.UUID) -> None:
+    """Write the final answers and the receipt of an attempt that a migration has handed in. The
+    migration cannot, because only the types of the questions know how to seal an answer.
+    """
+    attempt = lock(pk)
+    if attempt.submitted_at and attempt.is_over and not hasattr(attempt, "receipt"):
+        items = items_of([attempt])[pk]
+        write_ends([Ending(attempt=attempt, items=items, why=Why.DOUBLE, at=attempt.submitted_at)])
+
+
 def write_ends(endings: Iterable[Ending]) -> None:
     """Write down what is graded, the receipts and the states, in as many statements for one attempt
     as for many. The caller holds the attempts and their items, and asks for the marks.

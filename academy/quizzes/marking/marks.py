@@ -19,9 +19,9 @@ from django.db import transaction
 from django.db.models import F
 
 from academy.quizzes import signals
-from academy.quizzes.attempts import challenges, locks, refusals
+from academy.quizzes.attempts import challenges, endings, locks, refusals
 from academy.quizzes.marking import programs
-from academy.quizzes.models import OVER, Attempt, AttemptItem, GradeEvent, ResponseEvent, State
+from academy.quizzes.models import OVER, Attempt, AttemptItem, GradeEvent, ResponseEvent, State, Why
 from lessons import question_bank
 from lessons.questions.model import Mark
 
@@ -156,6 +156,8 @@ def grade(pk: uuid.UUID) -> bool:
     if attempt is None:
         return Attempt.objects.filter(pk=pk, state=State.GRADED).exists()
     Attempt.objects.filter(pk=pk).update(grading_tries=F("grading_tries") + 1)
+    if attempt.finalize_reason == Why.DOUBLE:
+        endings.complete_double(pk)
     errors, pending = [], False
     if attempt.grading_tries >= LOST_MAX:
         errors.append(f"Its marking was started {attempt.grading_tries} times and never finished.")

@@ -255,10 +255,8 @@ class Migration(migrations.Migration):
             model_name='attempt',
             constraint=models.UniqueConstraint(condition=models.Q(('school_class__isnull', False)), fields=('user', 'quiz', 'school_class', 'number'), name='one_attempt_per_number'),
         ),
-        migrations.AddConstraint(
-            model_name='attempt',
-            constraint=models.UniqueConstraint(condition=models.Q(('state', 'in_progress')), fields=('user', 'quiz', 'school_class'), name='one_attempt_in_progress', nulls_distinct=False),
-        ),
+        # "One attempt in progress" is added by 0005. A backup is loaded into the tables of its own
+        # migrations, and an older one from PostgreSQL 14 may have rows that violate it.
         migrations.AddConstraint(
             model_name='attempt',
             constraint=models.CheckConstraint(condition=models.Q(('state__in', ['in_progress', 'abandoned', 'voided']), ('submitted_at__isnull', False), _connector='OR'), name='an_attempt_that_is_over_says_when'),

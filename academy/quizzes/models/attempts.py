@@ -45,6 +45,7 @@ class Why(models.TextChoices):
     TIME = "time", "time was up"
     CLOSED = "closed", "the quiz closed"
     STAFF = "staff", "ended by an instructor"
+    DOUBLE = "double", "it was begun twice"  # only by the migration that forbids this
 
 
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
@@ -82,11 +83,16 @@ class Attempt(models.Model):
                 condition=Q(school_class__isnull=False),
                 name="one_attempt_per_number",
             ),
+            # Two constraints, because Django skips one with `nulls_distinct` on PostgreSQL 14.
             models.UniqueConstraint(
                 fields=["user", "quiz", "school_class"],
                 condition=Q(state="in_progress"),
-                nulls_distinct=False,
                 name="one_attempt_in_progress",
+            ),
+            models.UniqueConstraint(
+                fields=["user", "quiz"],
+                condition=Q(state="in_progress", school_class=None),
+                name="one_practice_in_progress",
             ),
             models.CheckConstraint(
                 name="an_attempt_that_is_over_says_when",
