@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The way in: `python3 manage.py up` needs Python 3.11 or newer and nothing else.
+"""The way in: `python3 manage.py up` needs Python 3.11 to 3.14 and nothing else.
 
 This file is standard library only, and so is `academy/launch/owner.py`. It makes `.venv` (or finds
 it complete), runs itself again inside it and hands over to `academy/launch`, which knows `up`,
@@ -7,15 +7,29 @@ it complete), runs itself again inside it and hands over to `academy/launch`, wh
 requirements already (containers).
 """
 
+import sys
+
+# These checks come first, because the rest of the file fails on Windows and on an old Python. Such
+# a Python must still be able to parse the file: keep to the syntax of 3.6.
+if sys.platform == "win32":
+    sys.exit("manage.py: Academy does not run on Windows itself; start it in WSL 2 or with Docker.")
+if sys.version_info < (3, 11):  # noqa: UP036
+    sys.exit(
+        f"manage.py: Academy needs Python 3.11 to 3.14, and this is {sys.version.split()[0]}; "
+        "install one of those and start with it, as in: python3.13 manage.py up"
+    )
+
 import fcntl
 import hashlib
 import os
+import platform
+import re
 import runpy
 import shutil
 import signal
 import subprocess
-import sys
-from collections import deque
+import tempfile
+import time
 from pathlib import Path
 from typing import NoReturn
 
@@ -29,6 +43,8 @@ REQUIREMENTS = {
     "tests": ["requirements.txt", "tests/requirements.txt"],
 }
 SPACE_MB = 700
+TOO_NEW = (3, 15)  # Django 5.2 does not support it, and some requirements have no wheel for it
+PROGRESS_S = 3  # between two lines of progress, where they cannot overwrite each other
 # Debian packs ensurepip apart from Python
 DEBIAN = ["apt-get", "install", "-y", "--no-install-recommends", "python3-venv"]
 
@@ -71,39 +87,84 @@ def works(command: list[str]) -> bool:
 
 def show(progress: str) -> None:
     if sys.stderr.isatty():
-        sys.stderr.write(f"\r\033[K{progress[:100]}")
+        sys.stderr.write(f"\r\033[K{progress}")
         sys.stderr.flush()
+    elif progress:
+        say(progress)
+
+
+def progress_of(output: str, packages: int) -> str:
+    """pip names each package that it fetches, but is silent while it installs them."""
+    installing = re.search(r"^Installing collected packages: (.*)", output, re.MULTILINE)
+    if not installing:
+        fetched = re.findall(r"^(?:Collecting|Requirement already satisfied:) (\S+)", output, re.M)
+        return f"fetching, {min(len(set(fetched)), packages)} of {packages} packages"
+    wanted = {normalised(name) for name in installing[1].split(", ")}
+    there = VENV.glob("lib/*/site-packages/*.dist-info")
+    installed = wanted & {normalised(path.name.partition("-")[0]) for path in there}
+    return f"installing, {len(installed)} of {len(wanted)} packages"
+
+
+def normalised(package: str) -> str:
+    return re.sub(r"[-_.]+", "-", package.strip()).lower()
+
+
+def why_failed(output: str) -> str:
+    ending = "It ended with: " + " ".join(" ".join(output.strip().splitlines()[-4:]).split())
+    if "No space left" in output:
+        return (
+            f"the disk filled up while installing into {VENV}. Free {SPACE_MB} MB and start again."
+        )
+    here = f"this Python on {platform.system()} {platform.machine()}"
+    # pip fetches the source of a package only if it has no wheel that fits
+    sources = re.findall(r"([\w.-]+)-(\d[\w.]*)\.tar\.gz", output)
+    if sources and re.search("subprocess-exited-with-error|Failed to build", output):
+        names = ", ".join(dict.fromkeys(f"{name}=={version}" for name, version in sources))
+        return (
+            f"there is no wheel of {names} for {here}, and building from source failed. Install a "
+            f"C compiler and Python's headers, or use another Python or Docker. {ending}"
+        )
+    missing = re.search(r"No matching distribution found for ([^\s;]+)", output)
+    if missing and not re.search("Retrying|Could not fetch URL", output):
+        return (
+            f"pip's index has no wheel of {missing[1]} for {here}. Use another Python or Docker; "
+            "if pip uses a mirror, check that it has this package."
+        )
+    return (
+        f"installing into {VENV} failed; pip must reach PyPI, or its configuration name a "
+        f"mirror. {ending}"
+    )
 
 
 def run(command: list[str], packages: int = 0) -> None:
-    """Run it to its end with a line of progress; on failure stop with its last words."""
-    collected = 0
-    last: deque[str] = deque(maxlen=4)
-    settings = {**os.environ, "PIP_USER": "0", "PIP_REQUIRE_VIRTUALENV": "0"}
-    with subprocess.Popen(
-        command, env=settings, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-    ) as process:
+    """Run it to its end and show its progress; on failure stop with the reason."""
+    settings = {
+        **os.environ,
+        "PIP_USER": "0",
+        "PIP_REQUIRE_VIRTUALENV": "0",
+        "PYTHONUNBUFFERED": "1",
+    }
+    began = time.monotonic()
+    with tempfile.NamedTemporaryFile() as log:
+        process = subprocess.Popen(command, env=settings, stdout=log, stderr=log)
         try:
-            for line in filter(str.strip, process.stdout or []):
-                last.append(line.strip())
-                collected += line.startswith("Collecting ")
-                if line.startswith(("Collecting ", "Installing collected")):
-                    show(
-                        f"  {min(collected, packages)} of {packages}: {line.split(' (')[0].strip()}"
-                    )
-        except BaseException:
+            while not ends(process, 0.5 if sys.stderr.isatty() else PROGRESS_S):
+                progress = progress_of(Path(log.name).read_text(errors="replace"), packages)
+                show(f"  {time.monotonic() - began:3.0f} s: {progress}")
+        finally:
             process.terminate()
-            raise
-    show("")
-    if process.returncode and any("No space left" in line for line in last):
-        stop(
-            f"the disk filled up while installing into {VENV}. Free {SPACE_MB} MB and start again."
-        )
-    if process.returncode:
-        stop(
-            f"installing into {VENV} failed; pip must reach PyPI, or its configuration name a "
-            f"mirror. It ended with: {' '.join(last)}"
-        )
+            process.wait()
+            show("")
+        if process.returncode:
+            stop(why_failed(Path(log.name).read_text(errors="replace")))
+
+
+def ends(process: subprocess.Popen, seconds: float) -> bool:
+    try:
+        process.wait(seconds)
+    except subprocess.TimeoutExpired:
+        return False
+    return True
 
 
 def make() -> None:
@@ -146,6 +207,11 @@ def install(wanted: str) -> None:
     usable = (
         os.access(PYTHON, os.X_OK) and not UNFINISHED.exists() and works([str(PYTHON), "-c", ""])
     )
+    if not usable and sys.version_info >= TOO_NEW:  # a .venv that exists has its own Python
+        stop(
+            f"Academy needs Python 3.11 to 3.14, and this is {sys.version.split()[0]}; install "
+            "one of those and start with it, as in: python3.13 manage.py up"
+        )
     say(
         "Updating .venv to the pinned requirements."
         if usable
@@ -199,11 +265,6 @@ def environment(wanted: str) -> None:
 
 
 def main() -> None:
-    if sys.version_info < (3, 11):  # noqa: UP036 - the sentence for those who have an older one
-        stop(
-            f"Python 3.11 or newer is needed, this is {sys.version.split()[0]}. Install one and "
-            f"start with it: python3.11 manage.py up"
-        )
     work_as_owner()
     command = sys.argv[1] if len(sys.argv) > 1 else "help"
     if (

@@ -4,8 +4,12 @@ does each time.)
 
 import importlib.util
 import os
+import re
+import shutil
 import subprocess
 import sys
+from contextlib import redirect_stderr
+from unittest.mock import Mock
 
 import pytest
 
@@ -146,3 +150,60 @@ def test_a_checkout_that_cannot_be_written_is_named(way_in, monkeypatch):
         SystemExit, match=r"could not be made: .*This user must be able to write there"
     ):
         way_in.environment("site")
+
+
+def test_a_python_that_is_too_new_gets_one_sentence_before_anything_is_made(way_in, monkeypatch):
+    shutil.rmtree(way_in.VENV)
+    monkeypatch.setattr(way_in, "make", lambda: pytest.fail("it began to install"))
+    monkeypatch.setattr(way_in, "sys", Mock(version_info=(3, 15), version="3.15.0", exit=sys.exit))
+    with pytest.raises(SystemExit, match=r"needs Python 3.11 to 3.14, and this is 3.15.0; install"):
+        way_in.environment("site")
+
+
+def install_from(way_in, folder):
+    """With the real pip, which looks for packages in this folder only."""
+    pip = [sys.executable, "-m", "pip", "install", "--dry-run", "--no-cache-dir"]
+    way_in.run([*pip, "--no-index", "--find-links", str(folder), "rare-package==1.2"], 1)
+
+
+def test_a_package_with_wheels_for_other_systems_only_is_named(way_in, tmp_path):
+    (tmp_path / "rare_package-1.2-cp311-cp311-win_amd64.whl").touch()
+    with pytest.raises(SystemExit, match=r"no wheel of rare-package==1.2 for this Python on \w+ "):
+        install_from(way_in, tmp_path)
+
+
+def test_a_package_without_a_wheel_whose_source_does_not_build_is_named(way_in, tmp_path):
+    source = tmp_path / "rare_package-1.2"
+    source.mkdir()
+    (source / "pyproject.toml").write_text(
+        '[build-system]\nrequires = []\nbuild-backend = "backend"\nbackend-path = ["."]\n'
+    )
+    (source / "backend.py").write_text("raise SystemExit('error: no C compiler')")
+    shutil.make_archive(source, "gztar", tmp_path, source.name)
+    with pytest.raises(SystemExit, match=r"no wheel of rare_package==1.2 .* from source failed"):
+        install_from(way_in, tmp_path)
+
+
+def test_an_index_that_cannot_be_reached_is_not_taken_for_a_missing_wheel(way_in):
+    output = (
+        "WARNING: Retrying (Retry(total=0)) after connection broken by 'NewConnectionError'\n"
+        "ERROR: No matching distribution found for Django==5.2.20"
+    )
+    assert "pip must reach PyPI" in way_in.why_failed(output)
+
+
+def test_progress_is_shown_where_standard_error_is_no_terminal(way_in, monkeypatch, tmp_path):
+    """This pip goes on only when its last step was reported."""
+    monkeypatch.setattr(way_in, "PROGRESS_S", 0.01)
+    log = tmp_path / "stderr"
+    script = f"""
+        after() {{ for _ in $(seq 200); do grep -q "$1" {log} && return; sleep .05; done; exit 1; }}
+        echo 'Collecting Py_YAML==1'
+        after 'fetching, 1 of 2 packages'
+        echo 'Installing collected packages: Py_YAML, b'
+        mkdir -p {way_in.VENV}/lib/python3/site-packages/py_yaml-1.dist-info
+        after 'installing, 1 of 2 packages'
+    """
+    with log.open("w") as file, redirect_stderr(file):
+        way_in.run(["sh", "-c", script], 2)
+    assert re.fullmatch(r"( +\d+ s: \w+, \d of 2 packages\n)+", log.read_text())
