@@ -68,6 +68,26 @@ def compute_live_runs(**kwargs: Any) -> None:
     worker_loop.install(app)
 
 
+@celeryd_after_setup.connect
+def answer_health_checks(**kwargs: Any) -> None:
+    from celery.worker.control import inspect_command
+
+    inspect_command()(why_not_ready)
+
+
+def why_not_ready(state: Any) -> str:
+    """Empty if this worker can do its work. A ping proves only that its main process lives."""
+    from labs.live import worker_loop
+
+    pool = getattr(state.consumer.pool, "_pool", None)
+    # The prefork pool lists a process here once the process has reported that it is up.
+    if not getattr(pool, "_fileno_to_inq", True):
+        return "none of its processes has started"
+    if not state.app.amqp.queues.consume_from:  # see `sandbox_workers.admit`
+        return "it gave up its queue because student code cannot run here; its log says why"
+    return worker_loop.why_not_running()
+
+
 @beat_embedded_init.connect
 @worker_process_init.connect
 def end_with_the_worker(**kwargs: Any) -> None:
@@ -78,8 +98,14 @@ def end_with_the_worker(**kwargs: Any) -> None:
 
 
 @worker_process_init.connect
-def spare_the_collector(**kwargs: Any) -> None:
+def begin_to_work(**kwargs: Any) -> None:
+    """Connected on import: a process that is spawned, as on macOS, has no signal that its parent
+    connected later.
+    """
+    from labs.live import worker_loop
+
     collect_seldom()
+    worker_loop.start()
 
 
 @task_prerun.connect

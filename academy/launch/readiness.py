@@ -1,5 +1,5 @@
-"""Really ready: the web process answers 200 at /readyz, and each worker answers a ping through the
-broker.
+"""Really ready: the web process answers 200 at /readyz, and each worker says through the broker
+that it can compute (`academy.celery.why_not_ready`).
 """
 
 import http.client
@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 
+import psycopg
 from celery import Celery
 from kombu.exceptions import OperationalError
 
@@ -67,28 +68,52 @@ def host_header(host: str, port: int, environment: Mapping[str, str]) -> str:
     return allowed[0].lstrip(".")
 
 
-def workers(environment: Mapping[str, str], names: Sequence[str] = WORKERS) -> str:
+def workers(
+    environment: Mapping[str, str], names: Sequence[str] = WORKERS, optional: Sequence[str] = ()
+) -> str:
+    """Those in `optional` must answer, but need not be able to compute."""
     broker = for_celery(
         environment.get("REDIS_BROKER_URL") or in_database(environment["REDIS_URL"], 0)
     )
-    asked = {f"{name}@{socket.gethostname()}" for name in names}
+    asked = {f"{name}@{socket.gethostname()}": name for name in names}
     with Celery("launcher", broker=broker, set_as_current=False) as app:
         app.conf.broker_transport_options = {"socket_connect_timeout": 2}
         try:
-            replies = app.control.ping(destination=sorted(asked), timeout=1)
+            replies = app.control.broadcast(
+                "why_not_ready", destination=sorted(asked), reply=True, timeout=1
+            )
         except (OperationalError, OSError) as error:
             return f"the broker did not answer ({error})"
-    missing = asked - {name for reply in replies for name in reply}
-    return f"no answer from {', '.join(sorted(missing))}" if missing else ""
+    answers = {node: answer for reply in replies for node, answer in reply.items()}
+    if missing := asked.keys() - answers.keys():
+        return f"no answer from {', '.join(sorted(missing))}"
+    return "; ".join(
+        f"{node} is not ready: {answers[node]}"
+        for node, name in asked.items()
+        if answers[node] and name not in optional
+    )
+
+
+def database(environment: Mapping[str, str]) -> str:
+    """A worker reads every run and answer from there."""
+    if url := environment.get("DATABASE_URL"):
+        try:
+            psycopg.connect(url, connect_timeout=3).close()
+        except psycopg.OperationalError:
+            return "PostgreSQL does not answer"
+        except psycopg.ProgrammingError:  # a form of address that only django-environ reads
+            pass
+    return ""
 
 
 def main(names: list[str]) -> int:
     """`python -m academy.launch.readiness web` or the name of a worker: the health checks of
     containers.
     """
-    problem = (
-        readyz("127.0.0.1", 8000, os.environ) if names == ["web"] else workers(os.environ, names)
-    )
+    if names == ["web"]:
+        problem = readyz("127.0.0.1", 8000, os.environ)
+    else:
+        problem = workers(os.environ, names) or database(os.environ)
     if problem:
         complain(problem)
     return 1 if problem else 0

@@ -23,6 +23,7 @@ from labs import catalog
 T = TypeVar("T")
 ANSWER_S = 15
 LAB = "raft"
+SOUGHT_US = 11_000_000
 
 
 def prove(address: str, supervisor: Supervisor) -> None:
@@ -59,6 +60,8 @@ def prove_lab(browser: "Browser", supervisor: Supervisor, lab: str) -> None:
             lambda: exchange(socket, {"kind": "need", "until_us": 2_000_000}, "chunk"),
         )
         expect(bool(chunk.get("events")), "a chunk with events", chunk)
+        if lab == LAB:  # a moment that has not been computed is sought by a Celery task
+            step(supervisor, "a worker runs a task", lambda: seek(socket, SOUGHT_US))
 
 
 def step(supervisor: Supervisor, what: str, act: Callable[[], T]) -> T:
@@ -168,9 +171,19 @@ class Browser:
         )
 
 
+def seek(socket: ClientConnection, at_us: int) -> None:
+    chunk = exchange(socket, {"kind": "seek", "at_us": at_us}, "chunk")
+    while chunk["to_us"] <= at_us:  # asked for earlier
+        chunk = receive(socket, "chunk")
+
+
 def exchange(socket: ClientConnection, frame: dict, kind: str) -> dict:
     """Send one frame and read until one of this kind comes."""
     socket.send(json.dumps(frame))
+    return receive(socket, kind)
+
+
+def receive(socket: ClientConnection, kind: str) -> dict:
     deadline = time.monotonic() + ANSWER_S
     while True:
         try:

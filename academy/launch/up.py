@@ -185,7 +185,10 @@ def serve(running: Site, descriptor: int, application: str) -> None:
     if as_before:
         bring_up_to_date(running, steps_back=True)
     up_to_date.note(place, database)
-    readiness.wait_until(supervisor, "The workers", lambda: readiness.workers(environment))
+    # The site works without student code, and its pages say why it does not run.
+    readiness.wait_until(
+        supervisor, "The workers", lambda: readiness.workers(environment, optional=["sandbox"])
+    )
 
 
 def require_space(path: Path) -> None:

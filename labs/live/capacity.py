@@ -53,6 +53,9 @@ redis.call('ZREMRANGEBYSCORE', '{WORKERS}', '-inf', now - {SILENT_MS})
 redis.call('PEXPIRE', '{WORKERS}', {KEEP_MS})
 return 1 - new
 """)
+_ANNOUNCED = Script(
+    f"{NOW} return redis.call('ZRANGEBYSCORE', '{WORKERS}', now - {SILENT_MS}, '+inf')"
+)
 
 
 def kind_of(run: Run) -> str:
@@ -79,6 +82,11 @@ def announce(worker: str, costs: Costs) -> bool:
     known = _ANNOUNCE(args=[f"{machine()} {worker}", msgspec.json.encode(costs)])
     costs.clear()
     return bool(known)
+
+
+def announced() -> list[str]:
+    """The machine and name of each worker that announced itself within `SILENT_MS`."""
+    return [name.decode() for name in _ANNOUNCED()]
 
 
 @cache

@@ -9,14 +9,13 @@ from __future__ import annotations
 
 import gc
 import logging
+import os
 import secrets
 import signal
 import threading
 import time
-from typing import Any
 
 from celery import Celery
-from celery.signals import worker_process_init
 from django import db
 from django.conf import settings
 from redis.exceptions import RedisError
@@ -34,18 +33,36 @@ ANNOUNCE_SECONDS = 1
 RETRY_SECONDS = 0.1
 OBJECTS_BETWEEN = 500_000  # two garbage collections: more than the simulations in memory have
 AWAY = (RedisError, db.OperationalError, db.InterfaceError)
+WORKER_ID = "ACADEMY_LIVE_WORKER"  # an environment variable; the names of its loops begin with it
 
 
 def install(celery: Celery) -> None:
-    """Called in a starting worker, before it makes its processes."""
-    if QUEUES & set(celery.amqp.queues.consume_from):
-        worker_process_init.connect(_start)
+    """Called in a starting worker, before it makes its processes. It tells them through the
+    environment, because on macOS they are spawned and inherit nothing else.
+    """
+    serves = QUEUES & set(celery.amqp.queues.consume_from)
+    os.environ[WORKER_ID] = secrets.token_hex(4) if serves else ""
 
 
-def _start(**kwargs: Any) -> None:
-    gc.set_threshold(OBJECTS_BETWEEN, 2, 2)
-    signal.signal(signal.SIGALRM, signal.SIG_DFL)
-    threading.Thread(target=Loop().run, name="slices", daemon=True).start()
+def start() -> None:
+    """Called in each new process of a worker."""
+    if worker_id := os.environ.get(WORKER_ID):
+        gc.set_threshold(OBJECTS_BETWEEN, 2, 2)
+        signal.signal(signal.SIGALRM, signal.SIG_DFL)
+        loop = Loop()
+        loop.name = worker_id + loop.name
+        threading.Thread(target=loop.run, name="slices", daemon=True).start()
+
+
+def why_not_running() -> str:
+    """Asked in a worker's main process. Empty if one of its loops runs, or if it needs none."""
+    if not (worker_id := os.environ.get(WORKER_ID)):
+        return ""
+    try:
+        running = any(worker_id in name for name in capacity.announced())
+    except RedisError:
+        return "the Redis for chunks does not answer"
+    return "" if running else "none of its processes computes live runs"
 
 
 class Loop:
