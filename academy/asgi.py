@@ -3,6 +3,7 @@ any consumer is imported.
 """
 
 import gc
+import logging
 import os
 import sys
 from importlib import import_module
@@ -16,6 +17,7 @@ http = get_asgi_application()
 
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
+from academy import open_files  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.request_limits import BodyLimit, Turns  # noqa: E402
 from academy.websocket_origin import SameOrigin  # noqa: E402
@@ -28,6 +30,14 @@ application = ProtocolTypeRouter(
         "websocket": SameOrigin(who_connects(URLRouter([*websocket_urlpatterns, *lectures]))),
     }
 )
+
+if (limit := open_files.raise_limit()) < open_files.LOW:
+    logging.getLogger(__name__).warning(
+        "This process may open only %d files, which is enough for about %d students. Raise the "
+        "hard limit: `ulimit -Hn` in a shell, LimitNOFILE in a unit of systemd.",
+        limit,
+        limit // 2,
+    )
 
 # Pages are made by threads that compute; the loop that serves the sockets asks for the interpreter
 # so often.

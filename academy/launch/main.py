@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 from typing import NoReturn
 
+from academy import open_files
 from academy.launch.errors import LaunchError, Stopped
 from academy.launch.owner import work_as_owner
 from academy.launch.place import COMMAND, INSTALLED, OWN_FOLDERS, data_directory
@@ -42,6 +43,7 @@ def main(argv: list[str]) -> int:
     except LaunchError as error:
         complain(f"{COMMAND}: {error}")
         return 2
+    open_files.raise_limit()  # for the servers, and for the clients of `bench` and `drill`
     name, rest = (argv[1], argv[2:]) if len(argv) > 1 else ("help", [])
     if name in HELP and rest and rest[0] in OWN:
         name, rest = rest[0], ["--help"]

@@ -45,6 +45,9 @@ def listen(host: str, port: int) -> socket.socket:
         ) from None
     held = socket.socket(family, socket.SOCK_STREAM)
     held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    # Accepted connections inherit this. uvicorn takes a socket from `--fd` for a Unix socket and
+    # does not set it, so Nagle's algorithm would hold a body until its headers are acknowledged.
+    held.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     try:
         held.bind(address)
         held.listen(2048)
