@@ -22,10 +22,13 @@ ENV PATH=/opt/venv/bin:$PATH \
     ACADEMY_PYTHON=system \
     ACADEMY_LOCAL=/data \
     STATIC_ROOT=/app/staticfiles
-RUN useradd --system --uid 10001 --no-create-home academy \
-    && install -d -o academy -m 0700 /data \
-    && python -m compileall -q labs \
-    && SECRET_KEY=for-this-step-only python manage.py collectstatic --no-input --verbosity 0
+# /data comes last: once it exists, manage.py runs as its owner, who cannot write to /app.
+# chmod: COPY keeps the modes of a checkout that was made with a strict umask.
+RUN SECRET_KEY=for-this-step-only python manage.py collectstatic --no-input --verbosity 0 \
+    && python -m compileall -q academy labs lessons \
+    && chmod -R a+rX . \
+    && useradd --system --uid 10001 --no-create-home academy \
+    && install -d -o academy -m 0700 /data
 USER academy
 VOLUME /data
 EXPOSE 8000

@@ -4,8 +4,8 @@
 name: academy
 
 x-site: &site
-  build: .
   image: academy
+  pull_policy: never # `prepare` builds it
   restart: unless-stopped
   read_only: true
   tmpfs: [/tmp]
@@ -21,6 +21,9 @@ x-site: &site
     ALLOWED_HOSTS: ${ALLOWED_HOSTS:-localhost,127.0.0.1}
     CSRF_TRUSTED_ORIGINS: ${CSRF_TRUSTED_ORIGINS:-}
     HTTPS: ${HTTPS:-0}
+    HSTS_SECONDS: ${HSTS_SECONDS:-31536000}
+    HSTS_INCLUDE_SUBDOMAINS: ${HSTS_INCLUDE_SUBDOMAINS:-0}
+    HSTS_PRELOAD: ${HSTS_PRELOAD:-0}
     TRUSTED_PROXY_COUNT: ${TRUSTED_PROXY_COUNT:-0}
     FORWARDED_ALLOW_IPS: ${FORWARDED_ALLOW_IPS:-127.0.0.1}
     EMAIL_BACKEND: ${EMAIL_BACKEND:-django.core.mail.backends.dummy.EmailBackend}
@@ -38,6 +41,7 @@ x-site: &site
 services:
   prepare: # database and course as this version wants them; an upgrade backs up to the volume first
     <<: *site
+    build: . # here only: parallel builds of one tag can fail with "already exists"
     command: [python, manage.py, prepare, --without-static, --first-login]
     restart: "no"
     depends_on:

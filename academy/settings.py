@@ -18,6 +18,7 @@ from academy.site import logs
 from lessons.own_folders import lesson_folders
 
 BASE_DIR = ROOT
+YEAR_S = 365 * 24 * 3600
 env = environ.Env()
 
 
@@ -241,6 +242,8 @@ CELERY_BEAT_SCHEDULE = {
 }
 CELERY_WORKER_PREFETCH_MULTIPLIER = 1
 CELERY_WORKER_MAX_MEMORY_PER_CHILD = 400_000  # KiB
+# On macOS each process of a worker imports the site anew. Celery would kill it after 4 s.
+CELERY_WORKER_PROC_ALIVE_TIMEOUT = 90
 CELERY_WORKER_HIJACK_ROOT_LOGGER = False
 # players before a queue forms; 0: as many as the cores of the workers allow (docs/stream.md)
 LIVE_SEATS = env.int("LIVE_SEATS", 0)
@@ -381,11 +384,20 @@ X_FRAME_OPTIONS = "DENY"
 SECURE_REFERRER_POLICY = "same-origin"
 SESSION_COOKIE_HTTPONLY = True
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = SECURE_SSL_REDIRECT = HTTPS
-SECURE_HSTS_SECONDS = 31_536_000 if HTTPS else 0
-SECURE_HSTS_INCLUDE_SUBDOMAINS = SECURE_HSTS_PRELOAD = HTTPS
+SECURE_HSTS_SECONDS = env.int("HSTS_SECONDS", YEAR_S) if HTTPS else 0
+# These two affect other hosts and are slow to undo, so they are opt-in (docs/deployment.md).
+SECURE_HSTS_INCLUDE_SUBDOMAINS = HTTPS and env.bool("HSTS_INCLUDE_SUBDOMAINS", False)
+SECURE_HSTS_PRELOAD = HTTPS and env.bool("HSTS_PRELOAD", False)
+if SECURE_HSTS_PRELOAD and not (SECURE_HSTS_INCLUDE_SUBDOMAINS and SECURE_HSTS_SECONDS >= YEAR_S):
+    raise ImproperlyConfigured(
+        f"HSTS_PRELOAD=1 needs HSTS_INCLUDE_SUBDOMAINS=1 and HSTS_SECONDS of at least {YEAR_S}, "
+        "because the browsers' preload list accepts no other header."
+    )
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if HTTPS else None
 SILENCED_SYSTEM_CHECKS = (
-    ["security.W004", "security.W008", "security.W012", "security.W016"] if not HTTPS else []
+    ["security.W005", "security.W021"]
+    if HTTPS
+    else ["security.W004", "security.W008", "security.W012", "security.W016"]
 )
 
 UNFOLD = {

@@ -3,13 +3,19 @@ goes without an engine.
 """
 
 import json
+import os
 import re
+import runpy
 import shlex
+import stat
+import subprocess
+import sys
 from importlib.util import find_spec
 
 import pytest
 import yaml
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.core.management import get_commands
 
 from academy.launch import readiness, site_programs
@@ -180,3 +186,72 @@ def test_on_kubernetes_every_queue_has_workers_that_scale_by_metrics_that_exist(
         query = trigger["metadata"]["query"]
         assert "# TYPE {} gauge".format(*re.findall(r"academy_\w+", query)) in text
         assert all(f'queue="{name}"' in text for name in re.findall(r'["|](\w+)', query))
+
+
+def test_one_service_builds_the_image_and_the_others_wait_for_it():
+    services = {name: COMPOSE["services"][name] for name in SITE}
+    assert [name for name, service in services.items() if "build" in service] == ["prepare"]
+    del services["prepare"]
+    for service in services.values():
+        assert service["pull_policy"] == "never"
+        assert "prepare" in service["depends_on"]
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="an image is built as root")
+@pytest.mark.slow
+def test_the_last_step_of_the_image_collects_static_files_that_its_user_can_read(tmp_path):
+    """The step runs with /app and /data in a temporary directory, and makes no account."""
+    settings, step = re.findall(r"^(?:ENV|RUN) (.*)", DOCKERFILE.replace("\\\n", ""), re.M)[-2:]
+    (tmp_path / "app").mkdir()
+    script = f"""
+        useradd() {{ :; }}
+        python() {{ [ "$1" != manage.py ] || (cd {ROOT} && {sys.executable} "$@"); }}
+        export {re.sub("(?<==)/(?=app|data)", f"{tmp_path}/", settings)}
+        {step.replace(" /data", f" {tmp_path}/data").replace("-o academy", "-o 10001")}
+    """
+    ended = subprocess.run(
+        ["sh", "-ec", script],
+        env={"PATH": os.defpath},
+        cwd=tmp_path / "app",
+        capture_output=True,
+        text=True,
+    )
+    assert ended.returncode == 0, ended.stderr
+    assert (tmp_path / "app/staticfiles/staticfiles.json").stat().st_mode & stat.S_IROTH
+    assert (tmp_path / "data").stat().st_uid == 10001
+
+
+def hsts(client, settings, monkeypatch, **variables):
+    """The header of a site that was started with these variables."""
+    for name, value in variables.items():
+        monkeypatch.setenv(name, value)
+    for name, value in runpy.run_module("academy.settings").items():
+        if name.startswith("SECURE_HSTS"):
+            setattr(settings, name, value)
+    return client.get("/healthz", secure=True).headers.get("Strict-Transport-Security")
+
+
+@pytest.mark.filterwarnings("ignore:'academy.settings' found in sys.modules")
+@pytest.mark.parametrize(
+    ("variables", "header"),
+    [
+        ({"HSTS_PRELOAD": "1"}, None),
+        ({"HTTPS": "1"}, "max-age=31536000"),
+        ({"HTTPS": "1", "HSTS_SECONDS": "300"}, "max-age=300"),
+        ({"HTTPS": "1", "HSTS_INCLUDE_SUBDOMAINS": "1"}, "max-age=31536000; includeSubDomains"),
+        (
+            {"HTTPS": "1", "HSTS_INCLUDE_SUBDOMAINS": "1", "HSTS_PRELOAD": "1"},
+            "max-age=31536000; includeSubDomains; preload",
+        ),
+    ],
+)
+def test_hsts_covers_subdomains_and_asks_for_preloading_only_by_choice(
+    client, settings, monkeypatch, variables, header
+):
+    assert hsts(client, settings, monkeypatch, **variables) == header
+
+
+@pytest.mark.filterwarnings("ignore:'academy.settings' found in sys.modules")
+def test_preloading_without_subdomains_is_refused(client, settings, monkeypatch):
+    with pytest.raises(ImproperlyConfigured, match="HSTS_PRELOAD=1 needs HSTS_INCLUDE_SUBDOMAINS"):
+        hsts(client, settings, monkeypatch, HTTPS="1", HSTS_PRELOAD="1")
