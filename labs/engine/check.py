@@ -1,6 +1,6 @@
 """`python -m labs.engine.check FILE --model register|kv`: is a history linearizable?
 
-FILE holds JSON lines (see `labs.engine.histories.reading`; `-` is standard input). Prints
+FILE holds JSON or EDN (see `labs.engine.histories.reading`; `-` is standard input). Prints
 `linearizable` (exit 0), `not linearizable` with the smallest offending key and operations (exit 1),
 or `unknown` when the budget ran out or there was nothing to judge (exit 2). A file that cannot be
 read is told with its line and the reason (exit 3).
@@ -8,8 +8,9 @@ read is told with its line and the reason (exit 3).
 `--consistency NAME` asks for another guarantee of the same history: sequential, causal,
 read-your-writes and so on, with the same exits: it prints NAME, `not NAME` or `unknown`, and why.
 exactly-once, order and mutual-exclusion look at effects and take lines of another form (see
-`labs.engine.histories.rows`), without a model. serializable takes whole transactions (see
-`labs.engine.histories.transactions`), also without a model, and prints the cycle that it finds.
+`labs.engine.histories.rows`), without a model. serializable, snapshot-isolation and the other
+isolation levels take whole transactions (see `labs.engine.histories.transactions`), also without a
+model, and print the cycle that they find.
 
 The method and its sources are told in `labs.engine.histories.linearizability` and its neighbours.
 Rules of a history (`info`, failed cas, missing keys) are told in `labs.engine.histories.history`.
@@ -69,7 +70,7 @@ def parse(argv: list[str] | None) -> argparse.Namespace:
         description="Check a history for linearizability, or for another guarantee.",
     )
     parser.add_argument(
-        "file", help="the history as JSON lines or one JSON array; - reads standard input"
+        "file", help="the history as JSON lines, a JSON array or EDN; - reads standard input"
     )
     parser.add_argument(
         "--model",

@@ -105,15 +105,6 @@ def test_of_an_array_the_entry_is_named(run):
     )
 
 
-def test_what_jepsen_and_maelstrom_write_is_named(run):
-    code, out, err = run(b"\n{:process 0, :type :invoke, :f :read, :value nil}\n")
-    assert (code, out) == (3, "")
-    assert err.startswith(
-        "FILE, line 2: this is EDN, as Jepsen and Maelstrom write it; expected JSON, one object a "
-        "line"
-    )
-
-
 def test_blank_lines_and_further_fields_are_passed_over(run):
     assert run(["", {**WRITE, "time": 3, "index": 0}, "  ", WRITTEN, ""])[0] == 0
 

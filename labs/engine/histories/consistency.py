@@ -12,6 +12,7 @@ from labs.engine.events import Event
 from labs.engine.histories import (
     causal,
     exactly_once,
+    isolation,
     key_order,
     mutual_exclusion,
     sequential,
@@ -134,6 +135,18 @@ CHECKERS: Final = {
             check=serializability.check,
             satisfied="transactions, as if one ran after another",
             transactions=True,
+        ),
+        *(
+            Checker(
+                name=level,
+                title=level.replace("-", " ").capitalize(),
+                failure="Transactions with an anomaly that this level forbids",
+                check=isolation.checker(level),
+                satisfied="transactions, without an anomaly that this level forbids",
+                transactions=True,
+            )
+            for level in isolation.LEVELS
+            if level != serializability.NAME
         ),
     )
 }

@@ -18,7 +18,7 @@ from labs.engine.histories import serializability as serial
 from labs.engine.histories.budget import Budget
 from labs.engine.histories.cycles import Dependency, Kind, find_cycle
 from labs.engine.histories.dependencies import Versions
-from labs.engine.histories.history import Operation
+from labs.engine.histories.history import HistoryError, Operation
 from labs.engine.histories.order import Meter
 from labs.engine.histories.precedence import successions
 from labs.engine.histories.verdict import Verdict
@@ -57,6 +57,9 @@ def in_order(order: Kind, versions: Versions, edges: list[Dependency]) -> Verdic
     """
     if verdict := serial.refute(versions, edges):
         return verdict
+    for one in versions.transactions:
+        if one.completed == one.invoked:
+            raise HistoryError(one.invoked, "this level needs the invoke of every transaction")
     pairs = successions(versions.transactions, versions.committed, order)
     edges = edges + [Dependency(earlier, later, order, "") for earlier, later in pairs]
     for heads in versions.blind.values():
@@ -79,6 +82,10 @@ LEVELS: Final = {
     "strong-session-serializable": Level(partial(in_order, "process")),
     "strict-serializable": Level(partial(in_order, "realtime")),
 }
+
+
+def checker(level: str) -> Callable[[Iterable[Operation], Budget | None], Verdict]:
+    return lambda transactions, budget: check(transactions, level, budget)
 
 
 def check(transactions: Iterable[Operation], level: str, budget: Budget | None = None) -> Verdict:

@@ -6,19 +6,24 @@ Blank lines and further fields (`time`, `index`, `error`) are passed over. A com
 takes a history without one as one register whose key is null, and one with several keys as several
 registers.
 
+Jepsen's histories are read as they are. The lines of its nemesis are skipped, and a line without
+`key` may have the value `[key, value]`, as `jepsen.independent` writes it.
+
 `entries` makes such lines of a file as people have it: with a byte order mark, in UTF-16 or UTF-32,
-with any line ends, or as one JSON array.
+with any line ends, as one JSON array, or in EDN.
 """
 
 from __future__ import annotations
 
 import codecs
 import json
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import chain
 from typing import Any, BinaryIO, Final, NoReturn
 
+from labs.engine.histories import edn
 from labs.engine.histories.history import (
     HistoryError,
     Operation,
@@ -30,8 +35,8 @@ from labs.engine.histories.history import (
 
 TYPES = ("invoke", "ok", "fail", "info")
 COMPLETIONS: dict[str, Outcome] = {"ok": "ok", "fail": "fail", "info": "info"}
-EXAMPLE: Final = '{"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}'
-EDN: Final = (b"{:", b"[{:", b"#jepsen")
+EDN: Final = re.compile(rb"[\s\[{]*(?:[:;(]|#\S)")
+NEMESIS: Final = "nemesis"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,8 +50,8 @@ class Entries:
 
 
 def entries(file: BinaryIO) -> Entries:
-    """Reads on as the lines are taken, where the file allows it. Raises HistoryError for what is no
-    JSON at all.
+    """Reads on as the lines are taken, where the file allows it. Raises HistoryError for what is
+    neither JSON nor EDN.
     """
     first = file.readline()
     encoding = json.detect_encoding(first)
@@ -67,33 +72,42 @@ def entries(file: BinaryIO) -> Entries:
 
 
 def told_apart(lines: Iterable[bytes]) -> Entries:
-    """JSON lines as they are, an array as lines. What Jepsen and Maelstrom write is named."""
-    lines, blank = iter(lines), []
+    """JSON lines as they are; an array or EDN as lines."""
+    lines, head = iter(lines), []
     for line in lines:
-        start = line.lstrip()
-        if not start:
-            blank.append(b"\n")
-            continue
-        if start.startswith(EDN):
-            expected = f"JSON, one object a line, such as {EXAMPLE}"
-            raise HistoryError(
-                len(blank) + 1,
-                f"this is EDN, as Jepsen and Maelstrom write it; expected {expected}",
-            )
-        if start.startswith(b"["):
-            return of_array(b"\n" * len(blank) + line + b"".join(lines))
-        return Entries(chain(blank, [line], lines))
-    return Entries(blank)
+        head.append(line.rstrip(b"\r\n") + b"\n")
+        if line.strip(b"[{ \t\r\n"):  # the first name or comment tells the format
+            break
+    start = b"".join(head)
+    is_edn = EDN.match(start)
+    if not is_edn and not start.lstrip().startswith(b"["):
+        return Entries(chain(head, lines))
+    data = start + b"\n".join(line.rstrip(b"\r\n") for line in lines)
+    return of_edn(data) if is_edn else of_array(data)
+
+
+def text_of(data: bytes) -> str:
+    try:
+        return data.decode()
+    except UnicodeDecodeError as error:
+        raise HistoryError(
+            data.count(b"\n", 0, error.start) + 1, f"not UTF-8: {error.reason}"
+        ) from error
+
+
+def of_edn(data: bytes) -> Entries:
+    """Each operation keeps the number of its line, unless two share a line."""
+    found = [(line, json.dumps(entry).encode()) for line, entry in edn.operations(text_of(data))]
+    by_line = dict(found)
+    if len(by_line) < len(found):
+        return Entries([entry for _, entry in found], "entry")
+    return Entries([by_line.get(line + 1, b"\n") for line in range(max(by_line, default=0))])
 
 
 def of_array(data: bytes) -> Entries:
     """Each entry of the array on a line of its own."""
     try:
-        found = json.loads(data, parse_constant=refuse_constant)
-    except UnicodeDecodeError as error:
-        raise HistoryError(
-            data.count(b"\n", 0, error.start) + 1, f"not UTF-8: {error.reason}"
-        ) from error
+        found = json.loads(text_of(data), parse_constant=refuse_constant)
     except json.JSONDecodeError as error:
         raise HistoryError(
             error.lineno, f"not JSON: {error.msg} at column {error.colno}"
@@ -108,10 +122,28 @@ def read_history(lines: Iterable[bytes], model: str) -> list[Operation]:
     should be.
     """
     pairing = Pairing()
-    for number, line in enumerate(lines, start=1):
-        if not line.isspace():
-            take(number, fields(number, line), model, pairing)
+    for number, entry in of_clients(lines):
+        take(number, with_key(checked(number, entry)), model, pairing)
     return pairing.operations()
+
+
+def of_clients(lines: Iterable[bytes]) -> Iterator[tuple[int, dict[str, Any]]]:
+    """The objects with their line numbers, without those of the nemesis."""
+    for number, line in enumerate(lines, start=1):
+        if line.strip():
+            entry = decoded(number, line)
+            if entry.get("process") != NEMESIS:
+                yield number, entry
+
+
+def with_key(entry: dict[str, Any]) -> dict[str, Any]:
+    """Takes the key out of a value `[key, value]`, which for a cas is `[key, [from, to]]`."""
+    if "key" in entry or entry["type"] in ("fail", "info"):
+        return entry
+    match entry["f"], entry.get("value"):
+        case ("cas", [key, list() as value]) | ("read" | "write", [key, value]) if is_scalar(key):
+            return entry | {"key": key, "value": value}
+    return entry
 
 
 def take(number: int, entry: dict[str, Any], model: str, pairing: Pairing) -> None:
@@ -142,9 +174,8 @@ def take(number: int, entry: dict[str, Any], model: str, pairing: Pairing) -> No
     pairing.complete(process, number, COMPLETIONS[entry["type"]], entry.get("value"))
 
 
-def fields(number: int, line: bytes) -> dict[str, Any]:
-    """The line as an object whose `process`, `type`, `f` and `key` are of the right kind."""
-    entry = decoded(number, line)
+def checked(number: int, entry: dict[str, Any]) -> dict[str, Any]:
+    """The entry, if its `process`, `type`, `f` and `key` are of the right kind."""
     for name in ("process", "type", "f"):
         if name not in entry:
             raise HistoryError(number, f"{name} is missing")

@@ -24,7 +24,7 @@ import msgspec
 
 from labs.engine.events import Event, NoteEvent, OperationEvent
 from labs.engine.histories.history import HistoryError, encoded, is_scalar
-from labs.engine.histories.reading import decoded
+from labs.engine.histories.reading import of_clients
 
 OPERATIONS: Final = ("invoke", "ok", "fail", "info")
 LOCKS: Final = ("acquire", "release", "refused")
@@ -95,11 +95,10 @@ def read_rows(lines: Iterable[bytes], wants: Wants) -> list[Row]:
     should be.
     """
     calls, found = Calls(), []
-    for number, line in enumerate(lines, start=1):
-        if not line.isspace():
-            row = wants.check(row_of(number, decoded(number, line)))
-            calls.take(row)
-            found.append(row)
+    for number, entry in of_clients(lines):
+        row = wants.check(row_of(number, entry))
+        calls.take(row)
+        found.append(row)
     return found
 
 

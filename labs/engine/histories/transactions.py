@@ -8,6 +8,9 @@
 The steps of a completion replace those of its invoke. An invoke may have null instead of steps,
 since a program often decides what it writes after it has read. Only the reads of an `ok`
 transaction count. The other rules are those of `history`.
+
+Files are read as Elle reads them: a line with steps may have any `f` or none, and a history may
+consist of completions alone.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ from labs.engine.histories.history import (
     from_events,
     is_scalar,
 )
-from labs.engine.histories.reading import fields, take
+from labs.engine.histories.reading import checked, of_clients, take
 
 TXN: Final = "txn"
 STEPS: Final = (
@@ -76,10 +79,19 @@ class TransactionPairing(Pairing):
 def read_transactions(lines: Iterable[bytes]) -> list[Operation]:
     """Positions are line numbers, from 1. Raises HistoryError with the first wrong line."""
     pairing = TransactionPairing()
-    for number, line in enumerate(lines, start=1):
-        if line.strip():
-            take(number, fields(number, line), "register", pairing)
+    found = [(number, checked(number, as_txn(entry))) for number, entry in of_clients(lines)]
+    has_invokes = any(entry["type"] == "invoke" for _, entry in found)
+    for number, entry in found:
+        if not has_invokes:
+            take(number, entry | {"type": "invoke"}, "register", pairing)
+        take(number, entry, "register", pairing)
     return pairing.operations()
+
+
+def as_txn(entry: dict[str, Any]) -> dict[str, Any]:
+    steps = entry.get("value")
+    has_steps = is_list(steps) and all(map(is_list, steps))
+    return entry | {"f": TXN} if has_steps or entry.get("f") is None else entry
 
 
 def transactions_from_events(events: Iterable[Event]) -> list[Operation]:
