@@ -6,6 +6,7 @@ import shlex
 import signal
 import subprocess
 import sys
+import urllib.request
 from pathlib import Path
 
 import pytest
@@ -146,6 +147,12 @@ def test_a_signal_ends_the_nodes_and_their_children(tmp_path, number):
     [
         ("", "./absent cannot be started"),
         ("--nodes 0", "from 1 to 100"),
+        ("--nodes n1,n1", "cannot be called 'n1'"),
+        ("--nodes c1", "cannot be called 'c1'"),
+        ("--nodes lin-kv", "cannot be called 'lin-kv'"),
+        ("--nodes ../n1", "cannot be called '../n1'"),
+        ("--nodes-file absent", "cannot read the names"),
+        ("--rate -1", "expected a number"),
         ("--rate nan", "expected a number"),
         ("--concurrency many", "as in 10 or 2n"),
         ("--consistency-models serializable,best", "one of read-uncommitted"),
@@ -161,6 +168,53 @@ def test_the_spellings_of_maelstrom_are_taken():
     line = "test -w kafka --bin x --node-count 2 --concurrency 2n --availability total"
     options = read_options(line.split(), "")
     assert (options.nodes, options.concurrency, options.availability) == (["n0", "n1"], 4, 1)
+
+
+@pytest.mark.parametrize(
+    ("flags", "field", "value"),
+    [
+        ("--nodes n1", "nodes", ["n1"]),
+        ("--nodes a,b -n c --node d", "nodes", ["a", "b", "c", "d"]),
+        ("--nodes a,b --node-count 1", "nodes", ["n0"]),
+        ("--nemesis partition,partition", "nemesis", "partition"),
+        ("", "workload", "lin-kv"),
+        ("\u2013w echo", "workload", "echo"),
+        ("\u2013availability total", "availability", 1),
+        ("\u2013-availability total", "availability", 1),
+        ("\u2014time\u2011limit=7", "time_limit_s", 7),
+        ("-- \u2013own", "command", ["x", "\u2013own"]),
+    ],
+)
+def test_options_are_read_as_maelstrom_reads_them_or_as_they_were_typed(flags, field, value):
+    assert getattr(read_options(f"test --bin x {flags}".split(), ""), field) == value
+
+
+def test_named_nodes_run_without_load(run):
+    code, text = run(f"{NODES} Echo", "--nodes n1,east --rate 0 --time-limit 0.001")
+    assert (code, text.splitlines()[-1]) == (2, "unknown: With --rate 0 there is nothing to judge.")
+    assert '"node_ids":["n1","east"]' in Path("store/latest/node-logs/east.log").read_text()
+
+
+@pytest.mark.parametrize(
+    ("node", "flags", "code", "seeds"),
+    [("Echo", "", 0, [1, 2, 3]), ("LocalIds", "-w unique-ids --nodes 2", 1, [1])],
+)
+def test_a_test_is_repeated_while_it_holds(run, node, flags, code, seeds):
+    assert run(f"{NODES} {node}", f"--test-count 3 {flags}")[0] == code
+    results = sorted(Path("store").glob("*/2*/results.json"))
+    assert [json.loads(one.read_text())["seed"] for one in results] == seeds
+
+
+def test_serve_shows_the_store_on_loopback(tmp_path):
+    (tmp_path / "n0.log").write_text("elected")
+    command = [sys.executable, "-m", "labs.sandbox", "maelstrom", "serve", "--port", "0"]
+    with subprocess.Popen([*command, "--store", tmp_path], cwd=ROOT, stdout=subprocess.PIPE) as web:
+        try:
+            port = int(web.stdout.readline().split(b"http://127.0.0.1:")[1].split(b"/")[0])
+            with urllib.request.urlopen(f"http://127.0.0.1:{port}/n0.log") as page:
+                assert (page.read(), page.headers.get_content_type()) == (b"elected", "text/plain")
+        finally:
+            web.terminate()
 
 
 def test_the_academy_command_has_it_and_says_whose_rights_it_uses(capsys):

@@ -2,11 +2,13 @@
 
 import argparse
 import os
+import re
 import secrets
 import shlex
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
+from random import Random
 from typing import Any, Final, NamedTuple, NoReturn
 
 from labs.engine.histories.isolation import LEVELS
@@ -14,6 +16,7 @@ from labs.sandbox.maelstrom import limits
 from labs.sandbox.maelstrom.errors import Unusable
 from labs.sandbox.maelstrom.network import DISTRIBUTIONS
 from labs.sandbox.maelstrom.options import Options
+from labs.sandbox.maelstrom.services import services
 from labs.sandbox.maelstrom.workloads import WORKLOADS
 from labs.sandbox.maelstrom.workloads.topologies import TOPOLOGIES
 
@@ -28,6 +31,10 @@ EPILOG: Final = (
 )
 # Without predicates, which the workloads do not have, repeatable read is serializability.
 SYNONYMS: Final = {"strong-serializable": "strict-serializable", "repeatable-read": "serializable"}
+# Web pages and word processors turn the hyphens of an option into dashes or minus signs.
+PASTED: Final = re.compile(r"-?[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]?([a-z][^=]*)")
+DASH: Final = re.compile(r"[\u2010-\u2015\u2212]")
+NODES_DEFAULT: Final = 5
 
 
 def number(kind: Callable[[str], float], least: float, most: int) -> Callable[[str], float]:
@@ -52,6 +59,33 @@ def one_of(*names: str) -> Callable[[str], str]:
 
 def models(text: str) -> list[str]:
     return [one_of(*LEVELS)(SYNONYMS.get(name, name)) for name in map(str.strip, text.split(","))]
+
+
+def numbered(text: str) -> list[str]:
+    return [f"n{place}" for place in range(int(number(int, 1, limits.NODES_MAX)(text)))]
+
+
+def named(text: str) -> list[str]:
+    """Names between commas, or the number of nodes."""
+    if re.fullmatch(r"[-+.\d]*", text):
+        return numbered(text)
+    return [name.strip() for name in text.split(",") if name.strip()]
+
+
+def listed(path: str) -> list[str]:
+    try:
+        return Path(path).read_text(encoding="utf-8-sig").split()
+    except (OSError, ValueError) as error:
+        raise argparse.ArgumentTypeError(f"cannot read the names: {error}") from None
+
+
+def rate(text: str) -> float:
+    return 0 if re.fullmatch(r"0+\.?0*", text) else number(float, 0.001, 10**6)(text)
+
+
+def faults(text: str) -> str:
+    [*_, last] = (one_of("partition")(name.strip()) for name in text.split(","))
+    return last
 
 
 def share(text: str) -> float:
@@ -81,9 +115,11 @@ WAIT: Final = number(float, 0, 86_400)
 COUNT: Final = number(int, 1, 10_000)
 FLAGS: Final = {
     "load": [
-        Flag("--node-count --nodes N", number(int, 1, limits.NODES_MAX), 5, "nodes to start"),
+        Flag("--node-count N", numbered, None, f"nodes to start (default: {NODES_DEFAULT})"),
+        Flag("--nodes A,B", named, None, "their names, or their number"),
+        Flag("--nodes-file FILE", listed, None, "their names, one in each line"),
         Flag("--concurrency N", str, "1n", "clients; 2n means two for each node"),
-        Flag("--rate R", number(float, 0.001, 10**6), 5, "operations a second, of all clients"),
+        Flag("--rate R", rate, 5, "operations a second, of all clients; 0 for none"),
         Flag("--time-limit S", SECONDS, 60, "seconds of load", "time_limit_s"),
         Flag(
             "--operations N",
@@ -92,11 +128,12 @@ FLAGS: Final = {
             "end the load after so many",
         ),
         Flag("--seed N", int, None, "repeat the random choices of an earlier test"),
+        Flag("--test-count N", COUNT, 1, "repeat the test while it holds"),
     ],
     "network": [
         Flag("--latency MS", WAIT, 0, "mean delay between servers", "latency_ms"),
         Flag("--latency-dist NAME", one_of(*DISTRIBUTIONS), "constant", ", ".join(DISTRIBUTIONS)),
-        Flag("--nemesis partition", one_of("partition"), None, "cut and heal the network in turns"),
+        Flag("--nemesis partition", faults, None, "cut and heal the network in turns"),
         Flag("--nemesis-interval S", SECONDS, 10, "mean length of a turn", "nemesis_interval_s"),
     ],
     "workloads": [
@@ -132,10 +169,12 @@ class Parser(argparse.ArgumentParser):
 
 def parser(command: str) -> Parser:
     usage = "%(prog)s [test] --bin CMD --workload W [options] [-- arguments of CMD]"
+    usage += "\n       %(prog)s serve [--port N] [--store FOLDER]"
     made = Parser(prog=command, usage=usage, description=DESCRIPTION, epilog=EPILOG)
     add = made.add_argument
     add("--bin", metavar="CMD", type=program, required=True, help='a file, or "python3 node.py"')
-    add("-w", "--workload", metavar="W", choices=WORKLOADS, required=True, help="%(choices)s")
+    add("-w", "--workload", metavar="W", choices=WORKLOADS, default="lin-kv", help="%(choices)s")
+    add("-n", "--node", metavar="NAME", action="append", default=[], help="one more node")
     groups = {title: made.add_argument_group(title) for title in FLAGS}
     for title, flags in FLAGS.items():
         for spelling, read, default, text, field in flags:
@@ -160,13 +199,40 @@ def client_count(text: str, node_count: int) -> int:
     )
 
 
+def node_names(given: dict[str, Any]) -> list[str]:
+    """Takes the options that name nodes out of `given`. As in Maelstrom, --node-count wins."""
+    names = [name for flag in ("nodes_file", "nodes", "node") for name in given.pop(flag) or ()]
+    names = given.pop("node_count") or names or numbered(str(NODES_DEFAULT))
+    taken = set(services(Random(0)))  # noqa: S311
+    for name in names[: limits.NODES_MAX]:
+        # A name is also that of a log file.
+        if name in taken or not re.fullmatch(r"(?!c\d+\Z)\w[\w.-]{0,99}", name):
+            raise Unusable(
+                f"A node cannot be called {name[:100]!r}. Each needs a name of letters and digits "
+                "that no other node, client (c1) or service has."
+            )
+        taken.add(name)
+    if len(names) > limits.NODES_MAX:
+        raise Unusable(f"A test has at most {limits.NODES_MAX} nodes; got {len(names)}.")
+    return names
+
+
+def retyped(word: str) -> str:
+    """An option that was pasted with a dash, as it would have been typed."""
+    if not (pasted := PASTED.match(word)):
+        return word
+    name = DASH.sub("-", pasted[1])
+    return ("-" if len(name) == 1 else "--") + name + word[pasted.end() :]
+
+
 def read_options(arguments: list[str], command: str) -> Options:
     """Raises Unusable."""
     start = 1 if arguments[:1] == ["test"] else 0
     end = arguments.index("--") if "--" in arguments else len(arguments)
-    given = vars(parser(command).parse_args(arguments[start:end]))
+    given = vars(parser(command).parse_args(list(map(retyped, arguments[start:end]))))
+    given["nodes"] = node_names(given)
     given["command"] = given.pop("bin") + arguments[end + 1 :]
-    given["concurrency"] = client_count(given["concurrency"], given["node_count"])
+    given["concurrency"] = client_count(given["concurrency"], len(given["nodes"]))
     given["timeout_s"] = given["timeout_s"] or max(5, 10 * given["latency_ms"] / 1000)
     if given["seed"] is None:
         given["seed"] = secrets.randbelow(10**6)

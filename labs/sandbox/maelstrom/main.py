@@ -3,6 +3,7 @@
 import asyncio
 import signal
 import sys
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -15,6 +16,7 @@ from labs.sandbox.maelstrom.errors import Unusable
 from labs.sandbox.maelstrom.options import Options
 from labs.sandbox.maelstrom.report import report
 from labs.sandbox.maelstrom.results import results_of
+from labs.sandbox.maelstrom.serving import serve
 from labs.sandbox.maelstrom.trial import Trial
 
 EXITS: Final = {"holds": 0, "violated": 1, "unknown": 2}
@@ -29,13 +31,21 @@ class Stopped(Exception):
 def main(arguments: list[str], command: str) -> int:
     """`command` is what the user typed before the arguments. Returns the exit code."""
     try:
-        return examine(read_options(arguments, command))
+        if arguments[:1] == ["serve"]:
+            return serve(arguments[1:], command)
+        return repeat(read_options(arguments, command))
     except (Unusable, OSError) as cause:
         print(f"{command}: {cause}", file=sys.stderr)
         return EXIT_UNUSABLE
     except (Stopped, KeyboardInterrupt) as stop:
         print("\nThe test and its nodes were stopped. There is no verdict.", file=sys.stderr)
         return 128 + (stop.number if isinstance(stop, Stopped) else signal.SIGINT)
+
+
+def repeat(options: Options) -> int:
+    """Each test has the next seed. As in Maelstrom, the first that does not hold is the last."""
+    seeds = range(options.seed, options.seed + options.test_count)
+    return next(filter(None, (examine(replace(options, seed=seed)) for seed in seeds)), 0)
 
 
 def examine(options: Options) -> int:

@@ -2,6 +2,7 @@
 
 import asyncio
 from itertools import permutations
+from math import inf
 from typing import NamedTuple
 
 from labs.sandbox.maelstrom.network import Network
@@ -32,11 +33,11 @@ def ring(nodes: list[str]) -> Partition:
 async def partition(network: Network) -> None:
     """Runs until it is cancelled, and leaves the network whole. A short test gets a cut too."""
     options, console = network.options, network.console
-    dice, nodes, interval_s = options.dice("nemesis"), options.nodes, options.nemesis_interval_s
+    dice, nodes, interval_s = options.dice("nemesis"), [*options.nodes], options.nemesis_interval_s
     if len(nodes) == 1:
         console.warn("A single node cannot be partitioned.")
         return
-    load_s = min(options.time_limit_s, options.operations / options.rate)
+    load_s = min(options.time_limit_s, options.operations / options.rate if options.rate else inf)
     await asyncio.sleep(min(interval_s, load_s / 3) * dice.uniform(0.5, 1.5))
     while True:
         dice.shuffle(nodes)

@@ -9,12 +9,13 @@ from random import Random
 class Options:
     command: list[str]
     workload: str
-    node_count: int
+    nodes: list[str]
     concurrency: int
     rate: float
     time_limit_s: float
     operations: int
     seed: int
+    test_count: int
     latency_ms: float
     latency_dist: str
     nemesis: str | None
@@ -37,8 +38,8 @@ class Options:
     log_net_recv: bool
 
     @property
-    def nodes(self) -> list[str]:
-        return [f"n{number}" for number in range(self.node_count)]
+    def node_count(self) -> int:
+        return len(self.nodes)
 
     def dice(self, purpose: str) -> Random:
         """Each purpose has its own numbers, so the traffic does not change the partitions."""

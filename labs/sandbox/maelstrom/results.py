@@ -75,7 +75,8 @@ def findings(trial: Trial) -> Iterator[Finding]:
     if trial.failure:
         yield unknown(str(trial.failure))
     if not calls:
-        yield unknown("The time ended before the first request. Raise --time-limit.")
+        early = "The time ended before the first request. Raise --time-limit."
+        yield unknown(early if trial.options.rate else "With --rate 0 there is nothing to judge.")
         return
     for f, some in by_type(calls).items():
         if not any(map(workload.served, some)):

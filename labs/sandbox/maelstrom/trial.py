@@ -90,8 +90,11 @@ class Trial:
             beside = [group.create_task(self._show_progress())]
             if self.options.nemesis:
                 beside.append(group.create_task(nemesis.partition(self.network)))
-            turns = self._turns()
-            await together(self._work(c, turns) for c in self._clients(self.options.concurrency))
+            if self.options.rate:
+                turns, clients = self._turns(), self._clients(self.options.concurrency)
+                await together(self._work(client, turns) for client in clients)
+            else:
+                await asyncio.sleep(self.options.time_limit_s)
             for task in beside:
                 task.cancel()
 
