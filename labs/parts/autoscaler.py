@@ -2,14 +2,17 @@
 
 - The number is ceil(replicas x value / target). Within a tolerance around the target it stays.
 - With several signals the largest number counts.
-- Replicas that start have no value yet. They count as idle when more are needed, or each look
-  would ask for the same replicas once more.
+- Replicas without metrics, such as those that are still starting, dampen every change. They count
+  as idle for a scale-up and as being at the target for a scale-down. If that reverses the
+  direction or lands within the tolerance, the number stays.
+- One step at most doubles the number or adds four replicas, whichever is more. Kubernetes allows
+  this every 15 seconds, which is also how often it evaluates the rule.
 - Stabilisation: the number falls only to the largest that was asked for within the window. So a
   short pause in the load stops nothing.
 - Cooldown: after a change the number stays for a while. Other autoscalers have this rule in place
   of a window.
 
-Source: Kubernetes, "Horizontal Pod Autoscaling", algorithm details, 2025.
+Source: Kubernetes, "Horizontal Pod Autoscaling", algorithm details and default behavior, 2025.
 """
 
 from __future__ import annotations
@@ -20,6 +23,7 @@ import msgspec
 
 BUSY, REQUESTS, WAITING = "busy_percent", "requests_per_s", "waiting"
 SIGNALS = (BUSY, REQUESTS, WAITING)
+STEP_TIMES, STEP_REPLICAS = 2, 4  # the two limits of a scale-up step; the larger one counts
 
 
 class Scaler(msgspec.Struct, frozen=True, kw_only=True):
@@ -46,13 +50,17 @@ class Asked(msgspec.Struct, frozen=True, array_like=True):
 
 def desired(replicas: int, ready: int, total: int, target: int, tolerance_percent: int = 10) -> int:
     """How many replicas bring the mean value to the target. `total` is the sum of the values of
-    those that are ready; `replicas` counts those that start as well.
+    the `ready` ones, which have metrics; `replicas` counts the others as well.
     """
     if not ready or _near(total, ready * target, tolerance_percent):
         return replicas
-    if total > ready * target and total <= replicas * target * (100 + tolerance_percent) // 100:
-        return replicas  # those that start will be enough
-    return max(1, -(-total // target))
+    missing, rises = max(0, replicas - ready), total > ready * target
+    if not rises:
+        total += missing * target
+    if _near(total, (ready + missing) * target, tolerance_percent):
+        return replicas
+    number = max(1, -(-total // target))
+    return max(number, replicas) if rises else min(number, replicas)
 
 
 def _near(value: int, wanted: int, tolerance_percent: int) -> bool:
@@ -71,7 +79,8 @@ def recommend(scaler: Scaler, replicas: int, ready: int, totals: Iterable[int]) 
     ]
     if not asked:
         return replicas
-    return min(max(max(asked), scaler.least), max(scaler.least, scaler.most))
+    step = min(max(asked), max(replicas * STEP_TIMES, replicas + STEP_REPLICAS))
+    return max(scaler.least, min(step, scaler.most))
 
 
 def stabilised(replicas: int, asked: Iterable[Asked]) -> int:

@@ -6,6 +6,9 @@ next one meanwhile.
 
 At every look: arrived = served + refused + failed + under way. What a box drops is counted by
 reason.
+
+Utilisation is the number of taken workers, integrated over time. It therefore obeys the utilisation
+law (throughput x holding time / workers) even when one request outlasts many looks.
 """
 
 from __future__ import annotations
@@ -93,7 +96,9 @@ class Box(Calling):
         served: int = 0
         refused: int = 0
         failed: int = 0
-        busy_us: int = 0
+        busy_us: int = 0  # worker time from `looked_us` to `counted_us`
+        counted_us: int = 0
+        looked_us: int = 0
         queue_most: int = 0
         told: tuple[int, int, int, int, str] = (0, 0, 0, 0, "")
         before: tuple[int, int] = (0, 0)  # arrived and served at the last look
@@ -119,6 +124,7 @@ class Box(Calling):
 
     def on_start(self, ctx: Context) -> None:
         super().on_start(ctx)
+        self.memory.counted_us = self.memory.looked_us = ctx.monotonic_us
         if ctx.monotonic_us:  # at the beginning of a run all is warm
             self.memory.cold_until_us = ctx.monotonic_us + self.config.cold_us
         ctx.set_timer("look", LOOK_US)
@@ -145,11 +151,11 @@ class Box(Calling):
                     break
             # `begin`, for a job that has not waited
             memory.jobs[id] = Job(src, request, now_us, 0, worker, 0, 0, OK, "")
+            self.count_busy(now_us)
             busy[worker] = id
             took_us = self.takes_us(request, ctx)
             if memory.cold_until_us > now_us:
                 took_us *= COLD_TIMES
-            memory.busy_us += took_us
             ctx.set_timer(worker, took_us)
         elif len(memory.station.queue) < self.queue_max():
             memory.jobs[id] = Job(src, request, now_us)
@@ -188,11 +194,11 @@ class Box(Calling):
         if now_us != job.came_us:
             job.waited_us = now_us - job.came_us
         job.worker = worker
+        self.count_busy(now_us)
         memory.station.busy[worker] = id
         took_us = self.takes_us(job.request, ctx)
         if memory.cold_until_us > now_us:
             took_us *= COLD_TIMES
-        memory.busy_us += took_us
         ctx.set_timer(worker, took_us)
 
     def takes_us(self, request: Request, ctx: Context) -> int:
@@ -206,11 +212,10 @@ class Box(Calling):
 
     def free(self, worker: str, ctx: Context) -> None:
         """A worker takes the next job, if there is one."""
-        memory = self.memory
+        memory, now_us = self.memory, ctx.monotonic_us
+        self.count_busy(now_us)
         del memory.station.busy[worker]
-        if not memory.station.queue:
-            return
-        config, now_us = self.config, ctx.monotonic_us
+        config = self.config
         while memory.station.queue:
             id = memory.station.next(config.order)
             job = memory.jobs[id]
@@ -229,6 +234,7 @@ class Box(Calling):
         elif timer == "due":
             self.on_due(ctx)
         elif timer == "look":
+            self.close_window(ctx.monotonic_us)
             self.look(ctx)
         elif timer == "well":
             self.disk.slower_percent, self.disk.failing_percent, self.disk.well_us = 100, 0, 0
@@ -334,12 +340,22 @@ class Box(Calling):
 
     # What is shown
 
+    def count_busy(self, now_us: int) -> None:
+        """Bring `busy_us` up to date. Call it before a worker is taken or released."""
+        memory = self.memory
+        memory.busy_us += (now_us - memory.counted_us) * len(memory.station.busy)
+        memory.counted_us = now_us
+
+    def close_window(self, now_us: int) -> None:
+        """Scale `busy_us` to `LOOK_US`, because a look comes late after a pause."""
+        memory = self.memory
+        self.count_busy(now_us)
+        memory.busy_us = memory.busy_us * LOOK_US // max(LOOK_US, now_us - memory.looked_us)
+        memory.looked_us = now_us
+
     def taken_us(self) -> int:
-        """How long workers were taken since the last look. Those that wait for another box now
-        count for the whole time.
-        """
-        waiting = sum(1 for job in self.memory.jobs.values() if job.open and job.worker)
-        return self.memory.busy_us + waiting * LOOK_US
+        """How long workers were taken since the last look, waits for other boxes included."""
+        return self.memory.busy_us
 
     def look(self, ctx: Context) -> None:
         """Twice a second a box tells what it had to do since it was last looked at."""

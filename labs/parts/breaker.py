@@ -2,9 +2,11 @@
 request through to see whether the other side is back.
 
 The result of a request counts only in the state in which the request was sent. A late answer from
-before the failures does not close the breaker, and a late time-out does not keep it open.
+before the failures neither closes the breaker nor resets its count once it has closed again, and a
+late timeout does not keep it open.
 
-Source: Nygard, "Release It!", 2007, chapter 5; the states are named as there.
+Sources: Nygard, "Release It!", 2007, chapter 5, for the states; the documentation of `Counts` in
+sony/gobreaker for results from an earlier state.
 """
 
 from __future__ import annotations
@@ -36,10 +38,10 @@ class Breaker(msgspec.Struct):
 
     def succeeded(self, sent_us: int, now_us: int) -> bool:
         """A request that was sent then was answered. True where this closes the breaker."""
+        if self.state == OPEN or sent_us < self.since_us:
+            return False
         if self.state == CLOSED:
             self.failures = 0
-            return False
-        if self.state == OPEN or sent_us < self.since_us:
             return False
         self.state, self.since_us, self.failures, self.probing = CLOSED, now_us, 0, False
         return True

@@ -23,6 +23,8 @@ LOST = 2  # probes without an answer
 ASKED_MAX = 60  # the longest window is two minutes
 FAILED = 4  # probes in a row that a replica fails until another one takes its place
 NEVER_READY = 20  # the same for a replica that has never been ready
+# The first reports of a ready replica cover a time before the front sent it requests.
+UNMEASURED = 2
 
 
 class ControllerConfig(msgspec.Struct, frozen=True, kw_only=True):
@@ -131,10 +133,11 @@ class Controller(Node):
         place.version = report.version
         place.stopping = report.phase == STOPPING
         is_up = report.phase not in (OFF, "starting", STOPPING)
+        place.passed = place.passed + 1 if place.ready else 1
         place.ready = is_up and (report.works or not self.wanted().probes)
         place.was_ready = is_up and (place.was_ready or place.ready)
         place.failed = place.failed + 1 if is_up and not place.ready else 0
-        if place.ready:
+        if place.ready and place.passed > UNMEASURED:
             signals = memory.signals.setdefault(src, Signals())
             signals.reports += 1
             signals.busy_percent += report.busy_percent

@@ -58,9 +58,7 @@ class Elastic(Box):
         """The sums are since the last look, in microseconds."""
 
         working: int = 0  # workers that do not wait for another box
-        counted_us: int = 0  # until when it was counted
         inside_us: int = 0  # requests inside, over the time
-        taken_us: int = 0  # workers taken, over the time
         stayed_us: int = 0  # the times of those that left
         held_us: int = 0  # how long those that left had a worker
         left: int = 0
@@ -89,10 +87,6 @@ class Elastic(Box):
 
     # Work
 
-    def on_start(self, ctx: Context) -> None:
-        super().on_start(ctx)
-        self.memory.counted_us = ctx.monotonic_us
-
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
         self.count(ctx)
         super().on_message(src, body, ctx)
@@ -104,10 +98,8 @@ class Elastic(Box):
     def count(self, ctx: Context) -> None:
         """Called before anything changes."""
         memory, now_us = self.memory, ctx.monotonic_us
-        passed_us = now_us - memory.counted_us
-        memory.inside_us += passed_us * len(memory.jobs)
-        memory.taken_us += passed_us * len(memory.station.busy)
-        memory.counted_us = now_us
+        memory.inside_us += (now_us - memory.counted_us) * len(memory.jobs)
+        self.count_busy(now_us)
 
     def takes_us(self, request: Request, ctx: Context) -> int:
         self.memory.working = working = self.memory.working + 1
@@ -140,16 +132,12 @@ class Elastic(Box):
 
     # What is shown
 
-    def taken_us(self) -> int:
-        return self.memory.busy_us  # `look` has put the exact time there
-
     def look(self, ctx: Context) -> None:
         memory = self.memory
-        memory.busy_us = memory.taken_us
-        look = Look(*(getattr(memory, name) for name in Look.__struct_fields__))
+        look = Look(memory.inside_us, memory.busy_us, memory.stayed_us, memory.held_us, memory.left)
         memory.lately = (*memory.lately, look)[-LAW_LOOKS:]
         self.judge(ctx)
-        memory.inside_us = memory.taken_us = memory.stayed_us = memory.held_us = memory.left = 0
+        memory.inside_us = memory.stayed_us = memory.held_us = memory.left = 0
         super().look(ctx)
 
     def judge(self, ctx: Context) -> None:
@@ -158,7 +146,7 @@ class Elastic(Box):
         exactly than a count, which is off by up to one for each worker.
         """
         memory, workers = self.memory, len(self.workers())
-        if memory.taken_us != LOOK_US * workers or not memory.left or self.config.silent:
+        if memory.busy_us != LOOK_US * workers or not memory.left or self.config.silent:
             memory.full = 0
             return
         memory.full += 1

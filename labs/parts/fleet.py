@@ -41,6 +41,7 @@ class Place(msgspec.Struct):
     missed: int = 0  # probes in a row without an answer
     failed: int = 0  # probes in a row that a running replica failed
     lost: bool = False
+    passed: int = 0  # probes in a row at which it was ready
 
     @property
     def runs(self) -> bool:

@@ -126,10 +126,13 @@ class Amplification(Invariant):
                 boxes.append(id)
         since, came = asked - state.asked, arrived - state.arrived
         state.asked, state.arrived = asked, arrived
-        if since <= 0 or came <= since * simulation.parameters["amplification_max"]:
+        limit = simulation.parameters["amplification_max"]
+        if since <= 0 or came <= since * limit:
             return None
+        times = round(came / since, 1)
+        each = f"{times:g}" if times > limit else f"just over {limit}"
         text = (
             f"People made {since} requests within {AMPLIFIED_US // 1_000_000} s, and {came} "
-            f"arrived at {words(boxes)}: {came // since} for each."
+            f"arrived at {words(boxes)}: {each} for each."
         )
         return Violation(text, boxes, [])

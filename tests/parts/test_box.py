@@ -64,3 +64,11 @@ def test_retries_that_multiply_are_noticed(attempts, noticed):
     simulation = failing(attempts)
     simulation.parameters = {"amplification_max": 2}
     assert bool(Amplification().tick(simulation)) == noticed
+
+
+@pytest.mark.parametrize(("came", "said"), [(759, "1.9"), (405, "just over 1")])
+def test_the_amplification_is_not_rounded_down_to_the_limit(came, said):
+    simulation = failing(1)
+    simulation.parameters = {"amplification_max": 1}
+    memory(simulation, "people").arrived, memory(simulation, "shop").arrived = 404, came
+    assert Amplification().tick(simulation).text.endswith(f": {said} for each.")

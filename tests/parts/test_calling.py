@@ -79,6 +79,13 @@ def test_the_probe_decides(answered, state):
     assert breaker.allows(111, 100) == answered
 
 
+def test_a_success_from_before_the_breaker_closed_does_not_reset_its_count():
+    breaker = Breaker(since_us=100)
+    breaker.failed(101, 110, 2)
+    breaker.succeeded(20, 111)
+    assert breaker.failed(102, 112, 2)
+
+
 def test_results_of_requests_from_before_the_probe_count_for_nothing():
     breaker = Breaker(state=OPEN, since_us=50)
     assert not breaker.succeeded(40, 60)

@@ -80,7 +80,7 @@ def test_the_requests_inside_are_the_rate_times_the_time():
     bench.until(40_000)
     memory = bench.box.memory
     assert memory.inside_us == memory.stayed_us == 10_000 * (1 + 2 + 3 + 4)
-    assert memory.taken_us == 40_000
+    assert memory.busy_us == 40_000
 
 
 def test_a_box_that_nobody_watches_tells_nothing():

@@ -33,11 +33,34 @@ def test_replicas_that_start_are_not_asked_for_again():
     assert desired(5, 3, 3 * 200, 60) == 10
 
 
+@pytest.mark.parametrize(
+    ("replicas", "ready", "value", "expected"),
+    [
+        (10, 5, 30, 8),  # (5 x 30 + 5 x 60) / 60; the five with metrics alone would ask for 3
+        (10, 2, 40, 10),  # with the others at the target, the mean is within the tolerance
+        (10, 5, 100, 10),  # with the others idle, the direction would reverse
+        (10, 0, 0, 10),
+    ],
+)
+def test_replicas_without_metrics_dampen_a_change(replicas, ready, value, expected):
+    assert desired(replicas, ready, ready * value, 60) == expected
+
+
+@pytest.mark.parametrize(("replicas", "expected"), [(1, 5), (3, 7), (4, 8), (10, 20)])
+def test_one_step_doubles_the_number_or_adds_four(replicas, expected):
+    scaler = Scaler(busy_percent=5, least=1, most=500)
+    assert recommend(scaler, replicas, replicas, (100 * replicas, 0, 0)) == expected
+
+
+def test_the_minimum_is_reached_in_one_step():
+    assert recommend(Scaler(least=12, most=20), 2, 2, (200, 0, 0)) == 12
+
+
 def test_the_signal_that_asks_for_most_replicas_counts_within_the_limits():
     scaler = Scaler(busy_percent=50, requests_per_s=40, waiting=5, least=2, most=9)
     assert recommend(scaler, 4, 4, (200, 240, 0)) == 6
     assert recommend(scaler, 4, 4, (400, 240, 0)) == 8
-    assert recommend(scaler, 4, 4, (200, 240, 100)) == 9
+    assert recommend(scaler, 5, 5, (200, 240, 100)) == 9
     assert recommend(scaler, 4, 4, (10, 10, 0)) == 2
     off = Scaler(busy_percent=0)
     assert recommend(off, 4, 4, (400, 240, 0)) == 4

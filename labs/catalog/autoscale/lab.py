@@ -24,7 +24,7 @@ FAULTS = (*zone_faults(ZONES), *PROCESS_FAULTS, *LINK_FAULTS, SLOW, FAIL)
 LAB = Lab(
     slug="autoscale",
     title="Autoscaling",
-    version=2,
+    version=3,
     summary="A controller starts, replaces and scales the replicas of a service, and somebody pays "
     "for them.",
     lessons=("8.6", "8.7"),

@@ -22,7 +22,7 @@ from labs.parts.messages import MESSAGES
 LAB = Lab(
     slug="balancing",
     title="Load balancing",
-    version=1,
+    version=2,
     summary="Eight rules choose servers for the same requests. Which one wins depends on the load.",
     lessons=("8.7", "8.9"),
     parameters=PARAMETERS,

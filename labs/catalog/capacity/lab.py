@@ -29,7 +29,7 @@ def resize(name: str, title: str, node: str, workers: int) -> Step:
 LAB = Lab(
     slug="capacity",
     title="Capacity",
-    version=2,
+    version=3,
     summary="A service, its connections, a database and a payment company: how much they can "
     "serve, and what gives first.",
     lessons=("8.1", "8.2", "8.3", "8.9"),

@@ -22,7 +22,7 @@ from labs.parts import panels
 LAB = Lab(
     slug="request-path",
     title="Request path",
-    version=1,
+    version=2,
     summary="Follow one click from the browser to the database and back, from four continents.",
     lessons=("8.0", "8.1", "8.9"),
     parameters=PARAMETERS,

@@ -127,6 +127,7 @@ class Machine(Box):
         if worker in self.config.workers:
             super().free(worker, ctx)
         else:  # the machine became smaller
+            self.count_busy(ctx.monotonic_us)
             del self.memory.station.busy[worker]
 
     def serve(self, id: int, job: Job, ctx: Context) -> None:
