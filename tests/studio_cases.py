@@ -1,8 +1,10 @@
 """A brief that is judged quickly, designs for it, and requests as the studio's pages make them."""
 
 from academy.studio import worker
-from labs.catalog.studio.design import Change, changed, plain
+from labs.catalog.studio.design import Box, Change, Design, Wire, changed, plain
 from labs.catalog.studio.free_play import FIRST_DESIGN
+from labs.studio import fixes
+from labs.studio.library import reference
 
 SLUG, SECRET = "q-kiosk", "The parade passes"
 QUESTION = f"""\
@@ -26,6 +28,32 @@ days:
 ```
 :::
 """
+EARLIER_VERDICT = {  # with the fields that version 1 of the lab stored
+    "mark_percent": 25,
+    "met": False,
+    "text": "The design meets the objectives on 1 of 2 days.",
+    "cost_dollars": 140,
+    "budget_dollars": 5000,
+    "seeds": [1, 2, 3],
+    "problems": [],
+    "days": [
+        {
+            "name": "parade",
+            "title": SECRET,
+            "met": False,
+            "text": "Only 11 % of the “page” requests were served, and 80 % must be.",
+            "seed": 2,
+            "p99_ms": 2990,
+            "p99_ms_max": 4000,
+            "availability_percent": 11.0,
+            "availability_percent_min": 80.0,
+            "lost_writes": 0,
+            "late_jobs": 0,
+        }
+    ],
+    "boxes": [{"id": "shop", "name": "Shop", "part": "service", "cost_dollars": 60, "why": ""}],
+    "measured": {},
+}
 
 
 def with_machines(machines):
@@ -34,6 +62,30 @@ def with_machines(machines):
 
 
 STRONG, WEAK = with_machines(10), with_machines(1)  # the second fails on the hidden day
+
+
+def lacking(slug, id, values):
+    """The reference design with other settings of a box or wire, or without the box."""
+    design = reference(slug)
+    found = next(one for one in (*design.boxes, *design.wires) if one.id == id)
+    if found in design.wires:
+        return changed(design, fixes.rewired(found, **values))
+    less = Change(boxes=(found.having(**values),)) if values else fixes.bypass(design, found)
+    return changed(design, less)
+
+
+def drawing(boxes, wires, region="washington", **settings):
+    """Boxes as "id:part" or "part", and wires as "source-target", which is their id too."""
+
+    def box(id, _, part):
+        return Box(id=id, part=part or id, region=region, settings=settings.get(id, {}))
+
+    return Design(
+        boxes=tuple(box(*one.partition(":")) for one in boxes.split()),
+        wires=tuple(
+            Wire(id=id, source=id.split("-")[0], target=id.split("-")[1]) for id in wires.split()
+        ),
+    )
 
 
 def send(client, url, **fields):

@@ -40,7 +40,7 @@ def _wires(design: Design, wiring: Wiring) -> Iterator[Problem]:
             text = f"This wire carries “{wire['carries']}”, and the brief has no such request."
             title, fix = "Let it carry all requests", fixes.rewired(wire, carries=ALL)
         elif wire["timeout_ms"] <= trip_ms:
-            text = f"The time-out ends before any answer can come: the way takes {trip_ms} ms."
+            text = f"The timeout ends before any answer can come: the way takes {trip_ms} ms."
             title, fix = "Wait for a second", fixes.rewired(wire, timeout_ms=1000)
         elif PARTS[source.part].placed == "everywhere" and there[0].zone and len(there) > 1:
             text = f"{source.title} can reach only the first machine of {target.title}."

@@ -11,7 +11,7 @@ from labs.catalog.studio.cluster import configs_of
 from labs.catalog.studio.design import Box, Change, Design
 from labs.catalog.studio.palette import COMPUTE, PARTS
 from labs.catalog.studio.places import places_of
-from labs.catalog.studio.wiring import ENDS, Task, Wiring, accepts, carries
+from labs.catalog.studio.wiring import ENDS, Task, Wiring, accepts, carries, kept_s
 from labs.engine.errors import ParameterError
 from labs.studio import fixes
 from labs.studio.advice import advice, removal
@@ -29,7 +29,7 @@ def problems(design: Design, brief: Brief) -> list[Problem]:
     """Those that block come first. Problems with the same fix are told once."""
     wiring = Wiring(design, brief)
     found: list[Problem] = []
-    for rule in (_nobody, _unused, _too_large, _dead_ends, _split_data, advice):
+    for rule in (_nobody, _unused, _too_large, _dead_ends, _split_data, _uncounted, advice):
         for problem in rule(design, wiring):
             if all(problem.fix != known.fix for known in found):
                 found.append(problem)
@@ -171,3 +171,16 @@ def _split_data(design: Design, wiring: Wiring) -> Iterator[Problem]:
             title = f"Make it a replica of {first.title}"
             fix = fixes.join(design, first, other)
             yield Problem(text=text, box=other.id, fix_title=title, fix=fix)
+
+
+def _uncounted(design: Design, wiring: Wiring) -> Iterator[Problem]:
+    """A whole request that a cache answers never reaches the service behind it."""
+    for box, task in wiring.visits():
+        if task.kind.must_reach_service and not task.need and kept_s(box, task):
+            yield Problem(
+                text=f"The brief says that every “{task.kind.name}” request must reach a service, "
+                f"but {box.title} answers some of them first. A cache behind the service is fine.",
+                box=box.id,
+                fix_title=f"Lead the requests past {box.title}",
+                fix=fixes.bypass(design, box),
+            )

@@ -35,7 +35,9 @@ def measured(box: Box, brief: Brief, trials: list[Trial]) -> str:
         return fmean(one.boxes[box.id][name] for one in trials if one.result.name == ORDINARY)
 
     requests, cells = usual("requests"), f" in each of {brief.scale:,} cells" * (brief.scale > 1)
-    said = [f"On an ordinary day it gets {requests / HOURS:.1f} requests a second{cells}."]
+    rate = requests * brief.sample / HOURS
+    said = [f"On an ordinary day it gets {rate:,.{int(rate < 100)}f} requests a second{cells}."]
+    simulated = "simulated " * (brief.sample > 1)
     if usual("hits"):
         said.append(f"It answers {usual('hits') / requests * 100:.0f} % of them by itself.")
     if terabytes := int(usual("daily_megabytes") * 30 / 10**6):
@@ -43,18 +45,22 @@ def measured(box: Box, brief: Brief, trials: list[Trial]) -> str:
     if gigabytes := round(usual("stored_megabytes") / 1000):
         said.append(f"It stores {gigabytes:,} GB{' in all' * (brief.scale > 1)}.")
     if box.part == "gateway":
-        said.append("It turned away up to {:,} requests (“{}”).".format(*most("dropped")))
+        said.append(
+            "It refused up to {1:,} {0}requests (“{2}”).".format(simulated, *most("dropped"))
+        )
     elif box.part == "queue":
-        said.append("It held up to {:,} jobs (“{}”).".format(*most("queue_most")))
+        said.append("It held up to {1:,} {0}jobs (“{2}”).".format(simulated, *most("queue_most")))
     elif PARTS[box.part].placed == "zones" and box.part != "cache":
         busy, day = most("busy_percent", "rented_looks")
         said.append(
-            f"Its cores were {busy} % busy in the mean of its hardest day (“{day}”)."
+            f"Its mean utilisation was {usual('busy_percent') / usual('rented_looks'):.0f} % on an "
+            f"ordinary day, and {busy} % on its hardest (“{day}”)."
             if busy
             else "Its cores were almost idle on every day. Waiting for another box takes no core."
         )
-        if most("dropped")[0]:
-            said.append("Up to {:,} requests failed there (“{}”).".format(*most("dropped")))
+        dropped, day = most("dropped")
+        if dropped:
+            said.append(f"Up to {dropped:,} {simulated}requests failed there (“{day}”).")
     return " ".join(said)
 
 

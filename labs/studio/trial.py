@@ -17,20 +17,24 @@ from labs.catalog.studio.machine import Machine
 from labs.catalog.studio.meter import month_bill
 from labs.catalog.studio.people import PATIENCE_US, People
 from labs.catalog.studio.stores import Queue
-from labs.catalog.studio.tally import Tally, objectives_of
+from labs.catalog.studio.tally import Tally
 from labs.engine import limits
 from labs.engine.simulation import Simulation
 from labs.parts.box import LOOK_US
+from labs.studio.causes import Evidence, Suspect, suspects
 from labs.studio.verdict import DayResult
 
 STEPS_MAX = 1_500_000  # messages and timers of one run
 
 
 class Trial(msgspec.Struct, frozen=True):
-    """`boxes`: id -> the meters and totals of its machines, summed when the day ended."""
+    """`boxes`: id -> the meters and totals of its machines, summed when the day ended.
+    `suspects`: of a missed day, the likeliest first.
+    """
 
     result: DayResult
     boxes: dict[str, dict[str, int]]
+    suspects: tuple[Suspect, ...] = ()
 
 
 class _Counted(Simulation):
@@ -41,7 +45,7 @@ class _Counted(Simulation):
 
     def complete(self, operation: int, outcome: Any, value: Any) -> None:
         invoked = self.operations[operation]
-        self.tally.count(invoked.f, self.now_us - invoked.t_us, outcome, value)
+        self.tally.count(invoked.f, self.now_us - invoked.t_us, outcome, value, invoked.t_us)
         super().complete(operation, outcome, value)
 
 
@@ -49,14 +53,18 @@ def play(design: Design, brief: Brief, day: Day, seed: int, turn: int = 0) -> Tr
     """`turn` chooses the zone, region or machine that is lost."""
     simulation = _Counted(LAB, board.parameters(design, brief), seed, record=False)
     simulation.metrics_us = limits.RUN_US_MAX  # one window for the whole day
-    simulation.tally = Tally(day, objectives_of(brief, day))
+    simulation.tally = Tally.of(brief, day)
     simulation.start()
     lost = [] if day.name == ORDINARY else days.begin(simulation, day, turn)
     end_us = day.seconds * 10**6
     whole = all(_run(simulation, t_us) for t_us in range(0, end_us + 1, LOOK_US))
     boxes = _meters(simulation)
     whole = whole and _drain(simulation, brief, end_us)
-    return Trial(_result(simulation, day, whole, lost), boxes)
+    result = _result(simulation, turn, whole, lost)
+    if result.met:
+        return Trial(result, boxes)
+    machines = list(days.nodes(simulation, Machine))
+    return Trial(result, boxes, suspects(Evidence(design, machines, simulation.tally, result)))
 
 
 def _run(simulation: Simulation, through_us: int) -> bool:
@@ -93,12 +101,14 @@ def _meters(simulation: Simulation) -> dict[str, dict[str, int]]:
     return boxes
 
 
-def _result(simulation: _Counted, day: Day, whole: bool, setting: list[str]) -> DayResult:
-    tally = simulation.tally
+def _result(simulation: _Counted, turn: int, whole: bool, setting: list[str]) -> DayResult:
+    tally, day = simulation.tally, simulation.tally.day
     lost = sum(lost_writes(simulation).values())
     late = sum(queue.late(limits.RUN_US_MAX) for queue in days.nodes(simulation, Queue))
     missed = [] if whole else ["The run was stopped, because the design sent too many messages."]
-    missed += tally.missed(lost, late)
+    missed += tally.missed(lost, late, with_reason=False)
+    is_harmful = not whole or late or (lost and tally.objectives.no_lost_writes)
+    credit = 0 if is_harmful else min(99, int(100 * max(0, 2 - tally.overshoot())))
     return DayResult(
         name=day.name,
         title=day.title or day.name,
@@ -111,4 +121,6 @@ def _result(simulation: _Counted, day: Day, whole: bool, setting: list[str]) -> 
         availability_percent_min=tally.objectives.availability_percent,
         lost_writes=lost,
         late_jobs=late,
+        turn=turn,
+        credit_percent=credit if missed else 100,
     )

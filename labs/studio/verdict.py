@@ -19,7 +19,12 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DayResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The worst run of a day, and the objectives that it was held to."""
+    """The worst run of a day, and the objectives that it was held to.
+
+    `seed` and `turn` repeat that run. `credit_percent` is 100 for a day that is met, and less the
+    further it is missed. `culprit` is the id of the box or wire that `cause` names.
+    `extra_dollars` is what the day adds to the bill in its `hours` of a month.
+    """
 
     name: str
     title: str
@@ -32,6 +37,12 @@ class DayResult(msgspec.Struct, frozen=True, kw_only=True):
     availability_percent_min: float
     lost_writes: int
     late_jobs: int
+    turn: int = 0
+    credit_percent: int = 0
+    cause: str = ""
+    culprit: str = ""
+    hours: int = 0
+    extra_dollars: int = 0
 
 
 class BoxResult(msgspec.Struct, frozen=True, kw_only=True):

@@ -3,6 +3,7 @@
 from random import Random
 
 import pytest
+from msgspec.structs import replace
 
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.design import Box, Change, Wire, changed, plain
@@ -11,6 +12,7 @@ from labs.engine.chunks import Run
 from labs.engine.dump import dump, load
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of, play
+from labs.studio import trial
 from labs.studio.library import briefs, reference
 from labs.studio.problems import problems
 
@@ -97,6 +99,21 @@ def test_fixes_end_in_a_design_in_which_every_request_has_a_route(case):
     crowds = [one.node for one in processes.values() if one.node.kind == "client"]
     assert crowds
     assert not [why for crowd in crowds for why in crowd.memory.reasons if "no route" in why]
+
+
+@pytest.mark.parametrize(
+    "case", [*range(9), *(pytest.param(n, marks=pytest.mark.soak) for n in range(9, 150))]
+)
+def test_every_missed_day_has_a_cause_on_the_board(case):
+    dice, brief, design = start(case)
+    for _ in range(8):
+        design = changed(design, any_change(dice, design))
+    while found := [problem for problem in problems(design, brief) if problem.blocks]:
+        design = changed(design, found[0].fix)
+    day = replace(dice.choice(brief.days), p99_ms=5)
+    played = trial.play(design, brief, day, case, case)
+    ids = {one.id for one in (*design.boxes, *design.wires)}
+    assert played.suspects and {one.culprit for one in played.suspects} <= ids
 
 
 def test_two_databases_for_the_same_data_must_be_joined():

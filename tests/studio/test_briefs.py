@@ -6,16 +6,21 @@ import pytest
 from msgspec.structs import replace
 
 from labs.catalog.studio import LAB, board
-from labs.catalog.studio.design import Change, changed
+from labs.catalog.studio.design import Change, Wire, changed
+from labs.catalog.studio.palette import PARTS
+from labs.catalog.studio.prices import quote
 from labs.catalog.studio.tally import ORDINARY_DAY
-from labs.studio import fixes
-from labs.studio.judge import judge
+from labs.studio.judge import judge, mark_percent
 from labs.studio.library import briefs, reference
+from labs.studio.problems import problems
 from labs.studio.trial import play
+from tests.studio_cases import drawing, lacking
 
 FEW, MANY = range(1, 3), range(1, 51)
+WITH_STORY = list(briefs())[:-1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [FEW, pytest.param(MANY, marks=pytest.mark.soak)], ids=len)
 @pytest.mark.parametrize("slug", briefs())
 def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
@@ -24,24 +29,22 @@ def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
     assert [(day.name, day.seed, day.text) for day in verdict.days if not day.met] == []
     assert (verdict.mark_percent, verdict.problems) == (100, ())
     assert len(runs) >= len(seeds) * (len(brief.days) + 1)
-    for run in list(runs.values())[: len(seeds)]:
-        assert sum(box.get("cost", 0) for box in run["boxes"].values()) <= brief.budget_dollars
+    assert slug == "free-play" or verdict.cost_dollars > 0.8 * brief.budget_dollars
+    check_realistic(verdict, runs.values(), brief)
 
 
-def lacking(slug, id, values):
-    """The reference design with other settings of a box or wire, or without the box."""
-    design = reference(slug)
-    found = next(one for one in (*design.boxes, *design.wires) if one.id == id)
-    if found in design.wires:
-        return changed(design, fixes.rewired(found, **values))
-    less = Change(boxes=(found.having(**values),)) if values else fixes.bypass(design, found)
-    return changed(design, less)
+def check_realistic(verdict, runs, brief):
+    """Only a box that cannot be smaller may have less than 20 % utilisation on its hardest day."""
+    assert verdict.measured["machines"] <= max(5, verdict.measured["requests_per_s"] / 200)
+    for box in reference(brief.slug).boxes:
+        if PARTS[box.part].placed == "zones":
+            meters = [run["boxes"][box.id] for run in runs]
+            hardest = max(one["busy_percent"] / one["rented_looks"] for one in meters)
+            is_smallest = brief.scale == 1 and quote(box, brief)["rent"] == 60
+            assert is_smallest or hardest >= 20, box.id
 
 
-def cost(design, brief):
-    return sum(box.get("cost", 0) for box in play(design, brief, ORDINARY_DAY, 1).boxes.values())
-
-
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "id", "values", "failing"),
     [
@@ -64,23 +67,73 @@ def test_a_cheaper_design_without_one_idea_fails_on_the_day_that_needs_it(
     brief = briefs()[slug]
     verdict = judge(lacking(slug, id, values), brief, (1,), explain=False)
     assert [day.name for day in verdict.days if not day.met] == failing
-    assert verdict.cost_dollars < cost(reference(slug), brief)
+    assert verdict.cost_dollars < brief.budget_dollars
     assert verdict.mark_percent < 50
 
 
-@pytest.mark.parametrize(
-    ("slug", "id", "values", "day", "why"),
-    [
-        ("bank", "ledger", {"synchronous": False}, "dead-zone", "of the confirmed writes"),
-        ("messenger", "dns", {"ttl_s": 60}, "dead-region", "no answer from chat"),
-        ("sale-day", "w4", {"fallback": False}, "slow-tips", "breaker to tips is open"),
-        ("ticket-sale", "queue", {"at_once": 1}, "opening", "too late with"),
-        ("news", "limiter", {"per": "key"}, "flood", "queue full at site"),
-    ],
-)
-def test_a_setting_that_costs_nothing_decides_a_day(slug, id, values, day, why):
-    verdict = judge(lacking(slug, id, values), briefs()[slug], (1,), explain=False)
-    assert {one.name: why in one.text for one in verdict.days if not one.met} == {day: True}
+def test_a_cache_may_not_answer_a_click_that_must_reach_the_service():
+    brief = briefs()["shortener"]
+    design = drawing(
+        "people lb:balancer c:cache s:service db:database", "people-lb lb-c lb-s c-s s-db"
+    )
+    verdict = judge(design, brief)
+    assert verdict.mark_percent == 0
+    assert "every “follow” request must reach a service, but c answers" in verdict.problems[0].text
+    assert problems(changed(design, verdict.problems[0].fix), brief) == []
+
+
+@pytest.mark.parametrize(("slug", "workers"), [("ticket-sale", "cashier"), ("video", "converter")])
+def test_a_write_that_must_be_stored_at_once_may_not_wait_in_the_queue(slug, workers):
+    design = reference(slug)
+    direct = next(wire for wire in design.wires if wire.target == "database")
+    queued = Wire(id="later", source=workers, target="database")
+    design = changed(design, Change(wires=(queued, replace(direct, settings={"carries": "reads"}))))
+    [problem] = [one for one in problems(design, briefs()[slug]) if one.blocks]
+    assert "needs a database" in problem.text
+
+
+def test_a_flood_that_is_served_costs_more_than_a_rate_limiter():
+    design = drawing(
+        "people cdn s:functions db:database",
+        "people-cdn cdn-s s-db",
+        "london",
+        cdn={"ttl_s": 120},
+        s={"at_once": 200},
+        db={"size": "large"},
+    )
+    served, limited = (
+        judge(one, briefs()["news"], (1,), explain=False) for one in (design, reference("news"))
+    )
+    assert served.met and served.mark_percent < 80
+    assert served.days[-1].extra_dollars > 2 * limited.days[-1].extra_dollars > 0
+
+
+def test_the_budget_does_not_pay_for_the_machines_of_the_sale_day_all_month():
+    fixed = lacking("sale-day", "shop", {"machines": 6, "most": 6})
+    verdict = judge(fixed, briefs()["sale-day"], (1,), explain=False)
+    assert verdict.cost_dollars > verdict.budget_dollars
+
+
+def test_a_lost_region_must_be_replaced_in_time_even_if_few_requests_fail():
+    brief = briefs()["messenger"]
+    result = play(lacking("messenger", "dns", {"ttl_s": 8}), brief, brief.days[-1], 1, 3).result
+    assert result.availability_percent > result.availability_percent_min
+    assert not result.met and "After 4 s to recover, still only" in result.text
+
+
+@pytest.mark.parametrize("slug", WITH_STORY)
+def test_everything_at_its_maximum_passes_no_brief(slug):
+    """Its rent alone is too high, even if it meets every day."""
+    brief = briefs()[slug]
+    sizes = {"machines": 16, "most": 16, "shards": 8, "replicas": 4, "size": "large"}
+    rent = 0
+    for box in reference(slug).boxes:
+        known = {one.name for one in PARTS[box.part].settings}
+        rent += quote(box.having(**{name: sizes[name] for name in known & set(sizes)}), brief)[
+            "rent"
+        ]
+    met = play(reference("shop"), briefs()["shop"], ORDINARY_DAY, 1).result
+    assert mark_percent([met], rent, brief.budget_dollars) < 50
 
 
 def test_two_boxes_of_one_machine_are_as_good_as_one_box_of_two():
@@ -96,7 +149,7 @@ def test_two_boxes_of_one_machine_are_as_good_as_one_box_of_two():
     assert judge(design, briefs()["shortener"], (1,), explain=False).met
 
 
-@pytest.mark.parametrize("slug", list(briefs())[:-1])
+@pytest.mark.parametrize("slug", WITH_STORY)
 def test_no_hidden_day_is_told_to_a_browser(slug):
     brief = briefs()[slug]
     told = json.dumps([board.parameters(reference(slug), brief), board.palette(brief), LAB.info()])

@@ -11,16 +11,21 @@ from labs.catalog.studio.tally import ORDINARY_DAY
 from labs.studio import fixes, trial
 from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
+from tests.studio_cases import drawing, lacking
 
 SHOP, DESIGN = briefs()["shop"], reference("shop")
+TICKETS = replace(briefs()["ticket-sale"], days=())
 
 
-def test_what_is_measured_agrees_with_the_envelope():
-    verdict = judge(DESIGN, replace(SHOP, days=(), scale=10), range(10), explain=False)
-    rate = 10 * 20 * sum(SHOP.users[0].hours) / 2400
+@pytest.mark.parametrize("sample", [1, 30])
+def test_what_is_measured_agrees_with_the_envelope(sample):
+    """A sample multiplies requests and bytes, but no machine."""
+    brief = replace(SHOP, days=(), scale=10, sample=sample)
+    verdict = judge(DESIGN, brief, range(10), explain=False)
+    rate = sample * 10 * 20 * sum(SHOP.users[0].hours) / 2400
     stored_gb, sent = rate / 5 * 500 * 86_400 * 365 / 1e9, rate * (0.8 * 8000 + 0.2 * 2000)
     cost = 10 * 5 * 730 * 0.0816 + stored_gb * 0.115 + sent * 730 * 3600 / 1e9 * 0.09
-    assert verdict.cost_dollars == pytest.approx(cost, rel=0.005)
+    assert verdict.cost_dollars == pytest.approx(cost, rel=0.005 if sample == 1 else 0.03)
     assert verdict.measured == pytest.approx(
         {
             "requests_per_s": rate,
@@ -33,10 +38,41 @@ def test_what_is_measured_agrees_with_the_envelope():
     )
 
 
-@pytest.mark.parametrize(("budget", "mark"), [(400, 100), (215, 80), (100, 60)])
-def test_cost_counts_once_the_objectives_are_met(budget, mark):
+@pytest.mark.parametrize(("budget", "mark"), [(400, 100), (290, 90), (161, 50), (9, 2)])
+def test_the_mark_falls_with_the_multiple_of_the_budget(budget, mark):
     brief = replace(SHOP, days=(), budget_dollars=budget)
     assert judge(DESIGN, brief, (1,), explain=False).mark_percent == mark
+
+
+def test_a_near_miss_within_the_budget_beats_a_wide_miss_and_36_times_the_budget():
+    near = drawing("people s:functions db:database", "people-s s-db", s={"at_once": 200})
+    wide = lacking("shop", "shop", {"size": "small"})
+    near, wide = (judge(one, SHOP, explain=False) for one in (near, wide))
+    costly = judge(DESIGN, replace(SHOP, budget_dollars=9), (1,), explain=False)
+    assert costly.met and "cold start at s" in near.days[-1].cause
+    assert costly.mark_percent < wide.mark_percent < near.mark_percent < 50
+
+
+@pytest.mark.parametrize(("hours", "billed"), [(None, 12), (0, 0), (365, 365)])
+def test_a_spike_is_billed_for_its_hours_of_a_month(hours, billed):
+    brief = replace(SHOP, sample=100, days=(replace(SHOP.days[0], hours_per_month=hours),))
+    usual, verdict = (judge(DESIGN, one, explain=False) for one in (replace(brief, days=()), brief))
+    more = (2 * 20 + 10 * 80) / 12 / (20 * sum(SHOP.users[0].hours) / 2400) - 1  # requests
+    extra = (usual.cost_dollars - 5 * 730 * 0.0816) * more * billed / 730
+    assert verdict.cost_dollars - usual.cost_dollars == verdict.days[1].extra_dollars
+    assert verdict.days[1].extra_dollars == pytest.approx(extra, rel=0.1)
+    assert ("for spikes and floods" in verdict.boxes[0].price) == bool(billed)
+
+
+def test_functions_pay_for_a_sample_once_for_their_work_and_each_time_for_their_wait():
+    design = drawing("people s:functions db:database", "people-s s-db")
+    one, ten = (
+        trial.play(design, replace(SHOP, scale=100, sample=sample), ORDINARY_DAY, 1).boxes["s"]
+        for sample in (1, 10)
+    )
+    work_ms, wait_ms = 60, 0.8 * 8 + 0.2 * 20 + 2
+    times = (work_ms + 10 * wait_ms) / (work_ms + wait_ms)
+    assert ten["time at work"] / one["time at work"] == pytest.approx(times, rel=0.15)
 
 
 def test_the_most_expensive_box_comes_first_with_the_day_that_needs_it():
@@ -81,7 +117,7 @@ def test_a_fallback_does_not_replace_a_provider_on_an_ordinary_day():
     design = reference("sale-day")
     design = changed(design, fixes.rewired(design.wires[-1], timeout_ms=10))
     played = trial.play(design, briefs()["sale-day"], ORDINARY_DAY, 1)
-    assert "the answers lacked something" in played.result.text
+    assert "Only 0 % of the “page” requests were served" in played.result.text
 
 
 def test_a_run_past_its_limit_is_stopped_and_fails(monkeypatch):
@@ -91,7 +127,7 @@ def test_a_run_past_its_limit_is_stopped_and_fails(monkeypatch):
 
 
 def test_each_box_has_a_reason_of_its_own_and_the_price_that_was_quoted():
-    design, brief = reference("ticket-sale"), replace(briefs()["ticket-sale"], days=())
+    design, brief = reference("ticket-sale"), replace(TICKETS, scale=100, sample=1)
     rows = {box.id: box for box in judge(design, brief, (1,)).boxes}
     assert quote(design.boxes[2], brief)["rent"] == rows["limiter"].cost_dollars == 13_556
     assert "two small machines ($135.56) in each of 100 cells" in rows["limiter"].price
@@ -102,7 +138,7 @@ def test_each_box_has_a_reason_of_its_own_and_the_price_that_was_quoted():
 
 
 def test_the_reasons_and_the_estimate_give_the_same_numbers():
-    design, brief = reference("ticket-sale"), replace(briefs()["ticket-sale"], days=())
+    design, brief = reference("ticket-sale"), replace(TICKETS, scale=100)
     verdict = judge(design, brief, explain=False)
     why = {box.id: box.why for box in verdict.boxes}["database"]
     assert f"It stores {round(verdict.measured['storage_gb']):,} GB in all" in why
@@ -110,11 +146,14 @@ def test_the_reasons_and_the_estimate_give_the_same_numbers():
     assert verdict.measured["machines"] == 100 * (3 + 2)  # the limiter has two
 
 
-def test_a_needless_box_is_named_while_another_day_fails():
-    shop = next(box for box in DESIGN.boxes if box.id == "shop")
-    weak = changed(DESIGN, Change(boxes=(shop.having(size="small"),)))
-    balancer = fixes.beside(weak, "balancer", shop.region, shop)
-    wires = [wire for wire in weak.wires if wire.target == "shop"]
-    verdict = judge(changed(weak, fixes.insert(weak, balancer, wires)), SHOP, (1,))
-    assert not verdict.met
-    assert "you may not need it" in {box.id: box.why for box in verdict.boxes}["balancer"]
+@pytest.mark.parametrize(("size", "met"), [("large", True), ("small", False)])
+def test_a_needless_box_is_named_only_when_every_day_is_met(size, met):
+    design = drawing(
+        "people lb:balancer s:service db:database spare:objects",
+        "people-lb lb-s s-db",
+        s={"size": size},
+    )
+    verdict = judge(design, SHOP, (1,))
+    assert verdict.met == met
+    assert any("you may not need it" in box.why for box in verdict.boxes) == met
+    assert any(problem.fix.remove for problem in verdict.problems) == met

@@ -7,7 +7,7 @@ from typing import Any
 
 from labs.catalog.studio import days
 from labs.catalog.studio.brief import Brief
-from labs.catalog.studio.design import Change, changed, normal, plain, read, read_design
+from labs.catalog.studio.design import BOXES_MAX, Change, changed, normal, plain, read, read_design
 from labs.catalog.studio.free_play import FIRST_DESIGN
 from labs.catalog.studio.machine import Machine
 from labs.catalog.studio.objectives import ObjectivesMet
@@ -116,7 +116,7 @@ def rehearse(simulation: Simulation, args: Args) -> str:
     if args["day"] > len(brief.days):
         return "Nothing done: the brief has no such open day"
     day = brief.days[args["day"] - 1]
-    days.begin(simulation, day, simulation.seed)
+    days.begin(simulation, day, args["turn"] - 1 if args.get("turn") else simulation.seed)
     promise = next(one for one in simulation.invariants if isinstance(one, ObjectivesMet))
     promise.begin(simulation, brief, day, simulation.now_us)
     return f"“{day.title or day.name}” begins, and lasts {day.seconds} s"
@@ -150,9 +150,10 @@ ACTIONS = (
         name="rehearse",
         title="Rehearse a day",
         apply=rehearse,
-        args=(_number("day", "Open day", 1, 1, 6),),
+        args=(_number("day", "Open day", 1, 1, 6), _number("turn", "Turn", 0, 0, BOXES_MAX)),
         fault=False,
-        help="Play one of the days that the brief does not hide.",
+        help="Play one of the days that the brief does not hide. The turn chooses the zone, region "
+        "or machine that is lost; with 0, the seed does.",
     ),
     Action(
         name="slow",

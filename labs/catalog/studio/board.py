@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from labs.catalog.studio import design
-from labs.catalog.studio.brief import Brief, Kind
+from labs.catalog.studio.brief import DATA, FILE, JOB, Brief, Kind
 from labs.catalog.studio.palette import PARTS, WIRE, ZONES, Part
 from labs.catalog.studio.prices import quote
 from labs.engine import regions
@@ -72,20 +72,25 @@ def parameters(drawn: design.Design, brief: Brief) -> dict[str, Any]:
 def facts(brief: Brief) -> list[str]:
     """What each kind of request needs, and what each provider can do."""
     shares = sum(kind.share for kind in brief.requests)
-    return [_about(kind, shares) for kind in brief.requests] + [
+    return [_about(kind, shares, brief.sample) for kind in brief.requests] + [
         f"The provider {one.name} takes {one.work_ms} ms and serves {one.at_once} requests at once."
         + (" On a bad day, an answer without it will do." if one.optional else "")
         for one in brief.providers
     ]
 
 
-def _about(kind: Kind, shares: int) -> str:
+def _about(kind: Kind, shares: int, sample: int) -> str:
+    def real(ms: int) -> str:
+        return f" ({round(ms / sample, 3):g} ms on a real core)" * (sample > 1)
+
     needs = {
-        f"{kind.work_ms} ms of a core in a service": kind.work_ms,
+        f"{kind.work_ms} ms of a core in a service{real(kind.work_ms)}": kind.work_ms,
         "an object store": kind.file,
-        f"{kind.data_ms} ms of a core in a database": kind.data_ms,
-        f"a job of {kind.job_ms} ms": kind.job_ms,
+        f"{kind.data_ms} ms of a core in a database{real(kind.data_ms)}": kind.data_ms,
+        f"a job of {kind.job_ms} ms{real(kind.job_ms)}": kind.job_ms,
     } | {f"the provider {name}": True for name in kind.providers}
+    own = {DATA: "work in the database", JOB: "job", FILE: "file"}
+    later = words([f"its {own.get(need, f'call to {need}')}" for need in kind.later_only])
     sentences = {
         f"“{kind.name}” is a {'write' if kind.writes else 'read'}, and "
         f"{round(100 * kind.share / shares)} % of the requests.": True,
@@ -93,21 +98,27 @@ def _about(kind: Kind, shares: int) -> str:
         f"The answer has {kind.answer_bytes:,} bytes.": True,
         f"There are {kind.keys:,} different answers, which may be {kind.stale_s} s old "
         f"and are {'public' if kind.public else 'private'}.": kind.stale_s,
+        "Every one must reach a service, so only a cache behind the service may help.": (
+            kind.must_reach_service
+        ),
         f"It stores {kind.stored_bytes:,} bytes.": kind.stored_bytes,
-        f"It may finish up to {kind.later_s} s after it was confirmed.": kind.later_s,
+        f"{f'Only {later}' if later else 'It'} may finish up to {kind.later_s} s after the request "
+        "was confirmed.": kind.later_s,
     }
     return " ".join(sentence for sentence in sentences if sentences[sentence])
 
 
 def scaling(brief: Brief) -> str:
     """How time and load of a run relate to those of the story."""
-    time = "An hour of the day passes in one second. Requests take their real time."
-    if brief.scale == 1:
-        return time
-    return (
-        f"{time} You draw one of {brief.scale:,} equal cells: each request and each machine stands "
-        f"for {brief.scale:,}. Costs, the budget and the estimate are for all cells together."
-    )
+    sentences = {
+        "An hour of the day passes in one second, but requests are not sped up.": True,
+        f"You draw one of {brief.scale:,} equal cells.": brief.scale > 1,
+        f"A run simulates one request in {brief.sample:,}, on cores that are {brief.sample:,} "
+        "times slower than real ones, so each machine has the utilisation of the full load. Rates "
+        "and limits on the board and below count simulated requests.": brief.sample > 1,
+        "Costs, the budget and the estimate are for the whole system.": brief.requests_each() > 1,
+    }
+    return " ".join(sentence for sentence in sentences if sentences[sentence])
 
 
 def _fields(item: Any, names: tuple[str, ...]) -> dict[str, Any]:

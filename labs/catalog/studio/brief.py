@@ -1,7 +1,9 @@
 """A brief: who comes, what their requests need, what they may expect, and what it may cost.
 
-A run simulates one of `scale` equal cells of the system, and an hour of its day takes a second.
-Rates and machines are those of the cell. The bill and the estimate are for the whole system.
+An hour of the day takes a second. A run simulates one of `scale` equal cells of the system, and of
+that cell one request in `sample`, on cores that are `sample` times slower than real ones. So its
+machines have the utilisation of the full load. Rates and times in a brief are those of the run,
+while the bill and the estimate are for the whole system.
 """
 
 from __future__ import annotations
@@ -14,6 +16,7 @@ from msgspec import Meta
 from labs.catalog.studio.design import Document, Id, Title, check_among
 from labs.catalog.studio.palette import ALL, PARTS, READS, WRITES
 from labs.engine import regions
+from labs.parts.bill import MONTH_HOURS
 from labs.parts.edge import RESOLVE
 
 HOURS = 24
@@ -71,7 +74,9 @@ class Kind(Document, frozen=True, kw_only=True):
     keys: Annotated[int, Meta(ge=1, le=10_000)] = 1_000
     stale_s: Annotated[int, Meta(ge=0, le=3600)] = 0
     public: bool = False
+    must_reach_service: bool = False
     later_s: Seconds = 0
+    later_only: Annotated[tuple[Name, ...], Meta(max_length=7)] = ()
     answer_bytes: Bytes = 2_000
     stored_bytes: Bytes = 0
 
@@ -82,11 +87,23 @@ class Kind(Document, frozen=True, kw_only=True):
             raise ValueError(f"{self.name} writes, and only reads have stale_s or public")
         if not self.writes and (self.later_s or self.stored_bytes):
             raise ValueError(f"{self.name} has later_s or stored_bytes, so it needs writes: true")
+        if self.must_reach_service and not self.work_ms:
+            raise ValueError(f"{self.name} must reach a service, so it needs work_ms")
+        if self.later_only and not self.later_s:
+            raise ValueError(f"{self.name} has later_only, so it needs later_s")
+        for need in self.later_only:
+            check_among(f"For {self.name}, `later_only`", need, self.needs())
 
     def needs(self) -> tuple[str, ...]:
         """What a service must get done for it, in this order."""
         own = {FILE: self.file, DATA: self.data_ms, JOB: self.job_ms}
         return (*(need for need, wanted in own.items() if wanted), *self.providers)
+
+    def may_wait(self, need: str) -> bool:
+        """Whether a queue may take this need. "" stands for the whole request."""
+        if not self.later_s or (self.file and need in ("", FILE)):
+            return False
+        return not self.later_only or need in self.later_only
 
 
 class Provider(Document, frozen=True, kw_only=True):
@@ -123,10 +140,26 @@ class Day(Document, frozen=True, kw_only=True):
     incidents: Annotated[tuple[Incident, ...], Meta(max_length=6)] = ()
     p99_ms: Annotated[int, Meta(ge=1, le=5_000)] | None = None
     availability_percent: Percent | None = None
+    recovery_s: Annotated[int, Meta(ge=1, le=60)] | None = None
+    hours_per_month: Annotated[int, Meta(ge=0, le=MONTH_HOURS)] | None = None
 
     def __post_init__(self) -> None:
         if any(incident.at_s >= self.seconds for incident in self.incidents):
             raise ValueError(f"{self.name} ends after {self.seconds} s, before an incident begins")
+        if self.recovery_s and self.recovered_s() >= self.seconds:
+            raise ValueError(f"{self.name} ends after {self.seconds} s, before recovery_s is over")
+
+    def recovered_s(self) -> int:
+        """From this second on, the brief's own availability applies again."""
+        if self.recovery_s is None:
+            return self.seconds
+        return max((one.at_s for one in self.incidents), default=0) + self.recovery_s
+
+    def billed_hours(self) -> int:
+        """How many hours of a month are like this day. A second of the run stands for an hour."""
+        if self.hours_per_month is not None:
+            return self.hours_per_month
+        return self.seconds * any(one.what in ("spike", "flood") for one in self.incidents)
 
 
 class Brief(Document, frozen=True, kw_only=True):
@@ -134,6 +167,7 @@ class Brief(Document, frozen=True, kw_only=True):
     title: Title
     story: Text = ""
     scale: Annotated[int, Meta(ge=1, le=10_000)] = 1
+    sample: Annotated[int, Meta(ge=1, le=1_000)] = 1
     users: Annotated[tuple[Crowd, ...], Meta(min_length=1, max_length=6)]
     requests: Annotated[tuple[Kind, ...], Meta(min_length=1, max_length=6)]
     providers: Annotated[tuple[Provider, ...], Meta(max_length=4)] = ()
@@ -160,6 +194,10 @@ class Brief(Document, frozen=True, kw_only=True):
                 if incident.what in ("slow", "crash"):
                     known = [*providers, *(part for part in PARTS if part != "people")]
                     check_among(f"On the day {day.name}, `of`", incident.of, known)
+        if sum(day.billed_hours() for day in self.days) > MONTH_HOURS:
+            raise ValueError(
+                f"The days have more hours_per_month than the {MONTH_HOURS} of a month"
+            )
         self._check_load()
 
     def _check_load(self) -> None:
@@ -172,8 +210,13 @@ class Brief(Document, frozen=True, kw_only=True):
         if rate > RATE_PER_S_MAX or total > REQUESTS_MAX:
             raise ValueError(
                 f"The days have up to {rate:,} requests a second and {total:,} in all; the limits "
-                f"are {RATE_PER_S_MAX:,} and {REQUESTS_MAX:,}. Lower peak_per_s and raise scale"
+                f"are {RATE_PER_S_MAX:,} and {REQUESTS_MAX:,}. Lower peak_per_s and raise scale "
+                "or sample"
             )
+
+    def requests_each(self) -> int:
+        """How many requests of the whole system a simulated one stands for."""
+        return self.scale * self.sample
 
     def public(self) -> Brief:
         """What a browser may get."""

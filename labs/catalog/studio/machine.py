@@ -20,7 +20,7 @@ from labs.parts import balancer
 from labs.parts.balancer import Backend
 from labs.parts.bill import GATEWAY_MACHINES, Price
 from labs.parts.box import LOOK_US, Box, BoxConfig, Job
-from labs.parts.calling import FOREVER_US, TRY_AGAIN, Call, Pending, Target
+from labs.parts.calling import FOREVER_US, GIVE_UP, TRY_AGAIN, Call, Pending, Target
 from labs.parts.messages import FAILED, Probe, ProbeReply, Request
 
 OF = " of "  # a key names an item and a user: "k7 of u123"
@@ -30,11 +30,23 @@ class Route(msgspec.Struct, frozen=True, kw_only=True):
     """What belongs to the call at the same place. `spare`: servers that are off at first."""
 
     name: str
+    wire: str = ""  # its id; the copies of a shard ask each other without one
     checked: bool = False
     shards: int = 0
     replica_reads: bool = False
     spare: tuple[str, ...] = ()
     round_trip_us: int = 0
+
+
+class Signs(msgspec.Struct):
+    """What points to the cause of a missed day, since the machine started. Changed in place."""
+
+    longest_wait_us: int = 0
+    longest_work_us: int = 0
+    cold_starts: int = 0
+    dropped: dict[str, int] = {}  # by reason
+    timeouts: dict[int, int] = {}  # attempts, by the place of their call
+    unsent: dict[int, int] = {}  # calls that a breaker or a bulkhead refused, likewise
 
 
 class MachineConfig(BoxConfig, frozen=True, kw_only=True):
@@ -70,6 +82,7 @@ class Machine(Box):
     class Memory(Box.Memory):
         counts: dict[str, int] = {}  # for the meter, since the last look
         silent: dict[str, bool] = {}  # servers that have not answered the last check yet
+        signs: Signs = msgspec.field(default_factory=Signs)
 
     disk: Disk
     memory: Memory
@@ -112,7 +125,10 @@ class Machine(Box):
 
     def worked(self, worker: str, ctx: Context) -> None:
         id = self.memory.station.busy[worker]
-        job = self.memory.jobs[id]
+        job, signs = self.memory.jobs[id], self.memory.signs
+        worked_us = ctx.monotonic_us - job.came_us - job.waited_us
+        signs.longest_wait_us = max(signs.longest_wait_us, job.waited_us)
+        signs.longest_work_us = max(signs.longest_work_us, worked_us)
         if not self.config.holds:
             job.worker = ""
             self.free(worker, ctx)
@@ -153,6 +169,10 @@ class Machine(Box):
         self.drop(reason)
         self.finish(id, job, ctx)
 
+    def drop(self, reason: str) -> None:
+        _add_one(self.memory.signs.dropped, reason)
+        super().drop(reason)
+
     def finish(self, id: int, job: Job, ctx: Context) -> None:
         if job.status != FAILED and job.src in self.config.people:
             self.count("sent_bytes", self.config.kinds[job.request.kind].answer_bytes)
@@ -180,7 +200,15 @@ class Machine(Box):
             task, backends = pending.request.kind, self.memory.targets[pending.call].backends
             if task in self.config.ways and all(one.failures for one in backends.values()):
                 pending.call = self.choose(task, ctx, failed=pending.call)
+        elif what == GIVE_UP and pending.sent[attempt - 1][0]:
+            _add_one(self.memory.signs.timeouts, pending.call)
         super()._come_due(id, attempt, what, now_us, ctx)
+
+    def _over(self, id: int, why: str, ctx: Context) -> None:
+        pending = self.memory.pending[id]
+        if not pending.sent and pending.until_us > ctx.monotonic_us:
+            _add_one(self.memory.signs.unsent, pending.call)
+        super()._over(id, why, ctx)
 
     def reaches(self, place: int, now_us: int) -> bool:
         backends = self.memory.targets[place].backends
@@ -288,3 +316,7 @@ class Machine(Box):
             "slower": self.disk.slower_percent // 100,
             "breaker": self.breaker(),
         } | (self.disk.totals or self.totals())
+
+
+def _add_one(counts: dict[Any, int], key: str | int) -> None:
+    counts[key] = counts.get(key, 0) + 1

@@ -14,7 +14,9 @@ LOOKS_PER_S = 10**6 // LOOK_US
 
 
 class Meter(msgspec.Struct, frozen=True, array_like=True):
-    """Totals. `busy_percent` is the sum over all looks; `held_us` the time of functions."""
+    """Totals. `busy_percent` is the sum over all looks; `held_us` is the time that
+    the functions of one cell are paid for.
+    """
 
     looks: int = 0
     rented_looks: int = 0
@@ -34,18 +36,18 @@ class Meter(msgspec.Struct, frozen=True, array_like=True):
 
 
 def daily(amount: int, looks: int, brief: Brief) -> int:
-    """What so much in so many looks comes to in a real day, in all cells."""
-    return amount * brief.scale * DAY_US // (max(1, looks) * LOOK_US)
+    """What so many requests or bytes in so many looks come to in a real day of the whole system."""
+    return amount * brief.requests_each() * DAY_US // (max(1, looks) * LOOK_US)
 
 
 def month_bill(price: bill.Price, meter: Meter, stored_bytes: int, brief: Brief) -> dict[str, int]:
-    """Dollars for each of ITEMS."""
+    """Dollars for each of ITEMS. Time is paid for once in a cell, whatever the sample."""
     picodollars = (
-        price.hour_microdollars * meter.rented_looks * LOOK_US // 3600,
+        price.hour_microdollars * meter.rented_looks * LOOK_US // 3600 // brief.sample,
         1000
         * (price.request_nanodollars * meter.requests + price.write_nanodollars * meter.writes),
         price.byte_picodollars * meter.sent_bytes,
-        bill.FUNCTION_SECOND_NANODOLLARS * meter.held_us // 1000,
+        bill.FUNCTION_SECOND_NANODOLLARS * meter.held_us // 1000 // brief.sample,
     )
     month = [daily(one, meter.looks, brief) * bill.MONTH_HOURS // HOURS for one in picodollars]
     month.append(price.stored_byte_picodollars * stored_bytes)

@@ -15,7 +15,7 @@ from labs.catalog.studio.days import nodes
 from labs.catalog.studio.invariants import late_jobs, lost_writes
 from labs.catalog.studio.people import PATIENCE_US, People
 from labs.catalog.studio.stores import Queue
-from labs.catalog.studio.tally import ORDINARY_DAY, Tally, objectives_of
+from labs.catalog.studio.tally import ORDINARY_DAY, Tally
 from labs.engine.checkers import Invariant, Violation
 from labs.engine.events import OperationEvent
 from labs.engine.simulation import Simulation
@@ -66,7 +66,7 @@ class ObjectivesMet(Invariant):
     def begin(self, simulation: Simulation, brief: Brief, day: Day, from_us: int) -> None:
         """A day that is cut short by this one gets no result."""
         state, until_us = self.state, from_us + day.seconds * 10**6
-        tally = Tally(day, objectives_of(brief, day))
+        tally = Tally.of(brief, day)
         state.days = [one for one in state.days if one.until_us <= from_us]
         state.days.append(OpenDay(tally, from_us, until_us, _harm(simulation)))
         state.next_day_us = until_us + (0 if day.name == ORDINARY else RECOVERY_US)
@@ -81,7 +81,8 @@ class ObjectivesMet(Invariant):
             self.begin(simulation, brief, ORDINARY_DAY, self.state.next_day_us)
         for day in self.state.days:
             if day.from_us <= invoked.t_us < day.until_us:
-                day.tally.count(invoked.f, simulation.now_us - invoked.t_us, outcome, value)
+                took_us, began_us = simulation.now_us - invoked.t_us, invoked.t_us - day.from_us
+                day.tally.count(invoked.f, took_us, outcome, value, began_us)
         # a broken promise gets no ticks, and rehearsals still need their results
         is_due = self.violated and simulation.now_us >= self.state.next_look_us
         return self.tick(simulation) if is_due else None

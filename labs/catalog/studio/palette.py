@@ -244,7 +244,7 @@ PARTS = {part.name: part for part in _PARTS}
 
 WIRE = (
     choice("carries", "Carries", (ALL, READS, WRITES), "The requests that may take this wire."),
-    number("timeout_ms", "Time-out", 3000, 10, 10_000, "ms", "How long an attempt may take."),
+    number("timeout_ms", "Timeout", 3000, 10, 10_000, "ms", "How long an attempt may take."),
     number("attempts", "Attempts", 1, 1, 4, help="With more than one, a failed call is repeated."),
     replace(
         choice("backoff", "Pause before a retry", backoff.BACKOFFS, "It begins with 50 ms."),

@@ -113,7 +113,8 @@ class Routing:
         servers = tuple(one.id for one in machines)
         rule = balancer.BY_HASH if target.part == "cache" else wire["rule"]
         self.calls.append(Call(servers=servers, optional=optional, rule=rule, policy=_policy(wire)))
-        route = Route(name=name, round_trip_us=2 * one_way_us(self.place, machines[0]))
+        round_trip_us = 2 * one_way_us(self.place, machines[0])
+        route = Route(name=name, wire=wire.id.partition(" ")[0], round_trip_us=round_trip_us)
         if target.part == "database":
             route = replace(route, shards=target["shards"], replica_reads=target["replica_reads"])
         elif target.part == "fleet":  # checks are how a caller learns which machines run

@@ -134,20 +134,33 @@ class Autoscaler(Machine):
 
 
 class Functions(Machine):
-    """Each worker is an instance. Those that the first second of a run needs are warm."""
+    """Each worker is an instance. Those that the first second of a run needs are warm.
+
+    Its work is slowed by the brief's `sample`, so it already stands for that many requests. Its
+    wait for other boxes is paid once for each of them.
+    """
 
     class Memory(Machine.Memory):
         idle_us: list[int] = []  # since when each warm instance is idle, the newest last
+        waits_from_us: dict[int, int] = {}  # by job
 
     memory: Memory
 
     def takes_us(self, request: Request, ctx: Context) -> int:
         idle_us, now_us = self.memory.idle_us, ctx.monotonic_us
         is_warm = now_us - idle_us.pop() < WARM_US if idle_us else now_us < 10**6
+        self.memory.signs.cold_starts += not is_warm
         return super().takes_us(request, ctx) + (0 if is_warm else COLD_START_US)
+
+    def serve(self, id: int, job: Job, ctx: Context) -> None:
+        self.memory.waits_from_us[id] = ctx.monotonic_us
+        super().serve(id, job, ctx)
 
     def finish(self, id: int, job: Job, ctx: Context) -> None:
         if job.worker:
-            self.memory.idle_us.append(ctx.monotonic_us)
-            self.count("held_us", ctx.monotonic_us - job.came_us - job.waited_us)
+            now_us = ctx.monotonic_us
+            self.memory.idle_us.append(now_us)
+            worked_until_us = self.memory.waits_from_us.pop(id, now_us)
+            self.count("held_us", worked_until_us - job.came_us - job.waited_us)
+            self.count("held_us", (now_us - worked_until_us) * self.config.brief.sample)
         super().finish(id, job, ctx)

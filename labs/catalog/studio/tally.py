@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 
 import msgspec
@@ -11,6 +12,7 @@ from labs.catalog.studio.people import PARTIAL
 from labs.engine.metrics import percentile
 
 ORDINARY_DAY = Day(name=ORDINARY, title="An ordinary day", hidden=False, seconds=HOURS)
+INCOMPLETE = "the answers lacked something"
 MARGIN = 1.5  # chance brings no day so many times the requests of its highest rate
 
 
@@ -21,7 +23,9 @@ def objectives_of(brief: Brief, day: Day) -> Objectives:
 
 
 class Tally(msgspec.Struct):
-    """`asked` and `unserved` are by kind. `answers`: milliseconds -> how many took so long."""
+    """`asked` and `unserved` are by kind. `answers`: milliseconds -> how many took so long.
+    `recovery`: the requests that began after the day's time to recover, if it has one.
+    """
 
     day: Day
     objectives: Objectives
@@ -29,16 +33,28 @@ class Tally(msgspec.Struct):
     unserved: dict[str, int] = {}
     answers: dict[int, int] = {}
     reasons: dict[str, int] = {}
+    recovery: Tally | None = None
 
-    def count(self, kind: str, took_us: int, outcome: str, value: str | None) -> None:
-        """A partial answer counts as served only on a day with an incident."""
+    @classmethod
+    def of(cls, brief: Brief, day: Day) -> Tally:
+        recovery = cls(day, brief.objectives) if day.recovery_s else None
+        return cls(day, objectives_of(brief, day), recovery=recovery)
+
+    def count(
+        self, kind: str, took_us: int, outcome: str, value: str | None, began_us: int = 0
+    ) -> None:
+        """`began_us` counts from the beginning of the day. A partial answer counts as served only
+        on a day with an incident.
+        """
+        if self.recovery and began_us >= self.day.recovered_s() * 10**6:
+            self.recovery.count(kind, took_us, outcome, value)
         self.asked[kind] = self.asked.get(kind, 0) + 1
         if outcome == "ok":
             took_ms = -(-took_us // 1000)
             self.answers[took_ms] = self.answers.get(took_ms, 0) + 1
             if value != PARTIAL or self.day.incidents:
                 return
-        reason = "the answers lacked something" if outcome == "ok" else str(value)
+        reason = INCOMPLETE if outcome == "ok" else str(value)
         self.unserved[kind] = self.unserved.get(kind, 0) + 1
         self.reasons[reason] = self.reasons.get(reason, 0) + 1
 
@@ -53,19 +69,40 @@ class Tally(msgspec.Struct):
         )
         return min(shares, default=(100.0, ""))
 
-    def missed(self, lost: int = 0, late: int = 0) -> list[str]:
-        """A sentence for each objective that is missed, with so many lost writes and late jobs."""
-        wanted, p99_ms, (served, kind) = self.objectives, self.p99_ms(), self.availability()
-        least, most_ms = wanted.availability_percent, wanted.p99_ms
-        reason = max(self.reasons, key=self.reasons.__getitem__, default="")
+    def missed(self, lost: int = 0, late: int = 0, *, with_reason: bool = True) -> list[str]:
+        """A sentence for each objective that is missed, with so many lost writes and late jobs.
+        The reason is what people were told, which need not be the cause.
+        """
+        wanted, p99_ms, unserved = self.objectives, self.p99_ms(), self._unserved(with_reason)
+        most_ms = wanted.p99_ms
+        still = self.recovery._unserved(with_reason) if self.recovery and not unserved else ""
         sentences = {
-            f"Only {served:g} % of the “{kind}” requests were served, and {least:g} % must be. "
-            f"The most frequent reason: {reason}.": served < least,
+            f"Only {unserved}": unserved,
+            f"After {self.day.recovery_s} s to recover, still only {still}": still,
             f"The p99 was {p99_ms:,} ms, and {most_ms:,} ms are allowed.": p99_ms > most_ms,
             f"A failover lost {lost} of the confirmed writes.": lost and wanted.no_lost_writes,
             f"The workers were too late with {late} of the jobs.": late,
         }
         return [sentence for sentence in sentences if sentences[sentence]]
+
+    def _unserved(self, with_reason: bool) -> str:
+        (served, kind), least = self.availability(), self.objectives.availability_percent
+        if served >= least:
+            return ""
+        said = f"{served:g} % of the “{kind}” requests were served, and {least:g} % must be."
+        reason = max(self.reasons, key=self.reasons.__getitem__)
+        return f"{said} The error that people saw most often: {reason}." if with_reason else said
+
+    def overshoot(self) -> float:
+        """The p99 or the share of failures as a multiple of its limit, whichever is worse."""
+        return max(
+            self.p99_ms() / self.objectives.p99_ms,
+            *(one._error_budgets() for one in (self, self.recovery) if one),
+        )
+
+    def _error_budgets(self) -> float:
+        failed, allowed = 100 - self.availability()[0], 100 - self.objectives.availability_percent
+        return failed / allowed if allowed else math.inf if failed else 0
 
     def is_budget_spent(self, brief: Brief) -> bool:
         """Whether more requests were slow or failed than the error budget of the whole day."""

@@ -135,7 +135,7 @@ def accepts(box: Box, task: Task) -> bool:
         case "provider":
             return need in kind.providers and need == box["provider"]
         case "queue":
-            return kind.later_s > 0 and not (kind.file and need in ("", FILE))
+            return kind.may_wait(need)
     return True
 
 

@@ -1,10 +1,11 @@
 slug: news
 title: The news site
 story: >-
-  A newspaper in London has readers on two continents. Articles are the same for everybody, but
-  each search is different and takes much work. Big news brings three times as many readers. The
-  paper also has enemies, who send a flood of requests from a few addresses.
-scale: 50
+  A newspaper in London has readers on two continents. Articles are the same for everybody, but each
+  search is different, so no cache can answer it. For about ten hours a month, big news brings three
+  times as many readers. The paper also has enemies, who flood it from a few addresses for about
+  forty hours a month. You pay for their requests too.
+sample: 5
 users:
   - {region: london, peak_per_s: 20}
   - {region: toronto, peak_per_s: 10, utc_offset: -5}
@@ -19,7 +20,7 @@ requests:
     answer_bytes: 14000
   - {name: search, work_ms: 60, data_ms: 25}
 objectives: {p99_ms: 700, availability_percent: 99}
-budget_dollars: 24000
+budget_dollars: 1100
 days:
   - name: big-news
     title: Big news
@@ -28,4 +29,5 @@ days:
   - name: flood
     title: A flood
     seconds: 8
+    hours_per_month: 40
     incidents: [{what: flood, times: 15}]

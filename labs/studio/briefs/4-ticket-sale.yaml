@@ -1,11 +1,12 @@
 slug: ticket-sale
 title: The ticket sale
 story: >-
-  The sale for a concert opens at nine, and within a second ten times as many people come as at any
-  other time. Most of them reload the page with the seats. A buyer's seat is held in the database,
-  and the payment may follow within 40 seconds. The payment provider will not get faster for you.
-  You can rehearse the opening minute. Expect bots as well, and a slow evening at the provider.
-scale: 100
+  When the monthly sale for a concert opens, ten times as many people come within a second. Most of
+  them reload the page with the seats. A purchase may be confirmed only when its seat is held in the
+  database, but the payment may follow within 40 seconds. The payment provider will not get faster
+  for you. You can rehearse the opening minute. Expect a flood from a few bots as well, and a slow
+  evening at the provider.
+sample: 10
 users:
   - {region: frankfurt, peak_per_s: 12}
 requests:
@@ -16,16 +17,18 @@ requests:
     data_ms: 20
     providers: [payment]
     later_s: 40
+    later_only: [payment]
     stored_bytes: 400
 providers:
   - {name: payment, work_ms: 250, at_once: 4}
 objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 42000
+budget_dollars: 850
 days:
   - name: opening
     title: The opening minute
     hidden: false
     seconds: 60
+    hours_per_month: 1
     incidents: [{what: spike, times: 10, rise_s: 1, for_s: 25}]
   - name: bots
     title: The bots arrive

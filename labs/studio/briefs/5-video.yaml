@@ -2,10 +2,10 @@ slug: video
 title: The video site
 story: >-
   People on three continents watch short clips, piece by piece. A large answer needs several round
-  trips, so distance counts several times. Each upload must be converted, which takes long and may
-  happen afterwards. A premiere brings three times as many people. Before you draw, estimate what
-  costs most.
-scale: 100
+  trips, so distance counts several times. An upload is confirmed when it is stored. It must also be
+  converted, which takes long and may happen afterwards. Once a month a premiere brings three times
+  as many people for a day, and sometimes the object store is slow.
+sample: 2
 users:
   - {region: washington, peak_per_s: 16, utc_offset: -5}
   - {region: frankfurt, peak_per_s: 12, utc_offset: 1}
@@ -26,10 +26,11 @@ requests:
     data_ms: 15
     job_ms: 900
     later_s: 10
+    later_only: [job]
     stored_bytes: 2000000
 keep_days: 30
 objectives: {p99_ms: 600, availability_percent: 99}
-budget_dollars: 190000
+budget_dollars: 3600
 days:
   - name: premiere
     title: A premiere

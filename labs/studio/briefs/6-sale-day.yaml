@@ -2,10 +2,10 @@ slug: sale-day
 title: The shop on a sale day
 story: >-
   Every page of this shop is made for one customer, with tips from another company. The tips
-  sometimes take many seconds, and a page without them is better than no page. On the sale day the
-  crowd grows steadily to five times its size. The budget does not pay for that many machines all
-  year.
-scale: 100
+  sometimes take many seconds, and then a page without them is better than no page. On the monthly
+  sale day the crowd grows steadily to five times its size. The budget does not pay for that many
+  machines all month.
+sample: 5
 users:
   - {region: dallas, peak_per_s: 20}
 requests:
@@ -14,7 +14,7 @@ requests:
 providers:
   - {name: tips, work_ms: 60, at_once: 60, optional: true}
 objectives: {p99_ms: 1500, availability_percent: 98}
-budget_dollars: 37000
+budget_dollars: 520
 days:
   - name: sale
     title: The sale day

@@ -3,8 +3,9 @@ title: The bank transfer
 story: >-
   A balance must always be up to date, and a transfer that was confirmed must never be lost. So
   nothing may come from a cache or wait in a queue. Pay day brings three times as many customers.
-  The bank must also survive the loss of any zone, although answers may then take a few seconds.
-scale: 20
+  The bank must also survive the loss of any zone. Answers may then take a few seconds, and a few
+  requests may fail, but only in the first four seconds.
+sample: 5
 users:
   - {region: frankfurt, peak_per_s: 30}
 requests:
@@ -12,7 +13,7 @@ requests:
   - {name: transfer, writes: true, work_ms: 25, data_ms: 30, stored_bytes: 200}
 keep_days: 3650
 objectives: {p99_ms: 600, availability_percent: 99, no_lost_writes: true}
-budget_dollars: 11500
+budget_dollars: 1250
 days:
   - name: pay-day
     title: Pay day
@@ -22,4 +23,5 @@ days:
     title: A zone is lost
     p99_ms: 4000
     availability_percent: 85
+    recovery_s: 4
     incidents: [{what: dead-zone, at_s: 3}]

@@ -2,35 +2,39 @@ slug: messenger
 title: The messenger in four regions
 story: >-
   People on four continents send and read messages, and nobody wants to wait for the other side of
-  the world. A message may arrive some seconds after the phone says "sent", but it must arrive.
-  At New Year three times as many people write. If a whole region is lost, its users must be served
-  from another one within a few seconds.
-scale: 500
+  the world. A message may be stored and delivered up to 20 seconds after the phone says "sent", but
+  it must arrive. At New Year three times as many people come. A whole region can be down for a
+  while, and its users must be served from another one within four seconds.
+scale: 5
+sample: 25
 users:
-  - {region: washington, peak_per_s: 12, utc_offset: -5}
-  - {region: frankfurt, peak_per_s: 12, utc_offset: 1}
-  - {region: tokyo, peak_per_s: 12, utc_offset: 9}
-  - {region: sao-paulo, peak_per_s: 12, utc_offset: -3}
+  - {region: washington, peak_per_s: 48, utc_offset: -5}
+  - {region: frankfurt, peak_per_s: 48, utc_offset: 1}
+  - {region: tokyo, peak_per_s: 48, utc_offset: 9}
+  - {region: sao-paulo, peak_per_s: 48, utc_offset: -3}
 requests:
-  - {name: read, share: 2, work_ms: 10, data_ms: 8, keys: 10000, stale_s: 2, answer_bytes: 1000}
+  - {name: read, share: 2, work_ms: 10, data_ms: 10, keys: 10000, stale_s: 2, answer_bytes: 1000}
   - name: send
     writes: true
     work_ms: 10
-    data_ms: 10
+    data_ms: 3
+    job_ms: 30
     later_s: 20
     answer_bytes: 200
     stored_bytes: 300
 keep_days: 90
 objectives: {p99_ms: 120, availability_percent: 99, no_lost_writes: true}
-budget_dollars: 460000
+budget_dollars: 45000
 days:
   - name: new-year
     title: New Year
     seconds: 8
+    hours_per_month: 1
     incidents: [{what: spike, times: 3}]
   - name: dead-region
     title: A region is lost
     seconds: 16
     p99_ms: 4000
     availability_percent: 85
+    recovery_s: 4
     incidents: [{what: dead-region}]

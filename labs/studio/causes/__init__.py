@@ -1,0 +1,30 @@
+"""Why a day was missed: the boxes and wires that showed trouble, each with a possible remedy.
+
+Trouble spreads towards the people, since a box that waits in vain makes its callers wait too. So
+the box furthest from the people is suspected first, and an outage or overload before the timeouts
+that follow from it. The judge tests a suspect by playing the same run with its remedy.
+"""
+
+from __future__ import annotations
+
+from labs.studio.causes import calls, load, outages
+from labs.studio.causes.evidence import Evidence as Evidence
+from labs.studio.causes.remedies import Suspect as Suspect
+
+RULES = (
+    outages.lost_writes,
+    outages.lost_region,
+    outages.single_points,
+    load.limiters,
+    load.flood,
+    calls.providers,
+    load.overloads,
+    load.late_jobs,
+    calls.wires,
+    calls.longest_delay,
+)
+
+
+def suspects(evidence: Evidence) -> tuple[Suspect, ...]:
+    """At least one, the likeliest first."""
+    return tuple(suspect for rule in RULES for suspect in rule(evidence))

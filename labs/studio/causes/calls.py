@@ -1,0 +1,126 @@
+"""Causes in how one box calls another: timeouts, retries, guards, fallbacks and distance."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from labs.catalog.studio.design import Box, Wire
+from labs.catalog.studio.palette import WIRE
+from labs.catalog.studio.services import COLD_START_US
+from labs.engine import regions
+from labs.engine.faults import words
+from labs.parts.edge import round_trips
+from labs.studio import fixes
+from labs.studio.causes.evidence import Evidence
+from labs.studio.causes.load import own_jobs
+from labs.studio.causes.remedies import Suspect, more_capacity
+
+GUARDS = {"under_way_max": "bulkhead", "breaker_failures": "circuit breaker"}
+LOOSEST = {one.name: one.max or 0 for one in WIRE}
+Delay = tuple[int, Iterable[Suspect]]  # milliseconds, and whom they point to
+
+
+def providers(run: Evidence) -> Iterator[Suspect]:
+    brief = run.wiring.brief
+    for wire in run.wires:
+        source, box = run.ends(wire)
+        if box not in run.of_part("provider") or run.is_queued(source):
+            continue
+        if run.longest_work_ms(box) <= run.limit_ms and not run.is_overloaded(box):
+            continue
+        short_ms = min(wire["timeout_ms"], run.short_timeout_ms())
+        if not any(one.optional and one.name == box["provider"] for one in brief.providers):
+            may_wait = any(kind.may_wait(box["provider"]) for kind in brief.requests)
+            why = f", and no queue stands between it and {source.title}" * may_wait
+            yield Suspect(wire.id, f"{box.title} could not keep up{why}.")
+        elif short_ms < wire["timeout_ms"] or not wire["fallback"]:
+            text = (
+                f"{box.title} was slow, and {run.name(wire)} has a timeout of "
+                f"{wire['timeout_ms']:,} ms{'' if wire['fallback'] else ' and no fallback'}."
+            )
+            change = fixes.rewired(wire, timeout_ms=short_ms, fallback=True)
+            yield Suspect(wire.id, text, f"a fallback after {short_ms:,} ms", change)
+
+
+def wires(run: Evidence) -> Iterator[Suspect]:
+    for wire in run.wires:
+        if run.counted(wire, "timeouts"):
+            is_dead = run.has_stopped(run.ends(wire)[1])
+            yield from _to_stopped(run, wire) if is_dead else _too_short(run, wire)
+        for name in (name for name in GUARDS if wire[name] and run.counted(wire, "unsent")):
+            text = f"The {GUARDS[name]} of {run.name(wire)}, set to {wire[name]}, refused calls."
+            change = fixes.rewired(wire, **{name: LOOSEST[name]})
+            yield Suspect(wire.id, text, f"a {GUARDS[name]} of {LOOSEST[name]}", change)
+
+
+def _to_stopped(run: Evidence, wire: Wire) -> Iterator[Suspect]:
+    """The first remedy changes only what is plainly wrong, and the second all that could help."""
+    timeout_ms, attempts = wire["timeout_ms"], wire["attempts"]
+    outer = (one["timeout_ms"] for one in run.wires if one.target == wire.source)
+    is_long = 2 * timeout_ms > min([run.limit_ms, *outer])
+    faults = {
+        f"a timeout of {timeout_ms:,} ms that leaves no time for a retry": is_long,
+        "only one attempt": attempts == 1,
+        "no health checks": not wire["checks"],
+    }
+    found = words([fault for fault in faults if faults[fault]])
+    found = found or f"only {attempts} attempts of {timeout_ms:,} ms each"
+    text = f"Calls went to a machine that had stopped, and {run.name(wire)} has {found}."
+    short_ms = min(timeout_ms, run.short_timeout_ms())
+    for new_ms, more in ((short_ms if is_long else timeout_ms, max(2, attempts)), (short_ms, 4)):
+        remedies = {
+            f"a timeout of {new_ms:,} ms": new_ms < timeout_ms,
+            f"{more} attempts": more > attempts,
+            "health checks": not wire["checks"],
+        }
+        change = fixes.rewired(wire, timeout_ms=new_ms, attempts=more, checks=True)
+        yield Suspect(wire.id, text, words([one for one in remedies if remedies[one]]), change)
+
+
+def _too_short(run: Evidence, wire: Wire) -> Iterator[Suspect]:
+    behind = run.wiring.behind(wire.target)
+    if any(run.counted(one, "timeouts") for one in run.wires if one.source in behind):
+        return
+    text = f"Calls ran into the timeout of {wire['timeout_ms']:,} ms on {run.name(wire)}."
+    longer_ms = min(10_000, max(4 * wire["timeout_ms"], run.limit_ms))
+    change = fixes.rewired(wire, timeout_ms=longer_ms)
+    yield Suspect(wire.id, text, f"a timeout of {longer_ms:,} ms", change)
+
+
+def longest_delay(run: Evidence) -> Iterable[Suspect]:
+    """Where a request that somebody waited for lost the most time at once."""
+    boxes = [box for box in run.boxes if not run.is_queued(box)]
+    delays = (one for box in boxes for find in (_inside, _distances) for one in find(run, box))
+    return max(delays, key=lambda delay: delay[0])[1]
+
+
+def _inside(run: Evidence, box: Box) -> Iterator[Delay]:
+    """Work counts half, because its longest draw is rare and no setting shortens it."""
+    wait_ms, work_ms = run.longest_wait_ms(box), run.longest_work_ms(box)
+    yield wait_ms, more_capacity(box, f"Requests queued at {box.title} for up to {wait_ms:,} ms.")
+    text = f"The work at {box.title} took up to {work_ms:,} ms.{own_jobs(run, box)}"
+    yield work_ms // 2, [Suspect(box.id, text)]
+    if cold := sum(one.memory.signs.cold_starts for one in run.machines[box.id]):
+        cold_ms = COLD_START_US // 1000
+        text = f"{cold:,} of the requests waited {cold_ms} ms for a cold start at {box.title}."
+        yield cold_ms, [Suspect(box.id, text)]
+
+
+def _distances(run: Evidence, box: Box) -> Iterator[Delay]:
+    """The round trips of each task on the wire that a machine prefers, or to its leader."""
+    if box.part == "queue":
+        return
+    for config in (machine.config for machine in run.machines[box.id]):
+        here = regions.PLACES[config.region][0]
+        if box.part == "database":
+            leader = run.wiring.origin(box)
+            text = f"{box.title} in {here} is far from its leader {leader.title}."
+            yield regions.one_way_us(box.region, leader.region) // 500, [Suspect(box.id, text)]
+        for task in (task for task in config.ways if task in config.kinds):
+            place = config.ways[task][0][0]
+            trips = round_trips(config.kinds[task].answer_bytes) if box.part == "people" else 1
+            route, server = config.routes[place], config.calls[place].servers[0]
+            took_ms = trips * route.round_trip_us // 1000
+            target = run.wiring.boxes[server.partition(".")[0]]
+            text = f"{target.title} is far from {here}: the round trips alone took {took_ms:,} ms."
+            yield took_ms, [Suspect(route.wire, text)]

@@ -1,0 +1,91 @@
+"""Causes in a design that had nothing to take over from a machine, zone or region."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from labs.catalog.studio.design import Box, Wire
+from labs.catalog.studio.palette import PARTS, ZONES
+from labs.studio import fixes
+from labs.studio.causes.evidence import Evidence
+from labs.studio.causes.remedies import Suspect, with_settings
+
+
+def lost_writes(run: Evidence) -> Iterator[Suspect]:
+    if not (run.result.lost_writes and run.tally.objectives.no_lost_writes):
+        return
+    leaders = {box.id: box for box in map(run.wiring.origin, run.of_part("database"))}
+    for box in sorted(leaders.values(), key=lambda box: box["synchronous"]):
+        if box["synchronous"]:
+            yield Suspect(box.id, f"{box.title} confirmed writes that its successor did not have.")
+        else:
+            text = f"{box.title} replicates asynchronously, so it confirms what no replica has yet."
+            yield with_settings(box, text, "synchronous replication", synchronous=True)
+
+
+def lost_region(run: Evidence) -> Iterator[Suspect]:
+    if not run.happens("dead-region"):
+        return
+    for box in filter(run.is_lost, run.of_part("database", "objects")):
+        yield Suspect(box.id, f"{box.title} has no replica outside the region that was lost.")
+    dead = [wire for wire in run.wires if run.has_stopped(run.ends(wire)[1])]
+    for wire in dead:
+        source, target = run.ends(wire)
+        if run.has_stopped(source) or source.part == "database":
+            continue
+        others = [run.ends(one)[1] for one in run.wiring.out[source.id] if one not in dead]
+        if source.part == "people" or all(one.part != target.part for one in others):
+            text = f"{source.title} had nothing in another region to replace {target.title}."
+            yield Suspect(wire.id, text)
+        if source.part == "dns" and source["ttl_s"] > 1:
+            text = (
+                f"{source.title} has a time to live of {source['ttl_s']:,} s, so people kept the "
+                f"address of {target.title} after its region was lost."
+            )
+            yield with_settings(source, text, "a time to live of 1 s", ttl_s=1)
+
+
+def single_points(run: Evidence) -> Iterator[Suspect]:
+    if run.happens("dead-region"):
+        return
+    for box in filter(run.is_lost, run.boxes):
+        if not _has_twin(run, box):
+            yield _single_point(box)
+    for wire in run.wires:
+        first, *others = run.machines[wire.target]
+        is_outside = PARTS[run.ends(wire)[0].part].placed == "everywhere"
+        if is_outside and others and first.config.zone and first.config.id in run.stopped:
+            yield _unbalanced(run, wire)
+
+
+def _has_twin(run: Evidence, box: Box) -> bool:
+    """Whether a balancer can send its requests to another box of its kind."""
+    callers = [run.ends(wire)[0] for wire in run.wires if wire.target == box.id]
+    asked = (run.ends(wire)[1] for caller in callers for wire in run.wiring.out[caller.id])
+    is_stateless = box.part != "database" and all(one.part != "people" for one in callers)
+    return is_stateless and any(one.part == box.part and not run.is_lost(one) for one in asked)
+
+
+def _single_point(box: Box) -> Suspect:
+    text = f"{box.title} is a single point of failure: it had no machine left to take over."
+    if PARTS[box.part].placed != "zones":
+        return Suspect(box.id, text)
+    spread = replace(box, zones=ZONES)
+    if box.part == "database":
+        remedy, replicas = "a synchronous replica in another zone", max(1, box["replicas"])
+        return with_settings(spread, text, remedy, replicas=replicas, synchronous=True)
+    machines = max(2, box["machines"])
+    return with_settings(spread, text, f"{machines} machines in different zones", machines=machines)
+
+
+def _unbalanced(run: Evidence, wire: Wire) -> Suspect:
+    source, target = run.ends(wire)
+    text = f"{source.title} can reach only the first machine of {target.title}, which stopped."
+    balancer = fixes.beside(run.design, "balancer", target.region, source)
+    change = fixes.insert(run.design, balancer, [wire])
+    entry, onward = change.wires
+    retrying = fixes.rewired(onward, timeout_ms=run.short_timeout_ms(), attempts=3).wires
+    remedy = "a load balancer that retries in between"
+    return Suspect(wire.id, text, remedy, replace(change, wires=(entry, *retrying)))

@@ -1,0 +1,84 @@
+"""The verdict names the box or the setting that made a design miss a day."""
+
+import pytest
+from msgspec.structs import replace
+
+from labs.catalog.studio.design import changed
+from labs.studio import fixes
+from labs.studio.judge import judge
+from labs.studio.library import briefs
+from tests.studio_cases import drawing, lacking
+
+TEXTBOOK = drawing(
+    "people lb:balancer s:service c:cache db:database",
+    "people-lb lb-s s-c c-db",
+    s={"machines": 2},
+    c={"ttl_s": 3600},
+)
+SAVED = "the same run meets the objectives"
+
+
+def textbook(**settings):
+    return changed(TEXTBOOK, fixes.rewired(TEXTBOOK.wires[1], attempts=2, **settings))
+
+
+@pytest.mark.parametrize("explain", [True, False])
+def test_a_long_timeout_is_blamed_and_not_the_balancer_that_waits_for_it(explain):
+    verdict = judge(textbook(), briefs()["shortener"], explain=explain)
+    [day] = [day for day in verdict.days if not day.met]
+    assert day.culprit == "lb-s"
+    assert "the wire from lb to s has a timeout of 3,000 ms" in day.cause
+    assert (SAVED in day.cause) == explain
+    assert "lb" not in day.text and not [box for box in verdict.boxes if "not need" in box.why]
+
+
+def test_the_same_design_with_a_short_timeout_gets_full_marks():
+    assert judge(textbook(timeout_ms=200), briefs()["shortener"], explain=False).mark_percent == 100
+
+
+@pytest.mark.parametrize(
+    ("slug", "id", "values", "name", "words"),
+    [
+        ("shop", "shop", {"size": "small"}, "newsletter", "shop was overloaded"),
+        ("shop", "w2", {"timeout_ms": 20}, "backup", "timeout of 20 ms on the wire from shop"),
+        ("shop", "w1", {"under_way_max": 2}, "backup", "bulkhead of the wire from people"),
+        ("shortener", "links", {"machines": 1}, "crash", "single point of failure"),
+        ("shortener", "w2", {"attempts": 1}, "crash", "has only one attempt"),
+        ("news", "limiter", {"per": "key"}, "flood", "let the flood through"),
+        ("news", "limiter", {"per": "gateway"}, "big-news", "refused real users"),
+        ("ticket-sale", "queue", {"at_once": 1}, "opening", "hands out only 1 at once"),
+        ("video", "converter", {"size": "small"}, "premiere", "could not keep up with queue"),
+        ("sale-day", "shop", {"most": 3}, "sale", "With up to 6 machines"),
+        ("sale-day", "w4", {"fallback": False}, "slow-tips", "and no fallback"),
+        ("bank", "ledger", {"replicas": 0}, "dead-zone", "single point of failure"),
+        ("bank", "ledger", {"synchronous": False}, "dead-zone", "replicates asynchronously"),
+        pytest.param(
+            *("messenger", "dns", {"ttl_s": 60}, "dead-region", "time to live of 60 s"),
+            marks=pytest.mark.slow,
+        ),
+    ],
+)
+def test_a_wrong_setting_is_named_and_its_remedy_saves_the_run(slug, id, values, name, words):
+    day = judged(slug, lacking(slug, id, values), name)
+    assert (day.met, day.culprit) == (False, id)
+    assert words in day.cause and SAVED in day.cause
+
+
+@pytest.mark.parametrize(
+    ("slug", "id", "name", "words"),
+    [
+        ("shortener", "balancer", "crash", "can reach only the first machine of links"),
+        ("news", "limiter", "flood", "no rate limiter protects it"),
+        ("ticket-sale", "queue", "slow-payment", "no queue stands between it and shop"),
+        ("video", "cdn", "slow-store", "files is far from Tokyo"),
+        ("video", "queue", "slow-store", "does the job of each “upload” itself"),
+    ],
+)
+def test_a_missing_box_is_named(slug, id, name, words):
+    assert words in judged(slug, lacking(slug, id, {}), name).cause
+
+
+def judged(slug, design, name):
+    brief = briefs()[slug]
+    only = tuple(day for day in brief.days if day.name == name)
+    return judge(design, replace(brief, days=only), (1,)).days[-1]
