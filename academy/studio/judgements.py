@@ -37,8 +37,17 @@ def columns(drawing: dict[str, Any], brief: Brief) -> dict[str, Any]:
 
 
 def newest(workspace: Workspace) -> Judgement | None:
-    own = Judgement.objects.filter(design=workspace.design)
-    return own.filter(conditions=conditions(workspace.judged_brief)).first()
+    """Also one by an earlier version of the judge or the brief."""
+    found = Judgement.objects.filter(design=workspace.design).first()
+    return found if found and covers(found.brief, workspace.judged_brief) else None
+
+
+def covers(judged: dict[str, Any], brief: Brief) -> bool:
+    """Whether a judgement of the first brief may be shown for the second. One with hidden days
+    would give a sealed brief away, and one without them says too little of an open brief.
+    """
+    had_hidden_days = any(day["hidden"] for day in judged["days"])
+    return judged["slug"] == brief.slug and had_hidden_days == any(day.hidden for day in brief.days)
 
 
 @transaction.atomic

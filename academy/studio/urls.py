@@ -1,6 +1,6 @@
 from django.urls import include, path
 
-from academy.studio import actions, board, gallery_views, views, workspaces
+from academy.studio import actions, board, gallery_views, views, watching, workspaces
 
 app_name = "studio"
 
@@ -15,6 +15,7 @@ changing = [
     path("estimate/", actions.estimate),
     path("judge/", actions.judge),
     path("judgement/", views.judgement),
+    path("watch/", watching.of_design),
     path("name/", actions.rename),
     path("share/", actions.share),
     path("exhibit/", actions.exhibit),
@@ -42,6 +43,7 @@ urlpatterns = [
         {"opened": workspaces.handed_in},
     ),
     path("attempts/<uuid:pk>/<int:slot>/design/", views.answer, name="answer"),
+    path("attempts/<uuid:pk>/<int:slot>/design/watch/", watching.of_answer, name="watch_answer"),
     path("classes/<int:pk>/gallery/", gallery_views.galleries, name="galleries"),
     path("classes/<int:pk>/gallery/<slug:slug>/", gallery_views.gallery, name="gallery"),
     path("classes/<int:pk>/gallery/<slug:slug>/pair/", gallery_views.pair, name="pair"),

@@ -53,9 +53,14 @@ def task_or_404(request: HttpRequest, slug: str) -> briefs.Task:
 
 def listed(user: Any, tasks: dict[str, briefs.Task], **only: str) -> list[tuple[Any, ...]]:
     """The user's designs, each with its task and the last verdict that covers all days."""
-    whole = [judgements.conditions(task.brief) for task in tasks.values()]
-    judged = Judgement.objects.filter(user=user.pk, conditions__in=whole)
-    verdicts = dict(judged.values_list("design", "verdict"))
+    judged = Judgement.objects.filter(user=user.pk, design__slug__in=tasks)
+    verdicts = {
+        design: verdict
+        for design, slug, brief, verdict in judged.values_list(
+            "design", "design__slug", "brief", "verdict"
+        )
+        if judgements.covers(brief, tasks[slug].brief)
+    }
     own = Design.objects.filter(user=user.pk, item=None, **only).defer("drawing", "estimate")
     return [(one, tasks.get(one.slug), verdicts.get(one.pk)) for one in own]
 
@@ -101,7 +106,9 @@ def sharing_context(request: HttpRequest, workspace: Workspace) -> dict[str, Any
 
 
 def judgement_context(workspace: Workspace) -> dict[str, Any]:
-    return {"workspace": workspace, "judgement": judgements.newest(workspace)}
+    found = judgements.newest(workspace)
+    is_earlier = found and found.conditions != judgements.conditions(workspace.judged_brief)
+    return {"workspace": workspace, "judgement": found, "by_earlier_rules": is_earlier}
 
 
 @require_safe

@@ -7,16 +7,18 @@ from __future__ import annotations
 
 import logging
 import time
+from contextlib import suppress
 from typing import Any
 
 from django.db import OperationalError, transaction
 
 from academy.judging.models import State
 from academy.quizzes.attempts.endings import ask_for_marks
-from academy.studio.judgements import queue
+from academy.studio.judgements import conditions, queue
 from academy.studio.models import Judgement
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain, read, read_design
+from labs.engine.errors import ParameterError
 from labs.studio.judge import judge
 from labs.studio.verdict import Progress
 
@@ -37,8 +39,18 @@ def work() -> bool:
     return judgement is not None
 
 
+def restart_if_outdated(judgement: Judgement) -> None:
+    """The runs that another version of the lab stored cannot be continued."""
+    with suppress(ParameterError):  # the turn reports it
+        current = conditions(read(judgement.brief, Brief))
+        if judgement.conditions != current:
+            queue.held(judgement).update(conditions=current, runs={}, progress={}, tries=1)
+            judgement.conditions, judgement.runs, judgement.tries = current, {}, 1
+
+
 def turn(judgement: Judgement) -> dict[str, Any] | None:
     """The verdict, if this turn reaches it."""
+    restart_if_outdated(judgement)
     runs, before, until = judgement.runs, len(judgement.runs), time.monotonic() + TURN_S
     if judgement.tries > before + LOST_MAX:
         return {"error": "The judge was stopped too often. Perhaps the design is too large."}

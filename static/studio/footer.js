@@ -89,7 +89,7 @@ function verdictOf({ verdict, editor }) {
   if (!verdict) return {};
   const [{ id, cost_dollars, why }] = verdict.boxes;
   return {
-    total: `The judge's bill for ordinary days: $${figure(verdict.cost_dollars)} a month.`,
+    total: `The judge's bill, with spikes and floods: $${figure(verdict.cost_dollars)} a month.`,
     meaning: `The budget is $${figure(verdict.budget_dollars)}.`,
     box: editor.find(id),
     why: ` costs most: $${figure(cost_dollars)}. Why it is there: ${why}`,

@@ -1,6 +1,7 @@
 """A student goes from a brief to a verdict and into the gallery of the class."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -13,6 +14,7 @@ from labs.studio import library
 from tests.browser.test_axe import violations
 from tests.browser.test_board import item, press, start
 from tests.lab_page import until
+from tests.studio_cases import lacking
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -48,6 +50,29 @@ def test_from_a_brief_to_the_gallery(page, live_site):
     page.get_by_role("button", name="Show in the gallery").click()
     expect(page.locator(".design-chart .scatterlayer .point")).to_have_count(1, **JUDGED)
     assert violations(page, "a gallery") == []
+    assert errors == []
+
+
+@pytest.mark.slow
+def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
+    errors = []
+    page.on("pageerror", lambda error: errors.append(error))
+    page.goto(f"{live_site}/studio/briefs/shortener/")
+    page.get_by_text("Import", exact=True).click()
+    file = json.dumps(plain(lacking("shortener", "w2", {"timeout_ms": 3000}))).encode()
+    page.get_by_label("JSON file").set_input_files(
+        {"name": "links.json", "mimeType": "application/json", "buffer": file}
+    )
+    press(page, "Import as a new design")
+    press(page, "Ask the judge")
+    expect(page.locator("#judgement")).to_contain_text("The design misses an objective", **JUDGED)
+    expect(page.locator(".design-cause")).to_contain_text("links has a timeout of 3,000 ms")
+    assert violations(page, "a verdict with a cause") == []
+    missed = re.search(r"Only [\d.]+ %", page.locator(".design-days").inner_text())[0]
+    press(page, "Show the cause on the board")
+    expect(page.locator(".board-sheet").get_by_label("Timeout")).to_have_value("3000")
+    page.get_by_role("button", name="Watch the failed run").click()
+    expect(page.locator(".board-rehearsal")).to_contain_text(f"failed. {missed}", **JUDGED)
     assert errors == []
 
 

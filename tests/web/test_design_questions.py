@@ -20,7 +20,17 @@ from lessons import revisions
 from lessons.content.text import parse
 from lessons.models import Question, Quiz
 from tests.quiz_source import quiz_of
-from tests.studio_cases import QUESTION, SECRET, SLUG, STRONG, WEAK, drawn, judge_all, send
+from tests.studio_cases import (
+    EARLIER_VERDICT,
+    QUESTION,
+    SECRET,
+    SLUG,
+    STRONG,
+    WEAK,
+    drawn,
+    judge_all,
+    send,
+)
 
 OF_LIBRARY = QUESTION.partition("A kiosk")[0] + ":brief: ticket-sale\nDraw it.\n:::\n"
 
@@ -156,6 +166,63 @@ def test_a_regrade_judges_by_the_new_brief(begin, publish, as_user, alice, instr
     requests.finish(regrade)
     requests.finish(requests.apply(regrade.pk, actor=instructor, reason="The day was too hard."))
     assert points(attempt) == 4
+
+
+def test_a_stored_mark_stays_until_an_instructor_regrades(
+    begin, publish, as_user, alice, instructor
+):
+    attempt, hers = begin(), as_user(alice)
+    answer(hers, attempt, STRONG)
+    hand_in(attempt)
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
+    assert points(attempt) == 1
+    Judgement.objects.update(conditions="earlier")
+    publish(QUESTION.replace("5000", "6000"))
+    QuizSchedule.objects.update(closes_at=timezone.now())
+    assert "Only 11 %" in hers.get(f"/attempts/{attempt.pk}/").text
+    assert points(attempt) == 1 and Judgement.objects.count() == 1
+    regrade = requests.plan(Question.objects.get(), attempt.school_class, "new_key", instructor)
+    requests.carry_on(regrade.pk)
+    judge_all()
+    requests.finish(regrade)
+    assert points(attempt) == 1
+    requests.finish(requests.apply(regrade.pk, actor=instructor, reason="The judge changed."))
+    assert points(attempt) == 4
+
+
+def test_a_missed_day_of_an_answer_is_watched_once_nothing_is_kept_back(
+    begin, as_user, alice, bob, instructor, client
+):
+    attempt, hers = begin(), as_user(alice)
+    url, watch = answer(hers, attempt, WEAK), f"/attempts/{attempt.pk}/1/design/watch/"
+    hers.post(f"{url}judge/")
+    hand_in(attempt)
+    assert points(attempt) < 4
+
+    def watched(browser, address=watch):
+        return browser.post(address, {"day": "parade"}).get("Location", "").startswith("/runs/")
+
+    assert not watched(hers) and not watched(hers, f"{url}watch/")
+    assert watched(as_user(instructor))
+    QuizSchedule.objects.update(feedback_when="at_once")
+    assert not watched(hers), "bob can still take the quiz"
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0, feedback_when="never")
+    assert not watched(hers)
+    QuizSchedule.objects.update(feedback_when="closed")
+    assert watch in hers.get(f"/attempts/{attempt.pk}/").text and watched(hers)
+    assert not watched(as_user(bob)) and not watched(client)
+
+
+def test_a_verdict_from_practice_is_kept_back_while_its_brief_is_sealed(begin, as_user, alice):
+    hers = as_user(alice)
+    url = drawn(hers, brief="ticket-sale")
+    hers.post(f"{url}judge/")
+    day = EARLIER_VERDICT["days"][0] | {"name": "bots", "cause": "No limiter.", "turn": 0}
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT | {"days": [day]})
+    assert "No limiter." in hers.get(url).text
+    begin(OF_LIBRARY)
+    assert "No limiter." not in hers.get(url).text
+    assert hers.post(f"{url}watch/", {"day": "bots"}).status_code == 404
 
 
 def test_a_design_that_kills_its_workers_goes_to_an_instructor(begin, as_user, alice, instructor):

@@ -13,6 +13,8 @@ from academy.classes.models import Membership
 from academy.log_masking import masked
 from academy.studio import drafts, estimates, files, judgements, urls, worker
 from academy.studio.models import Design, Exhibit, Judgement
+from labs.catalog.studio import LAB
+from labs.engine import testing
 from labs.models import Run
 from labs.replay import sweeps
 from labs.runs import files as run_files
@@ -20,7 +22,17 @@ from labs.studio import library
 from lessons import revisions
 from tests.exercise_cases import play
 from tests.quiz_source import quiz_of
-from tests.studio_cases import QUESTION, SECRET, SLUG, STRONG, WEAK, drawn, judge_all, send
+from tests.studio_cases import (
+    EARLIER_VERDICT,
+    QUESTION,
+    SECRET,
+    SLUG,
+    STRONG,
+    WEAK,
+    drawn,
+    judge_all,
+    send,
+)
 
 
 @pytest.fixture
@@ -184,6 +196,39 @@ def test_the_judge_works_in_turns_and_tells_days_and_costs(hers, monkeypatch):
     assert set(Judgement.objects.get().verdict["measured"]) == set(estimates.UNITS)
     send(hers, f"{url}save/", design=STRONG, revision=1)
     assert "You changed" in hers.get(f"{url}judgement/").text and "You changed" not in page
+
+
+def test_a_missed_day_is_watched_as_the_judge_ran_it(hers):
+    url = drawn(hers, WEAK)
+    assert hers.post(f"{url}watch/", {"day": "parade"}).status_code == 404, "no verdict yet"
+    hers.post(f"{url}judge/")
+    judge_all()
+    send(hers, f"{url}save/", design=STRONG, revision=1)
+    assert "Shop was overloaded" in hers.get(url).text
+    assert hers.post(f"{url}watch/", {"day": "ordinary"}).status_code == 404, "it was met"
+    places = {hers.post(f"{url}watch/", {"day": "parade"}).url for _ in range(2)}
+    run, day = Run.objects.get(), Judgement.objects.get().verdict["days"][-1]
+    assert places == {f"/runs/{run.pk}/"} and run.parameters["design"] == WEAK
+    script = [(one.at_us, one.action, one.args) for one in run.commands.all()]
+    [result] = testing.play(LAB, 16_000_000, script, run.parameters, run.seed).notes("rehearsed")
+    assert f"Only {day['availability_percent']:g} % " in result.fields["result"]
+
+
+def test_a_verdict_of_an_earlier_judge_is_still_shown_with_its_mark(hers):
+    url = drawn(hers, WEAK)
+    hers.post(f"{url}judge/")
+    Judgement.objects.update(state="done", conditions="earlier", verdict=EARLIER_VERDICT)
+    page = hers.get(url).text
+    assert "judge has changed since" in page and "<dd>25 %</dd>" in page and "Watch the" not in page
+    assert "Last verdict: 25 %" in hers.get("/studio/").text
+
+
+def test_a_judgement_that_an_earlier_judge_began_starts_again(hers):
+    hers.post(f"{drawn(hers)}judge/")
+    stale = {"result": EARLIER_VERDICT["days"][0], "boxes": {}}
+    Judgement.objects.update(conditions="earlier", runs={"1": stale}, tries=9)
+    judge_all()
+    assert Judgement.objects.get().verdict["mark_percent"] == 100
 
 
 def test_cancelling_stops_the_judge_in_its_turn(hers):

@@ -27,7 +27,7 @@ def place_in_queue(judgement: Judgement) -> int:
 @register.inclusion_tag("studio/parts/brief.html")
 def show_brief(task: Task) -> dict[str, Any]:
     """The template gets only the number of the hidden days."""
-    brief = task.brief.public()
+    brief, each = task.brief.public(), task.brief.requests_each()
     return {
         "brief": brief,
         "prompt_html": task.prompt_html,
@@ -36,7 +36,7 @@ def show_brief(task: Task) -> dict[str, Any]:
         "scaling": board.scaling(brief),
         "regions": [regions.PLACES[crowd.region][0] for crowd in brief.users],
         "hours": [
-            [crowd.peak_per_s * brief.scale * crowd.percent(hour) / 100 for crowd in brief.users]
+            [crowd.peak_per_s * each * crowd.percent(hour) / 100 for crowd in brief.users]
             for hour in range(HOURS)
         ],
     }

@@ -1,0 +1,108 @@
+"""Watching the run in which the judge saw a design miss a day.
+
+It becomes an ordinary run of the asker's own, with the judge's drawing, seed and turn. Its brief
+has that one day open, so the run tells the times and strengths of that day and of no other.
+"""
+
+from __future__ import annotations
+
+import uuid
+from typing import Any
+
+from django.contrib import messages
+from django.db import transaction
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.views.decorators.http import require_POST
+from msgspec.structs import replace
+
+from academy.quizzes.marking import marks
+from academy.quizzes.models import OVER, AttemptItem
+from academy.quizzes.schedules import policy
+from academy.studio import briefs, judgements, workspaces
+from academy.studio.workspaces import Workspace, in_workspace
+from labs import runs
+from labs.catalog.studio import LAB
+from labs.catalog.studio.board import parameters
+from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.design import read, read_design
+from labs.models import Run
+from labs.studio.judge import as_judged
+
+NO_SUCH_DAY = "The verdict has no such missed day."
+
+
+@require_POST
+@in_workspace
+def of_design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
+    found = judgements.newest(workspace)
+    if found is None:
+        raise Http404(NO_SUCH_DAY)
+    brief, place = read(found.brief, Brief), f"design:{workspace.design.pk}"
+    return watch(request, found.drawing, brief, found.verdict, place, back=workspace.url)
+
+
+@require_POST
+def of_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
+    """For its student once the feedback is released, and for the staff of its class."""
+    items = AttemptItem.objects.filter(dealt__has_key="studio_brief", attempt__state__in=OVER)
+    attempt = get_object_or_404(items, attempt=pk, slot=slot).attempt
+    if attempt.user_id != request.user.pk:
+        back = workspaces.handed_in(request.user, pk, slot).url
+    elif policy.of_attempt(attempt).shows("feedback", policy.now()):
+        back = reverse("quizzes:attempt", args=[pk])
+    else:
+        raise Http404(NO_SUCH_DAY)
+    row = next(row for row in marks.graded([attempt])[pk] if row.item.slot == slot)
+    if (
+        row.grade is None
+        or row.final is None
+        or not row.final.answer
+        or "verdict" not in row.grade.facts
+    ):
+        raise Http404(NO_SUCH_DAY)
+    brief = briefs.asked_by(row.grade.question_version).brief
+    if why := briefs.why_sealed(request.user, brief.slug):
+        messages.error(request, f"{why} You can watch this run when that is over.")
+        return redirect(back)
+    return watch(request, row.final.answer, brief, row.grade.facts["verdict"], "answer", back)
+
+
+def watch(
+    request: HttpRequest,
+    drawing: dict[str, Any],
+    brief: Brief,
+    verdict: dict[str, Any],
+    place: str,
+    back: str,
+) -> HttpResponse:
+    """Leads to the run of the `day` that the form names."""
+    missed = {day["name"]: day for day in verdict.get("days", []) if day.get("cause")}
+    if (result := missed.get(request.POST.get("day", ""))) is None:
+        raise Http404(NO_SUCH_DAY)
+    opened = tuple(replace(day, hidden=False) for day in brief.days if day.name == result["name"])
+    settings = parameters(as_judged(read_design(drawing)), replace(brief, days=opened))
+    try:
+        run = run_of(request.user, settings, result, place)
+    except runs.Refused as refused:
+        messages.error(request, refused.text)
+        return redirect(back)
+    return redirect("labs:run", run.pk)
+
+
+@transaction.atomic
+def run_of(user: Any, settings: dict[str, Any], result: dict[str, Any], place: str) -> Run:
+    """A run that was made for this day before and left unchanged is used again. Raises Refused."""
+    name, seed = f"Missed: {result['title']}", result["seed"]
+    script = [("rehearse", {"day": 1, "turn": result["turn"] + 1})] * len(settings["brief"]["days"])
+    earlier = Run.objects.filter(owner=user, place=place, name=name, seed=seed, parameters=settings)
+    for run in earlier.filter(lab_version=LAB.version):
+        if [(one.action, one.args) for one in runs.log_of(run)] == script:
+            return run
+    run = runs.create(user, LAB.slug, parameters=settings, seed=seed, place=place)
+    Run.objects.filter(pk=run.pk).update(name=name)
+    for action, args in script:
+        command: dict[str, Any] = {"at_us": 0, "action": action, "args": args, "branch": False}
+        runs.append(user, run.pk, client_id=uuid.uuid4(), revision=0, **command)
+    return run
