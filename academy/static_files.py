@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import posixpath
+import re
 from collections.abc import Iterable, Iterator
 from functools import cache
 from importlib.util import find_spec
@@ -16,6 +18,8 @@ from django.core.files.storage import FileSystemStorage
 from whitenoise.storage import CompressedManifestStaticFilesStorage
 
 _, IMPORTS = HashedFilesMixin._js_module_import_aggregation_patterns  # type: ignore[attr-defined]
+MODULE_FOLDERS = ("js/", "player/", "studio/")
+RELATIVE_MODULE = re.compile(r"""["'](\.\.?/[^"']+\.js)["']""")
 # package -> the directory in it, and patterns for the files of it that are served
 PACKAGES = {
     "plotly": ("package_data", ("plotly.min.js",)),
@@ -42,16 +46,43 @@ class StaticStorage(CompressedManifestStaticFilesStorage):
     max_post_process_passes = 20  # a pass may resolve only one level of imports
     patterns = (
         *(pattern for pattern in HashedFilesMixin.patterns if pattern[0] == "*.css"),
-        *((f"{folder}/*.js", IMPORTS) for folder in ("js", "player", "studio")),
+        *((f"{folder}*.js", IMPORTS) for folder in MODULE_FOLDERS),
     )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.address = cache(super().url)
 
+    def _post_process(self, paths: dict[str, Any], *others: Any) -> Iterator[Any]:
+        """In this order two passes are enough; in Django's, each level of imports takes one."""
+        for name in imported_first(paths):
+            yield from super()._post_process({name: paths[name]}, *others)
+
     def url(self, name: str, force: bool = False) -> str:
         """A page names a hundred files, whose addresses stay the same while the site runs."""
         return super().url(name, force) if force or settings.DEBUG else self.address(name)
+
+
+def imported_first(paths: dict[str, Any]) -> list[str]:
+    """The names of static files, each of our modules after those that it names."""
+    seen: set[str] = set()
+    order: list[str] = []
+
+    def visit(name: str) -> None:
+        if name in seen or name not in paths:
+            return
+        seen.add(name)
+        if name.startswith(MODULE_FOLDERS) and name.endswith(".js"):
+            storage, path = paths[name]
+            with storage.open(path) as file:
+                source = file.read().decode(errors="replace")
+            for relative in RELATIVE_MODULE.findall(source):
+                visit(posixpath.normpath(posixpath.join(posixpath.dirname(name), relative)))
+        order.append(name)
+
+    for name in paths:
+        visit(name)
+    return order
 
 
 class PackageFinder(BaseFinder):

@@ -36,10 +36,12 @@ class Fault:
         return "\n".join(f"{self.name}, {problem}" for problem in self.problems)
 
 
-def faults(files: Sequence[course_files.File]) -> list[Fault]:
+def faults(files: Sequence[course_files.File], quick: bool = False) -> list[Fault]:
     """What is wrong with these lessons, and with the concepts and labs they speak of."""
     numbers = {file.path.name: file.number for file in files if NUMBER.fullmatch(file.number)}
-    wrong = course_files.problems(files, embeds.lab_info, anchors_on_site(), questions_on_site())
+    wrong = course_files.problems(
+        files, embeds.lab_info, anchors_on_site(), questions_on_site(), quick
+    )
     return [
         *(
             Fault(name=name, problems=problems, number=numbers.get(name, ""))

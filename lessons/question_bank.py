@@ -7,11 +7,11 @@ from __future__ import annotations
 import hashlib
 import json
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from django.db.models import Max
 from django.utils.html import strip_tags
 
 from lessons.content import blocks
@@ -27,7 +27,8 @@ def publish(lesson: Lesson, text: Text) -> None:
     """Take the questions and quizzes of a text that readers see from now on. The caller holds the
     lesson's row.
     """
-    asked = {one.uid: take(lesson, one) for one in text.questions}
+    take(lesson, text.questions)
+    asked = [one.uid for one in text.questions]
     Question.objects.filter(lesson=lesson).exclude(uid__in=asked).update(lesson=None)
     for order, block in enumerate(text.quizzes):
         title = " ".join(strip_tags(block.title).split())[:300]
@@ -49,17 +50,22 @@ def withdraw(lesson: Lesson) -> None:
     Quiz.objects.filter(lesson=lesson, schedules=None).update(is_asked=False)
 
 
-def take(lesson: Lesson, question: model.Question) -> Question:
-    """The question's row, its current version being this text. A text that was asked before is the
-    version it was.
+def take(lesson: Lesson, questions: Sequence[model.Question]) -> None:
+    """Give each question its row, with this text as the current version. A text that was asked
+    before is the version it was. The number of queries does not grow with the questions.
     """
-    row, _ = Question.objects.get_or_create(uid=question.uid, defaults={"type": question.type})
-    sha256 = hash_of(question)
-    version = row.versions.filter(sha256=sha256).first()
-    if version is None:
-        n = (row.versions.aggregate(n=Max("n"))["n"] or 0) + 1
-        version = row.versions.create(
-            n=n,
+    Question.objects.bulk_create(
+        [Question(uid=one.uid, type=one.type) for one in questions], ignore_conflicts=True
+    )
+    rows = Question.objects.in_bulk([one.uid for one in questions], field_name="uid")
+    versions = QuestionVersion.objects.filter(question__in=rows.values())
+    known = set(versions.values_list("question", "sha256"))
+    newest = dict(versions.order_by("n").values_list("question", "n"))
+    wanted = {(rows[one.uid].pk, hash_of(one)): one for one in questions}
+    QuestionVersion.objects.bulk_create(
+        QuestionVersion(
+            question_id=row,
+            n=newest.get(row, 0) + 1,
             source=question.source,
             spec=question.spec,
             key=question.key,
@@ -68,10 +74,17 @@ def take(lesson: Lesson, question: model.Question) -> Question:
             concepts=list(question.concepts),
             sha256=sha256,
         )
-    if (row.current_id, row.lesson_id) != (version.pk, lesson.pk):
-        row.current, row.lesson = version, lesson
-        row.save(update_fields=["current", "lesson"])
-    return row
+        for (row, sha256), question in wanted.items()
+        if (row, sha256) not in known
+    )
+    stored = {(row, sha): pk for row, sha, pk in versions.values_list("question", "sha256", "pk")}
+    changed = []
+    for key, question in wanted.items():
+        row = rows[question.uid]
+        if (row.current_id, row.lesson_id) != (stored[key], lesson.pk):
+            row.current_id, row.lesson = stored[key], lesson
+            changed.append(row)
+    Question.objects.bulk_update(changed, ["current", "lesson"])
 
 
 def hash_of(question: model.Question) -> str:

@@ -11,6 +11,7 @@ from academy.launch.processes import processes
 from academy.launch.services import REDIS, Services
 from academy.launch.supervise import Supervisor
 from academy.launch.up_to_date import migrations
+from labs.engine.garbage import collect_seldom
 
 NEEDED = ("DATABASE_URL", "REDIS_URL", "SECRET_KEY")
 WITHOUT_SERVERS = {
@@ -68,5 +69,7 @@ def django(argv: list[str]) -> int:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
     from django.core.management import execute_from_command_line
 
+    if argv[1:2] == ["prepare"]:  # it makes many objects that stay, and the site waits for it
+        collect_seldom()
     execute_from_command_line(argv)
     return 0

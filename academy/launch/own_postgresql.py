@@ -133,7 +133,7 @@ class OwnPostgreSQL:
             "UTF8",
         ]
         code, said = self.processes.run(
-            [*command, *locale(major)],
+            [*command, *locale(major), *(["--no-sync"] if self.throwaway else [])],
             {"PATH": "/usr/bin:/bin", "LC_ALL": "C"},
             new,
             account=self.account,

@@ -102,6 +102,7 @@ def load_site(environment: dict[str, str]) -> None:
         # site, which mask secrets, have to come last.
         del sys.modules["academy.asgi"]
         import_module("academy.celery").app.loader.import_default_modules()
+        import_module("labs.catalog").slugs()  # or each copy imports all labs for its first run
 
 
 def tell_ended(connection: socket.socket) -> None:

@@ -8,6 +8,7 @@ SIGTERM are noticed at places where nothing is half done.
 """
 
 import os
+import re
 import signal
 import socket
 import subprocess
@@ -59,6 +60,7 @@ class Child(Protocol):
 class Processes:
     def __init__(self, lock: int | None = None):
         self.stopping = False
+        self.disposable = False  # then `close` does not wait for an orderly shutdown
         self.children: list[Child] = []
         self.lifelines: dict[int, int] = {}  # process id -> our end of its pipe (see `child`)
         self.fork_server: ForkServer | None = None
@@ -89,6 +91,11 @@ class Processes:
             self.write(line)
         except BrokenPipeError:
             self.revive_watchdog()
+
+    def lasting(self) -> list[str]:
+        """What the watchdog knows, without the errands, which end with this launcher."""
+        errand = re.compile(rf"watch \S+ {ERRANDS} ")
+        return [line for line in self.known if not errand.match(line)]
 
     def write(self, *lines: str) -> None:
         assert self.watchdog.stdin
@@ -175,9 +182,11 @@ class Processes:
         tell: Callable[[str], None] | None = None,
         stdin: int | None = subprocess.DEVNULL,
         steps_back: bool = False,
+        meanwhile: Callable[[], None] = lambda: None,
     ) -> tuple[int, str]:
         """Exit code and everything it printed. `tell` hears each line of standard output as it
-        comes. `steps_back`: it leaves the processors to everybody else.
+        comes. `steps_back`: it leaves the processors to everybody else. `meanwhile` is called
+        again and again while it runs.
         """
         child = subprocess.Popen(
             as_child(command, signal.SIGTERM, account, directory),
@@ -204,6 +213,7 @@ class Processes:
             kept += read
             if not running and not read:
                 break
+            meanwhile()
             self.pause(0.02)
         child.stdout.close()
         self.clear(child)
@@ -243,7 +253,8 @@ class Processes:
         """End everything, in reverse order: the watchdog does it, as it would if we were killed."""
         self.revive_watchdog()
         assert self.watchdog.stdin
-        self.tell("end")
+        if not self.disposable:
+            self.tell("end")
         self.watchdog.stdin.close()
         while self.watchdog.poll() is None:
             for child in self.children:

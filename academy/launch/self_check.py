@@ -23,7 +23,7 @@ from labs import catalog
 T = TypeVar("T")
 ANSWER_S = 15
 LAB = "raft"
-SOUGHT_US = 11_000_000
+SOUGHT_US, SEEKS_MAX = 11_000_000, 4
 
 
 def prove(address: str, supervisor: Supervisor) -> None:
@@ -36,6 +36,8 @@ def prove(address: str, supervisor: Supervisor) -> None:
 
 def own_labs() -> list[str]:
     """Those from outside the project."""
+    if len(catalog.__path__) == 1:  # importing all labs would take half a second
+        return []
     project = Path(catalog.__file__).resolve().parent
     return [slug for slug in catalog.slugs() if catalog.folder(slug).parent != project]
 
@@ -172,9 +174,13 @@ class Browser:
 
 
 def seek(socket: ClientConnection, at_us: int) -> None:
-    chunk = exchange(socket, {"kind": "seek", "at_us": at_us}, "chunk")
-    while chunk["to_us"] <= at_us:  # asked for earlier
-        chunk = receive(socket, "chunk")
+    """As a player does, it asks again when the site says that it is busy."""
+    for _ in range(SEEKS_MAX):
+        socket.send(json.dumps({"kind": "seek", "at_us": at_us}))
+        while (came := receive(socket, "chunk", "busy"))["kind"] == "chunk":
+            if came["to_us"] > at_us:  # the others were asked for earlier
+                return
+    expect(False, "the chunk that was sought", came)
 
 
 def exchange(socket: ClientConnection, frame: dict, kind: str) -> dict:
@@ -183,13 +189,13 @@ def exchange(socket: ClientConnection, frame: dict, kind: str) -> dict:
     return receive(socket, kind)
 
 
-def receive(socket: ClientConnection, kind: str) -> dict:
+def receive(socket: ClientConnection, kind: str, *others: str) -> dict:
     deadline = time.monotonic() + ANSWER_S
     while True:
         try:
             came = json.loads(socket.recv(timeout=max(0.0, deadline - time.monotonic())))
         except TimeoutError:
             raise ValueError(f"no frame of kind {kind} within {ANSWER_S} s") from None
-        if came["kind"] == kind:
+        if came["kind"] in (kind, *others):
             return dict(came)
         expect(came["kind"] not in ("refused", "gone"), f"a frame of kind {kind}", came)

@@ -96,7 +96,7 @@ def program(
     return Program(
         name=name,
         command=command,
-        environment=environment,
+        environment={**environment, "CELERY_SKIP_CHECKS": "1"},  # `prepare` runs Django's checks
         log=log,
         directory=Path(place.root),
         descriptors=descriptors,

@@ -81,7 +81,7 @@ class Standby:
             spawned=list(children.lifelines),
             fork_server=children.fork_server.process.pid,
             watchdog=children.watchdog.pid,
-            watchdog_lines=list(children.known),
+            watchdog_lines=children.lasting(),
         )
 
     def start(self, inventory: Inventory) -> subprocess.Popen[bytes] | None:

@@ -7,7 +7,7 @@ import shutil
 import socket
 import sys
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,15 +16,16 @@ from academy.launch import readiness, site_programs, takeover, up_to_date
 from academy.launch.errors import LaunchError, Stopped
 from academy.launch.place import COMMAND, OWN_FOLDERS, Place, command_line, write_private
 from academy.launch.ports import listen
-from academy.launch.processes import last_words, open_log, processes
+from academy.launch.processes import Program, last_words, open_log, processes
 from academy.launch.self_check import prove
 from academy.launch.server_account import server_account
 from academy.launch.services import REDIS, Services
 from academy.launch.supervise import Supervisor
-from academy.launch.terminal import say
+from academy.launch.terminal import complain, say
 from labs.sandbox.jail.profiles import unsupported
 
 SPACE_MB = 200
+TABLES_AND_STATIC_FILES = ("Database:", "Static files collected")  # as `prepare` reports them
 EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, not bound
 
 
@@ -38,6 +39,7 @@ class Site:
     host: str  # to connect to, from here
     listener: socket.socket
     first_login: str = ""
+    unfinished: bool = False  # see `finish_first_start`
 
     @property
     def port(self) -> int:
@@ -69,7 +71,7 @@ def main(arguments: list[str]) -> int:
     place, host, port = Place(), options.host, options.port
     request = takeover.request(host, port)
     left = takeover.running_site(place, request)
-    with taken_over(place, host, left) if left else site(place, host, port) as running:
+    with taken_over(place, host, left) if left else site(place, host, port, quick=True) as running:
         standby = takeover.Standby(
             place, running.supervisor, running.listener, request, dict(running.environment)
         )
@@ -77,6 +79,8 @@ def main(arguments: list[str]) -> int:
             with closing(standby):
                 standby.renew()
                 welcome(running)
+                if running.unfinished:
+                    finish_first_start(running, standby.renew)
                 running.supervisor.forever(standby.renew)
         except Stopped:
             say("\nStopping.")
@@ -92,9 +96,10 @@ def port_number(text: str) -> int:
 def check() -> int:
     with (
         tempfile.TemporaryDirectory(prefix="academy-") as directory,
-        site(Place(Path(directory)), "127.0.0.1", 0, throwaway=True) as running,
+        site(Place(Path(directory)), "127.0.0.1", 0, throwaway=True, quick=True) as running,
     ):
         prove(running.address, running.supervisor)
+        running.supervisor.processes.disposable = True
     say("Everything works.")
     return 0
 
@@ -106,8 +111,11 @@ def site(
     port: int,
     throwaway: bool = False,
     application: str = site_programs.SITE,
+    quick: bool = False,
 ) -> Iterator[Site]:
-    """Up for the length of the block. Whatever fails on the way, nothing of it stays."""
+    """Up for the length of the block. Whatever fails on the way, nothing of it stays. `quick`: a
+    new site serves before the work of `finish_first_start` is done.
+    """
     place.local.mkdir(parents=True, exist_ok=True)
     require_space(place.local)
     with place.lock("up") as lock, listen(host, port) as held, processes(lock) as children:
@@ -125,6 +133,7 @@ def site(
             environment=environment,
             host=reachable_at(host),
             listener=held,
+            unfinished=quick and not up_to_date.migrations(environment["DATABASE_URL"]),
         )
         children.remove_at_end(place.env_file)
         noted = {
@@ -162,26 +171,41 @@ def serve(running: Site, descriptor: int, application: str) -> None:
     place, supervisor, environment = running.place, running.supervisor, running.environment
     database = environment["DATABASE_URL"]
     as_before = up_to_date.is_so(place, database)
-    if not as_before:
-        bring_up_to_date(running)
-    webs = [
+    web, *more_webs = (
         site_programs.web(place, environment, descriptor, application, name)
         for name in site_programs.WEBS
-    ]
-    supervisor.start(webs[0])
-    supervisor.start(site_programs.acting_worker(place, environment))
+    )
+    acts = site_programs.acting_worker(place, environment)
+    more_workers = (
+        site_programs.sandbox_worker(place, environment),
+        site_programs.live_worker(place, environment),
+        site_programs.background_worker(place, environment),
+    )
+
+    def start(*programs: Program) -> None:
+        for program in programs:
+            if all(watched.program is not program for watched in supervisor.watched):
+                supervisor.start(program)
+
+    def start_workers_early(said: Sequence[str]) -> None:
+        """While the course is published. They need the tables, and the process that they are
+        copied from reads the list of static files.
+        """
+        if all(any(line.startswith(done) for line in said) for done in TABLES_AND_STATIC_FILES):
+            start(acts, *more_workers)
+
+    if running.unfinished:
+        bring_up_to_date(running, "--quick", after_line=start_workers_early)
+        start(web, *more_webs)
+    elif not as_before:
+        bring_up_to_date(running)
+    start(web, acts)
     readiness.wait_until(
         supervisor,
         "The web process",
         lambda: readiness.readyz(running.host, running.port, environment),
     )
-    for program in (
-        *webs[1:],
-        site_programs.sandbox_worker(place, environment),
-        site_programs.live_worker(place, environment),
-        site_programs.background_worker(place, environment),
-    ):
-        supervisor.start(program)
+    start(*more_webs, *more_workers)
     if as_before:
         bring_up_to_date(running, steps_back=True)
     up_to_date.note(place, database)
@@ -200,11 +224,17 @@ def require_space(path: Path) -> None:
         )
 
 
-def bring_up_to_date(running: Site, steps_back: bool = False) -> None:
+def bring_up_to_date(
+    running: Site,
+    *flags: str,
+    steps_back: bool = False,
+    after_line: Callable[[Sequence[str]], None] = lambda lines: None,
+) -> None:
     """Database, course and static files, by `manage.py prepare`: its lines are shown as they come,
     the link among them at the end.
     """
-    command = command_line("prepare", "--first-login")
+    command = command_line("prepare", "--first-login", *flags)
+    lines: list[str] = []
 
     def tell(line: str) -> None:
         if line.startswith("/accounts/"):
@@ -212,6 +242,8 @@ def bring_up_to_date(running: Site, steps_back: bool = False) -> None:
         else:
             say(line)
             log.write(f"{line}\n".encode())
+            lines.append(line)
+            after_line(lines)
 
     with open_log(running.place.logs / "prepare.log") as log:
         code, said = running.supervisor.processes.run(
@@ -222,6 +254,33 @@ def bring_up_to_date(running: Site, steps_back: bool = False) -> None:
             f"The site could not be brought up to date; `{COMMAND} prepare` ended with: "
             f"{last_words(said)}"
         )
+
+
+def finish_first_start(running: Site, after_look: Callable[[], None]) -> None:
+    """What `prepare --quick` left out: posters, which a page can also compute for itself, and the
+    trial runs of predictions. The site serves already, so a failure does not end it.
+    """
+
+    def look() -> None:
+        running.supervisor.look()
+        after_look()
+
+    code, said = running.supervisor.processes.run(
+        command_line("prepare", "--without-static"),
+        running.environment,
+        running.place.root,
+        steps_back=True,
+        meanwhile=look,
+    )
+    path = running.place.logs / "prepare.log"
+    faults = said.partition("\n\n")[2].strip()  # they follow the list of lessons
+    known = faults in path.read_text(errors="replace")
+    with open_log(path) as log:
+        log.write(said.encode())
+    if code:
+        complain(f"The check of the course failed: {last_words(said)}")
+    elif not known:
+        say(f"\n{faults}")
 
 
 def welcome(running: Site) -> None:

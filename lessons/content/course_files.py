@@ -13,6 +13,7 @@ from lessons.content.problems import Problem
 from lessons.content.quizzes import NOBODY, Names
 from lessons.content.references import Anchors, LabInfo, check
 from lessons.own_folders import lesson_folders
+from lessons.questions.labs import trial_runs
 
 FOLDER = Path(__file__).resolve().parent.parent / "text"
 
@@ -77,10 +78,15 @@ def contents(path: Path) -> bytes:
 
 
 def problems(
-    files: Sequence[File], lab_info: LabInfo, others: Anchors | None = None, names: Names = NOBODY
+    files: Sequence[File],
+    lab_info: LabInfo,
+    others: Anchors | None = None,
+    names: Names = NOBODY,
+    quick: bool = False,
 ) -> dict[str, list[Problem]]:
     """By file name, sorted by line; files without any are left out. `others` are lessons that exist
-    without a file, `names` questions.
+    without a file, `names` questions. `quick` leaves out the trial runs of predictions in the
+    project's own lessons, which its tests have made.
     """
     taken: dict[tuple[int, ...], File] = {}
     strays = {}
@@ -103,7 +109,8 @@ def problems(
     names = Names(asked_in=asked, types=names.types, quizzes=quizzes)
     found: dict[str, list[Problem]] = {}
     for file in files:
-        mine = list(file.text.problems) or check(file.text, lab_info, anchors, names)
+        with trial_runs(not quick or file.path.parent != FOLDER):
+            mine = list(file.text.problems) or check(file.text, lab_info, anchors, names)
         if file.path.name in strays:
             # the rest would be about the other file
             mine = [strays[file.path.name], *file.text.problems]

@@ -5,6 +5,8 @@ from the item's seed.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from hashlib import blake2b
 from typing import Any
 
@@ -17,6 +19,7 @@ from lessons.questions.registry import COMMON
 
 EXAMPLE = ":lab: raft"
 APART = "|"
+_trial_runs = ContextVar("trial_runs", default=True)
 
 
 def setting(raw: Raw, own: Collection[str]) -> dict[str, Any]:
@@ -137,10 +140,22 @@ def in_words(lab: Lab, values: Mapping[str, Any], names: Iterable[str]) -> list[
     ]
 
 
+@contextmanager
+def trial_runs(wanted: bool) -> Iterator[None]:
+    """Whether `tried` simulates runs in this block. They are most of the time of a check."""
+    before = _trial_runs.set(wanted)
+    try:
+        yield
+    finally:
+        _trial_runs.reset(before)
+
+
 def tried(
     question: Question, what: Callable[[], Any], expected: str, example: str
 ) -> list[Problem]:
     """What a lab refuses, as a problem of the question."""
+    if not _trial_runs.get():
+        return []
     try:
         what()
     except LabError as error:

@@ -4,8 +4,10 @@ containers run it before they serve.
 
 import hashlib
 import io
+import multiprocessing
+import sys
 from collections.abc import Iterable
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,11 +17,14 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.recorder import MigrationRecorder
 
 from academy.archive.backup import backup, stamped
 from academy.archive.file import ArchiveError
 from academy.archive.load import known, named
 from academy.launch.place import COMMAND, HERE, Place
+from labs import catalog
+from lessons.content import course_files
 
 LOCK = 8_180_431  # any number, the same for every process of the site
 
@@ -37,21 +42,51 @@ class Command(BaseCommand):
             help="static files were collected when the image was made",
         )
         parser.add_argument(
+            "--quick",
+            action="store_true",
+            help="for a new site: use two cores, and leave to the next `prepare` what can wait",
+        )
+        parser.add_argument(
             "--first-login",
             action="store_true",
             help="print the path of the instructor's first login, if nobody has used it",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
+        quick = ["--quick"] if options["quick"] else []
+        static = not options["without_static"]
+        if quick and sys.platform == "linux":  # on macOS, libpq may crash in a forked process
+            self.begin_on_two_cores(static)
         with alone():
             self.migrate()
             call_command(
-                "content", "import", "--keep-going", stdout=self.stdout, stderr=self.stderr
+                "content", "import", "--keep-going", *quick, stdout=self.stdout, stderr=self.stderr
             )
-        if not options["without_static"]:
+        if static:
             self.collect()
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)
+
+    def begin_on_two_cores(self, static: bool) -> None:
+        """A forked process makes the tables of an empty database, which takes as long as all that
+        needs no database. If it fails, `handle` meets the same error and reports it.
+        """
+
+        def make_tables() -> None:
+            with suppress(Exception), alone():
+                if not MigrationRecorder(connection).applied_migrations():
+                    self.migrate()
+
+        # before this process has a connection, which the two could not share
+        child = multiprocessing.get_context("fork").Process(target=make_tables)
+        child.start()
+        try:
+            if static:
+                self.collect()
+            course_files.read_all()  # the import then finds the lessons parsed
+            catalog.slugs()
+        finally:
+            child.join()
 
     def migrate(self) -> None:
         executor = MigrationExecutor(connection)

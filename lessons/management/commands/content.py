@@ -36,6 +36,12 @@ class Command(BaseCommand):
                     help="do not compute the labs' first moments",
                 )
                 action.add_argument(
+                    "--quick",
+                    action="store_true",
+                    help="on a site without lessons, leave the posters and the trial runs of the "
+                    "project's predictions to the next import",
+                )
+                action.add_argument(
                     "--keep-going",
                     action="store_true",
                     help="name files with errors, leave them out, and take the others",
@@ -90,7 +96,8 @@ class Command(BaseCommand):
 
     def do_import(self, options: dict[str, Any]) -> None:
         files = self.read(options["folder"])
-        faults = importing.faults(files)
+        quick = options["quick"] and not Lesson.objects.exists()
+        faults = importing.faults(files, quick)
         if not options["keep_going"]:
             self.require(files, faults)
         left_out = {fault.name for fault in faults}
@@ -104,7 +111,7 @@ class Command(BaseCommand):
                 )
         self.stdout.write(f"{search_index.everything()} entries to search.")
         importing.keep_shapes()
-        if not options["no_posters"]:
+        if not (options["no_posters"] or quick):
             posters, broken = importing.make_posters()
             faults += broken
             self.stdout.write(f"{posters} posters ready.")

@@ -1,0 +1,142 @@
+"""What a new site leaves for later, and that it is done later."""
+
+import io
+import os
+import socket
+
+import psycopg
+import pytest
+from django.core.management import call_command
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from academy.launch import processes, up
+from academy.launch.supervise import Supervisor
+from academy.static_files import StaticStorage
+from labs.models import Poster
+from lessons import question_bank, revisions
+from lessons.content import course_files
+from lessons.content.text import parse
+from lessons.models import FileFault, Lesson
+
+LESSON = """\
+---
+id: "9.1"
+title: Nine
+lead: A lead.
+---
+
+# Nine
+
+## One
+
+::::{quiz} check-9-1
+%s
+::::
+"""
+# No run can answer this, which only a trial run finds out.
+UNCLEAR = """\
+:::{question} q-9-1-leader
+:type: predict
+:points: 1
+:concepts: majority
+:lab: raft
+:scenario: steady
+:script: 1s crash(node=nobody)
+:measure: leader at 2s
+:why: The votes decide.
+Who leads?
+:::
+"""
+SINGLE = """\
+:::{question} q-9-1-%d
+:type: single
+:points: 1
+:concepts: majority
+Which?
+
+- [x] {a} This | Yes.
+- [ ] {b} That | No.
+:::
+"""
+
+
+@pytest.fixture
+def take(db, tmp_path, monkeypatch):
+    """Imports a folder with an unclear prediction, as the project's or as somebody's own."""
+    (tmp_path / "9.1.md").write_text(LESSON % UNCLEAR)
+
+    def take(*flags, projects):
+        if projects:
+            monkeypatch.setattr(course_files, "FOLDER", tmp_path)
+        arguments = ["--keep-going", "--folder", str(tmp_path), *flags]
+        call_command("content", "import", *arguments, stdout=io.StringIO())
+        return list(FileFault.objects.values_list("name", flat=True))
+
+    return take
+
+
+def test_posters_and_trial_runs_are_left_out_only_while_the_site_has_no_lessons(take):
+    assert take("--quick", projects=True) == []
+    assert (Lesson.objects.count(), Poster.objects.count()) == (1, 0)
+    assert take("--quick", projects=True) == ["9.1.md"]
+    assert Poster.objects.exists()
+
+
+def test_lessons_of_ones_own_are_checked_in_full_before_they_are_published(take):
+    assert take("--quick", projects=False) == ["9.1.md"]
+    assert not Lesson.objects.exists()
+
+
+def test_publishing_twenty_questions_takes_as_many_queries_as_two(db):
+    lesson, _ = revisions.take_file(LESSON % (SINGLE % 99))
+
+    def queries(numbers):
+        text = parse(LESSON % "\n".join(SINGLE % n for n in numbers)).require("lesson")
+        with CaptureQueriesContext(connection) as captured:
+            question_bank.publish(lesson, text)
+        assert lesson.questions.exclude(current=None).count() == len(numbers)
+        return len(captured)
+
+    assert queries(range(2)) == queries(range(10, 30))
+
+
+def test_a_chain_of_modules_is_hashed_in_two_passes(tmp_path):
+    (tmp_path / "js").mkdir()
+    for n in range(8):
+        (tmp_path / f"js/m{n}.js").write_text(f'import {{ a }} from "./m{n + 1}.js";\n' * (n < 7))
+    storage = StaticStorage(location=tmp_path)
+    storage.max_post_process_passes = 1  # after the first
+    results = list(
+        storage.post_process({f"js/m{n}.js": (storage, f"js/m{n}.js") for n in range(8)})
+    )
+    assert {outcome for _, _, outcome in results} == {True}
+    first, second = (storage.stored_name(f"js/m{n}.js") for n in range(2))
+    assert f'"./{second.removeprefix("js/")}"' in (tmp_path / first).read_text()
+
+
+@pytest.mark.slow
+def test_a_new_site_gets_its_posters_after_its_lessons(
+    place, children, empty_database, monkeypatch, capsys
+):
+    def counts():
+        with psycopg.connect(empty_database) as database:
+            count = "SELECT (SELECT count(*) FROM lessons_lesson), count(*) FROM labs_poster"
+            return database.execute(count).fetchone()
+
+    monkeypatch.setattr(processes, "step_back", lambda pid: None)  # other tests would starve it
+    place.prepare(None)
+    with socket.socket() as unused:
+        site = up.Site(
+            place=place,
+            supervisor=Supervisor(children),
+            environment={**os.environ, "DATABASE_URL": empty_database},
+            host="127.0.0.1",
+            listener=unused,
+        )
+        up.bring_up_to_date(site, "--quick", "--without-static")
+        assert counts() == (len(list(course_files.FOLDER.glob("*.md"))), 0)
+        assert capsys.readouterr().out.count("migrations applied") == 1
+        up.finish_first_start(site, lambda: None)
+    assert counts()[1] > 0
+    assert capsys.readouterr() == ("", "")
