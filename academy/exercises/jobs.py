@@ -6,6 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
+from django.utils.crypto import salted_hmac
 from msgspec import to_builtins
 
 from academy.exercises.models import Submission
@@ -13,13 +14,23 @@ from academy.exercises.queue import queue
 from labs.engine.events import CheckEvent, NoteEvent
 from labs.exercises import registry, trial
 from labs.exercises.cases import Case
-from labs.exercises.judge import judge, size_of
+from labs.exercises.judge import SOURCE_SEEDS, judge, size_of, syntax_verdict
 from labs.exercises.rules import Undecided
 from labs.models import Run
 from labs.replay import challenges
 from labs.runs import recordings
+from labs.sandbox.student.programs import Interrupted
 
 Verdict = dict[str, Any]
+MARK_SEEDS = range(SOURCE_SEEDS.stop, 2 * SOURCE_SEEDS.stop)
+
+
+def first_seed(submission: Submission) -> int:
+    """A mark has seeds that nobody can practise on or guess. A regrade gets the same ones."""
+    if submission.kind != Submission.Kind.MARK or (item := submission.item) is None:
+        return 1
+    secret = salted_hmac("exercise seeds", f"{item.attempt_id} {item.slot}", algorithm="sha256")
+    return MARK_SEEDS[int.from_bytes(secret.digest()) % len(MARK_SEEDS)]
 
 
 def run_tests(submission: Submission) -> Verdict:
@@ -30,6 +41,7 @@ def run_tests(submission: Submission) -> Verdict:
         submission.source,
         progress=lambda progress: queue.held(submission).update(progress=to_builtins(progress)),
         cancelled=lambda: not queue.held(submission).exists(),
+        first_seed=first_seed(submission),
     )
     verdict = to_builtins(found) | {"version": exercise.version}
     if example := found.counterexample:
@@ -46,6 +58,12 @@ def run_tests(submission: Submission) -> Verdict:
 def run_once(submission: Submission) -> Verdict:
     exercise = registry.find(submission.slug)
     test = next(one for one in exercise.tests if one.name == submission.test)
+    try:
+        start = trial.Trial(exercise, submission.source, Case(seed=1, nodes=1)).breach()
+    except Interrupted as error:
+        raise Undecided(str(error)) from error
+    if start and (misspelled := syntax_verdict(start)):
+        return dict(to_builtins(misspelled))
     run = record(submission, test.case(1))
     events = [event for span in recordings.spans(run.pk) for event in span.events]
     check = next((one for one in events if isinstance(one, CheckEvent) and not one.holds), None)

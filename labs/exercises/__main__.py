@@ -47,6 +47,9 @@ def source_of(exercise: Exercise, options: argparse.Namespace) -> Source:
 
 
 def report(verdict: Verdict) -> Iterator[str]:
+    if error := verdict.syntax_error:
+        yield from (verdict.text, error.listing)
+        return
     for test in verdict.tests:
         yield f"{test.outcome:9} {test.title}"
     yield f"\n{verdict.text}"

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Any, TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
 from labs.engine.dice import Dice
 
@@ -47,6 +48,7 @@ class Fault(msgspec.Struct, frozen=True):
         node = {"node": "all" if target == "leader" else target}  # the leader has changed by then
         undo: dict[str, tuple[str, dict[str, Any]]] = {
             "crash": ("restart", node),
+            "ambush": ("restart", node),
             "pause": ("resume", node),
             "clock_drift": ("clock_drift", node | {"percent": 0}),
         }
@@ -62,6 +64,21 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def script(self) -> Script:
         return (*(entry for fault in self.faults for entry in fault.script()), *self.by_hand)
+
+    def moved(self, from_us: int, by_us: int) -> Case:
+        """All that happens from this moment on happens later, or earlier if `by_us` is negative."""
+
+        def when(at_us: int) -> int:
+            return at_us + by_us if at_us >= from_us else at_us
+
+        calls = tuple(replace(call, at_us=when(call.at_us)) for call in self.calls)
+        faults = tuple(
+            replace(
+                one, at_us=(at := when(one.at_us)), lasts_us=when(one.at_us + one.lasts_us) - at
+            )
+            for one in self.faults
+        )
+        return replace(self, calls=calls, faults=faults)
 
     @property
     def last_us(self) -> int:

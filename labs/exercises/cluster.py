@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from labs.engine.definition import Lab, Scenario, Setup
+from labs.engine.events import MessageEvent
 from labs.engine.node import Context, Node
 from labs.exercises import actions
 from labs.exercises.cases import Case, names
@@ -16,12 +18,13 @@ from labs.sandbox.student.limits import WORK_MAX
 from labs.sandbox.student.messages import LOOKS, Message
 from labs.sandbox.student.node import NOTES, StudentConfig, StudentNode
 from labs.sandbox.student.programs import Source
-from labs.sandbox.student.protocol import Crash
+from labs.sandbox.student.protocol import Crash, Misspelled
 
 if TYPE_CHECKING:
     from labs.exercises.definition import Exercise
 
 Guard = Callable[[History], None]  # is called before every step of a node, and may end the run
+Tap = Callable[[MessageEvent], None]  # is shown a message that a node has just sent
 
 TOPOLOGY = {
     "role": "role",
@@ -64,23 +67,37 @@ class WatchedNode(StudentNode):
     def __init__(self, config: StudentConfig, exercise: Exercise, guard: Guard) -> None:
         super().__init__(config)
         self.exercise, self.guard = exercise, guard
+        self.taps: list[tuple[int, Tap]] = []  # each with its end; see `taps`
 
     def step(self, ctx: Context, kind: str, *arguments: Any) -> None:
         witness = Witness(ctx)
         witness.history.nodes = self.config.nodes
         self.guard(witness.history)
+        seq_before, flights = witness.simulation.seq, witness.simulation.flights
         try:
             super().step(ctx, kind, *arguments)
         except Crash as crash:
-            witness.history.crashes.append(witness.next_event("failed", {"error": str(crash)}))
+            fields: dict[str, Any] = {"error": str(crash)}
+            if isinstance(crash, Misspelled):
+                fields |= {"line": crash.line, "listing": crash.listing}
+            witness.history.crashes.append(witness.next_event("failed", fields))
             raise
+        if taps := [tap for until_us, tap in self.taps if witness.history.now_us < until_us]:
+            for tap, seq in product(taps, [seq for seq in flights if seq > seq_before]):
+                if seq in flights:
+                    tap(flights[seq])
+
+    def hint(self, hints: tuple[str, ...], ctx: Context) -> None:
+        known, life = Witness(ctx).history.hints, f"{ctx.me} {self.disk.lives}"
+        if hints or life in known:
+            known[life] = hints
 
     def send(self, dest: str, body: Message, ctx: Context) -> None:
         witness = Witness(ctx)
         if dest in self.config.nodes or dest in self.exercise.services:
             witness.history.messages += 1
         if body.type in self.exercise.overheard:
-            fields = {"type": body.type, "dest": dest, "body": body.read()}
+            fields = {"type": body.type, "dest": dest, "body": body.read(), "life": self.disk.lives}
             witness.history.facts.append(witness.next_event("sent", fields))
         super().send(dest, body, ctx)
 

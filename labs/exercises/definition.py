@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any
+
+import msgspec
 
 from labs.engine.definition import Action, Lab
 from labs.engine.dice import Dice, seed_of
@@ -15,7 +17,7 @@ from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.simulation import Simulation
 from labs.exercises import cluster
-from labs.exercises.cases import Call, Case, Draw, names
+from labs.exercises.cases import Call, Case, Draw, Fault, names
 from labs.exercises.clients import Client, Function
 from labs.exercises.history import History
 from labs.exercises.nemeses import Nemesis
@@ -24,6 +26,12 @@ from labs.sandbox.student.limits import DISK_BYTES_MAX
 from labs.sandbox.student.programs import Replacements, Trusted
 
 LINK = LinkSpec(latency_us=10_000, jitter_us=3_000)
+STRETCH_US = (15_000_000, 45_000_000)
+UPTIME_MS = (3_600_000, 1_000 * 3_600_000)
+LONG = (
+    "A long wait of varying length is inserted, and a fault that has begun lasts through it. "
+    "At the start, all clocks are set many hours ahead."
+)
 
 
 def counted(count: int, noun: str) -> str:
@@ -48,6 +56,7 @@ class Test:
     busy_us: int = 3_000_000
     measured: bool = False  # its runs give the figures for the tiers
     fixed: Case | None = None  # in place of drawn cases
+    long: bool = False  # see `long_run`
 
     @property
     def plan(self) -> tuple[str, ...]:
@@ -61,7 +70,7 @@ class Test:
         )
         faults = [nemesis.text for nemesis in self.nemeses] or ["There are no faults."]
         measured = "Messages and latency count for the tiers." if self.measured else ""
-        return tuple(filter(None, (size, self.text, *faults, measured)))
+        return tuple(filter(None, (size, self.text, *faults, LONG if self.long else "", measured)))
 
     def case(self, seed: int) -> Case:
         if self.fixed:
@@ -76,7 +85,45 @@ class Test:
         calls = sorted(self.workload(draw), key=lambda call: call.at_us)
         faults = [fault for nemesis in self.nemeses for fault in nemesis.faults(draw)]
         faults.sort(key=lambda fault: fault.at_us)
-        return Case(seed=seed, nodes=self.nodes, calls=tuple(calls), faults=tuple(faults))
+        case = Case(seed=seed, nodes=self.nodes, calls=tuple(calls), faults=tuple(faults))
+        return stretched(case, draw) if self.long else case
+
+
+def directed(
+    name: str,
+    title: str,
+    text: str,
+    *,
+    calls: Sequence[Call],
+    faults: Sequence[Fault],
+    nodes: int = 3,
+    seeds: int = 2,
+) -> Test:
+    """One schedule. Its seeds change only the delays of messages and the nodes' own dice."""
+    return Test(
+        name=name,
+        title=title,
+        workload=lambda draw: calls,
+        nemeses=(Nemesis(text, lambda draw: faults),),
+        seeds=seeds,
+        nodes=nodes,
+        operations=len(calls),
+        clients=len({call.client for call in calls}),
+        busy_us=max(call.at_us for call in calls),
+    )
+
+
+def long_run(test: Test, seeds: int = 1) -> Test:
+    """Catches a node that works only as long as the other tests last, or that gives up retrying."""
+    return replace(test, name="long-run", title="A long run", seeds=seeds, long=True)
+
+
+def stretched(case: Case, draw: Draw) -> Case:
+    """The wait comes at the end of the first fault, or in the middle of the busy time."""
+    ends_us = (fault.at_us + fault.lasts_us for fault in case.faults if fault.lasts_us)
+    case = case.moved(next(ends_us, draw.busy_us // 2), draw.time_us(*STRETCH_US))
+    uptime = Fault(0, 0, "clock_skew", {"node": "all", "ms": draw.dice.between(*UPTIME_MS)})
+    return msgspec.structs.replace(case, faults=(uptime, *case.faults))
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +142,13 @@ class Wrong:
     name: str
     breaks: str  # the name of a rule
     replacements: Replacements
+    test: str = ""  # the name of a test that catches it, whatever the seeds
+    ignores: str = ""  # the words of the brief that it goes against
+
+
+def by_sentence(mistakes: Mapping[str, Iterable[Wrong]]) -> tuple[Wrong, ...]:
+    """The keys quote the brief."""
+    return tuple(replace(one, ignores=words) for words, some in mistakes.items() for one in some)
 
 
 def reply_times(history: History) -> list[int]:

@@ -11,6 +11,7 @@ import msgspec
 from labs.engine.events import Event, NoteEvent, OperationEvent
 from labs.engine.node import Context
 from labs.engine.simulation import Simulation
+from labs.sandbox.student.library.runtime import HINTS_MAX
 from labs.sandbox.student.protocol import plain
 
 Outcome = Literal["ok", "fail", "info"]
@@ -72,6 +73,12 @@ class History(msgspec.Struct):
     conditions: list[Condition] = []
     meddled: list[tuple[int, int]] = []  # spans in which a message or timer was moved by hand
     messages: int = 0  # that nodes sent to nodes and services
+    hints: dict[str, tuple[str, ...]] = {}  # by node and life; what nodes say, so not for rules
+
+    def hinted(self, text: str) -> str:
+        """The text of a violation, followed by what may have caused it."""
+        hints = dict.fromkeys(hint for some in self.hints.values() for hint in some)
+        return " ".join([text, *list(hints)[:HINTS_MAX]])
 
     def ok(self, f: str) -> list[Operation]:
         return [one for one in self.operations if one.f == f and one.outcome == "ok"]
@@ -97,6 +104,19 @@ class History(msgspec.Struct):
         """Whether the run had begun, and no fault began or ended in all this time."""
         changed = any(from_us <= one.from_us <= to_us for one in self.conditions)
         return from_us >= 0 and not changed and not self._meddled(from_us, to_us)
+
+    def settled_us(self, read: Operation, settle_us: int) -> int:
+        """The start of the last calm span of this length before the operation, or -1 if there is
+        none since its node was last away. What the cluster knew then, that node must know now.
+        """
+        begun = (one.from_us - 1 for one in self.conditions)
+        ends = {read.invoked_us, *begun, *(begin - 1 for begin, _ in self.meddled)}
+        for end_us in sorted((us for us in ends if us <= read.invoked_us), reverse=True):
+            if any(read.node in one.away for one in self._during(end_us, read.completed_us)):
+                break
+            if self.calm(end_us - settle_us, end_us):
+                return end_us - settle_us
+        return -1
 
     def reached(self, node: str, from_us: int, to_us: int) -> list[str]:
         """The nodes that ran and had good links with this one in all this time. That includes the

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from hashlib import blake2b
 from itertools import count
 from math import ceil
 
@@ -18,12 +19,13 @@ from labs.exercises.monitors import Monitor
 from labs.exercises.rules import Undecided, told
 from labs.exercises.shrinker import TRIES_MAX, Shrinker
 from labs.exercises.trial import Breach, Deadline, Trial, never
-from labs.exercises.verdicts import Counterexample, Figures, Progress, Result, Verdict
-from labs.sandbox.student.programs import Interrupted, Source
+from labs.exercises.verdicts import Counterexample, Figures, Misspelling, Progress, Result, Verdict
+from labs.sandbox.student.programs import Interrupted, Source, Trusted
 
 TESTING_S_MAX = 180
 SHRINKING_S_MAX = 30
 REPEATING_S_MAX = 60
+SOURCE_SEEDS = range(10**6, 10**9)
 
 
 def judge(
@@ -37,7 +39,25 @@ def judge(
     """A text runs in jails. `progress` is called before each run, and what it raises passes
     through. `cancelled` is asked a few times a second.
     """
-    return _Judge(exercise, source, progress, cancelled, first_seed).verdict()
+    verdict = _Judge(exercise, source, progress, cancelled, first_seed).verdict()
+    return replace(verdict, first_seed=first_seed)
+
+
+def syntax_verdict(breach: Breach, tests: tuple[Result, ...] = ()) -> Verdict | None:
+    """If the run failed because the source does not compile."""
+    for crash in (fact.fields for fact in breach.finding.facts if "listing" in fact.fields):
+        error = Misspelling(crash["line"], crash["listing"])
+        return Verdict(
+            outcome="violated", text=crash["error"], seeds=0, tests=tests, syntax_error=error
+        )
+    return None
+
+
+def seed_from(source: Source, seed: int) -> int:
+    """A seed that changes with the source, so that no source can be fitted to it."""
+    text = source.text if isinstance(source, Trusted) else source
+    digest = blake2b(f"{seed} {text}".encode(errors="replace"), digest_size=8).digest()
+    return SOURCE_SEEDS[int.from_bytes(digest) % len(SOURCE_SEEDS)]
 
 
 @dataclass
@@ -64,6 +84,8 @@ class _Judge:
             except (Interrupted, Undecided) as error:
                 result.outcome = "unknown"
                 return self._say(result, str(error))
+            if breach and (misspelled := syntax_verdict(breach, self.results)):
+                return misspelled
             result.outcome = "violated" if breach else "holds"
             if breach:
                 found = self._repeat(self._shrink(test, breach))
@@ -85,8 +107,11 @@ class _Judge:
             self.progress(
                 Progress(phase="testing", test=test.name, done=self.seeds, total=total, text=text)
             )
-            case = test.case(self.first_seed + self.seeds)
-            trial = Trial(self.exercise, self.source, case, self.deadline)
+            seed = self.first_seed + self.seeds
+            # The other runs stay the same while a student edits, and so does the tier.
+            if test.long or (0 < number == test.seeds - 1 and not test.measured):
+                seed = seed_from(self.source, seed)
+            trial = Trial(self.exercise, self.source, test.case(seed), self.deadline)
             if breach := trial.breach():
                 return breach
             result.seeds += 1

@@ -22,15 +22,16 @@ class Monitor(Invariant):
     def tick(self, simulation: Simulation) -> Violation | None:
         if simulation.now_us >= RUN_US_MAX:
             simulation.halt(f"A run of this lab ends after {RUN_US_MAX // 1_000_000} s.")
+        history = history_of(simulation)
         try:
-            finding = self.rule.finding(history_of(simulation))
+            finding = self.rule.finding(history)
         except Undecided:
             return None
         if finding is None:
             return None
         self.offending = tuple(map(told, finding.operations))
         nodes = {one.node for one in finding.operations} | {one.node for one in finding.facts}
-        return Violation(finding.text, sorted(nodes), finding.evidence)
+        return Violation(history.hinted(finding.text), sorted(nodes), finding.evidence)
 
     def ended(
         self, invoked: OperationEvent, outcome: str, value: Any, simulation: Simulation

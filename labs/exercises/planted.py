@@ -14,7 +14,7 @@ from labs.engine.goals import Challenge, Goal
 from labs.engine.simulation import Simulation
 from labs.exercises.cases import Case, Script
 from labs.exercises.cluster import lab_of
-from labs.exercises.definition import Exercise, Test
+from labs.exercises.definition import Exercise, Test, long_run
 from labs.exercises.rules import Rule
 from labs.sandbox.student.programs import Replacements, Trusted
 
@@ -55,14 +55,15 @@ class Bug:
             seeds=1,
             fixed=msgspec.structs.replace(self.case, by_hand=self.solution),
         )
+        tests = [replace(test, measured=False) for test in self.exercise.tests]
         own = ("slug", "title", "summary", "order", "brief", "hints")
         return replace(
             self.exercise,
             **{name: getattr(self, name) for name in own},
-            version=self.version + self.exercise.version - 1,
+            version=self.version + self.exercise.version,
             starter=self.source,
             reference=self.source.replaced(self.fix),
-            tests=(*(replace(test, measured=False) for test in self.exercise.tests), known),
+            tests=(*tests, long_run(tests[-1]), known),
             tiers=(),
             wrong=(),
         )
@@ -82,7 +83,13 @@ class Bug:
             solution=self.solution,
         )
         actions = tuple(action for action in lab.actions if action.name not in self.without)
-        return replace(lab, slug=f"bug-{self.slug}", actions=actions, challenges=(challenge,))
+        return replace(
+            lab,
+            slug=f"bug-{self.slug}",
+            version=self.version + self.exercise.version - 1,
+            actions=actions,
+            challenges=(challenge,),
+        )
 
 
 def breaking(rule: Rule) -> type[Goal]:

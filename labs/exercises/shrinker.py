@@ -122,7 +122,7 @@ class Shrinker:
         moments = {0, *(call.at_us for call in case.calls), *(at for at, *_ in case.script())}
         for from_us, to_us in reversed(list(pairwise(sorted(moments)))):
             if to_us - from_us > 2 * GAP_US:
-                self._fails(_earlier(self.case, to_us, to_us - from_us - GAP_US))
+                self._fails(self.case.moved(to_us, from_us + GAP_US - to_us))
 
 
 def _renamed(value: Any, new: dict[str, str]) -> Any:
@@ -131,15 +131,3 @@ def _renamed(value: Any, new: dict[str, str]) -> Any:
     if isinstance(value, list):
         return [_renamed(one, new) for one in value]
     return new.get(value, value)
-
-
-def _earlier(case: Case, from_us: int, by_us: int) -> Case:
-    def moved(at_us: int) -> int:
-        return at_us - by_us if at_us >= from_us else at_us
-
-    calls = tuple(replace(call, at_us=moved(call.at_us)) for call in case.calls)
-    faults = tuple(
-        replace(one, at_us=(at := moved(one.at_us)), lasts_us=moved(one.at_us + one.lasts_us) - at)
-        for one in case.faults
-    )
-    return replace(case, calls=calls, faults=faults)

@@ -19,10 +19,12 @@ from labs.exercises.cluster import lab_of
 from labs.exercises.definition import Exercise
 from labs.exercises.history import History, history_of
 from labs.exercises.rules import Finding, Rule, Undecided
+from labs.sandbox.student.limits import WORK_MAX
 from labs.sandbox.student.node import StudentNode
 from labs.sandbox.student.programs import Interrupted, Source
 
 OVERTIME_US = 30_000_000  # for clients that are not finished when the case is
+WORK_SPAN_US = 10_000_000  # a longer case allows WORK_MAX for each such span
 RUN_S_MAX = 120
 ASK_EVERY_S = 0.25
 
@@ -75,7 +77,10 @@ class Trial:
     ) -> None:
         self.exercise, self.case, self.watching = exercise, case, watching
         self.deadline = deadline or Deadline(RUN_S_MAX)
-        lab = lab_of(exercise, source, case, watching=watching, guard=self._guard)
+        work_max = WORK_MAX * max(1, case.last_us // WORK_SPAN_US)
+        lab = lab_of(
+            exercise, source, case, watching=watching, guard=self._guard, work_max=work_max
+        )
         self.simulation = Simulation(lab, {}, case.seed)
         self.nodes = [process.node for process in self.simulation.processes.values()]
 

@@ -43,6 +43,13 @@ class Counterexample(msgspec.Struct, frozen=True, kw_only=True):
     repeatable: bool = True  # False: one more run of the case did not show it
 
 
+class Misspelling(msgspec.Struct, frozen=True):
+    """A syntax error. It needs no run to be understood, so it has no counterexample."""
+
+    line: int
+    listing: str  # that line, with a mark under the place
+
+
 class Figures(msgspec.Struct, frozen=True):
     messages_per_operation: float
     latency_ms: int  # the 95th percentile
@@ -54,5 +61,7 @@ class Verdict(msgspec.Struct, frozen=True, kw_only=True):
     seeds: int  # on which it held
     tests: tuple[Result, ...]
     counterexample: Counterexample | None = None
+    syntax_error: Misspelling | None = None
     figures: Figures | None = None
     tier: str = ""  # the name of the best that it reached
+    first_seed: int = 1  # with which the judge gives this verdict again

@@ -1,5 +1,6 @@
 """What must hold of every exercise and every planted bug."""
 
+import re
 from dataclasses import replace
 from difflib import SequenceMatcher
 
@@ -21,12 +22,13 @@ EXERCISES, BUGS = registry.exercises(), registry.bugs()
 WRONG = {f"{slug}-{one.name}": (of, one) for slug, of in EXERCISES.items() for one in of.wrong}
 
 every_exercise = pytest.mark.parametrize("exercise", EXERCISES.values(), ids=EXERCISES)
+every_wrong = pytest.mark.parametrize(("exercise", "wrong"), WRONG.values(), ids=WRONG)
 every_bug = pytest.mark.parametrize("bug", BUGS.values(), ids=BUGS)
 
 
-def cases(exercise):
-    seeds = iter(range(1, 10_000))
-    return [test.case(next(seeds)) for test in exercise.tests for _ in range(test.seeds)]
+def cases(exercise, without=None):
+    runs = (test for test in exercise.tests for _ in range(test.seeds) if test is not without)
+    return [test.case(seed) for seed, test in enumerate(runs, 1)]
 
 
 def hardest(exercise):
@@ -49,6 +51,14 @@ def test_the_reference_holds_and_reaches_the_best_tier(exercise):
     assert verdict.tier == exercise.tiers[-1].name, verdict.figures
 
 
+@pytest.mark.soak
+@every_exercise
+@pytest.mark.parametrize("first_seed", range(10**9, 10**9 + 1000, 200))
+def test_the_reference_gets_the_same_mark_on_other_seeds(exercise, first_seed):
+    verdict = judge(exercise, exercise.reference, first_seed=first_seed)
+    assert verdict.tier == exercise.tiers[-1].name, (verdict.text, verdict.figures)
+
+
 @every_exercise
 def test_the_starter_and_an_empty_file_run_and_fail(exercise):
     empty = exercise.starter.replaced(((exercise.starter.text, ""),))
@@ -57,16 +67,66 @@ def test_the_starter_and_an_empty_file_run_and_fail(exercise):
         assert next(filter(None, breaches)).rule.name != "keeps-running"
 
 
-@pytest.mark.parametrize(("exercise", "wrong"), WRONG.values(), ids=WRONG)
-def test_a_wrong_solution_fails_with_a_small_counterexample(exercise, wrong):
-    verdict = judge(exercise, exercise.reference.replaced(wrong.replacements))
-    assert verdict.outcome == "violated", verdict.text
-    found = verdict.counterexample
-    assert (found.rule, found.repeatable) == (wrong.breaks, True), found.text
-    assert len(found.case.calls) <= OPERATIONS_MAX
-    assert len(found.case.faults) <= FAULTS_MAX
+def first_breach(exercise, wrong, first_seed):
+    test = next(one for one in exercise.tests if one.name == wrong.test)
+    source = exercise.reference.replaced(wrong.replacements)
+    seeds = range(first_seed, first_seed + test.seeds)
+    return next(filter(None, (Trial(exercise, source, test.case(n)).breach() for n in seeds)), None)
+
+
+@every_exercise
+def test_every_rule_of_the_task_has_a_wrong_solution(exercise):
+    quotes = {wrong.ignores for wrong in exercise.wrong}
+    assert [quote for quote in quotes if not quote or quote not in exercise.brief] == []
+    items = re.findall(r"^(?:-|\d\.) .*", exercise.brief, re.M)
+    assert [item for item in items if not any(quote in item for quote in quotes)] == []
+    inherited = EXERCISES[exercise.continues].rules if exercise.continues else ()
+    own = {rule.name for rule in exercise.rules if rule not in inherited}
+    assert own <= {wrong.breaks for wrong in exercise.wrong}
+
+
+@every_wrong
+def test_a_wrong_solution_is_caught_by_its_test(exercise, wrong):
+    breach = first_breach(exercise, wrong, 1)
+    assert breach and breach.rule.name == wrong.breaks, breach and breach.finding.text
+
+
+@pytest.mark.soak
+@every_wrong
+def test_a_wrong_solution_is_caught_on_other_seeds_too(exercise, wrong):
+    caught = [first_breach(exercise, wrong, seed) for seed in range(1000, 2000, 100)]
+    assert sum(map(bool, caught)) >= 8
+
+
+def shrinks_fairly(exercise, wrong):
+    test = next(one for one in exercise.tests if one.name == wrong.test)
+    only = replace(exercise, tests=(replace(test, seeds=test.seeds + 2),), tiers=(), wrong=())
+    found = judge(only, exercise.reference.replaced(wrong.replacements)).counterexample
+    assert found.repeatable, found.text
     # The shrinker must not have made a case that no node can pass.
     assert Trial(exercise, exercise.reference, found.case).breach() is None
+    return found.case
+
+
+@every_exercise
+def test_a_counterexample_is_small(exercise):
+    case = shrinks_fairly(exercise, exercise.wrong[0])
+    assert len(case.calls) <= OPERATIONS_MAX
+    assert len(case.faults) <= FAULTS_MAX
+
+
+@pytest.mark.soak
+@every_wrong
+def test_every_counterexample_is_fair(exercise, wrong):
+    shrinks_fairly(exercise, wrong)
+
+
+@every_exercise
+def test_a_long_run_outlasts_the_other_tests_and_has_no_fixed_length(exercise):
+    [long] = (test for test in exercise.tests if test.long)
+    lengths = {long.case(seed).last_us for seed in range(20)}
+    assert len(lengths) == 20
+    assert max(lengths) > 2 * max(case.last_us for case in cases(exercise, without=long))
 
 
 @every_exercise

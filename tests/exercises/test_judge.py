@@ -81,6 +81,79 @@ def test_a_traceback_has_the_lines_of_the_student_alone():
     ]
 
 
+@pytest.mark.parametrize(
+    ("line", "text", "listing"),
+    [
+        (
+            "    msg.reply(echo=msg.echo",
+            "Line 6: SyntaxError: '(' was never",
+            "msg.reply(echo=msg.echo\n         ^",
+        ),
+        ("msg.reply()", "Line 6: IndentationError: expected an indented", "msg.reply()\n^"),
+        (
+            "    await node.sleep(1)",
+            "Line 6: SyntaxError: 'await' outside",
+            "await node.sleep(1)\n^",
+        ),
+    ],
+)
+def test_a_syntax_error_is_shown_without_a_counterexample(line, text, listing):
+    verdict = judge(ECHO, ECHO.reference.text.replace("    msg.reply(echo=msg.echo)", line))
+    assert (verdict.outcome, verdict.counterexample) == ("violated", None)
+    assert verdict.text.startswith(text)
+    assert (verdict.syntax_error.line, verdict.syntax_error.listing) == (6, listing)
+
+
+def told_of(body):
+    """The verdict on a handler that does not reply."""
+    source = f"""import asyncio
+from cluster import node
+async def work(): pass
+node.on("ping")(lambda msg: msg.reply(value=1))
+@node.on("echo")
+async def echo(msg):
+    {body}"""
+    exercise = only(ECHO, Call(0, "c1", "n1", "echo", value=1), nodes=2, fewest_nodes=2)
+    return judge(exercise, source).text
+
+
+@pytest.mark.parametrize(
+    ("body", "hint"),
+    [
+        ("await asyncio.sleep(1)", "Use await node.sleep(ms), which counts milliseconds."),
+        ("from asyncio import gather; await gather()", "Use await node.quorum("),
+        ('node.call("n2", "ping").value', "An await is probably missing"),
+        ('node.call("n2", "ping")["value"]', "An await is probably missing"),
+        ("msg.reply(echo=work())", "An await is probably missing"),
+        ("node.sleep(5)", "Line 7 calls node.sleep without await"),
+        ('node.call("n2", "ping")', "Line 7 calls node.call without await"),
+        ("work()", "The async function work was called and never ran."),
+        ('await node.send("n2", "ping")', "Remove this await"),
+        ('node.send("n2", "gossip")', 'No function handles the message "gossip".'),
+        ('await node.call("n2", "gossip")', 'No function handles the message "gossip".'),
+        ('eval("(")', "n1 crashed: Line 7: SyntaxError"),
+    ],
+)
+def test_the_verdict_names_a_common_mistake(body, hint):
+    assert hint in told_of(body)
+
+
+def test_calls_that_are_awaited_later_get_no_hint():
+    body = """first = node.call("n2", "ping")
+    await node.sleep(100)
+    await first
+    await node.quorum([node.call("n2", "ping")], 1)"""
+    assert told_of(body).endswith("got no reply within 1000 ms.")
+
+
+def test_a_node_that_knows_the_values_of_the_fixed_seeds_does_not_pass():
+    test = ECHO.tests[0]
+    known = {call.value for seed in range(1, test.seeds + 1) for call in test.case(seed).calls}
+    fitted = ECHO.reference.replaced((("msg.reply", f"msg.echo in {sorted(known)} and msg.reply"),))
+    verdict = judge(replace(ECHO, tests=(test,), tiers=(), wrong=()), fitted)
+    assert (verdict.outcome, verdict.seeds) == ("violated", test.seeds - 1)
+
+
 def test_without_a_sandbox_the_verdict_is_unknown(monkeypatch):
     def refuse(*args, **named):
         raise Unavailable("There is no sandbox.")

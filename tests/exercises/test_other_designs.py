@@ -119,6 +119,17 @@ def test_a_release_that_checks_and_then_writes_is_refused():
         ("shared-block", ")).done", "))", "unique"),
         ("shared-block", "free.pop(0)", "node.random(1, 10**9)", "reserved"),
         ("quiet-feed", "every(800)", "every(8000)", "delivered"),
+        (
+            "quiet-feed",
+            "def catch_up():",
+            "def catch_up():\n    if node.now() > 8000: return",
+            "delivered",
+        ),
+        ("quiet-feed", "[msg.message])\n    msg.reply()", "[msg.message])", "answered"),
+        ("double-charge", "msg.reply()", "pass", "answered"),
+        ("shared-block", "while not free", "while len(free) < 999", "answered"),
+        ("short-quorum", "quorum(calls, NEEDED)", "quorum(calls, 4)", "answered"),
+        ("stale-backup", "len(node.peers))\n    msg.reply()", "len(node.peers))", "available"),
     ],
 )
 def test_half_a_repair_is_refused(slug, old, new, rule):

@@ -15,6 +15,7 @@ from labs.sandbox.student.protocol import Crash, parse
 TEXT = (Path(__file__).with_name("designs") / "raft_plain.py").read_text()
 PLAIN = ELECTION.starter.replaced(((ELECTION.starter.text, TEXT),))
 EXTRAS = PLAIN.replaced((("EAGER = False", "EAGER = True"), ("EXTRAS = False", "EXTRAS = True")))
+NO_EMPTY_ENTRY = PLAIN.replaced((("self.add(None)", "pass"),))
 VOTER, STORE = ELECTION.reference, REPLICATION.reference
 
 
@@ -35,6 +36,7 @@ def test_the_reference_of_a_step_fails_the_next_and_is_not_in_its_starter():
         assert "request_vote" not in step.starter.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("step", "source"), [(ELECTION, PLAIN), (SNAPSHOTS, EXTRAS)])
 def test_another_design_holds_and_reaches_silver(step, source):
     once = replace(step, tests=tuple(replace(test, seeds=1) for test in step.tests))
@@ -45,20 +47,26 @@ def test_another_design_holds_and_reaches_silver(step, source):
 @pytest.mark.parametrize(
     ("step", "source", "old", "new", "test", "rule"),
     [
-        (ELECTION, VOTER, "reply(leader=leader)", "reply(leader='n1')", "returns", "leader-known"),
         (ELECTION, VOTER, '("candidate")', '("leader"); heartbeat()', "calm", "elected"),
-        (ELECTION, VOTER, "vote_granted=granted", "vote_granted=1", "calm", "raft-messages"),
-        (ELECTION, VOTER, "msg.reply(leader=leader)", "pass", "calm", "served"),
-        (REPLICATION, STORE, '!= command["from"]', "!= -1", "calm", "true-refusals"),
-        (REPLICATION, STORE, "[-MAJORITY]", "[0]", "deposed", "served"),
-        (REPLICATION, STORE, "[-MAJORITY]", "[-2]", "minority", "linearizable"),
-        (REPLICATION, STORE, "not has(index, entry[0])", "True", "old-entries", "linearizable"),
+        (
+            SNAPSHOTS,
+            NO_EMPTY_ENTRY,
+            " and self.term_at(safe) == term",
+            "",
+            "figure-8",
+            "linearizable",
+        ),
+        (SNAPSHOTS, PLAIN, " and index > self.applied:", ":", "old-snapshot", "linearizable"),
         (REPLICATION, EXTRAS, 'if await self.poll("confirm"', "if (1", "frozen", "linearizable"),
         (SNAPSHOTS, PLAIN, 'dict(snapshot["clients"])', "{}", "doubles", "linearizable"),
     ],
 )
 def test_a_shortcut_is_refused(step, source, old, new, test, rule):
     assert broken_rule(step, source.replaced(((old, new),)), test) == rule
+
+
+def test_figure_8_spares_a_right_leader_that_appends_no_empty_entry():
+    assert broken_rule(REPLICATION, NO_EMPTY_ENTRY, "figure-8") is None
 
 
 def test_the_player_gets_roles_terms_and_logs():

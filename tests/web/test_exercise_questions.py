@@ -80,6 +80,21 @@ def test_the_code_in_the_editor_at_the_deadline_is_marked(begin, as_user, alice,
     assert "<b>no" not in as_user(bob).get(f"/attempts/{his.pk}/").text
 
 
+def test_a_mark_has_seeds_of_its_own_that_nobody_has_practised_on(begin, as_user, alice):
+    hers, his = begin()
+    practised = sorted(call.value for call in registry.find("echo").tests[0].case(1).calls)
+    fitted = RIGHT.replace("msg.reply", f"msg.echo in {practised} and msg.reply")
+    save(as_user(alice), fitted, editor(hers), run="")
+    assert worker.work()
+    assert Submission.objects.get().verdict["outcome"] == "holds"
+    hand_in(hers)
+    hand_in(his, RIGHT)
+    assert (points(hers), points(his)) == (0, 4)
+    marked = Submission.objects.filter(kind=Submission.Kind.MARK)
+    assert len({one.verdict["first_seed"] for one in marked}) == 2
+    assert all(jobs.first_seed(one) == one.verdict["first_seed"] for one in marked)
+
+
 def test_the_starter_file_is_a_blank(begin, as_user, alice):
     hers, _ = begin()
     fields = {"q1-source": STARTER.replace("\n", "\r\n"), "q1-rev": 0}

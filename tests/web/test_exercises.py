@@ -115,6 +115,14 @@ def test_a_guest_who_logs_in_keeps_both_files(student, client, alice):
     assert kept() == ["at home", "as a guest"]
 
 
+@pytest.mark.parametrize("test", ["", ECHO.tests[0].name])
+def test_a_syntax_error_is_shown_with_its_line_and_no_recording(student, test):
+    page = judged(student, "x = 1\nif <b>:", test=test)
+    assert "<h2>Syntax error</h2>" in page and "Go to line 2" in page
+    assert "if &lt;b&gt;:\n   ^" in page
+    assert "counterexample" not in page and not Run.objects.exists()
+
+
 def test_only_all_tests_pass_an_exercise_and_it_stays_passed(student):
     assert "No violation in this run" in judged(student, RIGHT, test=ECHO.tests[0].name)
     assert "Passed" not in student.get("/exercises/").text

@@ -20,6 +20,7 @@ from labs.sandbox.student.programs import Program, Source, Trusted
 from labs.sandbox.student.protocol import (
     Answer,
     Crash,
+    Misspelled,
     Save,
     Send,
     SetTimer,
@@ -123,6 +124,7 @@ class StudentNode(Node):
         if isinstance(self.config.source, Trusted):
             memory.journal.append(line)
         answer = parse(program.exchange(line), memory.steps)
+        self.hint(tuple(plain(text, 200) for text in answer.hints), ctx)
         self._tell(answer, ctx)
         memory.work += 1 + len(answer.effects)
         if memory.work > self.config.work_max:
@@ -137,6 +139,9 @@ class StudentNode(Node):
         if dest == ctx.me or dest not in self.config.reachable:
             raise Crash(f"It sent a message to {dest}, which is no other node of this cluster.")
         ctx.send(dest, body)
+
+    def hint(self, hints: tuple[str, ...], ctx: Context) -> None:
+        """Is told after each step what looks like a mistake in the source."""
 
     def _running(self) -> Program:
         if self.program is None:
@@ -161,7 +166,10 @@ class StudentNode(Node):
         if failure := answer.failure:
             ctx.note("traceback", text=plain(failure.traceback), line=failure.line)
             where = f"Line {failure.line}: " if failure.line else ""
-            raise Crash(where + plain(failure.summary, 300))
+            text = where + plain(failure.summary, 400)
+            if failure.syntax:
+                raise Misspelled(text, failure.line, plain(failure.traceback))
+            raise Crash(text)
 
     def _apply(self, effect: Send | SetTimer | Save, ctx: Context) -> None:
         match effect:

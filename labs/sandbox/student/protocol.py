@@ -15,6 +15,7 @@ import msgspec
 
 from labs.sandbox.student import limits
 from labs.sandbox.student.library.node import ENTRIES_MAX, LABEL_MAX
+from labs.sandbox.student.library.runtime import HINTS_MAX
 
 Name = Annotated[str, msgspec.Meta(pattern=r"\A[\w .:-]{1,40}\Z")]
 Number = Annotated[int, msgspec.Meta(ge=0, lt=2**48)]
@@ -24,6 +25,14 @@ Label = Annotated[str, msgspec.Meta(max_length=LABEL_MAX)]
 
 class Crash(Exception):
     """The node ended by its own fault. The text is for its author."""
+
+
+class Misspelled(Crash):
+    """The source has a syntax error."""
+
+    def __init__(self, text: str, line: int, listing: str) -> None:
+        super().__init__(text)
+        self.line, self.listing = line, listing
 
 
 class Part(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -55,6 +64,7 @@ class Failure(Part):
     summary: str
     traceback: str
     line: Number
+    syntax: bool = False  # the source does not compile
 
 
 class ShownLog(Part):
@@ -70,6 +80,7 @@ class Answer(Part):
     printed: str
     failure: Failure | None
     log: ShownLog | None = None
+    hints: Annotated[tuple[str, ...], msgspec.Meta(max_length=HINTS_MAX)] = ()  # all that apply now
 
 
 _answer = msgspec.json.Decoder(Answer).decode

@@ -11,6 +11,8 @@ from labs.exercises.rules import answered
 from labs.exercises.track.broadcast import EXERCISE as BROADCAST
 from labs.exercises.track.broadcast.rules import delivered, genuine
 
+TESTS = ("calm", "partitions", "network", "crashes", "everything")
+
 
 def bulletins() -> Iterator[Call]:
     for item in range(45):
@@ -25,12 +27,13 @@ BUG = Bug(
     title="The quiet feed",
     summary="Nodes ask again for the news that they missed. Make one miss an item and not ask.",
     order=30,
+    version=2,
     folder=Path(__file__).parent,
     exercise=task(
         __file__,
         functions=BROADCAST.functions,
         rules=(genuine, delivered, answered("calm")),
-        tests=tuple(replace(test, seeds=3) for test in BROADCAST.tests if not test.measured),
+        tests=tuple(replace(test, seeds=3) for test in BROADCAST.tests if test.name in TESTS),
     ),
     breaks="delivered",
     case=Case(seed=1, nodes=3, calls=tuple(bulletins())),

@@ -3,20 +3,21 @@
 from collections.abc import Iterator
 from functools import partial
 
-from labs.exercises.cases import Call, Draw
+from labs.exercises.cases import Call, Draw, names
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.nemeses import BAD_NETWORK, CRASHES, PARTITIONS, PAUSES
 from labs.exercises.rules import answered
+from labs.exercises.steps import ambush, ask, cut_off
+from labs.exercises.taps import AMBUSH
 from labs.exercises.track.broadcast.rules import SETTLE_US, delivered, genuine, spreading_times
-
-SEND = 'node.send(peer, "gossip", numbers=sorted(numbers))'
+from labs.exercises.track.broadcast.wrong import WRONG
 
 
 def workload(draw: Draw) -> Iterator[Call]:
-    number = 0
-    for slot in draw.slots():
-        number += draw.dice.between(1, 9)
+    """The numbers are in no order, so a node cannot tell from one which others it has."""
+    numbers = draw.sample(range(1, 5 * draw.operations), draw.operations)
+    for slot, number in zip(draw.slots(), numbers, strict=True):
         yield draw.pick((Call(*slot, "broadcast", value=number), Call(*slot, "read")))
     yield from draw.finally_ask("read", SETTLE_US + 500_000)
 
@@ -28,6 +29,8 @@ EXERCISE = Exercise(
     title="Broadcast",
     summary="Bring every number to every node over a network that fails, with few messages.",
     order=30,
+    version=2,
+    actions=(AMBUSH,),
     **files(__file__),
     functions=(
         Function(name="broadcast", sends=("message",)),
@@ -36,16 +39,39 @@ EXERCISE = Exercise(
     rules=(genuine, delivered, answered("up")),
     tests=(
         test(name="calm", title="Three nodes", operations=12, seeds=3),
-        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,)),
+        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,), seeds=4),
+        directed(
+            "alone",
+            "Every node by itself",
+            "Numbers are broadcast during a partition. Just over 2 s after it, all nodes are cut "
+            "off from each other and read.",
+            calls=[
+                *(ask(200, "n1", "broadcast", value=number) for number in (7, 0, -3)),
+                ask(200, "n2", "broadcast", value=7, by="c2"),
+                *(ask(3510, id, "read", by=f"c{id[1]}") for id in names("n", 3)),
+            ],
+            faults=[cut_off(100, 1400, "n1"), cut_off(3505, 1100, "n1"), cut_off(3505, 1100, "n2")],
+            seeds=1,
+        ),
+        directed(
+            "reply",
+            "A power cut with the reply",
+            "All nodes are killed at the moment at which a number is confirmed.",
+            calls=[ask(200, "n1", "broadcast", value=5), ask(3200, "n2", "read")],
+            faults=[cut_off(100, 1000, "n1"), ambush(100, 1000, "broadcast_ok")],
+            seeds=1,
+        ),
         test(name="network", title="A bad network", nemeses=(BAD_NETWORK,), seeds=8),
-        test(name="crashes", title="Crashes", nemeses=(CRASHES,), clients=8, seeds=8),
+        test(name="crashes", title="Crashes", nemeses=(CRASHES,), clients=8, seeds=5),
         test(
             name="everything",
             title="Everything at once",
             nemeses=(PARTITIONS, BAD_NETWORK, CRASHES, PAUSES),
             nodes=5,
             clients=8,
+            seeds=3,
         ),
+        long_run(test(name="", title="", nemeses=(PARTITIONS,), clients=8), seeds=2),
         test(
             name="load",
             title="Under load",
@@ -67,16 +93,5 @@ EXERCISE = Exercise(
         "Save a number before you confirm it. After a crash, who still has to be told?",
         "For fewer messages, send only from the timer, with many numbers in one message.",
     ),
-    wrong=(
-        Wrong("sends-once", "delivered", ((SEND, f"{SEND}; numbers.clear()"),)),
-        Wrong("confirms-all", "delivered", ((" -= set(msg.numbers)", ".clear()"),)),
-        Wrong("never-saves", "delivered", (("node.save(known=sorted(known))", ""),)),
-        Wrong("forgets-debts", "delivered", (("peer: set(known)", "peer: set()"),)),
-        Wrong("skips-a-peer", "delivered", (("in node.peers", "in node.peers[1:]"),)),
-        Wrong(
-            "keeps-a-list",
-            "genuine",
-            (("set(node.load", "list(node.load"), ("known.update", "known.extend")),
-        ),
-    ),
+    wrong=WRONG,
 )

@@ -12,13 +12,12 @@ SETTLE_US = 2_000_000
 @rule(
     "Every number arrives",
     "A number is missing",
-    "After 2 s without a fault, every read has each number that was confirmed before.",
+    "After 2 s without a fault, every read has each number that was confirmed before. That stays "
+    "so when the node is cut off afterwards.",
 )
 def delivered(history: History) -> Iterator[Finding]:
     for read in history.ok("read"):
-        since_us = read.invoked_us - SETTLE_US
-        if not history.calm(since_us, read.completed_us):
-            continue
+        since_us = history.settled_us(read, SETTLE_US)
         for sent in history.ok("broadcast"):
             if sent.completed_us <= since_us and sent.value not in read.result:
                 late_s = (read.invoked_us - sent.completed_us) / 1e6

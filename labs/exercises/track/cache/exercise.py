@@ -5,11 +5,13 @@ from functools import partial
 
 from labs.exercises.cases import Call, Draw, Fault
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.nemeses import BAD_NETWORK, CRASHES, PARTITIONS, Nemesis, minority
 from labs.exercises.rules import answered
+from labs.exercises.steps import ask, cut_off
 from labs.exercises.track.cache import rules
 from labs.exercises.track.cache.services import NOTES, Database
+from labs.exercises.track.cache.wrong import WRONG
 
 
 def mixed(draw: Draw) -> Iterator[Call]:
@@ -58,6 +60,7 @@ EXERCISE = Exercise(
     title="Cache with single flight",
     summary="Let a crowd of misses share one load, and never serve a value that is too old.",
     order=120,
+    version=2,
     lessons=("8.1", "8.9"),
     **files(__file__),
     functions=(
@@ -109,11 +112,27 @@ EXERCISE = Exercise(
             busy_us=3_200_000,
         ),
         test(name="calm", title="Gets and puts", seeds=3),
-        test(name="outage", title="An outage", nemeses=(OUTAGE,)),
+        directed(
+            "stale",
+            "Too old, and no database",
+            "A cached key changes in the database while the node is cut off from it. A client gets "
+            "the key over 2 s later, and again after the outage.",
+            calls=[
+                ask(100, "n1", "get", "x"),
+                ask(700, "db", "put", "x", 7),
+                ask(2800, "n1", "get", "x"),
+                ask(5100, "n1", "get", "x"),
+            ],
+            faults=[cut_off(600, 3400, "n1")],
+            nodes=1,
+            seeds=1,
+        ),
+        test(name="outage", title="An outage", nemeses=(OUTAGE,), seeds=3),
         test(name="network", title="A bad network", nemeses=(BAD_NETWORK,)),
         test(
             name="crashes", title="Crashes and partitions", nodes=3, nemeses=(CRASHES, PARTITIONS)
         ),
+        long_run(test(name="", title="", nemeses=(PARTITIONS,))),
         test(
             name="load",
             title="Hot keys",
@@ -137,20 +156,5 @@ EXERCISE = Exercise(
         "For the tiers: keep values for well over a second. When a get finds a value that will "
         "soon expire, answer with it and load in the background. Catch the `Error` of that load.",
     ),
-    wrong=(
-        Wrong("every-miss-loads", "single-flight", ((" and key not in flights", ""),)),
-        Wrong(
-            "none-is-a-miss",
-            "caches",
-            (("younger(key, REFRESH_MS)", "(younger(key, REFRESH_MS) and entries[key].value)"),),
-        ),
-        Wrong("load-undoes-put", "own-writes", (("max(entry, entries.get(key, entry))", "entry"),)),
-        Wrong("ages-from-arrival", "fresh", (("asked, reply.value", "node.now(), reply.value"),)),
-        Wrong("keeps-failed-flight", "answered", (("flights.pop(", "    flights.pop("),)),
-        Wrong(
-            "stale-after-error",
-            "fresh",
-            (("        if not younger(key, FRESH_MS)", "        if key not in entries"),),
-        ),
-    ),
+    wrong=WRONG,
 )

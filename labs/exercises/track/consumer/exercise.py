@@ -1,14 +1,18 @@
 """Effects that happen exactly once, from deliveries that happen at least once."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
+
+from msgspec import structs
 
 from labs.exercises.cases import Call, Draw
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, files, long_run
 from labs.exercises.nemeses import BAD_NETWORK, BLACKOUTS, CRASHES, PARTITIONS, PAUSES
 from labs.exercises.track.consumer import rules
 from labs.exercises.track.consumer.services import ACCOUNTS, Broker, Ledger
+from labs.exercises.track.consumer.wrong import WRONG
 
 
 def payments(draw: Draw, accounts: int = 3, twice: bool = False) -> Iterator[Call]:
@@ -22,15 +26,20 @@ def payments(draw: Draw, accounts: int = 3, twice: bool = False) -> Iterator[Cal
             yield Call(at_us + draw.pick((0, 900_000)), draw.pick(draw.clients), *payment)
 
 
+def again(draw: Draw) -> Iterator[Call]:
+    """Each payment early, and once more at the end."""
+    for call in payments(replace(draw, busy_us=draw.busy_us // 10)):
+        yield from (call, structs.replace(call, at_us=draw.busy_us))
+
+
 test = partial(Test, workload=payments, operations=12, seeds=4)
-WRITE = 'await node.call("db", "write", values=new, expect=old)'
-ACK = 'node.send("broker", "ack", receipts=[payment.receipt for payment in batch])'
 
 EXERCISE = Exercise(
     slug="consumer",
     title="Exactly-once consumer",
     summary="Book each payment once, although the broker may deliver it many times.",
     order=110,
+    version=2,
     lessons=("8.4",),
     **files(__file__),
     functions=(Function(name="publish", keyed=True, sends=("id", "amount"), returns="receipt"),),
@@ -57,7 +66,7 @@ EXERCISE = Exercise(
             name="burst",
             title="One busy account",
             workload=partial(payments, accounts=1),
-            operations=4,
+            operations=6,
             busy_us=150_000,
             seeds=2,
         ),
@@ -71,6 +80,16 @@ EXERCISE = Exercise(
             workload=partial(payments, twice=True),
             operations=8,
             nemeses=(CRASHES, PAUSES, PARTITIONS, BAD_NETWORK),
+        ),
+        long_run(
+            test(
+                name="",
+                title="",
+                workload=again,
+                text="Each payment is published again at the end.",
+                operations=6,
+                nemeses=(PARTITIONS,),
+            )
         ),
         test(
             name="load",
@@ -95,41 +114,5 @@ EXERCISE = Exercise(
         "For the tiers: collect payments for a moment, well below the 500 ms of the broker, "
         "and use one read, one write and one ack for all. A batch may hold a payment twice.",
     ),
-    wrong=(
-        Wrong(
-            "acks-first",
-            "at-least-once",
-            ((ACK, ""), ("await book(batch)", f"{ACK}; await book(batch)")),
-        ),
-        Wrong("marks-receipts", "at-most-once", (("{payment.id}", "{payment.receipt}"),)),
-        Wrong(
-            "marks-on-own-disk",
-            "at-most-once",
-            (
-                (
-                    "if not new[mark(payment)]",
-                    "if not node.load(payment.id) and payment.id not in new",
-                ),
-                ("new[mark(payment)] = True", "new[payment.id] = None"),
-                (WRITE, f"{WRITE}; node.save(**{{one.id: True for one in batch}})"),
-            ),
-        ),
-        Wrong(
-            "marks-afterwards",
-            "at-most-once",
-            (
-                (
-                    WRITE,
-                    'marks = {key: new.pop(key) for key in old if key.startswith("done/")}; '
-                    f'{WRITE}; await node.call("db", "write", values=marks)',
-                ),
-            ),
-        ),
-        Wrong("expects-nothing", "at-least-once", ((", expect=old", ""),)),
-        Wrong(
-            "ignores-duplicates",
-            "drains",
-            ((ACK, ""), (WRITE, f"{WRITE}; {ACK}")),
-        ),
-    ),
+    wrong=WRONG,
 )

@@ -3,12 +3,15 @@
 from collections.abc import Iterator
 from functools import partial
 
-from labs.exercises.cases import Call, Draw
+from labs.exercises.cases import Call, Draw, names
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.nemeses import BAD_NETWORK, BLACKOUTS, CRASHES, PARTITIONS, PAUSES
 from labs.exercises.rules import answered
+from labs.exercises.steps import ambush, ask, cut_off
+from labs.exercises.taps import AMBUSH
 from labs.exercises.track.counter.rules import SETTLE_US, converges, possible_sum
+from labs.exercises.track.counter.wrong import WRONG
 
 
 def workload(draw: Draw, signs: tuple[int, ...] = (1, 1, -1)) -> Iterator[Call]:
@@ -28,6 +31,8 @@ EXERCISE = Exercise(
     title="Counter",
     summary="Count up and down on both sides of a partition, and agree afterwards.",
     order=40,
+    version=2,
+    actions=(AMBUSH,),
     **files(__file__),
     functions=(
         Function(name="add", sends=("delta",)),
@@ -37,15 +42,38 @@ EXERCISE = Exercise(
     tests=(
         test(name="up", title="Counting up", workload=partial(workload, signs=(1,)), seeds=3),
         test(name="down", title="Up and down", seeds=3),
-        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,)),
+        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,), seeds=3),
+        directed(
+            "alone",
+            "Every node by itself",
+            "Clients add during a partition. Just over 2 s after it, all nodes are cut off from "
+            "each other and read.",
+            calls=[
+                ask(200, "n1", "add", value=70),
+                ask(200, "n2", "add", value=-9, by="c2"),
+                *(ask(3510, id, "read", by=f"c{id[1]}") for id in names("n", 3)),
+            ],
+            faults=[cut_off(100, 1400, "n1"), cut_off(3505, 1100, "n1"), cut_off(3505, 1100, "n2")],
+            seeds=1,
+        ),
+        directed(
+            "reply",
+            "A power cut with the reply",
+            "All nodes are killed at the moment at which an addition is confirmed.",
+            calls=[ask(200, "n1", "add", value=5), ask(3200, "n2", "read")],
+            faults=[cut_off(100, 1000, "n1"), ambush(100, 1000, "add_ok")],
+            seeds=1,
+        ),
         test(name="network", title="A bad network", nemeses=(BAD_NETWORK,), seeds=8),
-        test(name="crashes", title="Crashes", nemeses=(CRASHES, BLACKOUTS)),
+        test(name="crashes", title="Crashes", nemeses=(CRASHES, BLACKOUTS), seeds=4),
         test(
             name="mixed",
             title="All faults together",
             nodes=5,
             nemeses=(CRASHES, PAUSES, PARTITIONS, BAD_NETWORK),
+            seeds=3,
         ),
+        long_run(test(name="", title="", nemeses=(PARTITIONS,)), seeds=2),
         test(name="load", title="Under load", nodes=5, operations=150, seeds=2, measured=True),
     ),
     tiers=(Tier("Bronze", 12, 600), Tier("Silver", 4, 100), Tier("Gold", 1.5, 50)),
@@ -57,16 +85,5 @@ EXERCISE = Exercise(
         "negative deltas?",
         "Save before you confirm, and send your sums from a timer.",
     ),
-    wrong=(
-        Wrong("adds-copies", "possible-sum", (("max(pair)", "sum(pair)"),)),
-        Wrong("last-wins", "converges", (("max(pair)", "pair[1]"),)),
-        Wrong("one-sum", "converges", (("[msg.delta < 0] += abs(msg.delta)", "[0] += msg.delta"),)),
-        Wrong("shared-slot", "converges", (("sums[node.id]", 'sums["n1"]'),)),
-        Wrong("never-saves", "converges", (("node.save(sums=sums)", ""),)),
-        Wrong(
-            "sends-once",
-            "converges",
-            (("@node.every(700)", ""), ("msg.reply()", "msg.reply(); spread()")),
-        ),
-    ),
+    wrong=WRONG,
 )

@@ -37,12 +37,12 @@ def possible_sum(history: History) -> Iterator[Finding]:
 @rule(
     "Every addition counts",
     "A wrong total",
-    "After 2 s without a fault, every read includes each addition that was confirmed before.",
+    "After 2 s without a fault, every read includes each addition that was confirmed before. That "
+    "stays so when the node is cut off afterwards.",
 )
 def converges(history: History) -> Iterator[Finding]:
     for read in history.ok("read"):
-        since_us = read.invoked_us - SETTLE_US
-        if not history.calm(since_us, read.completed_us):
+        if (since_us := history.settled_us(read, SETTLE_US)) < 0:
             continue
         adds = adds_before(read, history)
         optional = [add for add in adds if add.outcome != "ok" or add.completed_us > since_us]

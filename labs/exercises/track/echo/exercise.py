@@ -7,12 +7,11 @@ import msgspec
 
 from labs.exercises.cases import Call, Draw
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, files, long_run
 from labs.exercises.history import History, said
 from labs.exercises.nemeses import CRASHES, PARTITIONS
 from labs.exercises.rules import Finding, answered, rule
-
-REPLY = "msg.reply(echo=msg.echo)"
+from labs.exercises.track.echo.wrong import WRONG
 
 
 def greetings(draw: Draw) -> Iterator[Call]:
@@ -23,7 +22,8 @@ def greetings(draw: Draw) -> Iterator[Call]:
 def any_values(draw: Draw) -> Iterator[Call]:
     for slot in draw.slots():
         number = draw.dice.between(1, 999)
-        values: list[Any] = [number, 0, "", False, f"Grüße {number}", [number, []], {"n": number}]
+        values: list[Any] = [number, 0, "", False, None, -0.5, f"Grüße {number}"]
+        values += ([number, []], {"n": number})
         yield Call(*slot, "echo", value=draw.pick(values))
 
 
@@ -41,6 +41,7 @@ EXERCISE = Exercise(
     title="Echo",
     summary="Answer a request with what it was sent, and get to know the tools.",
     order=10,
+    version=2,
     **files(__file__),
     functions=(Function(name="echo", sends=("echo",), returns="echo"),),
     rules=(same_value, answered("up")),
@@ -54,7 +55,15 @@ EXERCISE = Exercise(
             workload=any_values,
             measured=True,
         ),
-        Test(name="faults", title="Faults", workload=any_values, nemeses=(CRASHES, PARTITIONS)),
+        Test(name="crowd", title="A crowd", workload=greetings, nodes=1, busy_us=150_000, seeds=1),
+        Test(
+            name="faults",
+            title="Faults",
+            workload=any_values,
+            nemeses=(CRASHES, PARTITIONS),
+            seeds=3,
+        ),
+        long_run(Test(name="", title="", workload=any_values)),
     ),
     tiers=(Tier("Bronze", 4, 500), Tier("Silver", 2, 100), Tier("Gold", 0, 50)),
     hints=(
@@ -62,12 +71,5 @@ EXERCISE = Exercise(
         "Returning a value sends nothing. `msg.reply(name=value)` sends a reply with one field.",
         "The field of the reply is called `echo` too.",
     ),
-    wrong=(
-        Wrong("returns", "answered", ((REPLY, "return msg.echo"),)),
-        Wrong("other-field", "well-formed", (("(echo=", "(value="),)),
-        Wrong("misspelled", "keeps-running", (("msg.echo", "msg.ecko"),)),
-        Wrong("makes-text", "same-value", (("msg.echo", "str(msg.echo)"),)),
-        Wrong("skips-empty", "answered", ((REPLY, f"if msg.echo: {REPLY}"),)),
-        Wrong("no-reply-id", "answered", (("msg.reply(", 'node.send(msg.src, "echo_ok", '),)),
-    ),
+    wrong=WRONG,
 )

@@ -5,7 +5,7 @@ from functools import partial
 
 from labs.exercises.cases import Call, Draw, Fault
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.nemeses import (
     BAD_NETWORK,
     BLACKOUTS,
@@ -16,8 +16,10 @@ from labs.exercises.nemeses import (
     Nemesis,
 )
 from labs.exercises.rules import answered
+from labs.exercises.steps import ask, set_clock
 from labs.exercises.track.lock.rules import FREE_US, grants_free, one_holder, tokens_rise
 from labs.exercises.track.lock.services import Files, Holder, Store
+from labs.exercises.track.lock.wrong import WRONG
 from labs.exercises.track.rows import Natural
 from labs.sandbox.student.library.messages import Error
 
@@ -64,13 +66,13 @@ test = partial(
     busy_us=4_000_000,
     text="Clients ask for two locks, and once more 2.5 s later. Writes and releases are extra.",
 )
-NO_GUESS = ("released[msg.key] = free", "pass")
 
 EXERCISE = Exercise(
     slug="lock",
     title="Lock with fencing",
     summary="Grant leases that run out, with tokens that stop a holder who wakes up too late.",
     order=50,
+    version=2,
     lessons=("8.2", "8.3"),
     **files(__file__),
     functions=(
@@ -123,10 +125,39 @@ EXERCISE = Exercise(
             operations=3,
             seeds=6,
         ),
-        test(name="clocks", title="Wrong clocks", nemeses=(CLOCK_JUMPS,)),
+        directed(
+            "turns",
+            "The edges of a lease",
+            "c3 releases at another node, and c6 takes the lock at once. Others ask for a second "
+            "lock, and for this one just before its lease ends.",
+            calls=[
+                ask(2100, "n1", "acquire", "a", by="c3"),
+                ask(2600, "n2", "acquire", "a", by="c6"),
+                ask(3000, "n3", "acquire", "b", by="c2"),
+                ask(3500, "n1", "acquire", "a"),
+            ],
+            faults=[],
+        ),
+        directed(
+            "skewed",
+            "Clocks far apart",
+            "One clock is 5 s ahead and one is 5 s behind. Clients ask at all three nodes.",
+            calls=[
+                ask(200, "n1", "acquire", "a"),
+                ask(800, "n2", "acquire", "a", by="c6"),
+                ask(1200, "n1", "acquire", "a"),
+                ask(3200, "n3", "acquire", "a", by="c2"),
+            ],
+            faults=[set_clock(1, "n1", 5000), set_clock(1, "n2", -5000)],
+            seeds=1,
+        ),
+        test(name="clocks", title="Wrong clocks", nemeses=(CLOCK_JUMPS,), seeds=3),
         test(name="crashes", title="Crashes", nemeses=(CRASHES, BLACKOUTS)),
-        test(name="partitions", title="Partitions and pauses", nemeses=(PARTITIONS, PAUSES)),
-        test(name="network", title="A bad network", nemeses=(BAD_NETWORK,)),
+        test(
+            name="partitions", title="Partitions and pauses", nemeses=(PARTITIONS, PAUSES), seeds=4
+        ),
+        test(name="network", title="A bad network", nemeses=(BAD_NETWORK,), seeds=4),
+        long_run(test(name="", title="", nemeses=(PARTITIONS,))),
         test(
             name="load",
             title="Regular clients",
@@ -150,39 +181,5 @@ EXERCISE = Exercise(
         "For the tiers: `cas` needs no `read` if you can guess the old value. A release can. So "
         "can an acquire at the node that last released the lock. Read if that guess was wrong.",
     ),
-    wrong=(
-        Wrong(
-            "reads-then-writes",
-            "one-holder",
-            (NO_GUESS, ('"cas", key=key, old=old, new=new', '"write", key=key, value=new')),
-        ),
-        Wrong("never-expires", "grants-free", ((" and found.age_ms <= LEASE_MS", ""),)),
-        Wrong("release-deletes-token", "tokens-rise", (("[msg.token, False]", "None"),)),
-        Wrong(
-            "clock-as-token", "tokens-rise", (("row[0] + 1 if row else 1", "node.now() + 10**6"),)
-        ),
-        Wrong(
-            "releases-any-lease",
-            "one-holder",
-            (
-                (
-                    "swap(msg.key, [msg.token, True], free)",
-                    'node.call("store", "write", key=msg.key, value=free)',
-                ),
-            ),
-        ),
-        Wrong(
-            "compares-clocks",
-            "one-holder",
-            (
-                ("[token, True]", "[token, node.now() + LEASE_MS]"),
-                ("found.age_ms <= LEASE_MS", "node.now() <= found.value[1]"),
-                (
-                    "if await swap(msg.key, [msg.token, True], free)",
-                    'row = (await node.call("store", "read", key=msg.key)).value\n'
-                    "    if row[0] == msg.token and await swap(msg.key, row, free)",
-                ),
-            ),
-        ),
-    ),
+    wrong=WRONG,
 )

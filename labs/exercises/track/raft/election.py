@@ -7,10 +7,11 @@ from typing import Any
 
 from labs.exercises.cases import Call, Draw
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong
+from labs.exercises.definition import Exercise, Test, Tier, long_run
 from labs.exercises.nemeses import BAD_NETWORK, PARTITIONS, PAUSES
-from labs.exercises.track.raft import leaders, rules, schedules
+from labs.exercises.track.raft import directing, interleavings, leaders, rules, schedules
 from labs.exercises.track.raft.workloads import READY_US
+from labs.exercises.track.raft.wrong_election import WRONG
 from labs.sandbox.student.programs import Trusted
 
 FOLDER = Path(__file__).parent
@@ -49,6 +50,7 @@ ELECTION = Exercise(
     title="Raft 1: election",
     summary="Elect one leader in each term, and replace it when it goes silent.",
     order=70,
+    version=2,
     lessons=("8.5",),
     reference=Trusted(FOLDER / "reference_election.py"),
     functions=(Function(name="status", returns="leader", type=str | None),),
@@ -60,11 +62,12 @@ ELECTION = Exercise(
         rules.leader_known,
         rules.served,
     ),
-    overheard=tuple(leaders.FIELDS),
+    overheard=leaders.OVERHEARD,
+    actions=directing.ACTIONS,
     selectors=leaders.SELECTORS,
     fewest_nodes=3,
     tests=(
-        in_turns(name="calm", title="The first leader", operations=3, busy_us=6_000_000, seeds=2),
+        in_turns(name="calm", title="The first leader", operations=3, busy_us=6_000_000, seeds=1),
         in_turns(
             name="returns",
             title="The old leader returns",
@@ -73,8 +76,12 @@ ELECTION = Exercise(
             busy_us=9_000_000,
             seeds=2,
         ),
+        interleavings.LATE_CANDIDATE,
+        interleavings.LOST_VOTES,
+        interleavings.OLD_VOTES,
+        interleavings.OLD_HEARTBEATS,
         of_five(
-            name="late", title="Late votes", nemeses=(schedules.slow_network(400, 50),), seeds=6
+            name="late", title="Late votes", nemeses=(schedules.slow_network(400, 50),), seeds=5
         ),
         of_five(
             name="even",
@@ -89,6 +96,10 @@ ELECTION = Exercise(
             name="mixed",
             title="All faults together",
             nemeses=(PARTITIONS, schedules.LEADERS_CUT_OFF, PAUSES, BAD_NETWORK),
+            seeds=2,
+        ),
+        long_run(
+            of_five(name="", title="", nemeses=(PARTITIONS,), nodes=3, clients=3, operations=3)
         ),
         in_turns(
             name="failover",
@@ -120,18 +131,5 @@ ELECTION = Exercise(
         "Heartbeats cost messages, and election time-outs cost latency. How close can the "
         "shortest time-out be to the time between two heartbeats?",
     ),
-    wrong=(
-        Wrong("fixed-timeout", "leader-stays", (("node.random(200, 400)", "300"),)),
-        Wrong("never-steps-down", "elected", (('None\n        become("follower")', "None"),)),
-        Wrong("keeps-its-vote", "leader-stays", (("msg.term, None", "msg.term, voted_for"),)),
-        Wrong("forgets-own-vote", "one-vote", (("term + 1, node.id", "term + 1, None"),)),
-        Wrong(
-            "counts-copies", "elected", (("{node.id}", "[node.id]"), ("votes.add", "votes.append"))
-        ),
-        Wrong(
-            "counts-old-votes",
-            "elected",
-            (("if is_current(msg) and role", "is_current(msg)\n    if role"),),
-        ),
-    ),
+    wrong=WRONG,
 )

@@ -18,8 +18,12 @@ FIELDS: dict[str, dict[str, type]] = {
     "request_vote_ok": {"term": int, "vote_granted": bool},
     "append_entries": {"term": int},
 }
+OVERHEARD = (*FIELDS, "append_entries_ok")  # of the last only the term is read, if it has one
 # The leader at the first fault and the nodes after it. They keep these names for the whole run.
 FIRST, SECOND, THIRD = CAST = ("first-leader", "first-follower", "second-follower")
+FOURTH = "third-follower"
+# The next node to lead, and the first that is neither of these two leaders.
+SUCCESSOR, BYSTANDER = "second-leader", "bystander"
 
 
 class Vote(NamedTuple):
@@ -78,7 +82,18 @@ def after_first_leader(places: int, simulation: Simulation) -> list[str]:
     return [history.nodes[place % len(history.nodes)]]
 
 
+def by_succession(place: int, simulation: Simulation) -> list[str]:
+    history, first = history_of(simulation), after_first_leader(0, simulation)
+    since_us = history.conditions[0].from_us if history.conditions else history.now_us
+    later = [node for (_, node), fact in takeovers(history).items() if fact.t_us >= since_us]
+    leading = list(dict.fromkeys([*first, *later]))[:2]
+    order = list(dict.fromkeys([*leading, *history.nodes]))
+    return [order[place % len(order)]]
+
+
 SELECTORS: dict[str, Callable[[Simulation], list[str]]] = {
     "leader": leader,
-    **{name: partial(after_first_leader, places) for places, name in enumerate(CAST)},
+    **{name: partial(after_first_leader, places) for places, name in enumerate((*CAST, FOURTH))},
+    SUCCESSOR: partial(by_succession, 1),
+    BYSTANDER: partial(by_succession, 2),
 }

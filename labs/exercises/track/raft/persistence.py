@@ -3,14 +3,14 @@
 from dataclasses import replace
 from functools import partial
 
-from labs.exercises.definition import Test, Wrong
+from labs.exercises.definition import Test, long_run
 from labs.exercises.nemeses import BAD_NETWORK, BLACKOUTS, CRASHES, PARTITIONS
-from labs.exercises.track.raft import replication, schedules, workloads
+from labs.exercises.track.raft import interleavings, replication, rules, schedules, workloads
 from labs.exercises.track.raft.election import of_five, step
 from labs.exercises.track.raft.leaders import FIRST, SECOND
 from labs.exercises.track.raft.replication import REPLICATION, at_random
+from labs.exercises.track.raft.wrong_persistence import APPEND, MERGE, SAVE, WRONG
 
-APPEND, MERGE, SAVE = "] = [term, command]", "log[index] = entry", "\n    save_log()"
 SAVING = (
     ("voted_for = 0, None", 'voted_for = node.load("term", 0), node.load("voted_for")'),
     ("log = {0: [0, None]}  #", "#"),
@@ -45,11 +45,12 @@ VOTES = of_five(
     title="Crashes during an election",
     nemeses=(schedules.slow_network(300, 50), schedules.RESTARTS),
     busy_us=1_400_000,
-    seeds=8,
+    seeds=2,
 )
 MIXED = at_random(
     "mixed", "All faults together", CRASHES, BLACKOUTS, PARTITIONS, BAD_NETWORK, nodes=5
 )
+LONG_RUN = long_run(at_random("", "", CRASHES))
 
 PERSISTENCE = replace(
     REPLICATION,
@@ -59,15 +60,13 @@ PERSISTENCE = replace(
     order=72,
     continues=REPLICATION.slug,
     reference=REPLICATION.reference.replaced(SAVING),
+    rules=(*REPLICATION.rules, rules.term_survives),
     tests=(
         replication.CALM,
-        one_write(
-            name="blackout",
-            title="A power cut",
-            nemeses=(schedules.blackout(schedules.BEGIN_US),),
-            seeds=2,
-        ),
+        interleavings.POWER_CUT,
         *COPIES,
+        interleavings.RIVAL_CANDIDATES,
+        interleavings.TERM_WITHOUT_VOTE,
         VOTES,
         replication.DEPOSED,
         replication.DOUBLES,
@@ -77,10 +76,12 @@ PERSISTENCE = replace(
                 schedules.EACH_CUT_OFF,
                 schedules.blackout(schedules.BEGIN_US + 2 * schedules.TURN_US),
             ),
-            seeds=4,
+            seeds=2,
         ),
+        *replication.SAFETY,
         at_random("restarts", "Quick restarts", schedules.RESTARTS),
         MIXED,
+        LONG_RUN,
         replication.LOAD,
     ),
     hints=(
@@ -92,23 +93,5 @@ PERSISTENCE = replace(
         "If the store is empty after a restart, look at `last_applied`. It must begin at 0 "
         "whenever the store begins empty.",
     ),
-    wrong=(
-        Wrong("forgets-term", "one-vote", (('node.load("term", 0)', "0"),)),
-        Wrong("forgets-vote", "one-vote", (('node.load("voted_for")', "None"),)),
-        Wrong("leader-does-not-save", "linearizable", ((APPEND + SAVE, APPEND),)),
-        Wrong("follower-does-not-save", "linearizable", ((MERGE + SAVE, MERGE),)),
-        Wrong(
-            "saves-at-commit",
-            "linearizable",
-            ((APPEND + SAVE, APPEND), (MERGE + SAVE, MERGE), ("+= 1", "+= 1; save_log()")),
-        ),
-        Wrong(
-            "saves-last-applied",
-            "linearizable",
-            (
-                ("sessions = 0,", 'sessions = node.load("applied", 0),'),
-                ("+= 1", "+= 1; node.save(applied=commit_index)"),
-            ),
-        ),
-    ),
+    wrong=WRONG,
 )

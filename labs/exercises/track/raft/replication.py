@@ -5,22 +5,15 @@ from functools import partial
 
 from labs.exercises.clients import Function
 from labs.exercises.cluster import LOG
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, reply_times
+from labs.exercises.definition import Exercise, Test, Tier, long_run, reply_times
 from labs.exercises.nemeses import BAD_NETWORK, PARTITIONS, PAUSES, Nemesis
-from labs.exercises.track.raft import rules, schedules, workloads
+from labs.exercises.track.raft import interleavings, rules, schedules, workloads
 from labs.exercises.track.raft.election import ELECTION, FOLDER, step
+from labs.exercises.track.raft.wrong_replication import WRONG
 from labs.sandbox.student.programs import Trusted
 
-LOCAL_READ = """if msg.type == "read" and role == "leader" and msg.key in store:
-        return msg.reply(value=store[msg.key])
-    if leader is None:"""
-LOCAL_CAS = """if msg.type == "cas" and role == "leader" and msg.key in store:
-        if store[msg.key] != msg["from"]:
-            raise Error(Error.PRECONDITION_FAILED)
-    if leader is None:"""
 
-
-def at_random(name: str, title: str, *nemeses: Nemesis, nodes: int = 3, seeds: int = 3) -> Test:
+def at_random(name: str, title: str, *nemeses: Nemesis, nodes: int = 3, seeds: int = 2) -> Test:
     return Test(
         name=name,
         title=title,
@@ -53,6 +46,7 @@ CALM = Test(
     seeds=1,
 )
 DEPOSED = deposed(name="deposed", title="Two leaders", nemeses=(schedules.LEADER_CUT_OFF,))
+MINORITY = deposed(name="minority", title="Two of five", nemeses=(schedules.TWO_CUT_OFF,), nodes=5)
 DOUBLES = Test(
     name="doubles",
     title="A late copy",
@@ -62,7 +56,7 @@ DOUBLES = Test(
     clients=2,
     operations=3,
     busy_us=3_800_000,
-    seeds=3,
+    seeds=1,
 )
 DIVERGING = Test(
     name="diverging",
@@ -72,7 +66,7 @@ DIVERGING = Test(
     nemeses=(schedules.EACH_CUT_OFF,),
     operations=7,
     busy_us=13_500_000,
-    seeds=6,
+    seeds=3,
 )
 OLD_ENTRIES = Test(
     name="old-entries",
@@ -82,7 +76,20 @@ OLD_ENTRIES = Test(
     clients=1,
     operations=3,
     busy_us=6_000_000,
-    seeds=2,
+    seeds=1,
+)
+# The later steps repeat these, or a mistake of this step would pass there.
+SAFETY = (
+    interleavings.OLD_VOTES,
+    MINORITY,
+    interleavings.LONG_STALE_LOG,
+    OLD_ENTRIES,
+    interleavings.ONLY_CANDIDATE,
+    interleavings.stale_candidate(12),
+    interleavings.HANDOVER,
+    interleavings.OLD_LEADER_SPEAKS,
+    interleavings.FIGURE_8,
+    interleavings.SECOND_TERM,
 )
 LOAD = Test(
     name="load",
@@ -111,7 +118,6 @@ REPLICATION = replace(
         *ELECTION.functions,
     ),
     rules=(rules.linearizable, rules.true_refusals, *ELECTION.rules),
-    actions=(schedules.REPLAY,),
     panels=(LOG,),
     tests=(
         CALM,
@@ -122,11 +128,11 @@ REPLICATION = replace(
             title="A leader wakes up",
             nemeses=(schedules.LEADER_FROZEN, schedules.LEADER_CUT_OFF),
         ),
-        deposed(name="minority", title="Two of five", nemeses=(schedules.TWO_CUT_OFF,), nodes=5),
         DIVERGING,
-        OLD_ENTRIES,
-        at_random("leaders", "Short terms", schedules.LEADERS_CUT_OFF),
+        *SAFETY,
+        at_random("leaders", "Short terms", schedules.LEADERS_CUT_OFF, seeds=1),
         at_random("mixed", "All faults together", PARTITIONS, PAUSES, BAD_NETWORK, nodes=5),
+        long_run(at_random("", "", PARTITIONS)),
         LOAD,
     ),
     tiers=(Tier("Bronze", 20, 500), Tier("Silver", 10, 200), Tier("Gold", 5.5, 120)),
@@ -143,18 +149,5 @@ REPLICATION = replace(
         "For Gold, send a new entry at once if all before it are committed. Otherwise let it wait "
         "for that commit, and send all waiting entries together.",
     ),
-    wrong=(
-        Wrong("reads-locally", "linearizable", (("if leader is None:", LOCAL_READ),)),
-        Wrong("compares-early", "true-refusals", (("if leader is None:", LOCAL_CAS),)),
-        Wrong(
-            "confirms-early",
-            "linearizable",
-            (("append(msg.command)", "append(msg.command); apply(msg.command)"),),
-        ),
-        Wrong("longest-log-wins", "linearizable", (("[log[max(log)][0], max(log)]", "max(log)"),)),
-        Wrong(
-            "keeps-conflicts", "linearizable", (("not has(index, entry[0])", "index not in log"),)
-        ),
-        Wrong("applies-twice", "linearizable", (("number > sessions.get(client, 0)", "True"),)),
-    ),
+    wrong=WRONG,
 )

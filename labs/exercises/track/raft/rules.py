@@ -5,10 +5,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from labs.engine.events import NoteEvent
 from labs.engine.faults import words
 from labs.exercises.history import History, Operation, said
 from labs.exercises.rules import ANSWERS, LINEARIZABLE, Finding, rule, told
-from labs.exercises.track.raft.leaders import FIELDS, Vote, sent, takeovers, votes
+from labs.exercises.track.raft.leaders import FIELDS, OVERHEARD, Vote, sent, takeovers, votes
 from labs.sandbox.student.library.messages import Error
 
 SETTLE_US = 2_500_000  # enough for four split votes with time-outs of 300 to 600 ms
@@ -27,7 +28,7 @@ def settled_majority(history: History, node: str, from_us: int, to_us: int) -> l
 @rule("Raft's messages", "A malformed message", "Votes and heartbeats have the brief's fields.")
 def raft_messages(history: History) -> Iterator[Finding]:
     for fact in history.witnessed("sent"):
-        for name, kind in FIELDS[fact.fields["type"]].items():
+        for name, kind in FIELDS.get(fact.fields["type"], {}).items():
             if type(fact.fields["body"].get(name)) is not kind:
                 text = f"{fact.node} sent {fact.fields['type']} {said(fact.fields['body'])}."
                 yield Finding(f'{text} It needs "{name}" of the type {kind.__name__}.', (), [fact])
@@ -41,6 +42,24 @@ def one_vote(history: History) -> Iterator[Finding]:
         if first.candidate != vote.candidate:
             text = f"In term {said(vote.term)}, {vote.fact.node} voted for {first.candidate}"
             yield Finding(f"{text} and then for {vote.candidate}.", (), [first.fact, vote.fact])
+
+
+@rule(
+    "The term survives",
+    "A node forgot its term",
+    "After a restart, a node stands only in terms above all that it has sent before.",
+)
+def term_survives(history: History) -> Iterator[Finding]:
+    highest: dict[tuple[str, int], tuple[int, NoteEvent]] = {}  # by node and life
+    for term, fact in sent(history, *OVERHEARD):
+        life = fact.fields["life"]
+        if term >= highest.get((fact.node, life), (term,))[0]:
+            highest[fact.node, life] = (term, fact)
+        if fact.fields["type"] == "request_vote":
+            for (node, earlier), (known, proof) in highest.items():
+                if node == fact.node and earlier < life and known >= term:
+                    text = f"{node} was in term {said(known)} before it crashed, and then began"
+                    yield Finding(f"{text} the election of term {said(term)}.", (), [proof, fact])
 
 
 @rule(

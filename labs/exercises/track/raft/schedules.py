@@ -2,12 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
 
 import msgspec
 
-from labs.engine.definition import Action, Arg
-from labs.engine.simulation import Simulation
 from labs.exercises.cases import Draw, Fault
 from labs.exercises.nemeses import Nemesis, any_node, repeated
 from labs.exercises.track.raft.leaders import CAST, FIRST, SECOND, THIRD
@@ -69,6 +66,13 @@ def blackout(at_us: int) -> Nemesis:
     )
 
 
+def leads_again(at_us: int) -> Nemesis:
+    return Nemesis(
+        "Then the first leader is made to lead again.",
+        lambda draw: [Fault(at_us, 0, "favour", {"node": FIRST, "ms": 1200})],
+    )
+
+
 def left_behind(until_us: int) -> Nemesis:
     """At the end, only the node that was behind has a log that can win."""
     others = in_turn("", "partition", (SECOND, FIRST), until_us + 1000)
@@ -82,35 +86,19 @@ def left_behind(until_us: int) -> Nemesis:
     )
 
 
-def replay(simulation: Simulation, args: dict[str, Any]) -> str:
-    for event in list(simulation.flights.values()):
-        if event.src in simulation.servers and event.dst in simulation.servers:
-            simulation.fly(event.src, event.dst, args["ms"] * 1000, "duplicate", event.body)
-    return f"The messages now between nodes will arrive once more in {args['ms']} ms"
-
-
 def late_copies(ms: int) -> Nemesis:
-    """A request sent at BEGIN_US is then on its way to the leader, and then to the followers."""
     return Nemesis(
         f"The messages of the first write arrive a second time, {ms / 1000:g} s later.",
-        lambda draw: [Fault(BEGIN_US + us, 0, "replay", {"ms": ms}) for us in (19_000, 33_000)],
+        lambda draw: [Fault(BEGIN_US, 0, "repeat", {"ms": 250, "later": ms})],
     )
 
 
 def old_appends(draw: Draw) -> Iterator[Fault]:
     yield absence(BEGIN_US, 750_000, "partition", THIRD)
-    for after_us in range(20_000, 120_000, 12_000):
-        yield Fault(BEGIN_US + after_us, 0, "replay", {"ms": 580})
+    yield Fault(BEGIN_US, 0, "repeat", {"ms": 150, "later": 590})
     yield absence(BEGIN_US + 560_000, TURN_US + 200_000, "pause", FIRST)
 
 
-REPLAY = Action(
-    name="replay",
-    title="Repeat later",
-    help="Deliver the messages that are now between nodes once more.",
-    apply=replay,
-    args=(Arg(name="ms", type="int", label="After", default=1000, min=1, max=10_000, unit="ms"),),
-)
 LEADER_CUT_OFF = in_turn("The leader is cut off for 3.6 s.", "partition", [FIRST])
 LEADER_FROZEN = in_turn("The leader freezes for 3.6 s.", "pause", [FIRST])
 EACH_CUT_OFF = in_turn("Each node is cut off for 3.6 s, the leader first.", "partition", CAST)

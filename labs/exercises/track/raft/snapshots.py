@@ -3,10 +3,11 @@
 from dataclasses import replace
 from functools import partial
 
-from labs.exercises.definition import Test, Wrong
-from labs.exercises.track.raft import persistence, replication, schedules, workloads
+from labs.exercises.definition import Test
+from labs.exercises.track.raft import interleavings, persistence, replication, schedules, workloads
 from labs.exercises.track.raft.election import step
 from labs.exercises.track.raft.persistence import PERSISTENCE
+from labs.exercises.track.raft.wrong_snapshots import WRONG
 
 SECTION = '''# Snapshots
 
@@ -94,22 +95,32 @@ SNAPSHOTS = replace(
         ),
         behind("behind", "A follower is behind", 3, 2_750_000),
         behind("installed", "A crash after catching up", 2, 2_750_000, 6_350_000),
+        interleavings.LOST_CONFIRMATION,
+        interleavings.OLD_SNAPSHOT,
+        interleavings.stale_candidate(10),
+        interleavings.SNAPSHOT_OVER_CONFLICTS,
         *persistence.COPIES,
+        interleavings.RIVAL_CANDIDATES,
+        interleavings.TERM_WITHOUT_VOTE,
         replication.DEPOSED,
-        replication.OLD_ENTRIES,
+        *(replace(test, seeds=1) for test in replication.SAFETY),
         replace(replication.DIVERGING, seeds=2),
         replace(
             replication.DOUBLES,
             title="A late copy after a crash",
-            nemeses=(schedules.late_copies(2900), schedules.blackout(3_800_000)),
+            nemeses=(
+                schedules.late_copies(3600),
+                schedules.blackout(3_800_000),
+                schedules.leads_again(5_000_000),
+            ),
             clients=6,
             operations=24,
-            busy_us=6_400_000,
-            seeds=6,
+            busy_us=7_000_000,
+            seeds=2,
         ),
-        replace(persistence.VOTES, seeds=2),
         behind("long", "More than the disk holds", 250, 7_500_000, 7_500_000, 11_100_000),
-        persistence.MIXED,
+        replace(persistence.MIXED, seeds=1),
+        persistence.LONG_RUN,
         replication.LOAD,
     ),
     hints=(
@@ -122,20 +133,5 @@ SNAPSHOTS = replace(
         "A snapshot must not change when the store does: copy the dicts. Save a snapshot that "
         "you receive just like one that you make.",
     ),
-    wrong=(
-        Wrong("restores-no-store", "linearizable", (("[0, {}, {}])", "[0, {}, {}]); store = {}"),)),
-        Wrong(
-            "applies-from-zero",
-            "keeps-running",
-            (("[0, {}, {}])", "[0, {}, {}]); commit_index = 0"),),
-        ),
-        Wrong("reads-deleted-entry", "keeps-running", (("if index < min(log):", "if False:"),)),
-        Wrong("ignores-the-reply", "served", (('@node.on("install_snapshot_ok")\n', ""),)),
-        Wrong(
-            "installs-no-store",
-            "linearizable",
-            (("store, sessions = msg.snap", "_, sessions = msg.snap"),),
-        ),
-        Wrong("installs-in-memory", "keeps-running", (("None]}\n        compact()", "None]}"),)),
-    ),
+    wrong=WRONG,
 )

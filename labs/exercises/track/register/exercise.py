@@ -3,10 +3,13 @@
 from functools import partial
 
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.nemeses import BAD_NETWORK, BLACKOUTS, CLOCK_JUMPS, CRASHES, PARTITIONS, PAUSES
 from labs.exercises.rules import LINEARIZABLE, answered
+from labs.exercises.steps import ambush, ask, away, cut_off, set_clock
+from labs.exercises.taps import AMBUSH
 from labs.exercises.track.register import schedules
+from labs.exercises.track.register.wrong import WRONG
 
 test = partial(Test, workload=schedules.mixed, operations=18, clients=5, seeds=3)
 
@@ -15,6 +18,8 @@ EXERCISE = Exercise(
     title="Register by quorum",
     summary="Read and write through majorities, so that many copies behave like one.",
     order=60,
+    version=2,
+    actions=(AMBUSH,),
     lessons=("8.3",),
     **files(__file__),
     functions=(
@@ -25,9 +30,52 @@ EXERCISE = Exercise(
     rules=(LINEARIZABLE, answered("majority")),
     tests=(
         test(name="calm", title="Reads and writes", seeds=1),
-        test(name="clocks", title="Wrong clocks", nemeses=(CLOCK_JUMPS,), seeds=2),
-        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,)),
-        test(name="crashes", title="Crashes", nemeses=(CRASHES, BLACKOUTS)),
+        directed(
+            "first",
+            "Each node away in turn",
+            "From the first moment, one node after another is cut off. A node that has missed "
+            "two writes, and whose clock is behind, then writes too.",
+            calls=[
+                ask(10, "n2", "read", "x"),
+                *(ask(300, "n2", "write", "x", value) for value in (9, 8)),
+                ask(2100, "n1", "write", "x", 1),
+                ask(3600, "n2", "read", "x"),
+            ],
+            faults=[
+                set_clock(1, "n1", -5000),
+                cut_off(1, 1999, "n1"),
+                cut_off(2000, 1500, "n2"),
+                cut_off(3500, 1500, "n3"),
+            ],
+            seeds=1,
+        ),
+        directed(
+            "halves",
+            "Two halves",
+            "Four nodes are split into two pairs, and clients ask on both sides.",
+            calls=[ask(200, "n1", "write", "x", 1), ask(1300, "n3", "read", "x")],
+            faults=[cut_off(100, 2500, "n1", "n2")],
+            nodes=4,
+            seeds=1,
+        ),
+        directed(
+            "reply",
+            "A power cut with the reply",
+            "All nodes are killed at the moment at which a write is confirmed.",
+            calls=[ask(200, "n1", "write", "x", 1), ask(1200, "n2", "read", "x")],
+            faults=[ambush(100, 1000, "write_ok")],
+            seeds=1,
+        ),
+        directed(
+            "unheard",
+            "A write without an echo",
+            "A node stops hearing the others in the middle of a write. They still hear it.",
+            calls=[ask(200, "n1", "write", "x", 1), ask(1400, "n2", "read", "x")],
+            faults=[away(250, 1100, "deafen", "n1")],
+        ),
+        test(name="clocks", title="Wrong clocks", nemeses=(CLOCK_JUMPS,), seeds=1),
+        test(name="partitions", title="Partitions", nemeses=(PARTITIONS,), seeds=2),
+        test(name="crashes", title="Crashes", nemeses=(CRASHES, BLACKOUTS), seeds=2),
         Test(
             name="late",
             title="A late message",
@@ -65,7 +113,9 @@ EXERCISE = Exercise(
             title="All faults together",
             nodes=5,
             nemeses=(CRASHES, PAUSES, PARTITIONS, BAD_NETWORK),
+            seeds=2,
         ),
+        long_run(test(name="", title="", nemeses=(PARTITIONS,))),
         test(
             name="load",
             title="Under load",
@@ -90,18 +140,5 @@ EXERCISE = Exercise(
         "For the tiers: a read needs no second round if its whole majority agrees. And you can "
         "ask only one fixed majority first, and all nodes after a short `timeout_ms`.",
     ),
-    wrong=(
-        Wrong("no-write-back", "linearizable", (("found[0] != found[-1]", "False"),)),
-        Wrong("no-tie-break", "linearizable", ((", msg.src, msg.msg_id]", "]"),)),
-        Wrong(
-            "clock-as-stamp",
-            "linearizable",
-            (('(await collect(msg.key))[-1]["stamp"][0] + 1', "node.now() + 10**6"),),
-        ),
-        Wrong(
-            "last-message-wins", "linearizable", (('["stamp"] > copies', '["stamp"] != copies'),)
-        ),
-        Wrong("waits-for-all", "answered", ((" // 2 + 1", ""),)),
-        Wrong("never-saves", "linearizable", (("node.save(copies=copies)", ""),)),
-    ),
+    wrong=WRONG,
 )

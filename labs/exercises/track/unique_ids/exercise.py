@@ -2,19 +2,15 @@
 
 from collections.abc import Iterator
 
-from labs.exercises.cases import Call, Draw, Fault
+from labs.exercises.cases import Call, Draw, Fault, names
 from labs.exercises.clients import Function
-from labs.exercises.definition import Exercise, Test, Tier, Wrong, files
+from labs.exercises.definition import Exercise, Test, Tier, directed, files, long_run
 from labs.exercises.history import History, Operation, said
 from labs.exercises.nemeses import BLACKOUTS, CLOCK_JUMPS, CRASHES, PARTITIONS, Nemesis
 from labs.exercises.rules import Finding, answered, rule
-
-ID = 'f"{node.id}-{life}-{count}"'
-ASKS_FIRST_NODE = """@node.on("generate")
-async def forward(msg):
-    msg.reply(id=(await node.call("n1", "next")).id)
-
-@node.on("next")"""
+from labs.exercises.steps import ambush, ask, set_clock
+from labs.exercises.taps import AMBUSH
+from labs.exercises.track.unique_ids.wrong import WRONG
 
 
 def requests(draw: Draw) -> list[Call]:
@@ -48,6 +44,8 @@ EXERCISE = Exercise(
     title="Unique ids",
     summary="Hand out ids that never repeat, through partitions, crashes and wrong clocks.",
     order=20,
+    version=2,
+    actions=(AMBUSH,),
     **files(__file__),
     functions=(Function(name="generate", returns="id", type=int | str),),
     rules=(unique, answered("up")),
@@ -63,20 +61,51 @@ EXERCISE = Exercise(
             operations=100,
             seeds=3,
         ),
-        Test(name="partitions", title="Partitions", workload=requests, nemeses=(PARTITIONS,)),
+        Test(
+            name="many",
+            title="Many ids",
+            workload=requests,
+            nodes=1,
+            clients=10,
+            operations=1100,
+            seeds=1,
+        ),
+        Test(
+            name="partitions", title="Partitions", workload=requests, nemeses=(PARTITIONS,), seeds=3
+        ),
+        directed(
+            "reply",
+            "A crash with the reply",
+            "The node is killed at the moment at which it gives out an id.",
+            calls=[ask(100, "n1", "generate"), ask(700, "n1", "generate")],
+            faults=[ambush(1, 500, "generate_ok")],
+            nodes=1,
+            seeds=1,
+        ),
+        directed(
+            "rewind",
+            "The same moments again",
+            "The clock is set back by 1 s, and requests come at the same readings as before.",
+            calls=[ask(ms, "n1", "generate", by=by) for ms in (500, 1500) for by in names("c", 8)],
+            faults=[set_clock(1000, "n1", -1000)],
+            nodes=1,
+            seeds=1,
+        ),
         Test(
             name="crashes",
             title="Crashes and wrong clocks",
             workload=requests,
             nemeses=(CRASHES, BLACKOUTS, CLOCK_JUMPS),
-            seeds=8,
+            seeds=5,
         ),
         Test(
             name="lost-clock",
             title="A clock without a battery",
             workload=requests,
             nemeses=(Nemesis("A node is killed, and its clock begins at 0 again.", lost_clock),),
+            seeds=3,
         ),
+        long_run(Test(name="", title="", workload=requests, nemeses=(PARTITIONS, CRASHES))),
     ),
     tiers=(Tier("Bronze", 4, 500), Tier("Silver", 1, 100), Tier("Gold", 0, 50)),
     hints=(
@@ -84,12 +113,5 @@ EXERCISE = Exercise(
         "Two requests can arrive in one millisecond, and a clock can go back. Count instead.",
         "A crash resets your variables. `node.save` can keep the count, or the number of starts.",
     ),
-    wrong=(
-        Wrong("no-node", "unique", (("{node.id}-", ""),)),
-        Wrong("never-saves", "unique", (("node.save(life=life)", ""),)),
-        Wrong("timestamp", "unique", (("{count}", "{node.now()}"),)),
-        Wrong("start-time", "unique", (('node.load("life", 0) + 1', "node.now()"),)),
-        Wrong("sum", "unique", ((ID, 'f"{node.id}-{life + count}"'),)),
-        Wrong("coordinator", "answered", (('@node.on("generate")', ASKS_FIRST_NODE),)),
-    ),
+    wrong=WRONG,
 )

@@ -18,14 +18,22 @@ class Future:
     def __init__(self, soon: Soon) -> None:
         self.soon = soon
         self.done = False
-        self.value: Any = None
+        self._value: Any = None
         self.error: Error | None = None
         self.waiting: list[Callable[[], object]] = []
+        self.on_await: Callable[[], object] = lambda: None
+
+    @property
+    def value(self) -> Any:
+        """Many replies have a field of this name, and None in its place would hide the mistake."""
+        if not self.done:
+            raise AttributeError("'Future' object has no value yet")
+        return self._value
 
     def settle(self, value: Any = None, error: Error | None = None) -> None:
         """Only the first outcome counts."""
         if not self.done:
-            self.done, self.value, self.error = True, value, error
+            self.done, self._value, self.error = True, value, error
             for callback in self.waiting:
                 self.soon(callback)
 
@@ -33,6 +41,7 @@ class Future:
         (self.soon if self.done else self.waiting.append)(callback)
 
     def __await__(self) -> Generator[Future, None, Any]:
+        self.on_await()
         if not self.done:
             yield self
         if self.error is not None:
@@ -72,6 +81,7 @@ class Quorum(Future):
         super().__init__(soon)
         self.futures, self.count = futures, count
         for future in futures:
+            future.on_await()
             future.then(self._count)
         self._count()
 

@@ -11,6 +11,7 @@ import os
 import signal
 import sys
 import time
+import warnings
 
 from labs.sandbox.student.library.runtime import Runtime
 
@@ -47,10 +48,25 @@ def simulate(runtime: Runtime) -> None:
     vars(time).update(perf_counter=time.monotonic, perf_counter_ns=time.monotonic_ns)
 
 
+def watch_coroutines(runtime: Runtime) -> None:
+    """Python warns of a call of an async function whose result is dropped."""
+    show = warnings.showwarning
+
+    def showwarning(message: object, kind: type, file: str, line: int, *rest: object) -> None:
+        show(message, kind, file, line, *rest)  # type: ignore[arg-type]
+        if str(message).endswith("was never awaited"):
+            name = str(message).split("'")[1]
+            advice = "Put await before the call, or pass it to node.spawn."
+            runtime.hints[f"The async function {name} was called and never ran. {advice}"] = None
+
+    vars(warnings).update(showwarning=showwarning)
+
+
 def main() -> None:
     runtime, inputs, answers = Runtime(), sys.stdin.buffer, sys.stdout.buffer
     sys.stdin, sys.stdout, sys.stderr = io.StringIO(), runtime.output, runtime.output
     simulate(runtime)
+    watch_coroutines(runtime)
     signal.signal(signal.SIGPROF, interrupt)
     for line in inputs:
         signal.setitimer(signal.ITIMER_PROF, STEP_PROCESSOR_S)

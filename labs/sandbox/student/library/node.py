@@ -6,6 +6,7 @@ import json
 
 from labs.sandbox.student.library.futures import Future, Quorum, Task
 from labs.sandbox.student.library.messages import Error
+from labs.sandbox.student.library.tracebacks import AWAIT_IT
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -26,6 +27,7 @@ def encoded(value: Any) -> str:
 
 def _refuse(value: Any) -> None:
     advice = " Make it a list with sorted(...)." if hasattr(value, "__iter__") else ""
+    advice = f" {AWAIT_IT}" if hasattr(value, "__await__") else advice
     raise TypeError(f"A {type(value).__name__} cannot be sent or saved: it is not JSON.{advice}")
 
 
@@ -57,7 +59,7 @@ class Node:
         runtime = self._runtime
         runtime.msg_id = msg_id = runtime.msg_id + 1
         runtime.send(dest, type, fields, msg_id=msg_id)
-        reply = runtime.calls[msg_id] = Future(runtime.soon)
+        reply = runtime.calls[msg_id] = runtime.expect_await("call", Future(runtime.soon))
 
         def timeout() -> None:
             del runtime.calls[msg_id]
@@ -68,7 +70,7 @@ class Node:
 
     def quorum(self, calls: Iterable[Any], count: int) -> Future:
         futures = [call if isinstance(call, Future) else self.spawn(call) for call in calls]
-        return Quorum(self._runtime.soon, futures, count)
+        return self._runtime.expect_await("quorum", Quorum(self._runtime.soon, futures, count))
 
     def spawn(self, coroutine: Coroutine[Any, Any, Any]) -> Future:
         if not hasattr(coroutine, "throw"):
@@ -91,7 +93,7 @@ class Node:
         return register
 
     def sleep(self, ms: float) -> Future:
-        future = Future(self._runtime.soon)
+        future = self._runtime.expect_await("sleep", Future(self._runtime.soon))
 
         def sleep() -> None:
             future.settle()

@@ -8,15 +8,17 @@ from __future__ import annotations
 import builtins
 import io
 import json
+import sys
 from _random import Random
 from collections import deque
 from functools import lru_cache, partial
 from types import CoroutineType, ModuleType
 
+from labs.sandbox.student.library import without_asyncio
 from labs.sandbox.student.library.futures import Future, Task
 from labs.sandbox.student.library.messages import Error, Message
 from labs.sandbox.student.library.node import Node, encoded
-from labs.sandbox.student.library.tracebacks import FILE, described
+from labs.sandbox.student.library.tracebacks import FILE, described, misspelled
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -25,6 +27,7 @@ if TYPE_CHECKING:
 
 PRINTED_CHARACTERS_MAX = 4_000  # in one step
 TIMER_MS_MAX = 86_400_000
+HINTS_MAX = 3
 
 _encode = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
 _compile = lru_cache(maxsize=8)(compile)  # trusted nodes start many times in one process
@@ -59,6 +62,7 @@ class Runtime:
 
     def __init__(self) -> None:
         self.source = self.id = ""
+        self.compiled = False
         self.now_us = self.monotonic_us = self.msg_id = 0
         self.reachable: list[str] = []
         self.disk: dict[str, str] = {}
@@ -71,6 +75,8 @@ class Runtime:
         self.shown: dict[str, str] = {}
         self.log: tuple[Any, ...] | None = None
         self.output = Output()
+        self.hints: dict[str, None] = {}  # what looks like a mistake, but does not crash the node
+        self.awaited: set[tuple[str, int]] = set()  # functions of `node` with the lines that call
         self.random_bits = Random(0).getrandbits
 
     def step(self, line: bytes) -> bytes:
@@ -83,9 +89,29 @@ class Runtime:
         except KeyboardInterrupt:
             raise
         except BaseException as error:
-            self.effects, failure = [], described(error, self.source)
-        answer = (number, self.effects, self.shown, self.output.take(), failure, self.log)
+            self.effects, failure = [], self._failure(error)
+        hints = list(self.hints)[:HINTS_MAX]
+        answer = (number, self.effects, self.shown, self.output.take(), failure, self.log, hints)
         return _encode(answer).encode(errors="replace")
+
+    def _failure(self, error: BaseException) -> tuple[Any, ...]:
+        if isinstance(error, SyntaxError) and not self.compiled:
+            return (*misspelled(error, self.source), True)
+        return described(error, self.source)
+
+    def expect_await(self, function: str, future: Future) -> Future:
+        """Until a result of this line of the source is awaited, a hint says that none was."""
+        line = sys._getframe(2).f_lineno
+        if (function, line) not in self.awaited:
+            hint = f"Line {line} calls node.{function} without await, so the code goes on at once."
+            self.hints[hint] = None
+
+            def retract() -> None:
+                self.awaited.add((function, line))
+                self.hints.pop(hint, None)
+
+            future.on_await = retract
+        return future
 
     # Inputs
 
@@ -98,11 +124,13 @@ class Runtime:
         vars(cluster).update(node=node, Error=Error, Message=Message)
 
         def find(name: str, *args: Any, **named: Any) -> ModuleType:
-            return cluster if name == "cluster" else __import__(name, *args, **named)
+            given = {"cluster": cluster, "asyncio": without_asyncio}
+            return given.get(name) or __import__(name, *args, **named)
 
         # Builtins of its own, since trusted nodes share one interpreter.
         own = vars(builtins) | {"__import__": find, "print": partial(print, file=self.output)}
         code = _compile(self.source, FILE, "exec", dont_inherit=True)
+        self.compiled = True
         exec(code, {"__name__": "__main__", "__builtins__": own})  # noqa: S102
 
     def on_message(
@@ -140,6 +168,7 @@ class Runtime:
 
     def _unhandled(self, message: Message) -> None:
         text = f'no function has @node.on("{message.type}")'
+        self.hints[f'No function handles the message "{message.type}".'] = None
         if "msg_id" in message:
             raise Error(Error.NOT_SUPPORTED, text)
         print(f"A message from {message.src} was ignored: {text}.", file=self.output)

@@ -4,6 +4,19 @@ from __future__ import annotations
 
 FILE = "node.py"
 FRAMES_MAX = 12
+AWAIT_IT = "An await is probably missing, as in: reply = await node.call(...)."
+AWAITABLE = ("'Future'", "'Task'", "'Quorum'", "'coroutine'")
+NOT_AWAITABLE = ("in 'await' expression", "can't be awaited")  # before and since Python 3.14
+
+
+def advised(error: BaseException) -> str:
+    said = str(error)[:300]
+    if isinstance(error, AttributeError | TypeError):
+        if any(words in said for words in AWAITABLE):
+            return f"{said}. {AWAIT_IT}"
+        if any(words in said for words in NOT_AWAITABLE):
+            return f"{said}. Remove this await: node.send, node.save and msg.reply do not wait."
+    return said
 
 
 def described(error: BaseException, source: str) -> tuple[str, str, int]:
@@ -14,14 +27,20 @@ def described(error: BaseException, source: str) -> tuple[str, str, int]:
         if code.co_filename == FILE:
             places.append((frame.tb_lineno or code.co_firstlineno, f", in {code.co_name}"))
         frame = frame.tb_next
-    said = str(error)
-    if isinstance(error, SyntaxError) and error.filename == FILE:
-        places.append((error.lineno or 1, ""))
-        said = error.msg
-    summary = f"{type(error).__name__}: {said[:300]}".removesuffix(": ")
+    summary = f"{type(error).__name__}: {advised(error)}".removesuffix(": ")
     lines = dict(enumerate(source.split("\n"), start=1))
     text = "Traceback (most recent call last):\n"
     for number, where in places[-FRAMES_MAX:]:
         text += f'  File "{FILE}", line {number}{where}\n'
         text += f"    {lines.get(number, '').strip()[:120]}\n"
     return summary, text + summary, places[-1][0] if places else 0
+
+
+def misspelled(error: SyntaxError, source: str) -> tuple[str, str, int]:
+    """As `described`, for a source that does not compile: its line, with a mark under the place."""
+    number = error.lineno or 1
+    line = dict(enumerate(source.split("\n"), start=1)).get(number, "").replace("\t", " ")
+    column = max(0, (error.offset or 1) - 1)
+    start = max(len(line) - len(line.lstrip()), column - 100)
+    text = f"{line[start : start + 120]}\n{' ' * (column - start)}^"
+    return f"{type(error).__name__}: {error.msg}", text, number

@@ -1,0 +1,101 @@
+"""Faults that wait for a node to send something. They reach an exact interleaving whatever the
+node's timers are, which faults at fixed times cannot.
+
+A tap is a function in the node, so a run with taps has no checkpoints: they are for tests, and not
+for the live lab of a planted bug.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from labs.engine.by_hand import reschedule
+from labs.engine.definition import Action, Arg
+from labs.engine.events import MessageEvent
+from labs.engine.faults import NODE, words
+from labs.engine.heap import DELIVER
+from labs.engine.simulation import Simulation
+from labs.exercises.cluster import Tap, WatchedNode
+from labs.exercises.history import history_of
+
+SPAN = Arg(name="ms", type="int", label="For", default=1000, min=1, max=60_000, unit="ms")
+LATER = Arg(name="later", type="int", label="After", default=1000, min=1, max=60_000, unit="ms")
+TYPE = Arg(name="type", type="text", label="Type of message", default="")
+VICTIM = Arg(name="kills", type="choice", label="Kills", default="all", choices=("all", "sender"))
+
+
+def install(simulation: Simulation, senders: Iterable[str], ms: int, tap: Tap) -> None:
+    for id in senders:
+        if isinstance(node := simulation.processes[id].node, WatchedNode):
+            node.taps.append((simulation.now_us + ms * 1000, tap))
+
+
+def lose(simulation: Simulation, ms: int, is_lost: Callable[[MessageEvent], bool]) -> None:
+    """No rule demands progress in this time."""
+    history = history_of(simulation)
+    history.meddled.append((simulation.now_us, simulation.now_us + ms * 1000))
+
+    def tap(sent: MessageEvent) -> None:
+        if sent.dst in history.nodes and is_lost(sent):
+            simulation.drop(sent.seq, "cut")
+
+    install(simulation, history.nodes, ms, tap)
+
+
+def repeat(simulation: Simulation, args: dict[str, Any]) -> str:
+    def tap(sent: MessageEvent) -> None:
+        if sent.dst in simulation.servers:
+            simulation.fly(sent.src, sent.dst, args["later"] * 1000, "duplicate", sent.body)
+
+    install(simulation, simulation.servers, args["ms"], tap)
+    return f"The messages of the next {args['ms']} ms will arrive again {args['later']} ms later"
+
+
+def hold(simulation: Simulation, args: dict[str, Any]) -> str:
+    until_us = simulation.now_us + args["ms"] * 1000
+    history_of(simulation).meddled.append((simulation.now_us, until_us))
+
+    def tap(sent: MessageEvent) -> None:
+        if sent.body.type == args["type"] and sent.arrives_us < until_us:
+            simulation.flights[sent.seq] = reschedule(simulation, sent, until_us)
+            simulation.push(until_us, DELIVER, sent.seq)
+
+    install(simulation, args["node"], args["ms"], tap)
+    return f"Each {args['type']} of {words(args['node'])} is held up until {until_us / 1e6:g} s"
+
+
+def ambush(simulation: Simulation, args: dict[str, Any]) -> str:
+    command, armed = simulation.applied, set(args["node"])
+
+    def tap(sent: MessageEvent) -> None:
+        if sent.body.type == args["type"] and sent.src in armed:
+            victims = args["node"] if args["kills"] == "all" else [sent.src]
+            armed.difference_update(victims)
+            simulation.enact("crash", {"node": victims}, command)
+
+    install(simulation, args["node"], args["ms"], tap)
+    return f"A crash waits for the next {args['type']}"
+
+
+REPEAT = Action(
+    name="repeat",
+    title="Repeat later",
+    help="Deliver the next messages between nodes a second time, much later.",
+    apply=repeat,
+    args=(SPAN, LATER),
+)
+HOLD = Action(
+    name="hold",
+    title="Hold up",
+    help="Let a node's messages of one type arrive only at the end of this time.",
+    apply=hold,
+    args=(NODE, TYPE, SPAN),
+)
+AMBUSH = Action(
+    name="ambush",
+    title="Crash on sending",
+    help="Kill nodes at the moment at which one sends a message of this type.",
+    apply=ambush,
+    args=(NODE, TYPE, VICTIM, SPAN),
+)
