@@ -76,7 +76,8 @@ def act(simulation: Simulation, command: int, undo: Any) -> None:
     lasts_us = dice.between(*LASTS_US)
     chaos.dice = dice.state
     if up:
-        args = _aim(kind, up[first], [id for id in simulation.servers if id != up[first]][second])
+        others = [id for id in simulation.servers if id != up[first]] or up  # a lone server
+        args = _aim(kind, up[first], others[second])
         simulation.enact(kind, args, command)
         undone = UNDO[kind]
         simulation.push(

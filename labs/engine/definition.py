@@ -217,9 +217,11 @@ class Lab:
     effects: dict[str, str] = field(default_factory=dict)
     measures: tuple[Measure, ...] = ()  # what a question can ask of a run
     givens: tuple[Given, ...] = ()  # what it can show, so that the answer can be reasoned out
+    # no longer offered, but still carried out for the logs and scripts that have them
+    retired_actions: tuple[Action, ...] = ()
 
     def __post_init__(self) -> None:
-        nodes = self.setup(self.check_parameters({})).nodes
+        nodes = self.setup(self.fill_parameters({})).nodes
         for what in wrong_topology(self.topology, nodes.values()):
             raise DefinitionError(f"The lab {self.slug} cannot be drawn. {what}")
         titles = [panel.get("title", "") for panel in self.panels]
@@ -232,11 +234,11 @@ class Lab:
                     f"Scenario {scenario.name} begins with the panel {scenario.panel!r}; "
                     f"expected one of {', '.join(titles)}."
                 )
-            parameters = self.check_parameters(scenario.parameters)
+            parameters = self.fill_parameters(scenario.parameters)
             for _, action, args in scenario.script:
                 self.check_action(action, args, parameters)
         for step in self.steps:
-            self.check_action(step.action, step.args, self.check_parameters({}))
+            self.check_action(step.action, step.args, self.fill_parameters({}))
         for switch in self.switches:
             if not any(
                 p.name == switch.name and p.type == "bool" and p.default is True
@@ -245,7 +247,7 @@ class Lab:
                 raise DefinitionError(
                     f"Switch {switch.name} needs a bool parameter of that name, true by default."
                 )
-            parameters = self.check_parameters({**switch.parameters, switch.name: False})
+            parameters = self.fill_parameters({**switch.parameters, switch.name: False})
             for _, action, args in switch.script:
                 self.check_action(action, args, parameters)
         self._check_histories()
@@ -258,7 +260,7 @@ class Lab:
         for panel in self.panels:
             _check_states(panel)
         for challenge in self.challenges:
-            parameters = self.check_parameters(
+            parameters = self.fill_parameters(
                 self.scenario(challenge.scenario).parameters | challenge.parameters
             )
             for _, action, args in (*challenge.solution, *challenge.near_miss):
@@ -309,6 +311,14 @@ class Lab:
         return self.consistency or ((LINEARIZABLE,) if self.history else ())
 
     def check_parameters(self, given: Mapping[str, Any]) -> dict[str, Any]:
+        """All parameters, defaults filled in. Raises ParameterError unless a run can start with
+        them: only `setup` knows which values do not go together.
+        """
+        checked = self.fill_parameters(given)
+        self.setup(checked)
+        return checked
+
+    def fill_parameters(self, given: Mapping[str, Any]) -> dict[str, Any]:
         """All parameters, defaults filled in. Raises ParameterError for an unknown or unbounded
         one.
         """
@@ -318,16 +328,17 @@ class Lab:
             raise ParameterError(
                 f"{self.title} has no parameter {strange[0][:60]!r}; it has {', '.join(by_name)}."
             )
-        checked = {name: p.check(given.get(name, p.default)) for name, p in by_name.items()}
-        if self.resolve:
-            self.setup(checked)  # only this can tell whether the cluster is too large
-        return checked
+        return {name: p.check(given.get(name, p.default)) for name, p in by_name.items()}
+
+    def accepted_actions(self) -> tuple[Action, ...]:
+        """What a command may name."""
+        return (*self.actions, *self.retired_actions)
 
     def check_action(
         self, name: str, args: Mapping[str, Any], parameters: Mapping[str, Any]
     ) -> dict[str, Any]:
         """The checked arguments of an action (selectors not yet resolved)."""
-        action = next((a for a in self.actions if a.name == name), None)
+        action = next((a for a in self.accepted_actions() if a.name == name), None)
         if action is None:
             raise ParameterError(
                 f"There is no action {name[:60]!r}; expected one of "
@@ -340,7 +351,7 @@ class Lab:
         return action.check(args, servers + tuple(self.selectors), tuple(nodes))
 
     def action(self, name: str) -> Action:
-        return next(a for a in self.actions if a.name == name)
+        return next(a for a in self.accepted_actions() if a.name == name)
 
     def scenario(self, name: str | None) -> Scenario:
         """The named scenario; the first one for None."""

@@ -519,4 +519,16 @@ def zone_faults(zones: tuple[str, ...]) -> tuple[Action, ...]:
     )
 
 
+def named(faults: tuple[Action, ...], *names: str) -> tuple[Action, ...]:
+    return tuple(fault for fault in faults if fault.name in names)
+
+
+def without(faults: tuple[Action, ...], left_out: tuple[Action, ...]) -> tuple[Action, ...]:
+    return tuple(fault for fault in faults if fault not in left_out)
+
+
+# A busy lab can duplicate only the few messages that it shows, so it does not offer this fault.
+DUPLICATION = named(LINK_FAULTS, "duplicating_link")
+BUSY_LINK_FAULTS = without(LINK_FAULTS, DUPLICATION)
+CLOCK_SKEW = named(CLOCK_FAULTS, "clock_skew")  # for labs whose nodes read the wall clock
 FAULTS = (*PROCESS_FAULTS, *DISK_FAULTS, *LINK_FAULTS, *CLOCK_FAULTS, *CHAOS)

@@ -120,7 +120,7 @@ class Simulation(Outages):
     ) -> None:
         """`loading`: its whole state comes from a dump."""
         self.lab = lab
-        self.parameters = lab.check_parameters(parameters)
+        self.parameters = lab.fill_parameters(parameters)
         self.seed = seed
         self.record = record
         self.now_us = 0
@@ -380,7 +380,12 @@ class Simulation(Outages):
         if self.heap and self.heap[0][0] < until_us:
             if len(self.events) >= events_max:
                 return False
-            self.halt(f"More than {limits.CHUNK_STEPS_MAX} steps in one chunk: the run ends here.")
+            self.halt(
+                f"More than {limits.CHUNK_STEPS_MAX} steps in one chunk: the run ends here."
+                if self.flows is None
+                else "The load is too high to simulate, so the run ends here. Start again with "
+                "fewer requests or fewer retries."
+            )
         return True
 
     def _loop(self, events_max: int) -> None:

@@ -161,6 +161,10 @@ LABELS = {
 }
 NOTES = {
     "failed": {"text": "{node} failed: {error}", "mark": "fault"},
+    "load_capped": {
+        "text": "The load is too high to simulate, so it is capped at {limit}",
+        "mark": "fault",
+    },
     "ejected": {"text": "{node} leaves {server} out for a while: {why}", "mark": "left out"},
     "breaker_opened": {"text": "{node} stops asking {to} for a while: {why}", "mark": ""},
     "breaker_closed": {"text": "{node} asks {to} again", "mark": ""},

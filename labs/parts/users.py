@@ -7,6 +7,9 @@ shares that `kinds` says.
 How many there are can follow a curve: a ramp, a spike, a day. The next arrival of open users may be
 drawn anew at any moment, since exponential times have no memory. So their rate follows the curve
 every 100 ms.
+
+Parameters, curves and actions multiply, so the load is capped here, where they all meet. A note
+says so for as long as the cap holds requests back.
 """
 
 from __future__ import annotations
@@ -25,6 +28,8 @@ from labs.parts.messages import DEGRADED, OK, Reply, Request
 # after so long, so many percent of the usual load; between two points it changes evenly
 Curve = tuple[tuple[int, int], ...]
 SHIFT_US = 100_000
+BURST_US = 200_000  # closed users may run so far ahead of the cap
+CAP_NOTE_US = 10_000_000  # between two notes about the cap
 DEGRADED_PERCENT = "degraded_percent"
 
 
@@ -43,6 +48,8 @@ class UsersConfig(msgspec.Struct, frozen=True, kw_only=True):
     """`people` 0: open users, `rate_per_s` of them. Else so many closed ones, who think
     `think_us` on average. `curve` begins with the run, and anew after each `period_us`. `counted`:
     measures the requests at counted boxes for each of theirs, and how many answers lack something.
+    `rate_max_per_s`: the most that the engine can simulate of this graph (`CHUNK_STEPS_MAX`); it
+    also bounds the number of closed users. The default is enough for a single box.
     """
 
     calls: tuple[Call, ...] = ()  # a graph fills them in
@@ -56,6 +63,7 @@ class UsersConfig(msgspec.Struct, frozen=True, kw_only=True):
     names: tuple[str, ...] = ()  # of the keys, where `k0`, `k1` will not do
     burst: int = 1  # so many requests for one key come at once, and so many fewer times
     counted: bool = False
+    rate_max_per_s: int = 20_000
 
 
 class Users(Calling):
@@ -80,7 +88,9 @@ class Users(Calling):
         arrived: int = 0
         done: int = 0
         wanted: int = 0  # closed users; one with a higher number leaves after the answer
-        here: dict[str, bool] = {}  # closed users
+        here: dict[str, bool] = {}  # closed users; False while the cap holds their request back
+        paced_us: int = 0  # when their requests so far would have gone out at the capped rate
+        silent_until_us: int = 0  # about the cap
         wants: str = ""  # the key of a burst, while it begins
         experiment: Experiment | None = None
 
@@ -132,6 +142,9 @@ class Users(Calling):
             return
         usual = config.people if disk.people is None else disk.people
         wanted = usual * self.percent(ctx) // 100
+        if wanted > config.rate_max_per_s:
+            wanted = config.rate_max_per_s
+            self.tell_cap("people", ctx)
         if wanted != memory.wanted:
             memory.wanted = wanted
             for person in (f"p{number}" for number in range(wanted)):
@@ -142,11 +155,32 @@ class Users(Calling):
     def next_arrival(self, ctx: Context) -> None:
         usual = self.config.rate_per_s if self.disk.rate_per_s is None else self.disk.rate_per_s
         parts = usual * self.percent(ctx)  # hundredths of a request a second
+        if parts > 100 * self.config.rate_max_per_s:
+            parts = 100 * self.config.rate_max_per_s
+            self.tell_cap("requests a second", ctx)
         if parts:
             gap_us = 100_000 * self.config.burst * service_time.exponential_permille(ctx)
             ctx.set_timer("arrive", gap_us // parts)
         else:
             ctx.cancel_timer("arrive")
+
+    def pace(self, person: str, ctx: Context) -> None:
+        """A closed user asks now, or as soon as the cap allows."""
+        memory, now_us = self.memory, ctx.monotonic_us
+        if memory.here[person]:
+            memory.paced_us = max(memory.paced_us, now_us) + 1_000_000 // self.config.rate_max_per_s
+            if (wait_us := memory.paced_us - BURST_US - now_us) > 0:
+                memory.here[person] = False
+                ctx.set_timer(person, wait_us)
+                self.tell_cap("requests a second", ctx)
+                return
+        memory.here[person] = True
+        self.begin(person, ctx)
+
+    def tell_cap(self, unit: str, ctx: Context) -> None:
+        if ctx.monotonic_us >= self.memory.silent_until_us:
+            self.memory.silent_until_us = ctx.monotonic_us + CAP_NOTE_US
+            ctx.note("load_capped", limit=f"{self.config.rate_max_per_s:,} {unit}")
 
     def think(self, person: str, ctx: Context) -> None:
         if int(person[1:]) >= self.memory.wanted:
@@ -166,7 +200,7 @@ class Users(Calling):
         elif timer == "shift":
             self.come(ctx)
         else:
-            self.begin(timer, ctx)
+            self.pace(timer, ctx)
 
     def begin_burst(self, requests: int, ctx: Context) -> None:
         """Somebody asks for one key so many times at once."""

@@ -137,7 +137,8 @@ def line(slug: str, at_us: int, written: str, parameters: Mapping[str, Any]) -> 
         raise ParameterError(
             f"{lab.title} has no step {written[:60]!r}; an action is written as {CALL_EXAMPLE}."
         )
-    action = next((one for one in lab.actions if one.name == call["action"]), None)
+    accepted = (*lab.actions, *getattr(lab, "retired_actions", ()))  # as in `runs.check_action`
+    action = next((one for one in accepted if one.name == call["action"]), None)
     if action is None:
         raise ParameterError(
             f"There is no action {call['action'][:60]!r}; expected one of "

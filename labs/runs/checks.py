@@ -99,7 +99,8 @@ def resolve(
 def check_action(run: Run, action: str, args: Mapping[str, Any]) -> None:
     """Raises Refused where this run's lab has no such action, or not with these arguments."""
     subject = find(run.lab)
-    if action not in {a.name for a in subject.actions}:
+    retired = getattr(subject, "retired_actions", ())  # a lab of an earlier release has none
+    if action not in {a.name for a in (*subject.actions, *retired)}:
         raise Refused("unknown_action", f"{subject.title} has no action {str(action)[:40]!r}.")
     try:
         subject.check_action(action, args, run.parameters)

@@ -25,6 +25,7 @@ from labs.parts.users import Curve, UsersConfig
 PEOPLE, FRONT, CONTROLLER = "people", "front", "control"
 ZONES = ("a", "b", "c")
 WORKERS = 2
+RATE_MAX_PER_S = 5_000
 SAMPLES_PER_S = 6
 S = 1_000_000
 WAVES, NONE = "waves", "none"
@@ -92,7 +93,9 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
         },
     )
     period_us = curve[-1][0] if p["load"] in (WAVES, "day") else 0
-    people = UsersConfig(rate_per_s=p["rate_per_s"], curve=curve, period_us=period_us)
+    people = UsersConfig(
+        rate_per_s=p["rate_per_s"], curve=curve, period_us=period_us, rate_max_per_s=RATE_MAX_PER_S
+    )
     return Graph(
         parts=(*replicas, front, control),  # forms offer the first node
         people={PEOPLE: (people, Arrow(to=FRONT, policy=Policy(timeout_us=timeout_us + 10_000)))},

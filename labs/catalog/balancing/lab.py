@@ -16,7 +16,7 @@ from labs.catalog.balancing.scenarios import SCENARIOS
 from labs.catalog.balancing.steps import STEPS
 from labs.catalog.balancing.switches import SWITCHES
 from labs.engine.definition import Lab, Objective
-from labs.engine.faults import LINK_FAULTS
+from labs.engine.faults import BUSY_LINK_FAULTS, DUPLICATION
 from labs.parts.messages import MESSAGES
 
 LAB = Lab(
@@ -27,7 +27,8 @@ LAB = Lab(
     lessons=("8.7", "8.9"),
     parameters=PARAMETERS,
     scenarios=SCENARIOS,
-    actions=(*ACTIONS, *LINK_FAULTS),
+    actions=(*ACTIONS, *BUSY_LINK_FAULTS),
+    retired_actions=DUPLICATION,
     steps=STEPS,
     invariants=INVARIANTS,
     switches=SWITCHES,

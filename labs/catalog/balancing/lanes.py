@@ -27,6 +27,7 @@ METRICS_US = 2_000_000
 QUEUE_MAX = 100
 EJECT_US = 10_000_000
 SLOW_START_US = 8_000_000
+RATE_MAX_PER_S = 5_000  # of all lanes together
 SHOWN_PER_S = 3  # requests, whatever their number
 ALL_SHOWN_PER_S = 20  # fewer than this, and the run shows every request
 
@@ -109,6 +110,7 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
     people = CrowdConfig(
         lanes=tuple(lane.rule for lane in shown),
         rate_per_s=p["rate_per_s"],
+        rate_max_per_s=RATE_MAX_PER_S // len(shown),
         shape=p["spread"],
         same_work=p["same_work"],
         popularity=clients,

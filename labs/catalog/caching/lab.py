@@ -16,7 +16,7 @@ from labs.catalog.caching.parameters import PARAMETERS, setup
 from labs.catalog.caching.scenarios import SCENARIOS
 from labs.catalog.caching.switches import SWITCHES
 from labs.engine.definition import Lab, Objective, Step
-from labs.engine.faults import CHAOS, DISK_FAULTS, LINK_FAULTS, PROCESS_FAULTS
+from labs.engine.faults import BUSY_LINK_FAULTS, CHAOS, DISK_FAULTS, DUPLICATION, PROCESS_FAULTS
 
 LAB = Lab(
     slug="caching",
@@ -27,7 +27,8 @@ LAB = Lab(
     lessons=("8.1", "8.9"),
     parameters=PARAMETERS,
     scenarios=SCENARIOS,
-    actions=(*PROCESS_FAULTS, *DISK_FAULTS, *LINK_FAULTS, *CHAOS, *ACTIONS),
+    actions=(*PROCESS_FAULTS, *DISK_FAULTS, *BUSY_LINK_FAULTS, *CHAOS, *ACTIONS),
+    retired_actions=DUPLICATION,
     steps=(
         Step(
             name="crash-cache",

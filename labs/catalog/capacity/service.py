@@ -23,6 +23,7 @@ IMAGE, PAGE, ORDER = "image", "page", "order"
 KINDS = (IMAGE, PAGE, ORDER)
 SERVICE, POOL, DATABASE, PAYMENT = "service", "pool", "database", "payment"
 BOXES = (SERVICE, POOL, DATABASE, PAYMENT)
+RATE_MAX_PER_S = 5_000
 SAMPLES_PER_S = 8  # requests shown one by one
 PATIENCE_US = 3_600_000_000  # of a box for the next one: only people give up
 
@@ -76,6 +77,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
                     rate_per_s=p["rate_per_s"],
                     people=p["people"] if p["load"] == "closed" else 0,
                     think_us=p["think_ms"] * 1000,
+                    rate_max_per_s=RATE_MAX_PER_S,
                     kinds=kinds,
                     curve=CURVES.get(p["test"], ()),
                     period_us=CURVES[DAY][-1][0] if p["test"] == DAY else 0,

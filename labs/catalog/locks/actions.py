@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from labs.catalog.locks.cluster import holders, store_of
+from labs.catalog.locks.lock_server import LockServer
 from labs.catalog.locks.shop import FIRST_LOCK_SERVER, WORKERS
 from labs.catalog.locks.switches import TITLES
 from labs.catalog.locks.worker import Worker
@@ -49,6 +51,22 @@ def split(simulation: Simulation, args: dict[str, Any]) -> str:
     server, *rest = config.lock_servers
     simulation.worsen(faults.both_ways([worker, server], others + rest), cut=True)
     return f"{worker} and {server} were cut off from {listed(others + rest)}; all reach the store"
+
+
+def set_clock(simulation: Simulation, args: dict[str, Any]) -> str:
+    """Says what the jump does to leases, because it often does nothing."""
+    done, why = faults.clock_skew(simulation, args), "Only lock servers can use the wall clock here"
+    for process in (simulation.processes[id] for id in args["node"]):
+        if isinstance(process.node, LockServer):
+            simulation.call(process, process.node.on_clock_set, process.context)
+            why = (
+                "Its leases do not change, because they use the monotonic clock, which cannot be "
+                f"set. Turn “{TITLES['monotonic']}” off to use the wall clock"
+                if process.node.follows("monotonic")
+                else "Its leases use the wall clock, so those that run now end "
+                + ("early" if args["ms"] > 0 else "late" if args["ms"] else "as before")
+            )
+    return f"{done}. {why}"
 
 
 def _rule(default: str) -> tuple[Arg]:
@@ -108,7 +126,8 @@ ACTIONS = (
     # A worker with a wiped disk would use its serials again.
     *(fault for fault in faults.DISK_FAULTS if fault.name != "disk_loss"),
     *faults.LINK_FAULTS,
-    *faults.CLOCK_FAULTS,
+    *(replace(fault, apply=set_clock) for fault in faults.CLOCK_SKEW),
+    *faults.without(faults.CLOCK_FAULTS, faults.CLOCK_SKEW),
     *faults.CHAOS,
 )
 SELECTORS = {"holder": lambda simulation: sorted(holders(simulation))[:1]}

@@ -114,7 +114,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
 LAB = Lab(
     slug="locks",
     title="Locks, leases and deadlocks",
-    version=1,
+    version=2,
     summary="Two buyers want the last jacket. See how a lock helps, how a pause breaks it, and how "
     "two locks stop everybody.",
     brief=Path(__file__).with_name("brief.md").read_text(encoding="utf-8"),

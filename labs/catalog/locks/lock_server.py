@@ -2,6 +2,8 @@
 
 Rules:
 - A lock is a lease. It ends when the holder has not renewed it for a while.
+- A lease is measured on the monotonic clock. On the wall clock, it ends early when the clock jumps
+  ahead and late when the clock is set back.
 - Each grant has a higher token than all that this server has granted or confirmed for the key.
 - Holders and tokens are on disk before anybody hears of them. After a restart, each holder gets a
   whole lease, because the server does not know how much of it was left.
@@ -42,6 +44,7 @@ class LockServer(ShopNode):
 
     class Memory(msgspec.Struct):
         extended_us: dict[str, int] = {}  # key -> when its lease last began anew
+        ends_us: dict[str, int] = {}  # key -> when its lease ends, on the wall clock
 
     disk: Disk
     memory: Memory
@@ -148,7 +151,14 @@ class LockServer(ShopNode):
 
     def extend(self, key: str, ctx: Context) -> None:
         self.memory.extended_us[key] = ctx.monotonic_us
+        self.memory.ends_us[key] = ctx.now_us + self.config.lease_us
         ctx.set_timer(LEASE + key, self.config.lease_us)
+
+    def on_clock_set(self, ctx: Context) -> None:
+        """A timer for a time of day follows the wall clock when that is set."""
+        for key, ends_us in self.memory.ends_us.items():
+            if self.disk.locks[key].holder and not self.follows("monotonic"):
+                ctx.set_timer(LEASE + key, ends_us - ctx.now_us)
 
     def put(self, key: str, lock: Lock, ctx: Context) -> None:
         self.disk.locks = dict(sorted((self.disk.locks | {key: lock}).items()))

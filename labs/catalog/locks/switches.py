@@ -42,6 +42,15 @@ SWITCHES = (
         text="A worker renews its lease while it works, so its work can take longer than a lease.",
     ),
     switch(
+        name="monotonic",
+        title="Monotonic clock",
+        exposed_by="one-buyer",
+        parameters=s.LEASE_ONLY,
+        script=((1_500_000, "clock_skew", {"node": "lock1", "ms": 10_000}),),
+        text="A lock server measures leases on its monotonic clock, which nobody can set. Without "
+        "the rule it uses the wall clock, so a jump ahead ends a lease early.",
+    ),
+    switch(
         name="fencing",
         title="Fencing tokens",
         exposed_by="one-at-a-time",

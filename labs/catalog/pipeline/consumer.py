@@ -26,6 +26,7 @@ from labs.catalog.pipeline.messages import (
     Ack,
     Book,
     Booked,
+    Commit,
     Confirm,
     Deliver,
     EarlyAck,
@@ -34,7 +35,7 @@ from labs.catalog.pipeline.messages import (
     Leave,
     Nack,
 )
-from labs.catalog.pipeline.settings import BANK, BROKER, CALLS, SHOP, Configured, Settings
+from labs.catalog.pipeline.settings import BANK, BROKER, CALLS, LOG, SHOP, Configured, Settings
 from labs.engine.node import Context
 from labs.parts.station import Station
 
@@ -56,6 +57,7 @@ class Consumer(Configured):
         unconfirmed: EarlyAck | None = None  # the work waits for the answer to it
         mishap: str = ""
         crashed: bool = False
+        beats: int = 0  # heartbeats since its last commit
 
     memory: Memory
 
@@ -110,10 +112,19 @@ class Consumer(Configured):
     def on_timer(self, timer: str, ctx: Context) -> None:
         if timer == "heartbeat":
             self.on_start(ctx)
+            self.auto_commit(ctx)
         elif timer == "confirm" and self.event and self.memory.unconfirmed:
             self.acknowledge(self.event, ctx)
         elif timer == "work" and self.event:
             self.take_effect(self.event, ctx)
+
+    def auto_commit(self, ctx: Context) -> None:
+        memory, settings = self.memory, self.settings
+        if settings.transport == LOG and self.is_member() and not memory.crashed:
+            memory.beats += 1
+            if 0 < settings.commit_s * 1_000_000 <= memory.beats * HEARTBEAT_US:
+                memory.beats = 0
+                ctx.send(BROKER, Commit())
 
     def begin(self, ctx: Context) -> None:
         memory = self.memory

@@ -20,7 +20,7 @@ POWER_LOSS = next(fault for fault in DISK_FAULTS if fault.name == "power_loss")
 LAB = Lab(
     slug="pipeline",
     title="An order's pipeline",
-    version=2,
+    version=3,
     summary="A shop tells payment, stock, shipping and mail about each order. See events get lost, "
     "come twice and overtake each other, and prevent it.",
     brief=Path(__file__).with_name("brief.md").read_text(encoding="utf-8"),

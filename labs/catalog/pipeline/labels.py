@@ -23,6 +23,7 @@ MESSAGES: dict[type, dict[str, Any]] = {
         (m.Book, "vote", "arrow", "book #{id}"),
         (m.Booked, "vote", "ring", "#{id} is booked: {done}"),
         (m.Heartbeat, "client", "dot", "I am here"),
+        (m.Commit, "client", "diamond", "commit my offsets"),
         (m.Leave, "client", "kite", "I leave the group"),
     )
 }
@@ -34,6 +35,8 @@ SENTENCES = {
     "call_failed": "The call to {callee} failed, so the shop reports an error for {what}",
     "joined": "{consumer} joined its group. The events for {service} now go to {members}",
     "left": "{consumer} left its group. The events for {service} now go to {members}",
+    "uncommitted": "Partition {partition} changes its owner, so {service} goes back to the "
+    "committed offset. Events that come again: {events}",
     "no_ack": "{consumer} did not acknowledge {what}, so the broker will deliver it again",
     "retry": "The broker will try {what} again in {ms} ms: {reason}",
     "dead_letter": "After try {tries}, {what} goes to the dead-letter queue: {reason}",

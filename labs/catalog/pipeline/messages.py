@@ -91,6 +91,10 @@ class Leave(msgspec.Struct, frozen=True, array_like=True, tag="Leave"):
     """The sender wants no more events."""
 
 
+class Commit(msgspec.Struct, frozen=True, array_like=True, tag="Commit"):
+    """Store the sender's positions in its partitions as the offsets of its group."""
+
+
 class Deliver(About, frozen=True, tag="Deliver"):
     event: Event
     waited_us: int = 0

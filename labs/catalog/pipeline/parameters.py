@@ -56,6 +56,16 @@ PARAMETERS = (
     number("linger_ms", "The shop collects events for", 100, 0, 1000, "ms"),
     number("room", "Places in a buffer", 20, 2, 50, help="In the shop, and before payment."),
     number("ack_timeout_ms", "Wait for an acknowledgement", 3000, 500, 10_000, "ms"),
+    number(
+        "commit_s",
+        "Commit offsets every",
+        5,
+        0,
+        10,
+        "s",
+        "With a log. The next owner of a partition starts at the committed offset. 0: each "
+        "acknowledgement commits, as it always does if consumers acknowledge before the work.",
+    ),
     number("fail_percent", "Payments that fail by chance", 0, 0, 100, "%"),
     number("tries", "Tries before the dead-letter queue", 3, 1, 10),
     Parameter(

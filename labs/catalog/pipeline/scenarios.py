@@ -50,6 +50,7 @@ SCENARIOS = (
             "consumers": 1,
             "partitions": 1,
             "orders_per_minute": 30,
+            "commit_s": 0,
             "ack_after_work": False,
             "idempotent": False,
         },

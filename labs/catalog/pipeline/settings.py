@@ -29,6 +29,7 @@ class Settings(msgspec.Struct, frozen=True, array_like=True):
     linger_ms: int
     room: int
     ack_timeout_ms: int
+    commit_s: int
     fail_percent: int
     tries: int
     backoff: str

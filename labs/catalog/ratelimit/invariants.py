@@ -27,6 +27,7 @@ class GoodServed(Invariant):
 
     class State(msgspec.Struct):
         ended: list[tuple[int, bool]] = []  # when, and whether it was served
+        served: int = 0  # of these
         reason: str = ""  # why the last one was not
 
     state: State
@@ -38,11 +39,12 @@ class GoodServed(Invariant):
             return None
         ended, now_us = self.state.ended, simulation.now_us
         ended.append((now_us, outcome == "ok"))
+        self.state.served += outcome == "ok"
         if outcome != "ok":
             self.state.reason = value or "no answer"
         while ended[0][0] <= now_us - SERVED_S * 1_000_000:
-            ended.pop(0)
-        served = sum(is_ok for _, is_ok in ended)
+            self.state.served -= ended.pop(0)[1]
+        served = self.state.served
         promised = simulation.parameters["served_percent"]
         if (
             now_us < SERVED_S * 1_000_000

@@ -86,6 +86,13 @@ def wipe_data(simulation: Simulation, args: dict[str, Any]) -> str:
     return text
 
 
+def set_clock(simulation: Simulation, args: dict[str, Any]) -> str:
+    text = faults.clock_skew(simulation, args)
+    if simulation.parameters["design"] == ONE_LEADER:
+        return f"{text}, but one leader orders writes by its log and needs no timestamps"
+    return text
+
+
 def choice(name: str, label: str, choices: tuple[str, ...], now: str = "") -> Arg:
     return Arg(name=name, type="choice", label=label, default=choices[0], choices=choices, now=now)
 
@@ -158,6 +165,7 @@ ACTIONS = (
     # A write that is passed on twice would take effect twice.
     # Servers do not remember answered requests, so a duplicate would write again.
     *(fault for fault in faults.LINK_FAULTS if fault.name != "duplicating_link"),
+    *(dataclasses.replace(fault, apply=set_clock) for fault in faults.CLOCK_SKEW),
     *faults.zone_faults((*REGIONS, *ZONES)),
     *faults.CHAOS,
 )

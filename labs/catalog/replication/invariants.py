@@ -49,9 +49,24 @@ class NoLostWrites(Promise):
 
     state: State
 
-    def answered(self, answer: Answer, simulation: Simulation) -> None:
-        if answer.f == "write":
-            self.state.writes[f"{answer.row.key} {answer.row.version.source}"] = answer
+    def answered(self, answer: Answer, simulation: Simulation) -> Violation | None:
+        if answer.f != "write":
+            return None
+        row, writes = answer.row, self.state.writes
+        same_key = [write for write in writes.values() if write.row.key == row.key]
+        earlier = answers.newest_before(same_key, answer)
+        writes[f"{row.key} {row.version.source}"] = answer
+        is_leaderless = simulation.parameters["design"] == NO_LEADER
+        if not is_leaderless or earlier is None or earlier.row.version <= row.version:
+            return None
+        winner = earlier.row.version
+        return Violation(
+            f"{answer.who} saved {answer} after {earlier.who} had saved {earlier}. But the clocks "
+            f"disagree: {row.version.source} gave it a timestamp that is "
+            f"{winner.number - row.version.number} ms older, so last write wins discards it.",
+            [answer.who, row.version.source, winner.source],
+            [earlier.operation, answer.operation],
+        )
 
     def tick(self, simulation: Simulation) -> Violation | None:
         for write in self.state.writes.values():

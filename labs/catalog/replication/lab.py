@@ -51,7 +51,7 @@ PARAMETERS = (
 LAB = Lab(
     slug="replication",
     title="Replication",
-    version=1,
+    version=2,
     summary="Keep copies with one leader, several or none. Cut the network, and see which requests "
     "fail and which answers are wrong.",
     brief=Path(__file__).with_name("brief.md").read_text(encoding="utf-8"),

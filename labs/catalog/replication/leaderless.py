@@ -4,6 +4,9 @@ It asks all N homes, and answers when W have stored the write or R have told the
 listens afterwards, to repair old copies. With a sloppy quorum it asks one stand-in for each home
 that stays silent, and counts the answers of the stand-ins too.
 
+A write gets its timestamp from the coordinator's wall clock. If the clocks disagree, a later write
+can get the lower timestamp. It is then confirmed and discarded, whatever R and W are.
+
 Source: DeCandia and others, "Dynamo", SOSP 2007, sections 4.5, 4.6 and 5. Dynamo keeps concurrent
 versions side by side; here the later timestamp wins.
 """
@@ -30,6 +33,8 @@ class Poll(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Leaderless(Replica):
+    reads_first = False
+
     class Memory(Replica.Memory):
         polls: dict[int, Poll] = {}
 

@@ -6,7 +6,7 @@ comes back the same way. So a member behind a partition cannot use the servers o
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, ClassVar
 
 import msgspec
 
@@ -17,6 +17,9 @@ from labs.engine.node import Context, Node
 
 
 class Server(Node):
+    # whether a write's timestamp is raised above that of the row which it replaces
+    reads_first: ClassVar[bool] = True
+
     class Disk(msgspec.Struct):
         store: Store = EMPTY
         policy: Policy | None = None  # if it was changed during the run
@@ -96,7 +99,8 @@ class Server(Node):
     def stamped(self, request: Request, ctx: Context) -> Row:
         """The row of a write, with a timestamp that this server has not used yet."""
         old, memory = self.row(request.key), self.memory
-        memory.stamp_ms = max(ctx.now_us // 1000, memory.stamp_ms + 1, old.version.number + 1)
+        known_ms = old.version.number if self.reads_first or old.version.source == ctx.me else 0
+        memory.stamp_ms = max(ctx.now_us // 1000, memory.stamp_ms + 1, known_ms + 1)
         return old.changed(request.value, Version(0, memory.stamp_ms, ctx.me))
 
     def snapshot(self) -> dict[str, Any]:

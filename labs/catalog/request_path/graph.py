@@ -91,6 +91,7 @@ def graph_of(parameters: Mapping[str, Any]) -> Graph:
         return (
             BrowserConfig(
                 rate_per_s=parameters["rate_per_s"],
+                rate_max_per_s=400,  # on each continent; a page takes some twenty messages
                 kinds=((PAGE, 19), (ORDER, 1)),
                 popularity=Popularity(kind="zipf", keys=200),
                 ttl_us=1000 * parameters["dns_ttl_ms"],

@@ -16,7 +16,7 @@ from labs.catalog.request_path.scenarios import SCENARIOS
 from labs.catalog.request_path.site import CONTINENTS
 from labs.catalog.request_path.switches import SWITCHES
 from labs.engine.definition import Lab, Objective, Step
-from labs.engine.faults import LINK_FAULTS, PROCESS_FAULTS, zone_faults
+from labs.engine.faults import BUSY_LINK_FAULTS, DUPLICATION, PROCESS_FAULTS, zone_faults
 from labs.parts import panels
 
 LAB = Lab(
@@ -27,7 +27,13 @@ LAB = Lab(
     lessons=("8.0", "8.1", "8.9"),
     parameters=PARAMETERS,
     scenarios=SCENARIOS,
-    actions=(*PROCESS_FAULTS, *LINK_FAULTS, *zone_faults(tuple(CONTINENTS.values())), *ACTIONS),
+    actions=(
+        *PROCESS_FAULTS,
+        *BUSY_LINK_FAULTS,
+        *zone_faults(tuple(CONTINENTS.values())),
+        *ACTIONS,
+    ),
+    retired_actions=DUPLICATION,
     steps=(
         Step(
             name="cdn",

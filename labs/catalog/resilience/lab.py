@@ -12,7 +12,7 @@ from labs.catalog.resilience.scenarios import SCENARIOS
 from labs.catalog.resilience.services import ORDER, PAGE, setup
 from labs.catalog.resilience.switches import SWITCHES
 from labs.engine.definition import Lab, Objective, Step
-from labs.engine.faults import LINK_FAULTS, PROCESS_FAULTS
+from labs.engine.faults import BUSY_LINK_FAULTS, DUPLICATION, PROCESS_FAULTS
 from labs.parts import panels
 from labs.parts.actions import ACTIONS, experiment
 from labs.parts.invariants import Accounted, Amplification, ErrorBudget
@@ -30,7 +30,8 @@ LAB = Lab(
     lessons=("8.1", "8.2", "8.6"),
     parameters=PARAMETERS,
     scenarios=SCENARIOS,
-    actions=(*ACTIONS, experiment(PAGE, ORDER), *RULES, *PROCESS_FAULTS, *LINK_FAULTS),
+    actions=(*ACTIONS, experiment(PAGE, ORDER), *RULES, *PROCESS_FAULTS, *BUSY_LINK_FAULTS),
+    retired_actions=DUPLICATION,
     steps=(
         Step(
             name="slow-reviews",

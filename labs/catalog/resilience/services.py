@@ -25,6 +25,8 @@ BULKHEAD = 20  # places
 SHORT_QUEUE, LONG_QUEUE = 20, 1_000
 BUDGET_PERCENT = 10  # of the requests may be retries
 PATIENCE_US = 3_000_000  # of people
+RATE_MAX_PER_S = 2_000
+CALLS_MAX_PER_S = 7_000  # requests times the retries that each can cause
 QUIET_PER_S = 20  # up to here every request is shown
 
 
@@ -59,6 +61,13 @@ def policy_of(parameters: Mapping[str, Any]) -> Policy:
     )
 
 
+def rate_max_per_s(policy: Policy) -> int:
+    """Without a budget, the retries of two layers multiply what must be simulated."""
+    if policy.budget_percent:
+        return RATE_MAX_PER_S
+    return min(RATE_MAX_PER_S, CALLS_MAX_PER_S // (1 + policy.attempts_max**2))
+
+
 def graph_of(parameters: Mapping[str, Any]) -> Graph:
     policy, rate_per_s = policy_of(parameters), parameters["rate_per_s"]
 
@@ -82,7 +91,12 @@ def graph_of(parameters: Mapping[str, Any]) -> Graph:
     )
     part = partial(Part, role="service", node=Service, drops_late=True)
     last = partial(part, workers=20, queue_max=queue_max)  # it asks nobody
-    users = UsersConfig(rate_per_s=rate_per_s, kinds=((PAGE, 9), (ORDER, 1)), counted=True)
+    users = UsersConfig(
+        rate_per_s=rate_per_s,
+        kinds=((PAGE, 9), (ORDER, 1)),
+        counted=True,
+        rate_max_per_s=rate_max_per_s(policy),
+    )
     return Graph(
         parts=(
             part(name="front", role="gateway", workers=100, service_us=500, asks=front),

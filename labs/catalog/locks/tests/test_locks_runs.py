@@ -99,3 +99,15 @@ def test_a_time_out_frees_a_deadlock_and_ordering_comes_too_late(rule, frees):
 def test_a_race_does_not_count_as_a_broken_lease():
     deeds = CHALLENGES["close-the-race"].solution[:1]
     assert attempt(LAB, CHALLENGES["break-the-lease"], deeds, 20 * S) == 0
+
+
+@pytest.mark.parametrize(
+    ("monotonic", "ms", "ends_s", "said"),
+    [(True, 10_000, 3.5, "monotonic"), (False, 10_000, 1.5, "early"), (False, -2_000, 5.5, "late")],
+)
+def test_a_clock_jump_moves_the_end_of_a_lease_only_on_the_wall_clock(monotonic, ms, ends_s, said):
+    script = [at(1, "crash", node="Ana"), at(1.5, "clock_skew", node="lock1", ms=ms)]
+    played = play(LAB, 6 * S, script, s.LEASE_ONLY | {"monotonic": monotonic}, seed=1)
+    assert played.notes("expired")[0].t_us / S == pytest.approx(ends_s, abs=0.3)
+    (jump,) = (one for one in played.events if getattr(one, "name", "") == "clock_skew")
+    assert said in jump.text

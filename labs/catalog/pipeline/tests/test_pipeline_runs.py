@@ -113,3 +113,26 @@ def test_under_random_faults_each_event_takes_effect_once_and_in_order(rules, se
     assert not played.simulation.operations
     for ledger in ("bank", "stock"):
         assert shown(played, ledger)["effects"] == shown(played, "shop")["announced"]
+
+
+@pytest.mark.parametrize(
+    ("changed", "twice"),
+    [
+        ({}, True),
+        ({"commit_s": 0}, False),
+        ({"idempotent": True}, False),
+        ({"ack_after_work": False}, False),
+    ],
+)
+def test_adding_a_consumer_repeats_the_events_since_the_last_commit(changed, twice):
+    parameters = LAB.scenario("sale").parameters | {"idempotent": False} | changed
+    played = play(LAB, 14 * S, [at(4, "scale", consumers=3)], parameters, seed=1)
+    assert ("effect-once" in played.violations()) == twice
+
+
+def test_what_was_committed_does_not_come_again():
+    script = [at(4, "traffic", orders_per_minute=0), at(11, "scale", consumers=2)]
+    played = play(LAB, 14 * S, script, {"consumers": 1, "spares": 1, "idempotent": False}, seed=1)
+    assert played.notes("charged")
+    assert not played.notes("uncommitted")
+    assert not played.violations()

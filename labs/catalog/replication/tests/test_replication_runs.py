@@ -118,3 +118,21 @@ def test_the_reloads_of_the_scenario_soon_break_both_session_guarantees():
     scenario = LAB.scenario("reloads")
     played = play(LAB, 6 * S, scenario.script, scenario.parameters, scenario.seed)
     assert {"read-your-writes", "monotonic-reads"} <= set(played.violations())
+
+
+@pytest.mark.parametrize(
+    ("design", "ahead_ms", "seen"),
+    [("no leader", 0, "B1"), ("no leader", 5_000, "A1"), ("one leader", 5_000, "B1")],
+)
+def test_under_last_write_wins_a_fast_clock_beats_a_later_write(design, ahead_ms, seen):
+    script = [
+        at(0, "clock_skew", node="s1", ms=ahead_ms),
+        at(1, "write", node="s1", who="Ana"),
+        at(3, "write", node="s3", who="Ben"),
+        at(5, "read", node="s2", who="Ana"),
+    ]
+    played = play(LAB, 8 * S, script, BY_HAND | {"design": design, "r": 3, "w": 3})
+    assert [note.fields["value"] for note in played.notes("saved")] == ["A1", "B1"]
+    assert [note.fields["value"] for note in played.notes("saw")] == [seen]
+    lost = played.violations().get("no-lost-writes", "")
+    assert ("last write wins" in lost) == (seen == "A1"), lost
