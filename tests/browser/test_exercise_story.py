@@ -28,9 +28,15 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     page.get_by_role("tab", name="Task").press("ArrowRight")
     expect(page.get_by_role("tabpanel")).to_contain_text("msg.reply")
 
+    write(page, "if True print()")
+    page.get_by_role("button", name="Run once").click()
+    expect(page.get_by_role("heading", name="Syntax error")).to_be_visible(**JUDGED)
+    expect(page.get_by_role("button", name="Go to line 5")).to_be_visible()
+
     write(page, "1 / 0")
     page.get_by_role("button", name="Run once").click()
-    expect(page.get_by_role("button", name="Go to line 5")).to_be_visible(**JUDGED)
+    expect(page.locator("#result")).to_contain_text("ZeroDivisionError", **JUDGED)
+    expect(page.get_by_role("button", name="Go to line 5")).to_be_visible()
     page.get_by_role("heading", name="The counterexample").wait_for()
     page.get_by_role("link", name="Watch the counterexample").click()
     page.get_by_role("tab", name="Output").click()
@@ -60,7 +66,7 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     expect(page.locator(".ace_editor:focus-within")).to_have_count(0)
 
     page.get_by_role("tab", name="Versions").click()
-    page.get_by_role("button", name="Restore version 1").click()
+    page.get_by_role("button", name="Restore version 2").click()
     expect(page.locator(".ace_content")).to_contain_text("1 / 0", **JUDGED)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     assert violations(page, "a passed exercise") == []
