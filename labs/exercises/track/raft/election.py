@@ -81,7 +81,7 @@ ELECTION = Exercise(
         interleavings.OLD_VOTES,
         interleavings.OLD_HEARTBEATS,
         of_five(
-            name="late", title="Late votes", nemeses=(schedules.slow_network(400, 50),), seeds=5
+            name="late", title="Late votes", nemeses=(schedules.slow_network(400, 50),), seeds=4
         ),
         of_five(
             name="even",

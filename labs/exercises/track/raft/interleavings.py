@@ -256,6 +256,7 @@ LOST_VOTES = directed(
         silence(1, 1500),
         tap(1500, 1000, "favour", node="n1"),
     ],
+    seeds=4,
 )
 ONLY_CANDIDATE = directed(
     "only-candidate",
