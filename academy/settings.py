@@ -101,6 +101,7 @@ MIDDLEWARE = [
     "academy.audit.actor.actor",
     "allauth.account.middleware.AccountMiddleware",
     "django_structlog.middlewares.RequestMiddleware",
+    "academy.quizzes.pages.lost_session.AskForLogin",
 ]
 
 ROOT_URLCONF = "academy.urls"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import uuid
-from datetime import timedelta
 from typing import Any
 
 from django.core.exceptions import PermissionDenied
@@ -17,7 +16,6 @@ from academy.exercises.access import exercise_or_404, in_workspace, may_read_sol
 from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.quizzes.attempts import challenges, endings
-from academy.quizzes.schedules import policy
 from labs.exercises import registry
 from labs.live import sandbox_workers
 from labs.pages.player import player_context
@@ -55,10 +53,7 @@ def editor_context(workspace: Workspace) -> dict[str, Any]:
         "submission": workspace.submissions.exclude(kind=schedule).first(),
         "may_read_solutions": may_read_solutions(workspace.user),
     }
-    if workspace.item:
-        if deadline := workspace.item.attempt.deadline_at:
-            page["left_ms"] = (deadline - policy.now()) // timedelta(milliseconds=1)
-    elif workspace.bug:
+    if workspace.bug and not workspace.item:
         slug = workspace.bug.lab.slug
         page |= player_context(workspace.user, slug, place=f"lab:{slug}")
         page["schedule"] = workspace.submissions.filter(kind=schedule).first()

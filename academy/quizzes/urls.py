@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.quizzes.pages import attempts, checks, drafts, labs, quizzes
+from academy.quizzes.pages import attempts, checks, clock, drafts, labs, quizzes
 
 app_name = "quizzes"
 
@@ -10,6 +10,7 @@ urlpatterns = [
     path("quizzes/<slug:name>/begin/", quizzes.begin, name="begin"),
     path("attempts/<uuid:pk>/", attempts.attempt, name="attempt"),
     path("attempts/<uuid:pk>/status/", attempts.status, name="status"),
+    path("attempts/<uuid:pk>/clock/", clock.clock, name="clock"),
     path("attempts/<uuid:pk>/submit/", attempts.submit, name="submit"),
     path("attempts/<uuid:pk>/abandon/", attempts.abandon, name="abandon"),
     path("attempts/<uuid:pk>/<int:slot>/draft/", drafts.draft, name="draft"),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import uuid
-from datetime import timedelta
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -15,7 +14,6 @@ from django.views.decorators.http import require_safe
 from academy.quizzes.attempts import endings
 from academy.quizzes.pages.attempts import asks
 from academy.quizzes.pages.drafts import item_of
-from academy.quizzes.schedules import policy
 from academy.studio import board, briefs, estimates, exhibits, judgements
 from academy.studio.models import Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
@@ -87,8 +85,6 @@ def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         attempt = page["attempt"] = found.item.attempt
         endings.finalize(attempt.pk)
         attempt.refresh_from_db()
-        if attempt.deadline_at and workspace.can_change:
-            page["left_ms"] = (attempt.deadline_at - policy.now()) // timedelta(milliseconds=1)
     if workspace.is_own or found.item:
         page["sheet"] = estimates.sheet(found.estimate)
     if workspace.can_change:

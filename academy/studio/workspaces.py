@@ -13,9 +13,10 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
 
-from academy.classes.access import access
+from academy.classes.access import access, is_somebody
 from academy.quizzes.attempts.refusals import Refused
 from academy.quizzes.models import OVER, AttemptItem, State
+from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import policy
 from academy.studio import briefs
 from academy.studio.models import Design
@@ -74,7 +75,11 @@ class Workspace:
 
 
 def own(user: Any, id: uuid.UUID) -> Workspace:
-    design = get_object_or_404(Design, pk=id, user=user.pk)
+    design = get_object_or_404(Design, pk=id)
+    if design.user_id != user.pk:
+        if design.item and not is_somebody(user):
+            raise LoginNeeded(design.item.attempt_id)
+        raise Http404("This design does not exist, or it is not yours.")
     if design.item and (kept := policy.keeping(design.item.attempt)) and kept.hides:
         raise Http404(str(kept))
     return Workspace(user, design, design.get_absolute_url(), is_own=True)

@@ -208,7 +208,8 @@ def test_the_keyboard_alone_is_enough(alice, live_site):
     expect(alice.locator(".mark")).to_be_visible()
 
 
-def test_when_the_time_is_up_the_page_hands_in_what_it_holds(alice, live_site, scheduled):
+def test_when_the_time_is_up_the_page_shows_what_was_handed_in(alice, live_site, scheduled):
+    QuizSchedule.objects.update(grace_s=0)
     begin(alice, live_site)
     alice.get_by_label("Three", exact=True).check()
     saved(alice)

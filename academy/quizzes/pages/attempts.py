@@ -11,17 +11,18 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect
 
+from academy.classes.access import is_somebody
 from academy.quizzes.attempts import endings, lifecycle, refusals
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict, Refused
 from academy.quizzes.models import Attempt, AttemptItem, State
-from academy.quizzes.pages import available_quizzes, presentation
+from academy.quizzes.pages import available_quizzes, lost_session, presentation
 from academy.quizzes.schedules import policy, secrecy
 from lessons.questions.model import Unreadable
 
@@ -29,15 +30,19 @@ NOT_YOURS = "This attempt does not exist, or it is not yours."
 
 
 def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
-    """An attempt of the asker. Anybody else's is not found: whether it exists is nobody's
-    business.
-    """
-    if not request.user.is_authenticated:
-        raise Http404(NOT_YOURS)
+    """An attempt of the asker. Raises `not_yours` for any other."""
     rows = Attempt.objects.select_related("quiz__lesson", "school_class")
-    found = get_object_or_404(rows, pk=pk, user=request.user)
+    try:
+        found = rows.get(pk=pk, user=request.user.pk)
+    except Attempt.DoesNotExist:
+        raise not_yours(request, pk) from None
     found.user = request.user
     return found
+
+
+def not_yours(request: HttpRequest, pk: uuid.UUID) -> Http404:
+    """The same whether the attempt exists or not, which is nobody's business."""
+    return Http404(NOT_YOURS) if is_somebody(request.user) else lost_session.LoginNeeded(pk)
 
 
 @require_safe
@@ -45,6 +50,10 @@ def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
 def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     """The questions while it is in progress, what came of it afterwards."""
     found = own(request, pk)
+    if form := lost_session.take_form(request, pk):
+        request.POST = form  # type: ignore[assignment]
+        if trouble := save_all(request, found, *in_form(request, items_of(found))):
+            return trouble
     if found.state == State.IN_PROGRESS and endings.finalize(pk):
         found = own(request, pk)
     if found.state == State.IN_PROGRESS:
@@ -59,17 +68,10 @@ def answering(
     status: int = 200,
     **more: Any,
 ) -> HttpResponse:
-    at, kept = policy.now(), policy.keeping(found)
+    kept = policy.keeping(found)
     if kept is not None and kept.hides:
         return resting(request, found, kept)
-    left = (found.deadline_at - at).total_seconds() if found.deadline_at else None
-    page = {
-        "attempt": found,
-        "rows": rows,
-        "left_ms": None if left is None else max(0, round(left * 1000)),
-        "kept": kept,
-        **more,
-    }
+    page = {"attempt": found, "rows": rows, "kept": kept, **more}
     return render(request, "quizzes/attempt.html", page, status=status)
 
 

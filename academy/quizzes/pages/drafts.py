@@ -6,7 +6,7 @@ import uuid
 from collections.abc import Mapping, Sequence
 
 from django.core.exceptions import ObjectDoesNotExist
-from django.http import Http404, HttpRequest, JsonResponse
+from django.http import HttpRequest, JsonResponse
 from django.shortcuts import get_object_or_404
 from django.template.loader import render_to_string
 from django.views.decorators.cache import never_cache
@@ -17,7 +17,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict, Over
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import presentation
-from academy.quizzes.pages.attempts import NOT_YOURS, own, whole
+from academy.quizzes.pages.attempts import not_yours, own, whole
 from lessons.questions.model import Unreadable
 
 
@@ -47,11 +47,11 @@ def draft(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
         return Sent(answer=answer, base_rev=whole(rev), client_event_id=event_id(event))
 
     if not request.user.is_authenticated:
-        raise Http404(NOT_YOURS)
+        raise not_yours(request, pk)
     try:
         kept = lifecycle.save_read(pk, request.user, slot, read)
     except ObjectDoesNotExist as error:
-        raise Http404(NOT_YOURS) from error
+        raise not_yours(request, pk) from error
     except Unreadable as error:
         return JsonResponse({"text": str(error)}, status=422)
     except Conflict as conflict:

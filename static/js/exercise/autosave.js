@@ -1,7 +1,9 @@
 // The code goes to the site a moment after each change, one request at a time. This browser keeps a
-// copy until the site has confirmed that very text. A copy from an earlier visit is only offered.
+// copy until the site has confirmed that very text. A copy from an earlier visit is only offered,
+// unless that visit ended at the login.
 
 import { el } from "../../player/dom.js";
+import { isBackFromLogin, needsLogin } from "../quiz/login.js";
 import { UnsavedAnswer } from "../quiz/unsaved_answers.js";
 
 const SETTLE_MS = 1000;
@@ -21,7 +23,9 @@ export class Autosave {
     if (this.dirty) this.changed(); // typed before this script came
     addEventListener("online", () => this.save());
     document.addEventListener("visibilitychange", () => this.save());
-    addEventListener("beforeunload", (event) => this.dirty && event.preventDefault());
+    addEventListener("beforeunload", (event) => {
+      if (this.dirty && !(needsLogin() && this.copy.read())) event.preventDefault();
+    });
   }
 
   get dirty() {
@@ -94,6 +98,10 @@ export class Autosave {
       close();
       this.source.value = held.fields;
     };
+    if (isBackFromLogin) {
+      this.source.value = held.fields;
+      return;
+    }
     const box = el(
       "p",
       { class: "message warning", role: "alert" },

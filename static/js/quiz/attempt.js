@@ -4,13 +4,19 @@
 // Rules. One request at a time for each question; what changes meanwhile goes with the next. A
 // request carries the revision its answer is based on and an id, so that a retry after a lost reply
 // is the same event. A copy in this browser is removed only when the site has confirmed that very
-// answer; what is found here on loading is offered, never sent by itself.
+// answer; what is found here on loading is offered. It is sent by itself only when this tab comes
+// back from the login, and no other page has saved an answer meanwhile.
 
 import { startCountdown } from "./countdown.js";
+import { isBackFromLogin, needsLogin } from "./login.js";
 import { UnsavedAnswer, unsavedAnswers } from "./unsaved_answers.js";
 
 const SETTLE_MS = 700; // after the last key
 const AGAIN_MS = [1000, 2000, 4000, 8000, 15000]; // after a request that got no answer
+const OFFLINE =
+  "The site does not answer. This browser keeps your answers and sends them again " +
+  "automatically. Do not close the page.";
+const TIME_UP = "The time is up. The site hands in your saved answers, so you can close this page.";
 
 const form = document.querySelector("form#attempt");
 const token = () => form.querySelector("[name=csrfmiddlewaretoken]").value;
@@ -42,7 +48,6 @@ class Question {
       const again = target.closest("[data-again]");
       if (again) this.tryAgain(again.dataset.again);
     });
-    this.offer();
   }
 
   /** The answer's fields as the form would send them, one string. */
@@ -61,10 +66,14 @@ class Question {
     if (!this.dirty) return;
     this.stopped = false;
     this.event = crypto.randomUUID();
-    this.unsaved.keep({ fields: this.fields(), rev: this.rev.value, at: Date.now() });
+    this.keepCopy();
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.flush(), SETTLE_MS);
     tell();
+  }
+
+  keepCopy() {
+    this.unsaved.keep({ fields: this.fields(), rev: this.rev.value, at: Date.now() });
   }
 
   /** Sends until the site has what the page shows. Resolves when nothing more can be done now. */
@@ -86,6 +95,10 @@ class Question {
       body.set("event", event);
       const reply = await post(this.article.dataset.draft, body);
       if (reply === null) return this.later();
+      if ([401, 403, 404].includes(reply.status)) {
+        await clock.ask(); // asks for the login, or renews the token of the form
+        return this.later();
+      }
       this.failures = 0;
       if (reply.status === 200) this.kept(fields, await reply.json(), event);
       else if (reply.status === 409) return this.clash(await reply.json());
@@ -99,7 +112,8 @@ class Question {
     this.sent = fields;
     this.rev.value = found.rev;
     if (this.event === event) this.event = null;
-    if (!this.dirty) this.unsaved.forget(fields);
+    if (this.dirty) this.keepCopy();
+    else this.unsaved.forget(fields);
     this.article.toggleAttribute("data-answered", found.answered);
     this.say(found.heard);
   }
@@ -108,10 +122,7 @@ class Question {
     const wait =
       AGAIN_MS[Math.min(this.failures++, AGAIN_MS.length - 1)] * (0.75 + Math.random() / 2);
     this.timer = setTimeout(() => this.flush(), wait);
-    tell(
-      "The site does not answer. This browser keeps your answers and sends them again " +
-        "automatically. Do not close the page.",
-    );
+    tell(needsLogin() ? "Not saved" : OFFLINE);
   }
 
   async refused(reply) {
@@ -188,12 +199,14 @@ class Question {
     const held = this.unsaved.read();
     if (!held) return;
     if (held.fields === this.sent) return this.unsaved.forget();
-    const when = new Date(held.at).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
-    const use = button("Use this answer", () => {
+    const take = () => {
       fill(this.answer, new URLSearchParams(held.fields));
       this.say("");
       this.changed();
-    });
+    };
+    if (isBackFromLogin && held.rev === this.rev.value) return take();
+    const when = new Date(held.at).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
+    const use = button("Use this answer", take);
     const drop = button("Discard it", () => {
       this.unsaved.forget();
       this.say("");
@@ -256,7 +269,7 @@ function tell(words) {
   const answered = questions.filter((one) => one.article.hasAttribute("data-answered")).length;
   document.querySelector("[data-count]").textContent =
     `${answered} of ${questions.length} answered`;
-  bar.textContent = words ?? (waiting ? "Saving…" : "All saved");
+  bar.textContent = words ?? (waiting ? "Saving…" : form.inert ? TIME_UP : "All saved");
 }
 
 const questions = [...form.querySelectorAll("article[data-slot]")].map(
@@ -271,31 +284,32 @@ form.addEventListener("submit", async (event) => {
   if (submitting || event.submitter?.name === "check") return;
   event.preventDefault();
   const { submitter } = event;
-  await Promise.race([flushAll(), later(3000)]); // the form carries every answer itself
+  // the form carries every answer itself
+  await Promise.race([clock.ask().then(flushAll), later(3000)]);
+  if (needsLogin()) return;
   await later(0); // a form cannot be sent while its submit event is still being told
   submitting = true;
   form.requestSubmit(submitter);
 });
 
+for (const one of questions) one.offer();
 for (const one of questions) one.changed();
 
 addEventListener("online", flushAll);
 addEventListener("beforeunload", (event) => {
-  if (!submitting && questions.some((one) => one.dirty)) event.preventDefault();
+  const atRisk = (one) => one.dirty && !(needsLogin() && one.unsaved.read());
+  if (!submitting && questions.some(atRisk)) event.preventDefault();
 });
 addEventListener("pageshow", (event) => {
   // the Back button shows an old page, whose revisions are stale
   if (event.persisted) location.reload();
 });
 
-startCountdown(document.querySelector("[data-clock]"), async () => {
-  tell("The time is up. Your answers are being handed in.");
+const clock = startCountdown(document.querySelector("[data-clock]"), async (state) => {
+  form.inert = state !== "running";
+  tell();
   await Promise.race([flushAll(), later(3000)]);
-  submitting = true;
-  form.append(
-    Object.assign(document.createElement("input"), { type: "hidden", name: "sure", value: "1" }),
-  );
-  form.requestSubmit(form.querySelector("[name=do][value=submit]"));
+  if (state === "over") over();
 });
 
 unsavedAnswers.sweep();

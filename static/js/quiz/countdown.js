@@ -1,38 +1,90 @@
-// How long an attempt has left. Display only: the site's own clock decides. The time left came with
-// the page, so a wrong clock here does no harm.
+// How long an attempt has left. Display only: the page asks the site every few seconds, because
+// staff can change the deadline, and only the site says that the time is up.
+
+import { askForLogin, loggedIn } from "./login.js";
 
 const TOLD_AT_S = [600, 300, 60, 30];
-const COUNTED_S = 24 * 3600; // while more is left, the moment of the end stays, as the page says it
+const COUNTED_S = 24 * 3600; // while more is left, the page shows the moment of the end
+const ASK_MS = 5000;
+const ANSWER_MS = 10000;
+const CHANGED_MS = 30000; // a smaller difference may be the network's, and is not announced
 
 /**
- * `element` carries the milliseconds left when the page was made; `ends` is called once when they
- * are over.
+ * `element` is the template's clock. `onTime(state)` is called when the site's word changes between
+ * "running", "up" (answers that are under way still count) and "over".
  */
-export function startCountdown(element, ends) {
-  if (!element) return;
-  const left = element.querySelector("[data-left]");
-  const end = performance.timeOrigin + performance.now() + Number(element.dataset.clock);
-  const live = document.createElement("span");
-  live.className = "visually-hidden";
-  live.setAttribute("aria-live", "assertive");
-  element.append(live);
-  let told = Infinity;
-  const tick = () => {
-    const seconds = Math.max(
-      0,
-      Math.round((end - (performance.timeOrigin + performance.now())) / 1000),
-    );
-    if (seconds <= COUNTED_S) left.textContent = `${spelled(seconds)} left`;
-    element.classList.toggle("soon", seconds <= 60);
-    const mark = TOLD_AT_S.findLast((at) => seconds <= at);
-    if (mark !== undefined && mark < told) {
-      if (told !== Infinity || seconds > mark - 5) live.textContent = `${spelled(seconds)} left`;
-      told = mark;
-    }
-    if (seconds > 0) return setTimeout(tick, 1000 - (Date.now() % 1000) || 1000);
-    return ends();
-  };
-  tick();
+export function startCountdown(element, onTime = () => {}) {
+  return element && new Countdown(element, onTime);
+}
+
+class Countdown {
+  constructor(element, onTime) {
+    Object.assign(this, { element, onTime, state: "running", told: Infinity, asking: null });
+    this.left = element.querySelector("[data-left]");
+    this.live = document.createElement("span");
+    this.live.className = "visually-hidden";
+    this.live.setAttribute("aria-live", "assertive");
+    element.append(this.live);
+    this.end = performance.now() + Number(element.dataset.clock || Infinity);
+    this.tick();
+    if (!("follows" in element.dataset)) return; // practice has no deadline that could change
+    const follow = () => document.hidden || this.state === "over" || this.ask();
+    setInterval(follow, ASK_MS);
+    document.addEventListener("visibilitychange", follow);
+  }
+
+  tick() {
+    clearTimeout(this.timer);
+    this.element.hidden = this.end === Infinity;
+    if (this.element.hidden) return;
+    const left_ms = Math.max(0, this.end - performance.now());
+    const seconds = Math.ceil(left_ms / 1000);
+    if (seconds <= COUNTED_S) this.left.textContent = `${spelled(seconds)} left`;
+    this.element.classList.toggle("soon", seconds <= 60);
+    this.announce(seconds);
+    if (seconds > 0) this.timer = setTimeout(() => this.tick(), left_ms % 1000 || 1000);
+    else if (this.state === "running") this.ask();
+  }
+
+  announce(seconds) {
+    const mark = TOLD_AT_S.findLast((at) => seconds <= at) ?? Infinity;
+    if (mark < this.told && (this.told !== Infinity || seconds > mark - 5))
+      this.live.textContent = `${spelled(seconds)} left`;
+    this.told = mark;
+  }
+
+  /** Resolves when the site has answered, or has failed to. */
+  ask() {
+    this.asking ??= this.fetch()
+      .catch(() => {}) // the next question may get through
+      .finally(() => {
+        this.asking = null;
+      });
+    return this.asking;
+  }
+
+  async fetch() {
+    const reply = await fetch(this.element.dataset.url, {
+      headers: { Accept: "application/json" },
+      signal: AbortSignal.timeout(ANSWER_MS),
+    });
+    // 404: another account has logged in with this browser
+    if ([401, 404].includes(reply.status)) askForLogin(this.element.dataset.login);
+    else if (reply.ok) this.follow(await reply.json());
+  }
+
+  follow({ over, left_ms, ends, csrf }) {
+    loggedIn(csrf);
+    const end = performance.now() + (over ? 0 : (left_ms ?? Infinity));
+    const changed = !over && left_ms !== 0 && Math.abs(end - this.end) > CHANGED_MS;
+    const before = this.state;
+    this.end = end;
+    this.state = over ? "over" : left_ms === 0 ? "up" : "running";
+    this.left.innerHTML = ends; // a piece of this site's own page
+    this.tick();
+    if (changed) this.live.textContent = `Your time has changed. ${this.left.textContent}`;
+    if (this.state !== before) this.onTime(this.state);
+  }
 }
 
 function spelled(seconds) {

@@ -1,0 +1,44 @@
+"""The time that an attempt has left. Its open pages ask every few seconds, because staff can change
+it and only the server decides that it is up.
+"""
+
+from __future__ import annotations
+
+import uuid
+from datetime import timedelta
+from typing import Any
+
+from django.http import HttpRequest, JsonResponse
+from django.middleware.csrf import get_token
+from django.utils.html import format_html
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_safe
+
+from academy.classes.templatetags.class_dates import class_time
+from academy.quizzes.attempts import deadlines
+from academy.quizzes.models import Attempt, State
+from academy.quizzes.pages.attempts import own
+from academy.quizzes.schedules import policy
+
+
+@require_safe
+@never_cache
+def clock(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
+    """{over, left_ms, ends, csrf}. A login in another tab changes the token of the page's forms."""
+    found = own(request, pk)
+    left = time_left(found)
+    if found.state == State.IN_PROGRESS and left["left_ms"] == 0:
+        deadlines.end_alone(pk)
+        found.refresh_from_db(fields=["state", "deadline_at"])
+        left = time_left(found)
+    over = found.state != State.IN_PROGRESS
+    return JsonResponse({"over": over, **left, "csrf": get_token(request)})
+
+
+def time_left(attempt: Attempt) -> dict[str, Any]:
+    """`left_ms`: none without a deadline. `ends`: the deadline as HTML."""
+    if attempt.deadline_at is None:
+        return {"left_ms": None, "ends": ""}
+    ends = class_time(attempt.deadline_at, attempt.school_class, "seconds")
+    left_ms = (attempt.deadline_at - policy.now()) // timedelta(milliseconds=1)
+    return {"left_ms": max(0, left_ms), "ends": format_html("Ends {}", ends)}

@@ -1,0 +1,5 @@
+// The lab of a challenge shows the time that its attempt has left.
+
+import { startCountdown } from "./countdown.js";
+
+startCountdown(document.querySelector("[data-clock]"));

@@ -1,0 +1,107 @@
+"""What happens to an open page during an exam: the time changes, and the session ends."""
+
+import datetime
+import re
+from decimal import Decimal
+
+import pytest
+from django.contrib.sessions.models import Session
+from django.db.models import F
+from playwright.sync_api import expect
+
+from academy.accounts.models import User
+from academy.class_quizzes import scheduling
+from academy.quizzes.attempts import deadlines
+from academy.quizzes.models import Attempt, State
+from tests.browser.test_quizzes import alice as alice
+from tests.browser.test_quizzes import begin, order, saved
+from tests.browser.test_quizzes import scheduled as scheduled
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def give_time(schedule, minutes):
+    student, teacher = (User.objects.get(username=name) for name in ("alice", "ines"))
+    scheduling.override(schedule, student, actor=teacher, reason="Alarm", time_limit_s=minutes * 60)
+
+
+def let_pass(schedule, seconds):
+    Attempt.objects.update(started_at=F("started_at") - datetime.timedelta(seconds=seconds))
+    deadlines.redate(schedule)
+
+
+def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
+    alice.clock.install()
+    begin(alice, live_site)
+    timer = alice.get_by_role("timer")
+    expect(timer).to_contain_text("left")
+    give_time(scheduled, 80)
+    alice.clock.fast_forward("00:05")
+    expect(timer).to_contain_text(re.compile(r"^1:19:\d\d left"))
+    alice.clock.fast_forward("02:00:00")  # the browser's clock has run out, but not the site's
+    alice.get_by_label("Three", exact=True).check()
+    saved(alice)
+    expect(timer).to_contain_text(re.compile(r"^1:1\d:\d\d left"))
+    assert Attempt.objects.get().state == State.IN_PROGRESS
+
+
+def test_the_site_ends_the_attempt_after_the_grace(alice, live_site, scheduled):
+    scheduling.change(scheduled, rules={"grace_s": 600}, points=Decimal(1), weight=Decimal(1))
+    alice.clock.install()
+    begin(alice, live_site)
+    alice.get_by_label("Three", exact=True).check()
+    saved(alice)
+    let_pass(scheduled, 3600)
+    alice.clock.fast_forward("00:05")
+    expect(alice.locator("[data-said]")).to_contain_text("The time is up")
+    expect(alice.locator("form#attempt")).to_have_attribute("inert", "")
+    give_time(scheduled, 80)
+    alice.clock.fast_forward("00:05")
+    saved(alice)
+    alice.get_by_label("One vote a term").check()
+    let_pass(scheduled, 3600)
+    alice.clock.fast_forward("00:05")
+    expect(alice.get_by_text("The time was up, and")).to_be_visible(timeout=20_000)
+    assert Attempt.objects.get().items.get(slot=1).responses.get(kind="final").answer == "b"
+
+
+def log_in_again(page):
+    student = User.objects.get(username="alice")
+    student.set_password("correct-horse-9")
+    student.save()
+    page.get_by_label("name").fill("alice")
+    page.get_by_label("Password").fill("correct-horse-9")
+    page.get_by_role("button", name="Log in").click()
+
+
+@pytest.mark.parametrize("lost", ["session", "cookies"])
+def test_after_a_lost_session_the_student_returns_with_the_unsaved_answers(alice, live_site, lost):
+    begin(alice, live_site)
+    address = alice.url
+    if lost == "session":
+        Session.objects.all().delete()
+    else:
+        alice.context.clear_cookies()
+    alice.locator("#q4").get_by_role("textbox").fill("Majority")
+    order(alice, "q6", ["commit", "append", "store"])
+    alice.get_by_role("link", name="Log in again").click()
+    log_in_again(alice)
+    expect(alice).to_have_url(address)
+    expect(alice.locator("#q4").get_by_role("textbox")).to_have_value("Majority")
+    expect(alice.locator("#q6 li.place").first).to_contain_text("The leader commits.")
+    saved(alice)
+    drafts = dict(Attempt.objects.get().items.values_list("slot", "draft"))
+    assert (drafts[4], drafts[6]) == ("Majority", ["commit", "append", "store"])
+
+
+def test_a_login_in_another_tab_is_enough(alice, live_site):
+    begin(alice, live_site)
+    Session.objects.all().delete()
+    alice.get_by_label("Three", exact=True).check()
+    expect(alice.get_by_role("alert")).to_contain_text("Your session has ended")
+    other = alice.context.new_page()
+    other.goto(f"{live_site}/accounts/login/")
+    log_in_again(other)
+    expect(alice.locator("[data-said]")).to_have_text("All saved", timeout=20_000)
+    expect(alice.get_by_role("alert")).to_have_count(0)
+    assert Attempt.objects.get().items.get(slot=1).draft == "b"
