@@ -1,5 +1,5 @@
-"""Attempts in a class for its staff. All of them look and mark by hand; excusing a question, ending
-and voiding is for instructors.
+"""Attempts in a class for its staff. All of them look, mark by hand and reopen; excusing a
+question, ending and voiding is for instructors.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.class_quizzes import overview
-from academy.class_quizzes.forms import MarkForm, ReasonForm
+from academy.class_quizzes.forms import MarkForm, ReasonForm, ReopenForm
 from academy.class_quizzes.views import schedule_of, taught
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed
 from academy.quizzes.attempts import endings
 from academy.quizzes.attempts.refusals import Refused
-from academy.quizzes.marking import interventions, marks
+from academy.quizzes.marking import interventions, marks, reopening
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 
 PER_PAGE = 50
@@ -103,9 +103,10 @@ def attempt_page(
     typed: dict[int, MarkForm] | None = None,
     tried: str = "",
     reason: Any = None,
+    reopen: ReopenForm | None = None,
 ) -> HttpResponse:
-    """`typed` and `reason` are forms that could not be taken, with what is wrong; `tried` is what
-    the reason was for.
+    """`typed`, `reason` and `reopen` are forms that could not be taken, with what is wrong; `tried`
+    is what the reason was for.
     """
     found, may = taught(request, held.school_class_id or 0)
     looked, score = overview.looked_at(held)
@@ -130,10 +131,11 @@ def attempt_page(
         "can_mark": open_class,
         "tried": tried,
         "reason": reason or ReasonForm(),
+        "reopen": reopen or ReopenForm(prefix="reopen"),
         **overview.ended(held),
     }
     return render(
-        request, "quizzes/staff/attempt.html", page, status=422 if typed or tried else 200
+        request, "quizzes/staff/attempt.html", page, status=422 if typed or tried or reopen else 200
     )
 
 
@@ -209,6 +211,24 @@ def intervene(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) 
     return attempt_page(
         request, schedule, attempt_of(found, schedule, attempt), tried=do, reason=form
     )
+
+
+@login_required
+@require_POST
+def reopen(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
+    """Let the student go on with it for some minutes, with a reason."""
+    found = markable(request, pk)
+    held = attempt_of(found, schedule, attempt)
+    form = ReopenForm(request.POST, prefix="reopen")
+    if form.is_valid():
+        try:
+            made = reopening.reopen(held, actor=request.user, **form.cleaned_data)
+        except Refused as refused:
+            form.add_error(None, str(refused))
+        else:
+            messages.success(request, f"The student can go on, in attempt {made.number}.")
+            return redirect_to(found, schedule, made)
+    return attempt_page(request, schedule, attempt_of(found, schedule, attempt), reopen=form)
 
 
 @login_required

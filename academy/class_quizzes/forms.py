@@ -30,6 +30,7 @@ from academy.quizzes.schedules import policy
 from lessons.models import Quiz
 
 GRACE_S_MAX = 600
+REOPENED_MINUTES_MAX = 7 * 24 * 60
 DATES = ("opens_at", "due_at", "closes_at")
 POINTS_MAX = Decimal("999999.99")
 
@@ -144,6 +145,14 @@ class ScheduleForm(OnTheClassClock):
         "closing date, the questions stay hidden until you set one, open practice or "
         "archive the class.",
     )
+    late_unit = forms.ChoiceField(
+        label="Count lateness in",
+        choices=[("days", "calendar days"), ("hours", "hours")],
+        required=False,
+        initial="days",
+        help_text="A calendar day ends at the time of day at which the quiz is due, also when the "
+        "clocks change.",
+    )
     score_when = forms.ChoiceField(label="The mark", choices=When.choices, initial=When.AT_ONCE)
     feedback_when = forms.ChoiceField(
         label="The feedback", choices=When.choices, initial=When.CLOSED
@@ -188,6 +197,10 @@ class ScheduleForm(OnTheClassClock):
             field.choices = [("", "Choose a quiz"), *named_quizzes]
         else:
             del self.fields["quiz"]
+        in_days = self.data.get("late_unit") == "days" or (
+            not self.data.get("late_unit") and schedule is not None and schedule.late_zone
+        )
+        self.unit = "days" if in_days else "hours"  # of what was sent
         for place in range(1, scheduling.LATE_ROWS_MAX + 1):
             held = (
                 schedule.late[place - 1]
@@ -196,11 +209,11 @@ class ScheduleForm(OnTheClassClock):
             )
             self.fields[f"late_{place}"] = WholeField(
                 1,
-                scheduling.LATE_HOURS_MAX,
-                "hours",
+                scheduling.LATE_MAX[self.unit],
+                self.unit,
                 required=False,
                 initial=held[0],
-                label=f"Row {place}: most hours after the due date",
+                label=f"Row {place}: most days or hours after the due date",
             )
             self.fields[f"kept_{place}"] = WholeField(
                 0,
@@ -226,17 +239,18 @@ class ScheduleForm(OnTheClassClock):
                 continue
             if (hours is None) != (percent is None):
                 missing, words = (
-                    (f"late_{place}", "hours") if hours is None else (f"kept_{place}", "percent")
+                    (f"late_{place}", self.unit) if hours is None else (f"kept_{place}", "percent")
                 )
                 self.add_error(missing, f"Expected: {words} as well, or nothing in the row.")
             elif hours is not None:
                 places.append(place)
                 rows.append([hours, percent])
         data["late"] = rows
+        data["late_zone"] = self.school_class.time_zone if self.unit == "days" else ""
         if set(DATES) & set(self.errors):
             return data
         for name, text in scheduling.problems(
-            {name: data.get(name) for name in DATES} | {"late": rows}
+            {name: data.get(name) for name in (*DATES, "late", "late_zone")}
         ):
             self.add_error(
                 f"late_{places[int(name[5:]) - 1]}" if name.startswith("late_") else name, text
@@ -279,6 +293,7 @@ class ScheduleForm(OnTheClassClock):
             "shuffle",
             "practice_open",
             "late",
+            "late_zone",
             "score_when",
             "feedback_when",
             "key_when",
@@ -303,6 +318,7 @@ def initial_of(schedule: QuizSchedule | None, column: Column | None) -> dict[str
     )
     found = {name: getattr(schedule, name) for name in names}
     found["time_limit"] = schedule.time_limit_s // 60 if schedule.time_limit_s else None
+    found["late_unit"] = "hours" if schedule.late and not schedule.late_zone else "days"
     return found if column is None else found | {"points": column.points, "weight": column.weight}
 
 
@@ -337,6 +353,12 @@ class OverrideForm(OnTheClassClock):
         label="Time limit in minutes", help_text="The limit before it is multiplied."
     )
     attempts_max = WholeField(1, ATTEMPTS_MAX, "attempts", label="Attempts", required=False)
+    exact = forms.BooleanField(
+        label="Keep these rules even if those of the class become more generous",
+        required=False,
+        help_text="Without the tick, the student gets a later date, more time or more attempts "
+        "when the class does. A rule that you make stricter than the class's holds in any case.",
+    )
     reason = ReasonField(
         help_text="The reason is kept permanently. The student can read it beside the rules and "
         "in the gradebook."
@@ -360,6 +382,7 @@ class OverrideForm(OnTheClassClock):
             else {
                 "time_factor": override.time_factor,
                 "attempts_max": override.attempts_max,
+                "exact": override.exact,
                 "time_limit": override.time_limit_s // 60 if override.time_limit_s else None,
             }
         )
@@ -371,13 +394,14 @@ class OverrideForm(OnTheClassClock):
         data = super().clean() or {}
         if self.errors:
             return data
-        if not scheduling.any_of(value for name, value in data.items() if name != "reason"):
+        if not scheduling.any_of(self.different().values()):
             self.add_error(
                 None,
                 "These are the rules of the class. Change at least one of them. To remove the "
                 "student's own rules, use the button below.",
             )
-        self.add_problems(scheduling.merged(self.schedule, data))
+        own = scheduling.proposed(self.schedule, self.before, self.different(), data["exact"])
+        self.add_problems(scheduling.merged(self.schedule, own))
         return data
 
     def different(self) -> dict[str, Any]:
@@ -389,6 +413,18 @@ class OverrideForm(OnTheClassClock):
 
 
 class ReasonForm(forms.Form):
+    reason = ReasonField()
+
+
+class ReopenForm(forms.Form):
+    minutes = WholeField(
+        1,
+        REOPENED_MINUTES_MAX,
+        "minutes",
+        label="Minutes from now",
+        initial=20,
+        help_text="If the rules leave the student more time than this, the student has that time.",
+    )
     reason = ReasonField()
 
 

@@ -189,7 +189,7 @@ def used_s(attempt: Attempt, at: datetime) -> int:
 
 
 def credit(rules: Policy, attempt: Attempt) -> Decimal | None:
-    share = rules.credit(attempt.submitted_at) if attempt.submitted_at else policy.ALL
+    share = rules.credit(attempt.counts_as_of) if attempt.counts_as_of else policy.ALL
     return None if share == policy.ALL else share
 
 

@@ -10,7 +10,7 @@ dated anew by it, or has the new ones.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -26,10 +26,10 @@ from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
 
-COUNTS = ("due_at", "late", "aggregate")  # the rules from which a cell is computed
+COUNTS = ("due_at", "late", "late_zone", "aggregate")  # the rules from which a cell is computed
 OVERRIDABLE = ("opens_at", "due_at", "closes_at", "time_limit_s", "attempts_max", "time_factor")
 LATE_ROWS_MAX = 5
-LATE_HOURS_MAX = 90 * 24
+LATE_MAX = {"days": 90, "hours": 90 * 24}
 
 
 @transaction.atomic
@@ -114,10 +114,16 @@ def remove(schedule: QuizSchedule) -> None:
 
 @transaction.atomic
 def override(
-    schedule: QuizSchedule, user: Any, *, actor: Any, reason: str, **different: Any
+    schedule: QuizSchedule,
+    user: Any,
+    *,
+    actor: Any,
+    reason: str,
+    exact: bool = False,
+    **different: Any,
 ) -> PolicyOverride:
     """Other rules for one student from now on, in place of any before. `different`: of OVERRIDABLE;
-    all none: as for everybody again.
+    all none: as for everybody again. `exact`: they hold even when the class's become more generous.
 
     Raises Refused.
     """
@@ -131,13 +137,14 @@ def override(
     ):
         raise Refused(f"{user} is not a student of this class.")
     given = {name: different.get(name) for name in OVERRIDABLE}
-    if not any_of(given.values()) and not is_different(policy.override_of(held, user)):
+    before = policy.override_of(held, user)
+    if not any_of(given.values()) and not is_different(before):
         raise Refused(f"These are the rules of the class. Change at least one of them for {user}.")
-    if found := problems(merged(held, given)):
+    made = proposed(held, before, given, exact)
+    if found := problems(merged(held, made)):
         raise Refused(" ".join(text for _, text in found))
-    made = PolicyOverride.objects.create(
-        schedule=held, user=user, actor=actor, reason=reason.strip()[:300], **given
-    )
+    made.user, made.actor, made.reason = user, actor, reason.strip()[:300]
+    made.save()
     deadlines.redate(held, user)
     cell_values.repost(held, user)
     cell_values.extend(
@@ -202,28 +209,45 @@ def is_different(found: PolicyOverride | None) -> bool:
     return found is not None and any_of(getattr(found, name) for name in OVERRIDABLE)
 
 
-def merged(schedule: QuizSchedule, given: Mapping[str, Any]) -> dict[str, Any]:
+def proposed(
+    schedule: QuizSchedule, before: PolicyOverride | None, given: Mapping[str, Any], exact: bool
+) -> PolicyOverride:
+    """Not saved. A value that gives less than the class's is meant so, unless it is an extension
+    that the class has overtaken and that was left in the form.
+    """
+
+    def was_extension(name: str) -> bool:
+        return bool(before and getattr(before, name) == given[name] and name not in before.stricter)
+
+    stricter = [
+        name
+        for name in policy.GENEROUS
+        if policy.gives_less(name, given[name], getattr(schedule, name)) and not was_extension(name)
+    ]
+    return PolicyOverride(schedule=schedule, stricter=stricter, exact=exact, **given)
+
+
+def merged(schedule: QuizSchedule, own: PolicyOverride) -> dict[str, Any]:
     """The dates that hold for a student with these other rules."""
-    dates = {
-        name: given[name] or getattr(schedule, name) for name in ("opens_at", "due_at", "closes_at")
+    rules = policy.of_schedule(schedule, own)
+    return {name: getattr(rules, name) for name in ("opens_at", "due_at", "closes_at")} | {
+        "late": []
     }
-    return {**dates, "late": schedule.late if dates["due_at"] else []}
 
 
 def check(schedule: QuizSchedule) -> None:
-    found = problems(
-        {name: getattr(schedule, name) for name in ("opens_at", "due_at", "closes_at", "late")}
-    )
+    names = ("opens_at", "due_at", "closes_at", "late", "late_zone")
+    found = problems({name: getattr(schedule, name) for name in names})
     if found:
         raise Refused(" ".join(text for _, text in found))
 
 
 def problems(rules: Mapping[str, Any]) -> list[tuple[str, str]]:
     """What cannot be with these dates and discounts, each with the field it is about. `rules` has
-    opens_at, due_at, closes_at and late.
+    opens_at, due_at, closes_at, late and perhaps late_zone.
     """
     found = order_problems(rules["opens_at"], rules["due_at"], rules["closes_at"])
-    late = late_problem(rules["late"])
+    late = late_problem(rules["late"], "days" if rules.get("late_zone") else "hours")
     if late is not None:
         found.append((f"late_{late[0]}", late[1]))
     if rules["late"] and rules["due_at"] is None:
@@ -262,19 +286,19 @@ def order_problems(
     return found
 
 
-def late_problem(rows: Iterable[tuple[int, int]] | Iterable[list[int]]) -> tuple[int, str] | None:
-    """What is wrong with a timeline of (hours after the due date, percent kept), and with which
-    row, 1 being the first.
+def late_problem(rows: Iterable[Sequence[int]], unit: str) -> tuple[int, str] | None:
+    """What is wrong with a timeline of (days or hours after the due date, percent kept), and with
+    which row, 1 being the first.
     """
-    hours_before, percent_before = 0, 101
-    for place, (hours, percent) in enumerate(rows, 1):
+    time_before, percent_before = 0, 101
+    for place, (time, percent) in enumerate(rows, 1):
         if place > LATE_ROWS_MAX:
             return place, f"There are more than {LATE_ROWS_MAX} rows."
-        if not hours_before < hours <= LATE_HOURS_MAX:
+        if not time_before < time <= LATE_MAX[unit]:
             return (
                 place,
-                f"{hours} hours come after {hours_before}. Expected: more hours in each row, at "
-                f"most {LATE_HOURS_MAX}.",
+                f"{time} {unit} come after {time_before}. Expected: more {unit} in each row, at "
+                f"most {LATE_MAX[unit]}.",
             )
         if not 0 <= percent < percent_before:
             least = (
@@ -283,5 +307,5 @@ def late_problem(rows: Iterable[tuple[int, int]] | Iterable[list[int]]) -> tuple
                 else f"less than the {percent_before} of the row before, and not below 0"
             )
             return place, f"{percent} % are kept. Expected: {least}."
-        hours_before, percent_before = hours, percent
+        time_before, percent_before = time, percent
     return None

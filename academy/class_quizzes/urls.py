@@ -29,6 +29,11 @@ urlpatterns = [
         name="deed",
     ),
     path(
+        "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/reopen/",
+        attempt_views.reopen,
+        name="reopen",
+    ),
+    path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/again/",
         attempt_views.again,
         name="again",

@@ -45,7 +45,9 @@ def schedule_of(school_class: SchoolClass, pk: int) -> QuizSchedule:
 
 
 def warn(request: HttpRequest, schedule: QuizSchedule, notes: list[str]) -> None:
-    for note in [*notes, *rule_warnings.of(schedule, policy.now())]:
+    at = policy.now()
+    found = [*notes, *rule_warnings.of(schedule, at), rule_warnings.hides_feedback(schedule, at)]
+    for note in filter(None, found):
         messages.warning(request, note)
 
 
@@ -249,7 +251,7 @@ def student(request: HttpRequest, pk: int, schedule: int, seat: int) -> HttpResp
     back = ReasonForm(request.POST if is_back else None, prefix="back")
     asked: Any = back if is_back else form
     if request.method == "POST" and asked.is_valid():
-        given = {} if is_back else form.different()
+        given = {} if is_back else form.different() | {"exact": form.cleaned_data["exact"]}
         try:
             scheduling.override(
                 held, sits.user, actor=request.user, reason=asked.cleaned_data["reason"], **given
@@ -291,5 +293,7 @@ def told_rules(
             request,
             "The quiz has no time limit now, so there is nothing to multiply until it gets one.",
         )
+    if newest is not None and newest.stricter:
+        messages.warning(request, f"These rules give {seat.name} less than the class has.")
     if text := rule_warnings.others_still_answer(schedule, policy.now()):
         messages.warning(request, text)

@@ -57,3 +57,10 @@ class Workspace:
     def url(self) -> str:
         parts = [self.item.attempt_id, self.item.slot] if self.item else [self.exercise.slug]
         return reverse("exercises:editor", args=parts)
+
+
+def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
+    """Versions and test results go along when an attempt is reopened. Verdicts for marks stay."""
+    for was, now in items.items():
+        Version.objects.filter(item=was).update(item=now)
+        Submission.objects.filter(item=was).exclude(kind=Submission.Kind.MARK).update(item=now)

@@ -205,9 +205,9 @@ def worth(
     """
     scores = [(one, marks.score(graded[one.pk])) for one in own if one.is_over]
     counted = [
-        told(one, found, rules.credit(one.submitted_at))
+        told(one, found, rules.credit(one.counts_as_of))
         for one, found in scores
-        if one.submitted_at and not found.open
+        if one.counts_as_of and not found.open
     ]
     voided = [one.number for one in own if not one.is_over]
     why = {"aggregate": rules.aggregate, "attempts": counted} | (

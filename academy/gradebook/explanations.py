@@ -149,11 +149,11 @@ def attempted(
 
 def tried(attempt: Attempt, rows: Sequence[Graded] | None, rules: Policy) -> Try:
     if rows is None:
-        return Try(
-            attempt=attempt,
-            counted=False,
-            sums=[f"It is {attempt.get_state_display()}, so it does not count."],
-        )
+        why = f"It is {attempt.get_state_display()}, so it does not count."
+        if attempt.state == AttemptState.VOIDED:
+            continued = getattr(attempt, "continued_by", None)
+            why = f"It was reopened as attempt {continued.number}." if continued else VOIDED
+        return Try(attempt=attempt, counted=False, sums=[why])
     lines = [
         Line(slot=row.item.slot, uid=row.item.question_version.question.uid, grade=row.grade)
         for row in rows
@@ -190,6 +190,7 @@ def added(lines: Sequence[Line], score: Score) -> str:
     )
 
 
+VOIDED = "It does not count."
 NO_POINTS = "None of its questions counts, so its share is 0."
 
 
@@ -199,15 +200,14 @@ def share(score: Score) -> str:
 
 def late(attempt: Attempt, score: Score, rules: Policy) -> list[str]:
     """How much of a late attempt counts."""
-    if rules.due_at is None or attempt.submitted_at is None or attempt.submitted_at <= rules.due_at:
+    at = attempt.counts_as_of
+    if rules.due_at is None or at is None or at <= rules.due_at:
         return []
-    hours = (Decimal((attempt.submitted_at - rules.due_at).total_seconds()) / 3600).quantize(
-        Decimal("0.01")
-    )
+    hours = (Decimal((at - rules.due_at).total_seconds()) / 3600).quantize(Decimal("0.01"))
     came = f"It came {worked(hours)} h after it was due"
     if not rules.late:
         return [f"{came}, and this class takes nothing off for late work."]
-    credit = rules.credit(attempt.submitted_at)
+    credit = rules.credit(at)
     counts = worked(score.fraction * credit)
     return [
         f"{came}: {percent(credit)} of its result counts. {share(score)} × {worked(credit)} = "

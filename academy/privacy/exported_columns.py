@@ -162,6 +162,9 @@ SHAPES: dict[str, Shape] = {
             "deadline_at",
             "submitted_at",
             "finalize_reason",
+            "continues",
+            "reopened_until",
+            "first_submitted_at",
         ),
         left={
             "seed": DEALT,
@@ -221,6 +224,8 @@ SHAPES: dict[str, Shape] = {
             "time_limit_s",
             "attempts_max",
             "time_factor",
+            "stricter",
+            "exact",
             "reason",
             "created_at",
         ),
@@ -277,6 +282,7 @@ NAMES: dict[str, Any] = {
     "lessons.Question": lambda one: one.uid,
     "lessons.QuestionVersion": lambda one: {"question": one.question.uid, "version": one.n},
     "lessons.Quiz": lambda one: one.name,
+    "quizzes.Attempt": lambda one: str(one.pk),
     "quizzes.QuizSchedule": lambda one: {
         "quiz": one.quiz.name,
         "school_class": one.school_class.name,

@@ -158,6 +158,7 @@ OF_THEIR_ROWS = (
     Line("labs.Run", "parent", "runs", EMPTIED, "branches are runs of the same owner"),
     Line("labs.RunCommand", "run", "runs", DELETED),
     Line("lectures.Lecture", "run", "", DELETED, "not exported: which run a class is shown now"),
+    Line("quizzes.Attempt", "continues", "attempts", KEPT),
     Line("quizzes.AttemptItem", "attempt", "attempts", KEPT),
     Line("quizzes.AttemptRun", "item", "attempts", DELETED),
     Line("quizzes.AttemptRun", "run", "attempts", DELETED),

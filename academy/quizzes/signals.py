@@ -17,3 +17,7 @@ verdict_wanted = Signal()
 
 # `regrade`: the id of one that has something left to do. Sent after the transaction.
 regrade_wanted = Signal()
+
+# `items`: {id of an item of a reopened attempt: id of the item that continues it}. What else the
+# student keeps for a question moves along. Sent inside the transaction.
+reopened = Signal()

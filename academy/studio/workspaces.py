@@ -106,6 +106,12 @@ def handed_in(user: Any, attempt: uuid.UUID, slot: int) -> Workspace:
     return Workspace(user, design, reverse("studio:handed_in", args=[attempt, slot]))
 
 
+def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
+    """A design and its estimate go along when an attempt is reopened."""
+    for was, now in items.items():
+        Design.objects.filter(item=was).update(item=now)
+
+
 def in_workspace(view: View) -> View:
     """Gives the view the workspace that its address names. `opened`: one of the three above."""
 

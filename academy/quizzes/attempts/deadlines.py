@@ -109,7 +109,7 @@ def rules_of(held: Iterable[Attempt]) -> Iterator[tuple[uuid.UUID, Policy]]:
         )
         for one in own:
             assert one.school_class is not None
-            yield one.pk, policy.within(one.school_class, found(one.user_id))
+            yield one.pk, policy.within(one.school_class, found(one.user_id), one.reopened_until)
 
 
 @transaction.atomic
@@ -125,10 +125,14 @@ def redate(schedule: QuizSchedule, user: Any = None) -> None:
     )
     rows = running.select_for_update(no_key=True).order_by("pk")
     held = list(rows if user is None else rows.filter(user=user))
-    rules = policy.of_students(schedule, [one.user_id for one in held])
-    date(held, [rules(one.user_id).deadline(one.started_at) for one in held])
+    own = policy.of_students(schedule, [one.user_id for one in held])
+    rules = {
+        one.pk: policy.within(schedule.school_class, own(one.user_id), one.reopened_until)
+        for one in held
+    }
+    date(held, [rules[one.pk].deadline(one.started_at) for one in held])
     at = policy.now()
-    over = [one.pk for one in held if rules(one.user_id).is_over(one.started_at, at)]
+    over = [one.pk for one in held if rules[one.pk].is_over(one.started_at, at)]
     for pk in over[:ENDED_AT_ONCE]:
         endings.finalize(pk)
 

@@ -60,7 +60,7 @@ def take_back(item: AttemptItem, *, actor: Any, reason: str) -> GradeEvent:
 
 
 def is_by_hand(event: GradeEvent | None) -> bool:
-    return event is not None and event.kind in (*marks.DECISIONS, Kind.MANUAL)
+    return event is not None and event.kind in marks.BY_HAND
 
 
 def end(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
@@ -98,6 +98,8 @@ def restore(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
         attempt = hold(pk, actor)
         if attempt.state != State.VOIDED:
             raise Refused("This attempt already counts.")
+        if continued := getattr(attempt, "continued_by", None):
+            raise Refused(f"It was reopened, and attempt {continued.number} counts in its place.")
         attempt.state = State.SUBMITTED
         tell(attempt, RESTORED, reason)
         marks.settle(

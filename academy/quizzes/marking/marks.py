@@ -31,6 +31,7 @@ TRIES_MAX = 3
 LOST_MAX = 10
 NOTHING = Decimal(0)
 DECISIONS = (GradeEvent.Kind.OVERRIDE, GradeEvent.Kind.EXCUSED)
+BY_HAND = (*DECISIONS, GradeEvent.Kind.MANUAL)
 RANKS: tuple[tuple[str, ...], ...] = (
     DECISIONS,
     (GradeEvent.Kind.MANUAL,),
@@ -75,8 +76,7 @@ def effective(events: Iterable[GradeEvent]) -> GradeEvent | None:
     cleared = max(
         (i for i, event in enumerate(held) if event.kind == GradeEvent.Kind.CLEARED), default=-1
     )
-    by_hand = (*DECISIONS, GradeEvent.Kind.MANUAL)
-    live = [event for i, event in enumerate(held) if event.kind not in by_hand or i > cleared]
+    live = [event for i, event in enumerate(held) if event.kind not in BY_HAND or i > cleared]
     for rank in RANKS:
         found = [event for event in live if event.kind in rank]
         if found:
@@ -236,6 +236,9 @@ def settle(attempt: Attempt, error: str = "", **by: Any) -> None:
 
 
 def settle_all(held: Sequence[Attempt], error: str = "", **by: Any) -> None:
+    for attempt in held:
+        if attempt.continues is not None:
+            carry_decisions(attempt.continues, attempt)
     marks = graded(held)
     for attempt in held:
         whole = score(marks[attempt.pk]).open == 0
@@ -251,6 +254,26 @@ def settle_all(held: Sequence[Attempt], error: str = "", **by: Any) -> None:
     signals.marked.send(sender=Attempt, attempts=held, **by)
 
 
+def carry_decisions(ended: Attempt, attempt: Attempt) -> None:
+    """What staff decided before they reopened an attempt holds in the one that continues it: an
+    excused question always, and a mark by hand if the answer is the same.
+    """
+    rows = graded([ended, attempt])
+    for was, now in zip(rows[ended.pk], rows[attempt.pk], strict=True):
+        event = was.grade
+        if event is None or event.kind not in BY_HAND or was.final is None or now.final is None:
+            continue
+        holds = event.kind == GradeEvent.Kind.EXCUSED or was.final.answer == now.final.answer
+        if holds and not any(one.kind in BY_HAND for one in now.events):
+            event.pk, event._state.adding, event.item, event.response = (
+                None,
+                True,
+                now.item,
+                now.final,
+            )
+            event.save()
+
+
 @transaction.atomic
 def decide(
     item: AttemptItem, kind: str, *, actor: Any, reason: str, fraction: Decimal = NOTHING
@@ -258,7 +281,7 @@ def decide(
     """A decision by hand: override, manual, excused, or cleared, which takes the others back.
     Raises Refused.
     """
-    if kind not in (*DECISIONS, GradeEvent.Kind.MANUAL, GradeEvent.Kind.CLEARED):
+    if kind not in (*BY_HAND, GradeEvent.Kind.CLEARED):
         raise ValueError(f"{kind} is no decision by hand")
     if not reason.strip():
         raise refusals.Refused("Say why: the reason is kept with the mark.")

@@ -8,6 +8,7 @@ them. The folders `attempts` and `marking` write them.
 from __future__ import annotations
 
 import uuid
+from datetime import datetime
 from typing import Any
 
 from django.conf import settings
@@ -73,6 +74,12 @@ class Attempt(models.Model):
     # by workers, so that what cannot be graded ends with a person
     grading_tries = models.PositiveSmallIntegerField(default=0)
     grading_error = models.CharField(max_length=500, blank=True)
+    # Where staff have reopened an attempt, this one continues it: see `marking.reopening`.
+    continues = models.OneToOneField(
+        "self", null=True, blank=True, on_delete=models.SET_NULL, related_name="continued_by"
+    )
+    reopened_until = models.DateTimeField(null=True, blank=True)  # the earliest deadline
+    first_submitted_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         ordering = ["-started_at"]
@@ -122,6 +129,11 @@ class Attempt(models.Model):
     @property
     def practice(self) -> bool:
         return self.school_class_id is None
+
+    @property
+    def counts_as_of(self) -> datetime | None:
+        """The moment that decides whether it was late. Reopening does not move it."""
+        return self.submitted_at and (self.first_submitted_at or self.submitted_at)
 
 
 class AttemptItem(models.Model):
@@ -277,7 +289,7 @@ class AttemptRun(models.Model):
 
 class ChallengeAttempt(Log):
     """What a replay of a run's log said of a challenge. The same log is judged once by each
-    version.
+    version, and again when its attempt is reopened.
     """
 
     item = models.ForeignKey(
@@ -303,6 +315,7 @@ class ChallengeAttempt(Log):
         constraints = [
             models.UniqueConstraint(
                 fields=[
+                    "item",
                     "run_uuid",
                     "challenge",
                     "commands_digest",

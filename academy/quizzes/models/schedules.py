@@ -62,9 +62,12 @@ class QuizSchedule(models.Model):
     shuffle = models.BooleanField(
         default=True, help_text="Each attempt asks its questions in an order of its own."
     )
-    # [[hours after the due date, percent of the marks], ...], hours rising: what arrives later than
-    # the last gets 0. Empty: no discount.
+    # [[days or hours after the due date, percent of the marks], ...], the first rising: what
+    # arrives later than the last gets 0. Empty: no discount.
     late = models.JSONField(default=list, blank=True)
+    # `late` counts calendar days in this time zone, the class's when the rules were saved. Empty:
+    # it counts hours.
+    late_zone = models.CharField(max_length=64, blank=True, default="", db_default="")
     score_when = models.CharField(max_length=8, choices=When.choices, default=When.AT_ONCE)
     feedback_when = models.CharField(max_length=8, choices=When.choices, default=When.AT_ONCE)
     key_when = models.CharField(max_length=8, choices=When.choices, default=When.CLOSED)
@@ -108,6 +111,9 @@ class QuizSchedule(models.Model):
 class PolicyOverride(models.Model):
     """What is different for one student: the newest row counts, whole. An empty field: as for
     everybody. Rows are never changed.
+
+    Where the class's rule later becomes more generous than the student's, the student gets the
+    class's. `stricter` and `exact` are the two ways in which an instructor says otherwise.
     """
 
     schedule = models.ForeignKey(QuizSchedule, on_delete=models.PROTECT, related_name="overrides")
@@ -133,6 +139,9 @@ class PolicyOverride(models.Model):
         help_text="1.5: half as much time again.",
         validators=[MinValueValidator(Decimal(1)), MaxValueValidator(TIME_FACTOR_MAX)],
     )
+    # names of the fields that gave less than the class's rules when the instructor set them
+    stricter = models.JSONField(default=list, blank=True)
+    exact = models.BooleanField(default=False)  # all fields hold, whatever the class's rules become
     reason = models.CharField(max_length=300)
     actor = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+"

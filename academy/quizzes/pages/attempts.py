@@ -58,6 +58,9 @@ def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
         found = own(request, pk)
     if found.state == State.IN_PROGRESS:
         return answering(request, found, presentation.rows(found))
+    continued = getattr(found, "continued_by", None) if found.state == State.VOIDED else None
+    if continued is not None and continued.state == State.IN_PROGRESS:
+        return redirect("quizzes:attempt", continued.pk)
     return over(request, found)
 
 
@@ -119,7 +122,7 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
     shows = presentation.released(rules)
     rows, score = presentation.looked_back(found, shows)
     receipt = getattr(found, "receipt", None)
-    credit = rules.credit(found.submitted_at) if found.submitted_at else None
+    credit = rules.credit(found.counts_as_of) if found.counts_as_of else None
     page = {
         "attempt": found,
         "rows": [] if kept is not None and kept.hides else rows,

@@ -102,7 +102,7 @@ def attempts_of(user: Any, **where: Any) -> list[Attempt]:
     return list(
         Attempt.objects.filter(user=user, **where)
         .select_related("quiz__lesson", "school_class", "user")
-        .order_by("-started_at")
+        .order_by("-started_at", "-number")
     )
 
 

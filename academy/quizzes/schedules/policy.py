@@ -11,9 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from django.db import connection
 
@@ -25,12 +26,20 @@ from lessons.models import Quiz
 
 ALL = Decimal(1)
 NOTHING = Decimal(0)
+# Of two values of a rule, the one that is better for the student. No limit is better than any.
+GENEROUS: dict[str, Callable[[Any, Any], Any]] = {
+    "opens_at": min,
+    "due_at": max,
+    "closes_at": max,
+    "time_limit_s": max,
+    "attempts_max": max,
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Policy:
-    """`late`: (hours after due, share of the marks), hours rising. Moments in UTC, none:
-    unbounded.
+    """`late`: (time after due, share of the marks), the time rising; calendar days in `late_zone`,
+    without one hours. Moments in UTC, none: unbounded.
     """
 
     opens_at: datetime | None = None
@@ -42,6 +51,8 @@ class Policy:
     aggregate: str = Aggregate.BEST
     shuffle: bool = True
     late: tuple[tuple[Decimal, Decimal], ...] = ()
+    late_zone: str = ""
+    reopened_until: datetime | None = None  # of one attempt, which has at least until then
     score_when: str = When.AT_ONCE
     feedback_when: str = When.AT_ONCE
     key_when: str = When.AT_ONCE
@@ -54,13 +65,15 @@ class Policy:
         """When an attempt begun then is over: its time or the quiz's end, whichever comes first."""
         ends = [self.closes_at] if self.closes_at else []
         ends += [started_at + timedelta(seconds=self.time_limit_s)] if self.time_limit_s else []
+        if ends and self.reopened_until:
+            return max(min(ends), self.reopened_until)
         return min(ends, default=None)
 
     def is_open(self, at: datetime) -> bool:
         return (self.opens_at is None or self.opens_at <= at) and self.goes_on(at)
 
     def goes_on(self, at: datetime) -> bool:
-        return self.closes_at is None or at < self.closes_at
+        return self.closes_at is None or at < max(self.closes_at, self.reopened_until or at)
 
     def is_over(self, started_at: datetime, at: datetime) -> bool:
         """Whether nothing counts any more in an attempt begun then: its deadline and the grace
@@ -73,14 +86,18 @@ class Policy:
         """The share of its marks that an attempt handed in then keeps."""
         if self.due_at is None or submitted_at <= self.due_at or not self.late:
             return ALL
-        return next(
-            (
-                share
-                for hours, share in self.late
-                if submitted_at <= self.due_at + timedelta(hours=float(hours))
-            ),
-            NOTHING,
-        )
+        return next((share for until, share in self.cut_offs if submitted_at <= until), NOTHING)
+
+    @property
+    def cut_offs(self) -> list[tuple[datetime, Decimal]]:
+        """Until when late work keeps which share. A calendar day ends at the time of day at which
+        the quiz was due, so it has 23 or 25 hours when the clocks change.
+        """
+        if self.due_at is None:
+            return []
+        due = self.due_at.astimezone(ZoneInfo(self.late_zone) if self.late_zone else UTC)
+        unit = timedelta(days=1) if self.late_zone else timedelta(hours=1)
+        return [((due + unit * float(n)).astimezone(UTC), share) for n, share in self.late]
 
     def shows(self, what: str, at: datetime) -> bool:
         """Whether `what` (score, feedback, key) of a graded attempt is shown. A bound that is not
@@ -113,7 +130,11 @@ def now() -> datetime:
 def of_schedule(schedule: QuizSchedule, override: PolicyOverride | None) -> Policy:
     def one(name: str) -> Any:
         given = getattr(override, name) if override else None
-        return getattr(schedule, name) if given is None else given
+        usual = getattr(schedule, name)
+        if override is None or given is None:
+            return usual
+        holds = override.exact or name in override.stricter
+        return given if holds or not gives_less(name, given, usual) else usual
 
     limit = one("time_limit_s")
     if limit is not None and override is not None and override.time_factor is not None:
@@ -127,15 +148,19 @@ def of_schedule(schedule: QuizSchedule, override: PolicyOverride | None) -> Poli
         attempts_max=one("attempts_max"),
         aggregate=schedule.aggregate,
         shuffle=schedule.shuffle,
-        late=tuple(
-            (Decimal(str(hours)), Decimal(str(percent)) / 100) for hours, percent in schedule.late
-        ),
+        late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
+        late_zone=schedule.late_zone,
         score_when=schedule.score_when,
         feedback_when=schedule.feedback_when,
         key_when=schedule.key_when,
         released_at=schedule.released_at,
         reason=override.reason if override else "",
     )
+
+
+def gives_less(name: str, given: Any, usual: Any) -> bool:
+    """Whether a student's own value of a rule is worse for them than the class's."""
+    return given is not None and (usual is None or GENEROUS[name](given, usual) != given)
 
 
 def override_of(schedule: QuizSchedule, user: Any) -> PolicyOverride | None:
@@ -182,18 +207,21 @@ def of_attempt(attempt: Attempt) -> Policy:
 def of_class(attempt: Attempt, school_class: SchoolClass) -> Policy:
     """By the rules of the class alone."""
     schedule = schedule_of(attempt)
-    return within(
-        school_class, PRACTICE if schedule is None else for_user(schedule, attempt.user_id)
-    )
+    rules = PRACTICE if schedule is None else for_user(schedule, attempt.user_id)
+    return within(school_class, rules, attempt.reopened_until)
 
 
-def within(school_class: SchoolClass, rules: Policy) -> Policy:
-    """An archived class is closed."""
+def within(
+    school_class: SchoolClass, rules: Policy, reopened_until: datetime | None = None
+) -> Policy:
+    """The rules of one attempt. An archived class is closed, also for one that was reopened."""
     archived_at = school_class.archived_at
-    return (
-        rules
-        if archived_at is None
-        else replace(rules, closes_at=min(filter(None, (rules.closes_at, archived_at))))
+    if archived_at is None:
+        return replace(rules, reopened_until=reopened_until) if reopened_until else rules
+    return replace(
+        rules,
+        closes_at=min(rules.closes_at or archived_at, archived_at),
+        reopened_until=reopened_until and min(reopened_until, archived_at),
     )
 
 

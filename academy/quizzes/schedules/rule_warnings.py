@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from fractions import Fraction
 
-from academy.quizzes.models import PolicyOverride, QuizSchedule
+from academy.quizzes.models import OVER, Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules import secrecy
 from lessons.models import Quiz
@@ -72,8 +72,25 @@ def asked_elsewhere(schedule: QuizSchedule, at: datetime) -> str:
     opened = "though you opened it " if schedule.practice_open else ""
     return (
         "Another class takes the same questions for marks. Practice stays closed "
-        f"{opened}{end}, and your students see the right answers no earlier than the students "
-        "there."
+        f"{opened}{end}. Unless that class is of a later term, your students see the right "
+        "answers no earlier than the students there."
+    )
+
+
+def hides_feedback(schedule: QuizSchedule, at: datetime) -> str:
+    """Students who took the quiz in other classes lose their feedback while it is kept back."""
+    if schedule not in secrecy.schedules(at):
+        return ""
+    taken = Attempt.objects.filter(quiz=schedule.quiz_id, state__in=OVER).exclude(school_class=None)
+    others = taken.exclude(school_class=schedule.school_class_id).select_related("school_class")
+    newest = others.order_by("school_class_id", "-started_at").distinct("school_class_id")
+    hidden = sum(not secrecy.is_of_later_term(schedule, one, at) for one in newest)
+    if not hidden:
+        return ""
+    return (
+        f"Students of {hidden} other class{'es' * (hidden > 1)} have taken this quiz, and may not "
+        "see their feedback until it closes here. If it is meant for a later term, set the date "
+        "on which it opens."
     )
 
 

@@ -12,7 +12,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -23,7 +23,7 @@ from django.utils import timezone
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.classes.time_zones import wall_clock
-from academy.quizzes.models import Attempt, AttemptItem, PolicyOverride, QuizSchedule
+from academy.quizzes.models import Attempt, AttemptItem, PolicyOverride, QuizSchedule, State
 from labs.models import Run
 from lessons.authoring.rights import may_write
 from lessons.models import Quiz
@@ -32,6 +32,7 @@ Keeping = Mapping[str, Sequence[QuizSchedule]]  # by question, the schedules tha
 # Of a run: where `challenges` says it was begun. Browsers name places too, so it may be anything.
 ID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 PLACE = re.compile(rf"attempt:(?P<attempt>{ID}):(?P<slot>[0-9]{{1,4}})")
+SAME_TERM = timedelta(days=14)  # between two sections, where a class has no last day
 ANSWERS = "This run answers a question that a class takes for marks. Share it when that is over."
 
 
@@ -72,7 +73,13 @@ def schedules(at: datetime) -> list[QuizSchedule]:
     own = PolicyOverride.objects.filter(schedule=OuterRef("schedule"), user=OuterRef("user"))
     newest = PolicyOverride.objects.filter(pk=Subquery(own.order_by("-pk").values("pk")[:1]))
     longer = newest.filter(schedule=OuterRef("pk"), closes_at__gt=at)
-    not_over = Q(closes_at=None) | Q(closes_at__gt=at) | Exists(longer)
+    reopened = Attempt.objects.filter(
+        quiz=OuterRef("quiz"),
+        school_class=OuterRef("school_class"),
+        state=State.IN_PROGRESS,
+        reopened_until__gt=at,
+    )
+    not_over = Q(closes_at=None) | Q(closes_at__gt=at) | Exists(longer) | Exists(reopened)
     rows = QuizSchedule.objects.filter(practice_open=False, school_class__archived_at=None)
     return list(rows.filter(not_over).select_related("quiz", "school_class").order_by("pk"))
 
@@ -114,7 +121,27 @@ def of_attempt(attempt: Attempt, at: datetime) -> Kept | None:
     if not held:
         return None
     uids = set(attempt.items.values_list("question_version__question__uid", flat=True))
-    return told(found(uids, held, but=attempt.school_class_id), attempt.user, at)
+    others = found(uids, held, but=attempt.school_class_id)
+    unique = {one.pk: one for one in others}.values()
+    return told([one for one in unique if not is_of_later_term(one, attempt, at)], attempt.user, at)
+
+
+def is_of_later_term(schedule: QuizSchedule, attempt: Attempt, at: datetime) -> bool:
+    """Whether a quiz that has not opened yet is too far off to take the feedback from an attempt in
+    another class. A second section of the same term is not: it would be told the answers.
+    """
+    own, other = attempt.school_class, schedule.school_class
+    first_day = other.opens_on and datetime.combine(other.opens_on, time.min, other.zone)
+    opens = schedule.opens_at or first_day
+    if own is None or opens is None or opens <= at:
+        return False
+    if own.closes_on:
+        is_later = opens > datetime.combine(own.closes_on, time.max, own.zone)
+    else:
+        is_later = opens > attempt.started_at + SAME_TERM
+    if not (is_later or (first_day and first_day > attempt.started_at)):
+        return False
+    return not Attempt.objects.filter(quiz=schedule.quiz_id, school_class=other).exists()
 
 
 def of_run(run: Run) -> str:

@@ -26,14 +26,6 @@ def duration(seconds: int) -> str:
 
 
 @register.filter
-def hours(value: Decimal) -> str:
-    days, rest = divmod(value, 24)
-    if days and not rest:
-        return f"{days:f} day{'s' if days != 1 else ''}".replace(".0", "")
-    return f"{marks(value)} h"
-
-
-@register.filter
 def share(value: Decimal) -> str:
     return f"{marks(value * 100)} %"
 

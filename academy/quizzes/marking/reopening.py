@@ -1,0 +1,83 @@
+"""Staff let a student go on with an attempt that has ended.
+
+An attempt ends once, and its logs and its receipt never change. So it stops counting, and a new
+attempt continues it: with the same questions, the answers as they were handed in, and the runs.
+The new one is as late as the first was, and `marks.carry_decisions` keeps the marks by hand.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from django.db import IntegrityError, transaction
+from django.db.models import Max
+
+from academy.classes.models import Role
+from academy.quizzes import signals
+from academy.quizzes.attempts import challenges, lifecycle, locks
+from academy.quizzes.attempts.refusals import Refused
+from academy.quizzes.marking import interventions
+from academy.quizzes.models import Attempt, AttemptItem, State
+from academy.quizzes.schedules import policy
+from labs.models import Run
+
+REOPENED = "reopened an attempt"
+RUNNING = "The student has another attempt of this quiz in progress. End that one first."
+
+
+@transaction.atomic
+def reopen(attempt: Attempt, *, minutes: int, actor: Any, reason: str) -> Attempt:
+    """The attempt that continues it, with at least so many minutes from now. Raises Refused."""
+    school_class = attempt.school_class
+    if school_class is None:
+        raise Refused("Only an attempt in a class can be reopened.")
+    locks.keep_rules(attempt.quiz, school_class)
+    ended = interventions.hold(attempt.pk, actor)
+    if not ended.is_over:
+        raise Refused("Only an attempt that was handed in and counts can be reopened.")
+    seats = school_class.memberships.agreed().filter(role=Role.STUDENT, user__is_active=True)
+    if not seats.filter(user=ended.user_id).exists():
+        raise Refused("The student is no longer in this class.")
+    items = locks.items_of([ended])[ended.pk]
+    interventions.tell(ended, REOPENED, reason)
+    ended.state = State.VOIDED
+    ended.save(update_fields=["state"])
+    because = interventions.because(ended, "was reopened", actor, reason)
+    signals.marked.send(sender=Attempt, attempts=[ended], **because)  # holds the seat from now on
+    try:
+        made = continuation(ended, timedelta(minutes=minutes))
+    except IntegrityError as error:
+        raise Refused(RUNNING) from error
+    interventions.tell(made, REOPENED, reason)
+    signals.reopened.send(sender=Attempt, items={one.pk: carry(one, made).pk for one in items})
+    return made
+
+
+def continuation(ended: Attempt, time: timedelta) -> Attempt:
+    """It began when the first did, so the time limit and extra time mean what they did."""
+    same = {"quiz": ended.quiz, "school_class": ended.school_class, "user": ended.user}
+    made = Attempt(
+        **same,
+        number=Attempt.objects.filter(**same).aggregate(n=Max("number"))["n"] + 1,
+        seed=ended.seed,
+        started_at=ended.started_at,
+        continues=ended,
+        reopened_until=policy.now() + time,
+        first_submitted_at=ended.counts_as_of,
+    )
+    made.deadline_at = policy.of_attempt(made).deadline(made.started_at)
+    made.save()
+    return made
+
+
+def carry(item: AttemptItem, attempt: Attempt) -> AttemptItem:
+    """The same question with the same answer in that attempt, which gets its runs."""
+    names = ("slot", "question_version", "seed", "dealt", "draft", "draft_rev", "drafted_at")
+    made = attempt.items.create(**{name: getattr(item, name) for name in names})
+    if made.drafted_at:
+        lifecycle.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at)
+    item.runs.update(item=made)
+    played = Run.objects.filter(owner=attempt.user_id, place=challenges.place_of(item))
+    played.update(place=challenges.place_of(made))
+    return made

@@ -1,0 +1,188 @@
+"""Rules over a term: extensions that the class overtakes, late days when the clocks change, and a
+quiz that is set again for the next term.
+"""
+
+from datetime import UTC, datetime, timedelta
+from decimal import Decimal
+from importlib import import_module
+
+import pytest
+from django.db import connection
+from django.utils import timezone
+
+from academy.class_quizzes import scheduling
+from academy.classes.models import SchoolClass
+from academy.gradebook import cell_values
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.marking import marks
+from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
+from academy.quizzes.schedules import policy
+from tests.web.test_overrides import EMPTY, path
+from tests.web.test_overrides import give as give
+from tests.web.test_overrides import ines as ines
+from tests.web.test_overrides import quiz as quiz
+from tests.web.test_overrides import scheduled as scheduled
+from tests.web.test_overrides import school as school
+
+FORM = {
+    "grace_s": "15",
+    "aggregate": "best",
+    "score_when": "at_once",
+    "feedback_when": "at_once",
+    "key_when": "closed",
+    "points": "100",
+    "weight": "1",
+}
+
+
+def day(n):
+    return datetime(2035, 3, n, 17, tzinfo=UTC)
+
+
+def change(held, **rules):
+    return scheduling.change(held, rules=rules, points=Decimal(100), weight=Decimal(1))
+
+
+def handed_in(held, user, at=None):
+    made = lifecycle.begin(user, held.quiz, held.school_class)
+    lifecycle.submit(made.pk, user, made.submit_key, {1: lifecycle.Sent(answer="b", base_rev=0)})
+    if at:
+        Attempt.objects.filter(pk=made.pk).update(submitted_at=at)
+    marks.grade(made.pk)
+    return made
+
+
+def points(held):
+    [cell] = cell_values.cells(held.school_class).values()
+    return cell.points
+
+
+@pytest.mark.parametrize(
+    ("name", "usual", "own", "later"),
+    [
+        ("due_at", day(1), day(3), day(8)),
+        ("closes_at", day(1), day(3), day(8)),
+        ("closes_at", day(1), day(3), None),
+        ("opens_at", day(8), day(3), day(1)),
+        ("time_limit_s", 600, 900, 1200),
+        ("attempts_max", 1, 2, 3),
+    ],
+)
+@pytest.mark.parametrize("exact", [False, True])
+def test_an_extension_follows_the_class_unless_it_is_exact(
+    scheduled, give, alice, name, usual, own, later, exact
+):
+    held = scheduled(**{name: usual})
+    give(held, exact=exact, **{name: own})
+    assert getattr(policy.for_user(held, alice), name) == own
+    held = change(held, **{name: later})
+    assert getattr(policy.for_user(held, alice), name) == (own if exact else later)
+
+
+def test_work_before_the_new_due_date_of_the_class_is_not_late(scheduled, give, alice):
+    held = scheduled(due_at=day(1), late=[[240, 50]])
+    give(held, due_at=day(3))
+    handed_in(held, alice, at=day(5))
+    assert points(held) == 50
+    assert points(change(held, due_at=day(8))) == 100
+
+
+def test_an_earlier_date_that_the_instructor_types_holds(ines, scheduled, alice):
+    held = scheduled(due_at=day(8))
+    typed = EMPTY | {"due_at": "2035-03-03T18:00", "reason": "Sits early"}
+    assert "less than the class has" in ines.post(path(held, alice), typed, follow=True).text
+    assert policy.for_user(held, alice).due_at == day(3)
+
+
+def test_an_overtaken_date_that_stays_in_the_form_is_no_penalty(ines, scheduled, give, alice):
+    held = scheduled(due_at=day(1))
+    give(held, due_at=day(3))
+    held = change(held, due_at=day(8))
+    typed = EMPTY | {"due_at": "2035-03-03T18:00", "attempts_max": "5", "reason": "One more"}
+    ines.post(path(held, alice), typed)
+    rules = policy.for_user(held, alice)
+    assert (rules.due_at, rules.attempts_max) == (day(8), 5)
+    ines.post(path(held, alice), typed | {"exact": "on"})
+    assert policy.for_user(held, alice).due_at == day(3)
+
+
+def test_an_upgrade_changes_no_date_of_a_student(scheduled, alice):
+    held = scheduled(due_at=day(8), closes_at=day(9))
+    own = {"due_at": day(3), "closes_at": day(12), "time_limit_s": 600}
+    PolicyOverride.objects.create(schedule=held, user=alice, **own)
+    connection.check_constraints()
+    migration = import_module("academy.quizzes.migrations.0006_reopening_and_days")
+    with connection.cursor() as cursor:
+        for statement in migration.NAME_STRICTER:
+            cursor.execute(statement)
+    rules = policy.for_user(held, alice)
+    assert {name: getattr(rules, name) for name in own} == own
+    assert policy.for_user(change(held, closes_at=day(20)), alice).closes_at == day(20)
+
+
+@pytest.mark.parametrize(
+    ("due", "unit", "count", "shown", "hours"),
+    [
+        ("2027-03-27T23:59", "days", "1", "Sun 28 March 2027, 23:59", 23),
+        ("2027-10-30T23:59", "days", "1", "Sun 31 October 2027, 23:59", 25),
+        ("2027-03-27T02:30", "days", "1", "Sun 28 March 2027, 03:30", 24),  # 02:30 is skipped
+        ("2027-03-27T23:59", "hours", "24", "Mon 29 March 2027, 00:59", 24),
+    ],
+)
+def test_late_days_are_calendar_days_and_the_cut_off_is_shown(
+    ines, school, quiz, alice, as_user, due, unit, count, shown, hours
+):
+    typed = {"quiz": quiz.pk, "due_at": due, "late_unit": unit, "late_1": count, "kept_1": "80"}
+    listed = ines.post(f"/classes/{school.pk}/quizzes/set/", FORM | typed, follow=True)
+    assert shown in listed.text
+    assert shown in as_user(alice).get("/quizzes/clocks/").text
+    rules = policy.for_user(QuizSchedule.objects.get(), alice)
+    cut_off = rules.due_at + timedelta(hours=hours)
+    assert (rules.credit(cut_off), rules.credit(cut_off + timedelta(seconds=1))) == (
+        Decimal("0.8"),
+        0,
+    )
+
+
+def test_a_stored_schedule_counts_hours_until_the_instructor_chooses_days(ines, scheduled, alice):
+    held = scheduled(due_at=day(1), late=[[24, 50]])
+    handed_in(held, alice, at=day(5))
+    address = f"/classes/{held.school_class_id}/quizzes/{held.pk}/"
+    assert '<option value="hours" selected>' in ines.get(address).text
+    typed = FORM | {"due_at": "2035-03-01T18:00", "late_1": "24", "kept_1": "50"}
+    assert ines.post(address, typed).status_code == 302
+    assert points(held) == 0
+    ines.post(address, typed | {"late_unit": "days"})
+    assert points(held) == 50
+
+
+def ahead(days):
+    return timezone.now() + timedelta(days=days)
+
+
+@pytest.mark.parametrize(
+    ("last_day", "first_day", "opens", "stays"),
+    [
+        (None, None, 90, True),
+        (5, None, 7, True),
+        (None, 7, None, True),
+        (None, None, 2, False),  # the next section
+        (60, None, 30, False),
+        (None, None, None, False),  # open now
+    ],
+)
+def test_a_quiz_of_a_later_term_takes_no_feedback_away(
+    ines, scheduled, taught, alice, as_user, last_day, first_day, opens, stays
+):
+    held = scheduled()
+    made = handed_in(held, alice)
+    change(held, closes_at=timezone.now())
+    SchoolClass.objects.update(closes_on=last_day and ahead(last_day).date())
+    later = taught(name="Next term", opens_on=first_day and ahead(first_day).date())
+    typed = {"quiz": held.quiz_id, "opens_at": f"{ahead(opens):%Y-%m-%dT%H:%M}" if opens else ""}
+    said = ines.post(f"/classes/{later.pk}/quizzes/set/", FORM | typed, follow=True).text
+    assert ("may not see their feedback" in said) != stays
+    assert ("Right." in as_user(alice).get(f"/attempts/{made.pk}/").text) == stays
+    assert policy.kept_back(alice, held.quiz, policy.now()), "practice is closed in any case"
+    QuizSchedule.objects.filter(school_class=later).update(opens_at=timezone.now())
+    assert "Right." not in as_user(alice).get(f"/attempts/{made.pk}/").text
