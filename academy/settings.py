@@ -339,6 +339,7 @@ AUDITLOG_LOGENTRY_MODEL = "audit.Entry"
 MIGRATION_MODULES = {"auditlog": None}
 AUDITLOG_USE_FK_STRING_REPRESENTATION = True
 AUDITLOG_DISABLE_REMOTE_ADDR = True
+AUDITLOG_USE_BASE_MANAGER = True  # the default manager of seats leaves out dropped students
 PASSWORD_RESET_TIMEOUT = 3 * 24 * 3600
 SESSION_COOKIE_AGE = 30 * 24 * 3600
 CSRF_FAILURE_VIEW = "academy.site.views.csrf_failed"

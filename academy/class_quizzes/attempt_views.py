@@ -20,7 +20,7 @@ from django.views.decorators.http import require_POST, require_safe
 from academy.class_quizzes import overview
 from academy.class_quizzes.forms import MarkForm, ReasonForm, ReopenForm
 from academy.class_quizzes.views import schedule_of, taught
-from academy.classes.models import SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.classes.staff_views import managed
 from academy.quizzes.attempts import endings
 from academy.quizzes.attempts.refusals import Refused
@@ -67,7 +67,8 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     who = request.GET.get("who", "").strip()[:150]
     rows = overview.attempts_at(held).filter(overview.FILTERS[chosen][1])
     if who:
-        listed = found.memberships.filter(listed_as__icontains=who).values("user")
+        seats = Membership.with_dropped.filter(school_class=found)
+        listed = seats.filter(listed_as__icontains=who).values("user")
         rows = rows.filter(Q(user__username__icontains=who) | Q(user__in=listed))
     page = Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
     context = {

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from typing import Any
 
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import How, Membership, Role, SchoolClass
 from academy.classes.signals import seated
 
 
@@ -26,3 +27,18 @@ def seating(school_class: SchoolClass, users: Iterable[Any]) -> Iterator[None]:
     rows = Membership.objects.filter(school_class=school_class, user__in=ids, role=Role.STUDENT)
     for membership in rows.select_related("user"):
         seated.send(sender=Membership, membership=membership)
+
+
+def new_seat(
+    school_class: SchoolClass, user: Any, how: How, listed_as: str, agreed_at: datetime | None
+) -> Membership:
+    """For somebody who is not in the class, inside `seating`. A dropped student gets the old seat
+    and its name, and stays dropped until they agree.
+    """
+    found = Membership.with_dropped.filter(school_class=school_class, user=user).first()
+    seat = found or Membership(school_class=school_class, user=user)
+    seat.how, seat.listed_as, seat.agreed_at = how, listed_as[:150] or seat.listed_as, agreed_at
+    seat.dropped_at = None if agreed_at else seat.dropped_at
+    seat.is_asked_back = seat.dropped_at is not None
+    seat.save()
+    return seat

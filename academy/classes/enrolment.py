@@ -16,7 +16,7 @@ from django.db import transaction
 
 from academy.accounts.models import User
 from academy.classes import matching, member_names, members
-from academy.classes.admission import seating
+from academy.classes.admission import new_seat, seating
 from academy.classes.models import How, Invitation, Membership, Role, SchoolClass
 from academy.classes.roster import Row
 
@@ -182,9 +182,7 @@ def counts(plans: Sequence[Plan]) -> dict[str, int]:
 def do(school_class: SchoolClass, one: Plan) -> None:
     row = one.row
     if one.kind == "joins":
-        Membership.objects.create(
-            school_class=school_class, user=one.user, how=How.ROSTER, listed_as=row.name
-        )
+        new_seat(school_class, one.user, How.ROSTER, row.name, agreed_at=None)
     elif one.kind == "invites":
         Invitation.objects.create(
             school_class=school_class, name=row.name, email=row.email, username=row.username

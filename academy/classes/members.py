@@ -15,9 +15,9 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from academy.classes import codes, matching, member_names
+from academy.classes import codes, matching, member_names, signals
 from academy.classes.access import is_somebody, may_open_classes
-from academy.classes.admission import seating
+from academy.classes.admission import new_seat, seating
 from academy.classes.models import How, Invitation, Membership, Role, SchoolClass
 
 MEMBERS_MAX = 2_500  # of a class
@@ -141,13 +141,7 @@ def seat(
         raise Refused(f"This class is full: it has {MEMBERS_MAX} members, which is the limit.")
     agreed_at = timezone.now() if by_oneself else None
     with seating(school_class, [user]):
-        made = Membership.objects.create(
-            school_class=school_class,
-            user=user,
-            how=how,
-            listed_as=listed_as[:150],
-            agreed_at=agreed_at,
-        )
+        made = new_seat(school_class, user, how, listed_as, agreed_at)
     if by_oneself:
         matching.arrived(made)
     return made, True
@@ -172,20 +166,34 @@ def agree(membership: Membership) -> Membership:
 def _agree(held: Membership) -> bool:
     if held.agreed_at is not None:
         return False
-    held.agreed_at = timezone.now()
-    held.save(update_fields=["agreed_at"])
+    held.agreed_at, held.dropped_at, held.is_asked_back = timezone.now(), None, False
+    held.save(update_fields=["agreed_at", "dropped_at", "is_asked_back"])
     matching.arrived(held)
     return True
 
 
 @transaction.atomic
-def leave(membership: Membership) -> None:
-    """Out of the class, by oneself or by an instructor. Runs and answers stay the member's own.
+def leave(membership: Membership, *, removed: bool = False) -> None:
+    """Out of the class, by oneself or `removed` by an instructor. Runs and answers stay the
+    member's own. A student stays in the gradebook as dropped, unless removed before doing any work.
     Raises Refused for the last instructor.
     """
-    lock(membership.school_class_id)
-    check_an_instructor_stays(membership)
-    membership.delete()
+    held = lock(membership.school_class_id)
+    seat = Membership.objects.select_for_update().filter(pk=membership.pk).first()
+    if seat is None:
+        return
+    check_an_instructor_stays(seat)
+    has_work = any(
+        rows.filter(user=seat.user_id).exists() for rows in (held.attempts, held.gradebook_events)
+    )
+    was_student = seat.role == Role.STUDENT and seat.agreed_at is not None
+    if not (seat.dropped_at or (was_student and (has_work or not removed))):
+        seat.delete()
+        return
+    seat.role, seat.agreed_at, seat.is_asked_back = Role.STUDENT, None, False
+    seat.dropped_at = seat.dropped_at or timezone.now()
+    seat.save()
+    signals.dropped.send(sender=Membership, membership=seat)
 
 
 @transaction.atomic

@@ -62,10 +62,11 @@ class SchoolClass(models.Model):
 
     @cached_property
     def _names(self) -> dict[int, str]:
-        return {seat.user_id: seat.name for seat in self.memberships.select_related("user")}
+        seats = Membership.with_dropped.filter(school_class=self).select_related("user")
+        return {seat.user_id: seat.name for seat in seats}
 
     def name_of(self, user: Any) -> str:
-        """What an account is called in this class; who is out of it has the user name. One query
+        """What an account is called in this class; without a seat, its user name. One query
         for all.
         """
         return self._names.get(user.pk) or str(user.username)
@@ -97,6 +98,19 @@ class Seats(models.QuerySet["Membership"]):
     def agreed(self) -> Seats:
         return self.exclude(agreed_at=None)
 
+    def graded(self) -> Seats:
+        """Those for whom marks are written."""
+        return self.filter(Q(role=Role.STUDENT) | Q(dropped_at__isnull=False))
+
+    def in_gradebook(self) -> Seats:
+        """Without those who were asked and have never agreed."""
+        return self.graded().exclude(agreed_at=None, dropped_at=None)
+
+
+class PresentSeats(models.Manager["Membership"]):
+    def get_queryset(self) -> models.QuerySet[Membership]:
+        return super().get_queryset().filter(Q(dropped_at=None) | Q(is_asked_back=True))
+
 
 class Membership(models.Model):
     school_class = models.ForeignKey(
@@ -118,8 +132,13 @@ class Membership(models.Model):
     # Who was put in by others is only asked: until they agree the seat gives nobody anything, them
     # and the class's staff included.
     agreed_at = models.DateTimeField(null=True, blank=True)
+    # A student who has left keeps a line in the gradebook and nothing else: `agreed_at` is empty
+    # again, and only `with_dropped` finds the seat unless the class asks them back.
+    dropped_at = models.DateTimeField(null=True, blank=True, editable=False)
+    is_asked_back = models.BooleanField(default=False, editable=False)
 
-    objects = models.Manager.from_queryset(Seats)()
+    objects = PresentSeats.from_queryset(Seats)()
+    with_dropped = models.Manager.from_queryset(Seats)()
 
     class Meta:
         ordering = ["role", "user__username"]

@@ -226,7 +226,7 @@ def change_member(request: HttpRequest, pk: int, seat: int) -> HttpResponse:
     held = get_object_or_404(found.memberships.select_related("user"), pk=seat)
     try:
         if request.POST.get("do") == "remove":
-            members.leave(held)
+            members.leave(held, removed=True)
             messages.success(request, removed(found, held))
         elif request.POST.get("do") == "unmatch":
             members.unmatch(held)

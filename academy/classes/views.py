@@ -86,6 +86,9 @@ def school_class(request: HttpRequest, pk: int) -> HttpResponse:
                 seats,
                 key=lambda seat: (STAFF_FIRST.index(seat.role), seat.name.casefold(), seat.pk),
             ),
+            "dropped": Membership.with_dropped.filter(school_class=found)
+            .exclude(dropped_at=None)
+            .select_related("user"),
             "invitations": waiting,
             "without_link": sum(one.token_hash is None for one in waiting),
         }
@@ -213,6 +216,6 @@ def leave(request: HttpRequest, pk: int) -> HttpResponse:
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:class", pk)
-    kept = "The class keeps the quizzes that you handed in."
+    kept = "Its gradebook keeps your name and your marks."
     messages.success(request, f"You left {found}. Its staff no longer see your runs. {kept}")
     return redirect("classes:classes")

@@ -15,7 +15,7 @@ from typing import Any
 from django.db import transaction
 
 from academy.classes import members
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import cell_values, grid
 from academy.gradebook.cell_values import EMPTY, Refused, State
 from academy.gradebook.models import Column, GradebookEvent
@@ -47,8 +47,9 @@ def hold(pk: int) -> SchoolClass:
     if held.archived:
         raise Refused("This class is archived. Take it out of the archive to change it.")
     list(
-        Membership.objects.select_for_update()
-        .filter(school_class=held, role=Role.STUDENT)
+        Membership.with_dropped.graded()
+        .select_for_update()
+        .filter(school_class=held)
         .order_by("pk")
         .values_list("pk")
     )
@@ -93,7 +94,11 @@ def missing(column: Column) -> Missing:
     """Students of a column with nothing in their cell who can hand in nothing any more."""
     seats, found = grid.seats_of(column.school_class), grid.read(column.school_class)
     held = {seat: found.cells.get((seat.user_id, column.pk), EMPTY) for seat in seats}
-    empty = [seat for seat, cell in held.items() if cell.points is None and not cell.exempt]
+    empty = [
+        seat
+        for seat, cell in held.items()
+        if cell.points is None and not cell.exempt and not seat.dropped_at
+    ]
     zeros = [seat for seat in seats if found.signs.get((seat.user_id, column.pk)) == "zero"]
     if column.schedule is None:
         return Missing(students=empty, zeros=zeros)

@@ -18,7 +18,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from academy.classes import members
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook.models import COLUMNS_MAX, Column, GradebookEvent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, QuizSchedule
@@ -85,8 +85,9 @@ def check_room(school_class: SchoolClass) -> None:
 def seat(school_class_id: int, user_id: int) -> Membership | None:
     """The student's seat, held: the lock of all their cells in the class."""
     return (
-        Membership.objects.select_for_update()
-        .filter(school_class=school_class_id, user=user_id, role=Role.STUDENT)
+        Membership.with_dropped.graded()
+        .select_for_update()
+        .filter(school_class=school_class_id, user=user_id)
         .first()
     )
 
@@ -130,10 +131,10 @@ def post_cells(column: Column, users: Collection[int], **by: Any) -> int:
     them posts the cells afterwards. The number of statements does not grow with the number of
     students.
     """
-    seats = Membership.objects.select_for_update().filter(
-        school_class=column.school_class_id, role=Role.STUDENT, user__in=users
+    seats = Membership.with_dropped.graded().filter(
+        school_class=column.school_class_id, user__in=users
     )
-    held = list(seats.order_by("pk").values_list("user_id", flat=True))
+    held = list(seats.select_for_update().order_by("pk").values_list("user_id", flat=True))
     column = Column.objects.select_related("schedule").get(pk=column.pk)
     if column.schedule is None or not held:
         return 0
@@ -345,9 +346,11 @@ def repost(schedule: QuizSchedule, user: Any = None) -> int:
     column = Column.objects.filter(schedule=schedule).first()
     if column is None:
         return 0
-    seats = Membership.objects.filter(
-        school_class=schedule.school_class_id, role=Role.STUDENT
-    ).order_by("pk")
+    seats = (
+        Membership.with_dropped.graded()
+        .filter(school_class=schedule.school_class_id)
+        .order_by("pk")
+    )
     users = [user.pk] if user is not None else list(seats.values_list("user_id", flat=True))
     return sum(
         post_cells(column, users[at : at + POSTED_AT_ONCE])
@@ -359,7 +362,7 @@ def repost_student(membership: Membership) -> int:
     """Every cell of a student in a class says what their attempts come to. How many changed. Inside
     the caller's transaction.
 
-    Marks that came while the student was out of the class were posted nowhere. Removed columns are
+    Marks that came while the student had another role were posted nowhere. Removed columns are
     brought up to date too.
     """
     held = seat(membership.school_class_id, membership.user_id)

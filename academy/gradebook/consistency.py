@@ -15,7 +15,7 @@ from typing import Any
 
 from django.db import connection, transaction
 
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import cell_values, grid
 from academy.gradebook.cell_values import EMPTY, State
 from academy.gradebook.models import Column, GradebookEvent
@@ -57,9 +57,9 @@ def of_class(school_class: SchoolClass) -> Proof:
     shown = grid.read(school_class).cells
     users = [
         seat.user
-        for seat in Membership.objects.filter(
-            school_class=school_class, role=Role.STUDENT
-        ).select_related("user")
+        for seat in Membership.with_dropped.graded()
+        .filter(school_class=school_class)
+        .select_related("user")
     ]
     found = Proof(differences=[], events=sum(map(len, logs.values())))
     for column in school_class.columns.select_related("schedule"):

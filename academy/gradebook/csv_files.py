@@ -1,7 +1,7 @@
 """Grades as files: write them out, read them back, and say what a file would change.
 
 Written: `username, name`, each column as `title:points`, `total %`, then for each column what its
-cell is (`title: state`).
+cell is (`title: state`). Once a student has dropped the class, `enrolment: state` comes last.
 
 Read: what `marks_table` reads. An empty cell changes nothing, and neither does a number that the
 table shows already, so the same file twice changes nothing. Everything else is set by hand. A bad
@@ -101,7 +101,10 @@ def table(grades: Grid) -> tuple[list[str], list[list[Cell]]]:
     """The headings and a row for each student, as `academy.tables.downloads` takes them."""
     states = [f"{column.title}{STATE}" for column in grades.columns]
     head = ["username", "name", *(head_of(column) for column in grades.columns), TOTAL, *states]
-    return head, [line(row) for row in grades.rows]
+    if not any(row.seat.dropped_at for row in grades.rows):
+        return head, [line(row) for row in grades.rows]
+    lines = [[*line(row), "dropped" if row.seat.dropped_at else "enrolled"] for row in grades.rows]
+    return [*head, f"enrolment{STATE}"], lines
 
 
 def line(row: Row) -> list[Cell]:

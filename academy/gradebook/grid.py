@@ -18,7 +18,7 @@ from django.db.models import BooleanField, QuerySet
 from django.db.models.expressions import RawSQL
 from django.utils.safestring import SafeString, mark_safe
 
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import cell_values
 from academy.gradebook.cell_values import EMPTY, Cell
 from academy.gradebook.models import Column, GradebookEvent
@@ -123,11 +123,12 @@ class Grid:
 
 
 def of_class(school_class: SchoolClass) -> Grid:
-    """In the order of names."""
+    """In the order of `seats_of`. The means leave out students who have dropped the class."""
     columns, held = live(school_class), read(school_class)
     rows = [row(seat, columns, held) for seat in seats_of(school_class)]
-    means = [mean(one.points[at] for one in rows) for at in range(len(columns))]
-    return Grid(columns=columns, rows=rows, means=means, total=mean(one.total for one in rows))
+    present = [one for one in rows if not one.seat.dropped_at]
+    means = [mean(one.points[at] for one in present) for at in range(len(columns))]
+    return Grid(columns=columns, rows=rows, means=means, total=mean(one.total for one in present))
 
 
 def live(school_class: SchoolClass) -> list[Column]:
@@ -136,13 +137,11 @@ def live(school_class: SchoolClass) -> list[Column]:
 
 
 def seats_of(school_class: SchoolClass) -> list[Membership]:
-    """The students who are in the class, by name. Who was asked and has not agreed is not."""
-    seats = (
-        Membership.objects.agreed()
-        .filter(school_class=school_class, role=Role.STUDENT)
-        .select_related("user")
+    """The students who are or were in the class, by name."""
+    seats = Membership.with_dropped.in_gradebook().filter(school_class=school_class)
+    return sorted(
+        seats.select_related("user"), key=lambda seat: (name_of(seat).casefold(), seat.pk)
     )
-    return sorted(seats, key=lambda seat: (name_of(seat).casefold(), seat.pk))
 
 
 def name_of(seat: Membership) -> str:

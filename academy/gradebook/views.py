@@ -19,7 +19,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.classes.access import Access
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.gradebook import cell_values, explanations
@@ -46,11 +46,7 @@ def may_change(found: SchoolClass, may: Access) -> bool:
 
 
 def seat_of(found: SchoolClass, seat: int) -> Membership:
-    rows = (
-        Membership.objects.agreed()
-        .select_related("user")
-        .filter(school_class=found, role=Role.STUDENT)
-    )
+    rows = Membership.with_dropped.in_gradebook().filter(school_class=found).select_related("user")
     return get_object_or_404(rows, pk=seat)
 
 

@@ -156,7 +156,7 @@ def lock(user_id: int) -> User | None:
     for one in instructed(user_id).values_list("school_class", flat=True):
         members.lock(one)
     hold(Attempt.objects.select_for_update(no_key=True).filter(user=user_id))
-    hold(Membership.objects.select_for_update().filter(user=user_id))
+    hold(Membership.with_dropped.select_for_update().filter(user=user_id))
     hold(Run.objects.select_for_update().filter(owner=user_id))
     users = Q(pk=user_id)
     if User.objects.filter(pk=user_id, is_superuser=True).exists():
@@ -193,7 +193,7 @@ def emptied(user: User) -> str:
             rows.delete()
         elif line.fate is personal_data.KEPT:
             NOT_KEPT[line.model](rows, kept).delete()
-    Membership.objects.filter(user=user).update(listed_as="")
+    Membership.with_dropped.filter(user=user).update(listed_as="")
     end_sessions(user.pk)
     if kept:
         return pseudonymise(user)

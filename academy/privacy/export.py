@@ -127,7 +127,7 @@ def trail(user: User) -> Rows:
     not even the names.
     """
     kinds = ContentType.objects.get_for_models(User, Membership)
-    seats = Membership.objects.filter(user=user).values("pk")
+    seats = Membership.with_dropped.filter(user=user).values("pk")
     own = Q(content_type=kinds[User], object_id=user.pk) | Q(
         content_type=kinds[Membership], object_id__in=seats
     )
@@ -148,7 +148,8 @@ def trail(user: User) -> Rows:
 
 
 def classes(user: User) -> Rows:
-    for seat in Membership.objects.filter(user=user).select_related("school_class").order_by("pk"):
+    seats = Membership.with_dropped.filter(user=user)
+    for seat in seats.select_related("school_class").order_by("pk"):
         yield row(seat) | {
             "invitations": [row(one) for one in Invitation.objects.filter(used_by=seat)]
         }

@@ -82,7 +82,16 @@ SHAPES: dict[str, Shape] = {
         },
     ),
     "classes.Membership": Shape(
-        told=("school_class", "role", "how", "listed_as", "joined_at", "agreed_at"),
+        told=(
+            "school_class",
+            "role",
+            "how",
+            "listed_as",
+            "joined_at",
+            "agreed_at",
+            "dropped_at",
+            "is_asked_back",
+        ),
         left={"id": OURS, "name_is_news": "told on the class's page"},
     ),
     "classes.Invitation": Shape(

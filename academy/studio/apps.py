@@ -5,8 +5,10 @@ class StudioConfig(AppConfig):
     name = "academy.studio"
 
     def ready(self) -> None:
+        from academy.classes.signals import dropped
         from academy.quizzes.signals import reopened
-        from academy.studio import judgements, tasks, workspaces  # these need the models
+        from academy.studio import exhibits, judgements, tasks, workspaces  # need the models
 
+        dropped.connect(exhibits.leave_with_maker)
         reopened.connect(workspaces.move_to_reopened)
         judgements.queue.worker_wanted.connect(tasks.wake)

@@ -89,3 +89,7 @@ def entries(school_class: SchoolClass, brief: Brief) -> list[Entry]:
         for number, one in enumerate(shown.select_related("seat__user").defer("drawing"), 1)
     ]
     return sorted(found, key=lambda entry: entry.rank)
+
+
+def leave_with_maker(sender: Any, membership: Membership, **kwargs: Any) -> None:
+    Exhibit.objects.filter(seat=membership).delete()
