@@ -330,6 +330,7 @@ ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)
 LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
 LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
 LABS_KEPT_BACK = "academy.studio.briefs.why_run_is_kept"  # nor quizzes and the studio
+LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
 QUIZZES_VERDICT = "academy.exercises.marking.verdict"  # quizzes may not import exercises
 QUIZZES_DESIGN_VERDICT = "academy.studio.judgements.for_mark"  # nor the studio
 # accounts may not import classes; they call this by name

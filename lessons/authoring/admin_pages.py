@@ -3,6 +3,7 @@
 import difflib
 from typing import Any
 
+from django.contrib import messages
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
@@ -40,3 +41,10 @@ def difference(old: str, new: str) -> list[tuple[str, str]]:
     """
     lines = difflib.unified_diff(old.splitlines(), new.splitlines(), lineterm="", n=3)
     return [(KINDS.get(line[:1], "same"), line) for line in list(lines)[2:DIFF_LINES_MAX]]
+
+
+def tell_published(request: HttpRequest, said: str, affected: list[str]) -> None:
+    """`affected`: what `quiz_changes` said before the text was published."""
+    messages.success(request, said)
+    for text in affected:
+        messages.warning(request, text)

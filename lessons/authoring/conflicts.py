@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
-from lessons import revisions
+from lessons import quiz_changes, revisions
 from lessons.authoring import rights
-from lessons.authoring.admin_pages import page
+from lessons.authoring.admin_pages import page, tell_published
 from lessons.content import line_ends, merge
 from lessons.models import Lesson
 
@@ -58,6 +58,8 @@ def settle(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     if choice not in ("file", "ours") or not all(n.isdecimal() and len(n) < 10 for n in seen):
         messages.error(request, "Choose the file or the edit.")
         return redirect("admin:lessons_lesson_choose", lesson.pk)
+    taken = lesson.pending if choice == "file" else None
+    affected = quiz_changes.affected(taken.source, request.user) if taken else []
     try:
         revisions.settle(lesson, int(seen[0]), int(seen[1]), choice)  # type: ignore[arg-type]
     except revisions.Stale:
@@ -68,5 +70,5 @@ def settle(request: HttpRequest, lesson: Lesson) -> HttpResponse:
         if choice == "file"
         else "The edit stays. The file's text is kept as a revision."
     )
-    messages.success(request, said)
+    tell_published(request, said, affected)
     return redirect("admin:lessons_lesson_change", lesson.pk)

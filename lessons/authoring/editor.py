@@ -10,9 +10,9 @@ from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.utils import timezone
 
-from lessons import revisions
+from lessons import quiz_changes, revisions
 from lessons.authoring import checklist, drafts, presence, rights
-from lessons.authoring.admin_pages import difference, page
+from lessons.authoring.admin_pages import difference, page, tell_published
 from lessons.authoring.conflicts import merged_with_file
 from lessons.authoring.forms import SourceForm
 from lessons.content import line_ends, merge
@@ -26,7 +26,7 @@ def edit(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
     if request.method == "POST":
         return posted(admin, request, lesson)
     begin, notice = opening(request, lesson)
-    more = {"checked": checklist.of(lesson, begin["source"])} if "checked" in request.GET else {}
+    more = checks(request, lesson, begin["source"]) if "checked" in request.GET else {}
     return shown(
         admin, request, lesson, SourceForm(lesson, initial=begin), more | {"notice": notice}
     )
@@ -144,17 +144,21 @@ def discard(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) 
 
 
 def look(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
-    return shown(
-        admin, request, lesson, form, {"checked": checklist.of(lesson, form.cleaned_data["source"])}
-    )
+    return shown(admin, request, lesson, form, checks(request, lesson, form.cleaned_data["source"]))
+
+
+def checks(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, Any]:
+    checked = checklist.of(lesson, source)
+    affected = [] if checked.errors else quiz_changes.affected(source, request.user)
+    return {"checked": checked, "affected": affected}
 
 
 def publish(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
     rights.require_publisher(request)
     data = form.cleaned_data
-    checked = checklist.of(lesson, data["source"])
-    if checked.errors:
-        return shown(admin, request, lesson, form, {"checked": checked, "refused": True})
+    found = checks(request, lesson, data["source"])
+    if found["checked"].errors:
+        return shown(admin, request, lesson, form, found | {"refused": True})
     try:
         made = revisions.edit(
             lesson,
@@ -167,7 +171,7 @@ def publish(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) 
     except revisions.Stale:
         return overtaken(admin, request, lesson, form)
     drafts.done(lesson, request.user, data["source"])
-    messages.success(request, f"Revision {made.n} is published.")
+    tell_published(request, f"Revision {made.n} is published.", found["affected"])
     return redirect("admin:lessons_lesson_change", lesson.pk)
 
 

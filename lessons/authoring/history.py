@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
-from lessons import revisions
+from lessons import quiz_changes, revisions
 from lessons.authoring import checklist, rights
-from lessons.authoring.admin_pages import difference, page
+from lessons.authoring.admin_pages import difference, page, tell_published
 from lessons.models import Lesson, LessonRevision
 
 PER_PAGE = 40
@@ -54,6 +54,7 @@ def restore(request: HttpRequest, lesson: Lesson) -> HttpResponse:
             "editor to correct it.",
         )
         return back
+    affected = quiz_changes.affected(wanted.source, request.user)
     try:
         made = revisions.edit(
             lesson, wanted.source, author=request.user, base=int(base), note=f"r{wanted.n} restored"
@@ -61,5 +62,6 @@ def restore(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     except revisions.Stale:
         messages.error(request, "Somebody published another revision in the meantime. Look again.")
         return back
-    messages.success(request, f"Revision {wanted.n} is published again, as revision {made.n}.")
+    said = f"Revision {wanted.n} is published again, as revision {made.n}."
+    tell_published(request, said, affected)
     return back

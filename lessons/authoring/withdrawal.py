@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
-from lessons import importing, revisions
+from lessons import importing, quiz_changes, revisions
 from lessons.authoring import checklist, rights
-from lessons.authoring.admin_pages import page
+from lessons.authoring.admin_pages import page, tell_published
 from lessons.content.links import LessonLink
 from lessons.content.text import parse
 from lessons.models import Lesson
@@ -70,8 +70,10 @@ def posted(request: HttpRequest, lesson: Lesson) -> HttpResponse:
                 f"Publish.",
             )
         else:
+            text = lesson.withdrawn
+            affected = quiz_changes.affected(text.source, request.user) if text else []
             made = revisions.publish_again(lesson, seen)
-            messages.success(request, f"Readers see the lesson again, revision {made.n}.")
+            tell_published(request, f"Readers see the lesson again, revision {made.n}.", affected)
     except revisions.Stale:
         messages.error(
             request, "Somebody published or withdrew this lesson in the meantime. Look again."

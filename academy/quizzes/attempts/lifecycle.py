@@ -78,15 +78,17 @@ def in_progress(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Atte
 
 
 def may_begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Policy:
-    """The rules a new attempt would have. Raises Refused."""
-    if not quiz.is_asked:
-        raise Refused("No lesson contains this quiz any more.")
+    """The rules a new attempt would have. A quiz that is set goes on in its class, whatever becomes
+    of its lesson. Raises Refused.
+    """
     if school_class is None:
         return may_begin_practice(user, quiz)
     return may_begin_in_class(user, quiz, school_class)
 
 
 def may_begin_practice(user: Any, quiz: Quiz) -> Policy:
+    if not quiz.is_asked:
+        raise Refused("No lesson contains this quiz any more.")
     if quiz.lesson.withdrawn_id:
         raise Refused(
             "This quiz belongs to a lesson that was withdrawn, so it cannot be practised."

@@ -92,9 +92,7 @@ def schedules_of(user: Any) -> list[QuizSchedule]:
     seats = Membership.objects.agreed().filter(
         user=user, role=Role.STUDENT, school_class__archived_at=None
     )
-    rows = QuizSchedule.objects.filter(
-        school_class__in=seats.values("school_class"), quiz__is_asked=True
-    )
+    rows = QuizSchedule.objects.filter(school_class__in=seats.values("school_class"))
     return list(rows.select_related("quiz__lesson", "school_class"))
 
 

@@ -27,7 +27,8 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     """What a quiz is, by which rules each class of the asker takes it, and the attempts
     there were.
     """
-    found = get_object_or_404(Quiz.objects.select_related("lesson"), name=name, is_asked=True)
+    taken = Quiz.objects.exclude(is_asked=False, schedules=None)
+    found = get_object_or_404(taken.select_related("lesson"), name=name)
     return render(
         request,
         "quizzes/quiz.html",

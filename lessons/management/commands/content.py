@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from lessons import exporting, importing, search_index
+from lessons import exporting, importing, quiz_changes, search_index
 from lessons.content import course_files
 from lessons.models import Lesson
 
@@ -101,9 +101,13 @@ class Command(BaseCommand):
         if not options["keep_going"]:
             self.require(files, faults)
         left_out = {fault.name for fault in faults}
-        taken = importing.take([file for file in files if file.path.name not in left_out])
-        for lesson, outcome in taken:
+        valid = [file for file in files if file.path.name not in left_out]
+        affected = [quiz_changes.affected(file.source) for file in valid]
+        taken = importing.take(valid)
+        for (lesson, outcome), uses in zip(taken, affected, strict=True):
             self.stdout.write(f"{lesson}: {outcome}")
+            for text in uses if outcome in ("created", "updated") else ():
+                self.stdout.write(f"  {text}")
             if outcome == "kept aside":
                 self.stdout.write(
                     "  The text was edited on the site; the file waits in the admin until "

@@ -1,0 +1,58 @@
+"""Who takes a quiz, in words for an author who changes it (`LESSONS_QUIZ_USES`).
+
+An author who is not on the staff of a class learns its dates and numbers, but no names.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from academy.classes.access import access
+from academy.classes.models import SchoolClass
+from academy.classes.time_zones import wall_clock
+from academy.plurals import counted
+from academy.quizzes.models import OVER, Attempt, QuizSchedule, State
+from academy.quizzes.schedules import policy
+from lessons.models import Quiz
+
+
+def of(quiz: Quiz, asker: Any = None) -> list[str]:
+    """One text for each class that is not archived. Without an `asker` it may end up in a log, so
+    it names the class and no students.
+    """
+    rows = quiz.schedules.filter(school_class__archived_at=None).select_related("school_class")
+    return [told(one, asker) for one in rows]
+
+
+def told(schedule: QuizSchedule, asker: Any) -> str:
+    school_class = schedule.school_class
+    teaches = asker is not None and access(asker, school_class).roster
+    where = school_class if teaches or asker is None else "a class that you do not teach"
+    rows = Attempt.objects.filter(quiz=schedule.quiz_id, school_class=school_class)
+    made = list(rows.select_related("user").order_by("user__username", "number"))
+    groups = {
+        "in progress": [one for one in made if one.state == State.IN_PROGRESS],
+        "handed in": [one for one in made if one.state in OVER],
+    }
+    attempts = [
+        f"{counted(len(own), 'attempt')} {state}{names(school_class, own) if teaches else ''}"
+        for state, own in groups.items()
+        if own
+    ]
+    return f"It is set for {where} and {dates(schedule)}: {'; '.join(attempts) or 'no attempts'}."
+
+
+def names(school_class: SchoolClass, attempts: Sequence[Attempt]) -> str:
+    return f" ({', '.join(dict.fromkeys(school_class.name_of(one.user) for one in attempts))})"
+
+
+def dates(schedule: QuizSchedule) -> str:
+    at, zone = policy.now(), schedule.school_class.zone
+    if schedule.opens_at and at < schedule.opens_at:
+        what, when = "opens", schedule.opens_at
+    elif schedule.closes_at:
+        what, when = "is open until" if at < schedule.closes_at else "closed", schedule.closes_at
+    else:
+        return "is open"
+    return f"{what} {wall_clock(when, zone):%Y-%m-%d %H:%M} {zone.key}"
