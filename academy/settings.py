@@ -96,7 +96,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "csp.middleware.CSPMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
-    "academy.site.nul_characters.refuse_nul",  # after all that its page is drawn with
+    "academy.site.malformed_input.refuse_malformed",  # after all that its page is drawn with
     "academy.accounts.last_seen.seen",
     "academy.audit.actor.actor",
     "allauth.account.middleware.AccountMiddleware",

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
+import copy
 import io
 import zipfile
 import zlib
 from typing import Literal
 
-from academy.tables.limits import WORKBOOK_OPEN_BYTES
+from academy.tables.limits import UPLOAD, Limits
 from academy.tables.problems import Problem, Refused
 
 OLD_OFFICE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
@@ -15,6 +17,8 @@ ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 ZIP = b"PK\x03\x04"
 MANIFEST = "META-INF/manifest.xml"
 WORKBOOKS = ("xl/workbook.xml", "content.xml")
+BLOCK_BYTES = 64 * 1024
+UNREADABLE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError)
 OTHERS = {
     b"%PDF": "a PDF",
     b"\x89PNG": "an image",
@@ -40,13 +44,13 @@ IN_ARCHIVES = {
 }
 
 
-def kind(data: bytes) -> Literal["text", "workbook"]:
+def kind(data: bytes, limits: Limits = UPLOAD) -> Literal["text", "workbook"]:
     """Raises Refused for what is neither."""
     if data.startswith(OLD_OFFICE):
         name = "a workbook with a password" if ENCRYPTED in data else "an old workbook (.xls)"
         raise refused(name)
     if data.startswith(ZIP):
-        return workbook(data)
+        return workbook(data, limits.unpacked_bytes)
     for start, name in OTHERS.items():
         if data.startswith(start):
             raise refused(name)
@@ -57,14 +61,19 @@ def kind(data: bytes) -> Literal["text", "workbook"]:
     return "text"
 
 
-def workbook(data: bytes) -> Literal["workbook"]:
+def workbook(data: bytes, bytes_max: int) -> Literal["workbook"]:
     try:
         archive = zipfile.ZipFile(io.BytesIO(data))
     except (zipfile.BadZipFile, ValueError, NotImplementedError):
         raise refused("a damaged workbook or archive") from None
     parts = archive.infolist()
-    if sum(part.file_size for part in parts) > WORKBOOK_OPEN_BYTES:
-        raise refused("a workbook or archive that is far too large once it is open")
+    if any(part.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) for part in parts):
+        raise refused("an archive (.zip)")  # no spreadsheet packs in another way
+    if unpacks_to_more(archive, bytes_max):
+        what = "This workbook or archive is far too large once it is open."
+        expected = f"one that unpacks to at most {bytes_max // 1024**2} MB."
+        example = "copy the table into a new workbook and save that"
+        raise Refused(Problem(line=1, what=what, expected=expected, example=example))
     names = {part.filename for part in parts}
     if has_password(archive):
         raise refused("a workbook with a password")
@@ -76,11 +85,25 @@ def workbook(data: bytes) -> Literal["workbook"]:
     return "workbook"
 
 
+def unpacks_to_more(archive: zipfile.ZipFile, bytes_max: int) -> bool:
+    """The sizes that an archive declares may be false, so its parts are also unpacked and counted."""
+    if sum(part.file_size for part in archive.infolist()) > bytes_max:
+        return True
+    left = bytes_max
+    for part in map(copy.copy, archive.infolist()):
+        part.file_size = bytes_max + 1  # zipfile stops there
+        # damage is named by whoever opens the workbook
+        with contextlib.suppress(*UNREADABLE), archive.open(part) as unpacked:
+            while left >= BLOCK_BYTES and (block := unpacked.read(BLOCK_BYTES)):
+                left -= len(block)
+    return left < BLOCK_BYTES
+
+
 def has_password(archive: zipfile.ZipFile) -> bool:
     """As OpenDocument says it."""
     try:
         return b"encryption-data" in archive.read(MANIFEST)
-    except (KeyError, zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, NotImplementedError):
+    except (KeyError, *UNREADABLE):
         return False  # no such part, or none that can be read
 
 

@@ -12,11 +12,17 @@ class Limits:
     size_bytes: int
     rows: int  # under the headings
 
+    @property
+    def unpacked_bytes(self) -> int:
+        """Of a workbook. Its XML is many times as large as the same table in a CSV file."""
+        return min(UNPACKED_FACTOR * self.size_bytes, WORKBOOK_OPEN_BYTES)
+
 
 FILE_BYTES_MAX = 32 * 1024 * 1024  # of any table
 UPLOAD = Limits(size_bytes=1024 * 1024, rows=2_000)
 
 # A small workbook can hold far more than its size tells.
+UNPACKED_FACTOR = 24
 WORKBOOK_OPEN_BYTES = 256 * 1024 * 1024
 WORKBOOK_MEMORY_BYTES = 1024 * 1024 * 1024
 WORKBOOK_CPU_S = 10

@@ -86,7 +86,7 @@ def read(data: bytes, headings: Headings, limits: Limits = UPLOAD) -> Table:
 
 
 def sources_of(data: bytes, limits: Limits) -> tuple[list[Source], list[str]]:
-    if kinds.kind(data) == "workbook":
+    if kinds.kind(data, limits) == "workbook":
         sheets = worksheets.read(data, limits.rows + TITLES_MAX + 1)
         return [Source(rows=sheet.rows, sheet=sheet.name) for sheet in sheets], []
     text, notes = encodings.decode(data)

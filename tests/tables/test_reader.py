@@ -325,6 +325,11 @@ def test_a_workbook_that_fills_the_memory_is_refused():
     assert "far too large once it is open" in refused(out.getvalue())[0]
 
 
-def test_a_workbook_that_says_it_is_huge_is_not_opened(monkeypatch):
-    monkeypatch.setattr("academy.tables.kinds.WORKBOOK_OPEN_BYTES", 1000)
-    assert "far too large once it is open" in refused(workbook([["username"], ["mia"]]))[0]
+@pytest.mark.parametrize("declared", [None, 1000])
+def test_a_workbook_that_unpacks_to_too_much_is_not_opened(monkeypatch, declared):
+    monkeypatch.delattr("academy.tables.worksheets.read")
+    out = io.BytesIO(workbook([["username"], ["mia"]]))
+    with zipfile.ZipFile(out, "a", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
+        archive.writestr("xl/worksheets/sheet2.xml", b"<row/>" * 5 * 1024**2)
+        archive.filelist[-1].file_size = declared or archive.filelist[-1].file_size
+    assert "unpacks to at most 24 MB" in refused(out.getvalue())[0]
