@@ -86,7 +86,7 @@ def workbook(data: bytes, bytes_max: int) -> Literal["workbook"]:
 
 
 def unpacks_to_more(archive: zipfile.ZipFile, bytes_max: int) -> bool:
-    """The sizes that an archive declares may be false, so its parts are also unpacked and counted."""
+    """An archive may declare false sizes, so its parts are also unpacked and counted."""
     if sum(part.file_size for part in archive.infolist()) > bytes_max:
         return True
     left = bytes_max

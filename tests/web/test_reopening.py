@@ -4,7 +4,6 @@ from datetime import timedelta
 from decimal import Decimal
 
 import pytest
-from django.contrib.auth.models import AnonymousUser
 from django.utils import timezone
 
 from academy.audit.models import Entry
@@ -72,7 +71,7 @@ def address(held, attempt):
 
 
 def test_the_student_goes_on_after_the_closing_and_is_not_late(
-    held, ended, alice, instructor, as_user
+    held, ended, alice, bob, instructor, as_user
 ):
     now = timezone.now()
     scheduling.change(held, rules={"due_at": now, "closes_at": now, "late": [[1, 10]]}, **MARKS)
@@ -85,7 +84,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     made = Attempt.objects.get(continues=ended)
     assert timedelta(minutes=20) < made.deadline_at - now < timedelta(minutes=25)
     assert 'value="most"' in as_user(alice).get(f"/attempts/{ended.pk}/", follow=True).text
-    assert policy.kept_back(AnonymousUser(), held.quiz, policy.now())
+    assert policy.kept_back(bob, held.quiz, policy.now())
     deadlines.redate(held)
     assert deadlines.end_together([made.pk]) == []
 
@@ -93,7 +92,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     assert points(held) == 2
     assert lifecycle.counted(alice, held.quiz, held.school_class) == 1
     assert ended.receipt.code in as_user(alice).get(f"/attempts/{ended.pk}/").text
-    assert not policy.kept_back(AnonymousUser(), held.quiz, policy.now())
+    assert not policy.kept_back(bob, held.quiz, policy.now())
     with pytest.raises(Refused, match="attempt 2 counts in its place"):
         interventions.restore(ended.pk, actor=instructor, reason="Both")
 
