@@ -13,9 +13,13 @@ from academy.accounts.models import User
 from academy.class_quizzes import scheduling
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.models import Attempt, State
+from lessons import revisions
+from tests.browser.test_exercise_story import write
+from tests.browser.test_quizzes import LESSON, begin, order, saved
 from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import begin, order, saved
 from tests.browser.test_quizzes import scheduled as scheduled
+from tests.exercise_cases import question
+from tests.quiz_source import quiz_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -45,6 +49,7 @@ def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
     assert Attempt.objects.get().state == State.IN_PROGRESS
 
 
+@pytest.mark.slow
 def test_the_site_ends_the_attempt_after_the_grace(alice, live_site, scheduled):
     scheduling.change(scheduled, rules={"grace_s": 600}, points=Decimal(1), weight=Decimal(1))
     alice.clock.install()
@@ -74,7 +79,7 @@ def log_in_again(page):
     page.get_by_role("button", name="Log in").click()
 
 
-@pytest.mark.parametrize("lost", ["session", "cookies"])
+@pytest.mark.parametrize("lost", ["session", pytest.param("cookies", marks=pytest.mark.slow)])
 def test_after_a_lost_session_the_student_returns_with_the_unsaved_answers(alice, live_site, lost):
     begin(alice, live_site)
     address = alice.url
@@ -94,6 +99,7 @@ def test_after_a_lost_session_the_student_returns_with_the_unsaved_answers(alice
     assert (drafts[4], drafts[6]) == ("Majority", ["commit", "append", "store"])
 
 
+@pytest.mark.slow
 def test_a_login_in_another_tab_is_enough(alice, live_site):
     begin(alice, live_site)
     Session.objects.all().delete()
@@ -105,3 +111,21 @@ def test_a_login_in_another_tab_is_enough(alice, live_site):
     expect(alice.locator("[data-said]")).to_have_text("All saved", timeout=20_000)
     expect(alice.get_by_role("alert")).to_have_count(0)
     assert Attempt.objects.get().items.get(slot=1).draft == "b"
+
+
+@pytest.mark.slow
+def test_the_code_editor_follows_the_time_and_keeps_the_code(alice, live_site, scheduled):
+    revisions.take_file(LESSON + quiz_of(question()))
+    begin(alice, live_site)
+    address = f"{alice.url}1/code/"
+    alice.goto(address)
+    give_time(scheduled, 80)
+    expect(alice.get_by_role("timer")).to_contain_text(re.compile(r"^1:19:"), timeout=20_000)
+    Session.objects.all().delete()
+    write(alice, "pass  # unsaved")
+    alice.get_by_role("link", name="Log in again").click()
+    log_in_again(alice)
+    expect(alice).to_have_url(address)
+    expect(alice.locator(".ace_content")).to_contain_text("# unsaved")
+    expect(alice.locator("[data-saved]")).to_have_text("All saved")
+    assert "# unsaved" in Attempt.objects.get().items.get().draft["source"]

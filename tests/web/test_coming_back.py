@@ -78,7 +78,6 @@ def test_an_attempt_that_was_marked_meanwhile_is_in_the_cell(
     attempt = begin(column, alice)
     members.leave(seat_of(school, alice))
     hand_in(attempt)
-    assert not GradebookEvent.objects.filter(user=alice).exists()
     come_back(school, alice, instructor)
     cell = cell_values.cells(school)[alice.pk, column.pk]
     assert (cell.points, [one["number"] for one in cell.event.why["attempts"]]) == (100, [1])

@@ -159,10 +159,8 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
         "9.1 Check clocks",
     )
     listed = page(ines.get(at(school)))
-    assert (
-        "up to 1 day after the due date 80 %, up to 3 days after the due date 50 %, then nothing"
-        in listed
-    )
+    assert '80 % until <time datetime="2027-03-09T17:00:00Z"' in listed
+    assert '50 % until <time datetime="2027-03-11T17:00:00Z"' in listed
     assert "20 points, weight 2.5" in listed
 
 
