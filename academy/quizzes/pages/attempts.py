@@ -36,7 +36,7 @@ def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
         found = rows.get(pk=pk, user=request.user.pk)
     except Attempt.DoesNotExist:
         raise not_yours(request, pk) from None
-    found.user = request.user
+    found.user = request.user  # type: ignore[assignment]
     return found
 
 
