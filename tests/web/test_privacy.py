@@ -265,7 +265,8 @@ def plant_classes(user, scheduled, alice):
         reason="planted-essay",
         points=Decimal(7),
     )
-    lifecycle.begin(user, first.quiz, first.school_class)
+    running = lifecycle.begin(user, first.quiz, first.school_class)
+    Attempt.objects.filter(pk=running.pk).update(continues=done)
     practice = lifecycle.begin(alice, first.quiz)
     lifecycle.abandon(practice.pk, alice)
     # two are practice, and one may not be begun beside an attempt in class
@@ -409,7 +410,7 @@ def rows_of(line, user):
     mine = {
         one.pk
         for other in LINES
-        if other.model == target._meta.label and other.fate in (DELETED, KEPT)
+        if other != line and other.model == target._meta.label and other.fate in (DELETED, KEPT)
         for one in rows_of(other, user)
     }
     return model._base_manager.filter(**{f"{line.column}__in": mine})
