@@ -1,0 +1,3 @@
+from labs.exercises.track.shout.exercise import EXERCISE
+
+__all__ = ["EXERCISE"]

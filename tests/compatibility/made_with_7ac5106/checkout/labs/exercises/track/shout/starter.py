@@ -1,0 +1,6 @@
+from cluster import node
+
+
+@node.on("shout")
+def shout(msg):
+    print(msg.text)
