@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from labs.engine.histories import Budget, Operation, check_history
 from labs.engine.histories.evidence import beginning, remains_true, stretch
+from tests.tiers import repeats
 
 
 def same(a, b):
@@ -104,7 +105,7 @@ def histories(draw, operations_max=6):
     return sorted(found, key=lambda operation: operation.invoked)
 
 
-@settings(max_examples=700, deadline=None)
+@settings(max_examples=repeats(175, 700), deadline=None)
 @given(histories())
 def test_the_search_agrees_with_brute_force(operations):
     verdict = check_history(operations)
@@ -112,7 +113,7 @@ def test_the_search_agrees_with_brute_force(operations):
     assert (verdict.kind == "linearizable") == has_order(operations)
 
 
-@settings(max_examples=300, deadline=None)
+@settings(max_examples=repeats(75, 300), deadline=None)
 @given(histories(), st.data())
 def test_evidence_has_no_order_and_ends_with_the_first_completion_that_has_none(operations, data):
     verdict = check_history(operations)
@@ -125,7 +126,7 @@ def test_evidence_has_no_order_and_ends_with_the_first_completion_that_has_none(
     assert set(map(id, verdict.operations)) <= set(map(id, operations))
 
 
-@settings(max_examples=400, deadline=None)
+@settings(max_examples=repeats(100, 400), deadline=None)
 @given(histories(), st.data())
 def test_what_may_be_left_out_never_makes_an_order_disappear(operations, data):
     facts = beginning(operations, 100)

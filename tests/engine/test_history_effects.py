@@ -19,6 +19,7 @@ from labs.engine.histories import CHECKERS, Budget, HistoryError, Row, rows_from
 from labs.engine.histories.exactly_once import check as exactly_once
 from labs.engine.histories.key_order import check as order
 from labs.engine.histories.mutual_exclusion import check as mutual_exclusion
+from tests.tiers import repeats
 
 KINDS = {">": "invoke", ".": "ok", "!": "fail", "?": "info", "*": "effect", "+": "acquire"}
 CALL = re.compile(r"(.)(\d+)(?:@(\w+))?(?:/(\w+))?(?:#(\w+))?")
@@ -98,7 +99,9 @@ def test_where_a_run_was_cut_off_late_acknowledgements_are_not_held_to():
     assert exactly_once(rows(">1 .1 >2 .2 *2"), owed_until=3).outcome == "violated"
 
 
-@settings(max_examples=500, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(125, 500), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(
     st.lists(
         st.tuples(
@@ -186,7 +189,9 @@ def test_effects_out_of_order(text, words, evidence):
     assert order(verdict.rows).outcome == "violated"
 
 
-@settings(max_examples=500, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(125, 500), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(st.lists(st.tuples(st.sampled_from("AB"), st.sampled_from("xy")), max_size=5), st.data())
 def test_order_is_what_it_says(sent, data):
     found = [
@@ -282,7 +287,9 @@ def test_an_effect_whose_section_nobody_can_tell_is_refused():
     assert caught.value.position == 1
 
 
-@settings(max_examples=500, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(125, 500), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(st.lists(st.integers(1, 4), max_size=8))
 def test_accepted_tokens_never_go_backwards(tokens):
     found = [

@@ -12,6 +12,7 @@ from hypothesis import HealthCheck, event, given, settings
 from hypothesis import strategies as st
 
 from labs.engine.histories import CHECKERS, Budget, Operation
+from tests.tiers import repeats
 
 SESSIONS = ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"]
 
@@ -241,7 +242,9 @@ def histories(draw, count_max=8, differentiated=True, overlapping=False, appends
     return sorted(found, key=lambda o: o.invoked)
 
 
-@settings(max_examples=600, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(150, 600), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories(differentiated=False) | histories())
 def test_sequential_agrees_with_brute_force_and_so_does_its_evidence(operations):
     verdict = CHECKERS["sequential"].check(operations, Budget())
@@ -282,7 +285,9 @@ def test_sequential_agrees_with_brute_force_on_texts(steps):
     assert verdict.outcome == "holds" or not is_sequential(verdict.operations)
 
 
-@settings(max_examples=800, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(200, 800), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories())
 def test_causal_agrees_with_the_definition_of_causal_memory_and_so_does_its_evidence(operations):
     verdict = CHECKERS["causal"].check(operations, Budget())
@@ -332,7 +337,9 @@ def is_convergent(operations):
     return any(all(last(o, order) == need(o) for o in found if o.f != "write") for order in orders)
 
 
-@settings(max_examples=500, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(125, 500), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories(count_max=7))
 def test_causal_convergence_agrees_with_its_definition_and_so_does_its_evidence(operations):
     verdict = CHECKERS["causal-convergence"].check(operations, Budget())
@@ -341,7 +348,9 @@ def test_causal_convergence_agrees_with_its_definition_and_so_does_its_evidence(
     assert verdict.outcome == "holds" or not is_convergent(verdict.operations)
 
 
-@settings(max_examples=800, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(200, 800), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories(), st.sampled_from(SESSIONS))
 def test_a_session_guarantee_agrees_with_its_definition_and_so_does_its_evidence(operations, name):
     verdict = CHECKERS[name].check(operations, Budget())
@@ -354,7 +363,9 @@ def test_a_session_guarantee_agrees_with_its_definition_and_so_does_its_evidence
     assert holds or guarantees(name, verdict.operations) is False
 
 
-@settings(max_examples=600, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(150, 600), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories(overlapping=True) | histories(overlapping=True, differentiated=False))
 def test_what_is_stronger_implies_what_is_weaker(operations):
     found = {
@@ -375,7 +386,9 @@ def test_what_is_stronger_implies_what_is_weaker(operations):
         assert found[weak] != "violated" or found[strong] == "violated", (strong, weak)
 
 
-@settings(max_examples=300, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(
+    max_examples=repeats(75, 300), deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
 @given(histories(differentiated=False))
 def test_doubtful_values_never_lead_to_a_wrong_answer(operations):
     """Whatever each value's reads saw: give every write a value of its own in all ways that fit,

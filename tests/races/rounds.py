@@ -36,8 +36,9 @@ from academy.quizzes.models import (
 from academy.quizzes.schedules import policy
 from tests.quiz_source import VOTES, quiz_of
 from tests.quiz_source import WHICH as WHICH_HOLD
+from tests.tiers import repeats
 
-ROUNDS = 200
+ROUNDS = repeats(80, 200)
 FEWER = 80  # where a round marks more than one attempt, or where every round is a race
 # how many harmless statements a thread may make before it acts: each round has another pair, so
 # that no thread is always first

@@ -11,9 +11,10 @@ from labs.engine.events import GoalEvent
 from labs.models import ChallengePassed, Run
 from labs.runs import progress
 from tests.races.rounds import race
+from tests.tiers import repeats
 
 pytestmark = pytest.mark.django_db(transaction=True)
-ROUNDS = 200
+ROUNDS = repeats(40, 200)
 
 
 @pytest.fixture

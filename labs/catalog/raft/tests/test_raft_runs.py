@@ -11,6 +11,7 @@ from labs.engine.commands import Command
 from labs.engine.events import CheckEvent, FaultEvent, NoteEvent, OperationEvent
 from labs.engine.process import UP
 from labs.engine.simulation import Simulation
+from tests.tiers import repeats
 
 
 def play(until_us, log=(), parameters=None, seed=7):
@@ -50,7 +51,7 @@ def test_the_leader_crash_scenario_shows_a_second_leader_of_a_higher_term():
     assert second.node != first.node
 
 
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", range(repeats(5, 20)))
 def test_a_stopped_leader_is_replaced_and_writes_go_on(seed):
     _, events = play(6_000_000, [(2_000_000, "crash", {"node": "leader"})], seed=seed)
     assert violations(events) == []

@@ -17,8 +17,9 @@ from labs.engine.dice import Dice, seed_of
 from labs.engine.events import NoteEvent
 from labs.engine.process import UP
 from labs.engine.testing import play
+from tests.tiers import repeats
 
-SEEDS = 300
+SEEDS = repeats(50, 300)
 CHUNK = 25
 HEALED_US = 6_000_000
 DRIFT_PERCENT_MAX = 4  # of each clock: two of them drift apart by less than DRIFT_BOUND_PERCENT
