@@ -246,7 +246,7 @@ CELERY_WORKER_MAX_MEMORY_PER_CHILD = 400_000  # KiB
 # On macOS each process of a worker imports the site anew. Celery would kill it after 4 s.
 CELERY_WORKER_PROC_ALIVE_TIMEOUT = 90
 CELERY_WORKER_HIJACK_ROOT_LOGGER = False
-# players before a queue forms; 0: as many as the cores of the workers allow (docs/stream.md)
+# players before a queue forms; 0: as many as the measured load allows (docs/stream.md)
 LIVE_SEATS = env.int("LIVE_SEATS", 0)
 
 # --- Monitoring (docs/monitoring.md) ---

@@ -40,6 +40,7 @@ from labs.live.stream import Cursor
 from labs.live.threads import in_a_thread
 from labs.models import Run
 from labs.runs.rights import Rights, held, rights
+from labs.runs.versions import CODE_GONE
 
 log = logging.getLogger(__name__)
 
@@ -61,7 +62,6 @@ RESTART = 1012
 # Redis is away, or too much was asked for
 TROUBLE = (RedisError, OperationalError, OSError, runs.Refused)
 DELETED = "This run was deleted."
-OUTDATED = "This run was made with an older version of the lab, whose code is no longer here."
 
 
 class RunConsumer(AsyncWebsocketConsumer):
@@ -99,6 +99,9 @@ class RunConsumer(AsyncWebsocketConsumer):
         elif not await self._may_view(self.run):
             await self.close(DENIED)
         else:
+            self.has_code = runs.is_current(self.run) or bool(
+                await in_a_thread(partial(runs.code_of, self.run))
+            )
             self.demand = Demand(
                 self.run,
                 tell=lambda frame: self._beside(self._say(frame)),
@@ -261,8 +264,8 @@ class RunConsumer(AsyncWebsocketConsumer):
     async def _need(self, frame: Need) -> None:
         assert self.run is not None and self.player is not None
         player, self.speed = self.player, frame.speed
-        if not runs.is_current(self.run):
-            await self._gone(OUTDATED)
+        if not self.has_code:
+            await self._gone(CODE_GONE)
             return
         ready_us = player.frontier_us if player.top.revision >= self.revision else 0
         has_us = max(player.frontier_us, player.cursor.index * limits.CHUNK_US)
@@ -280,6 +283,7 @@ class RunConsumer(AsyncWebsocketConsumer):
             ready_us=ready_us,
             at_us=at_us,
             speed=self.speed,
+            owner=self.demand.ticket.owner,
             rewinds=rewinds,
         )
         await self.demand.ask(request)
@@ -293,7 +297,7 @@ class RunConsumer(AsyncWebsocketConsumer):
         assert self.run is not None
         if not runs.exists(self.run_id):
             return DELETED
-        return "" if runs.is_current(self.run) else OUTDATED
+        return "" if self.has_code else CODE_GONE
 
     async def _gone(self, over: str) -> None:
         """The last word to a page whose run is over."""

@@ -223,3 +223,19 @@ class Poster(models.Model):
 
     def __str__(self) -> str:
         return f"{self.lab} {self.key[:8]}"
+
+
+class LabArchive(models.Model):
+    """The code of the site's own labs in one version each; see `labs.runs.versions`."""
+
+    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
+    engine_version = models.PositiveIntegerField()
+    labs = models.JSONField(help_text="The version of each lab, by its slug.")
+    data = models.BinaryField()
+    created_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"{self.labs} on engine {self.engine_version}"

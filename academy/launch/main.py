@@ -1,5 +1,5 @@
-"""From the command line to one of: up, test, bench, drill, maelstrom, environment, remove, a
-Django command.
+"""From the command line to one of: up, test, bench, drill, maelstrom, replay, environment,
+remove, a Django command.
 """
 
 import os
@@ -20,6 +20,7 @@ OWN = {
     "drill": "end parts of a throw-away site while a class works, and report what was lost",
     "bench": "measure a throw-away site under load",
     "maelstrom": "test your own program, which speaks Maelstrom's protocol, as a cluster",
+    "replay": "play an exported run of any release, without a site",
     "remove": "list what the site keeps on this machine; with --yes, delete it",
 }
 DATA = "where the site keeps its data"
@@ -38,7 +39,7 @@ def main(argv: list[str]) -> int:
     try:
         argv = [*argv[:1], *take_data(argv[1:])]
         settle_own_folders()
-        if argv[1:2] != ["maelstrom"]:  # it runs the user's program, and needs no site
+        if argv[1:2] not in (["maelstrom"], ["replay"]):  # they use the user's files, and no site
             work_as_owner(data_directory())
     except LaunchError as error:
         complain(f"{COMMAND}: {error}")
@@ -72,6 +73,10 @@ def main(argv: list[str]) -> int:
             from labs.sandbox.maelstrom import main as maelstrom
 
             return maelstrom.main(rest, f"{COMMAND} maelstrom")
+        if name == "replay":
+            from labs.releases import replay
+
+            return replay.main(rest, f"{COMMAND} replay")
         if name == "remove":
             from academy.launch import removal
 

@@ -89,28 +89,12 @@ def script_of(
     return sorted(script, key=lambda entry: entry[0])
 
 
-def parse(argv: list[str]) -> argparse.Namespace:
-    parser = argparse.ArgumentParser(
-        prog="python -m labs.catalog", description="Run a lab and print what happens."
-    )
-    parser.add_argument("lab", nargs="?", help="slug of the lab: " + ", ".join(slugs()))
-    parser.add_argument("--list", action="store_true", help="print the catalogue as JSON")
-    parser.add_argument("--seed", type=int, help="seed (default: the scenario's)")
-    parser.add_argument("--scenario", help="a named start (default: the first)")
+def add_output_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--until",
         type=seconds,
         default=seconds("20s"),
         help="virtual time, as 20s or 300ms (default 20s)",
-    )
-    parser.add_argument(
-        "--param", action="append", default=[], metavar="NAME=VALUE", help="set a parameter"
-    )
-    parser.add_argument(
-        "--script", type=Path, metavar="FILE", help="commands as JSON, after the scenario's own"
-    )
-    parser.add_argument(
-        "--dump", type=Path, metavar="FILE", help="write the run as it is at the end to a file"
     )
     form = parser.add_mutually_exclusive_group()
     form.add_argument("--digest", action="store_true", help="print the digest alone")
@@ -120,6 +104,26 @@ def parse(argv: list[str]) -> argparse.Namespace:
         action="store_true",
         help="print the chunks as the browser gets them, one a line",
     )
+
+
+def parse(argv: list[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        prog="python -m labs.catalog", description="Run a lab and print what happens."
+    )
+    parser.add_argument("lab", nargs="?", help="slug of the lab: " + ", ".join(slugs()))
+    parser.add_argument("--list", action="store_true", help="print the catalogue as JSON")
+    parser.add_argument("--seed", type=int, help="seed (default: the scenario's)")
+    parser.add_argument("--scenario", help="a named start (default: the first)")
+    parser.add_argument(
+        "--param", action="append", default=[], metavar="NAME=VALUE", help="set a parameter"
+    )
+    parser.add_argument(
+        "--script", type=Path, metavar="FILE", help="commands as JSON, after the scenario's own"
+    )
+    parser.add_argument(
+        "--dump", type=Path, metavar="FILE", help="write the run as it is at the end to a file"
+    )
+    add_output_options(parser)
     options = parser.parse_args(argv)
     if not options.list and options.lab not in slugs():
         parser.error(f"name a lab, one of: {', '.join(slugs())}")

@@ -27,7 +27,9 @@ from labs.engine.node import Node
 from labs.engine.simulation import Simulation
 from labs.engine.topology import for_browser, wrong_topology
 
-ENGINE_VERSION = 2
+# Raise it when the engine or `labs.parts` compute other events: labs outside the project stand on
+# them, and keep their own version. docs/compatibility.md says what follows.
+ENGINE_VERSION = 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,7 +1,12 @@
 """Who may have runs computed when the workers are full: first come, first served.
 
+- A seat reserves processor time: what the owner's runs cost at their speeds (`costs`), and some
+  for commands. A newcomer is admitted if that fits into the site's `capacity`, and if no jobs were
+  late in the last few seconds.
 - Seats belong to the owner of a run. So a reload, a branch, the next lab and everybody who watches
   one of the owner's runs wait for nothing.
+- A seat grows only into free capacity, and never beyond a share of the site. An owner who asks for
+  far more is limited to what the seat and the free capacity allow, so that nobody else stalls.
 - Nobody who plays loses a seat. It is free a short time after the owner's last socket closed, or
   after some minutes in which nothing was computed.
 - Seats and queue are in Redis, for all web processes. Each process repeats what it knows every
@@ -22,7 +27,8 @@ import redis.asyncio
 from django.conf import settings
 from redis.exceptions import RedisError
 
-from labs.live import capacity, schedule
+from labs.engine import limits
+from labs.live import capacity, costs, schedule
 from labs.live.scripts import NOW, Script
 
 RENEW_SECONDS = 1.0
@@ -30,14 +36,22 @@ GRACE_MS = 15_000  # a seat, and a place in the queue, outlast a reload
 IDLE_SECONDS = 180  # at the slowest speed, a chunk lasts 100 s
 PLAYING_SECONDS = 30  # a run that was not asked for so long is paused, and costs nothing
 STAY_MS = 300_000  # how long a seat is kept, until that was measured
-SEATS_OF_ONE_MAX = 100
-OVERDUE_MAX = 20  # with more late jobs the workers are full, whatever the seats say
+SHARE_OF_ONE_MAX = 0.2
+EXCESS_MAX = 2  # an owner is limited who needs so many times what the seat reserves
+# A command recomputes the chunk that holds it and the player's lead. Seats reserve enough for a
+# class whose students all act within so many seconds.
+TOGETHER_S = 5
+CHUNK_S, LEAD_S = limits.CHUNK_US / 1e6, 2
+OVERDUE_MAX = 8  # with more late jobs the workers are full, whatever the seats say
+LATE_FOR_MS = 3_000
 CALLED_MAX = 10  # from the queue at once
+FIXED_SEAT_MS = 3  # with LIVE_SEATS, a player takes one seat for so much work in each second
 
-_CLAIM = Script(f"""{NOW}{capacity.SEATS}
+_CLAIM = Script(f"""{NOW}{costs.READ}
 local SEEN, SEATS, SINCE = 'admission:seen', 'admission:seats', 'admission:since'
-local QUEUE, TOTALS = 'admission:queue', 'admission:totals'
-local seats = tonumber(ARGV[2]) > 0 and tonumber(ARGV[2]) or seats_of_workers()
+local QUEUE, TOTALS, LATE = 'admission:queue', 'admission:totals', 'admission:late'
+local fixed = tonumber(ARGV[2]) > 0
+local capacity = fixed and ARGV[2] * {FIXED_SEAT_MS} or {capacity.CAPACITY_MS}
 local stay_ms = tonumber(redis.call('HGET', TOTALS, 'stay_ms') or {STAY_MS})
 
 for _, owner in ipairs(redis.call('ZRANGEBYSCORE', SEEN, '-inf', now - ARGV[3])) do
@@ -48,30 +62,49 @@ for _, owner in ipairs(redis.call('ZRANGEBYSCORE', SEEN, '-inf', now - ARGV[3]))
   redis.call('HDEL', SEATS, owner)
   redis.call('HDEL', SINCE, owner)
 end
-local taken, costs, waiting = 0, {{}}, {{}}
+local taken, waiting = 0, {{}}
 for _, held in ipairs(redis.call('HVALS', SEATS)) do taken = taken + held end
 
-local function seats_for(claim)
-  local ms = 0
-  for kind, speed in pairs(claim.speeds) do
-    costs[kind] = costs[kind] or redis.call('HGET', '{capacity.COSTS}', kind) or 0
-    ms = ms + costs[kind] * speed
+-- milliseconds of processor time in each second
+local function need_of(claim)
+  local playing, acting, measured = 0, 0, 0
+  for _, run in ipairs(claim.runs) do
+    local cost, spending = cost_of(run.id, run.kind)
+    playing, measured = playing + cost * run.speed, measured + spending
+    acting = math.max(acting, cost * ({CHUNK_S} + {LEAD_S} * run.speed) / {TOGETHER_S})
   end
-  local exact = {capacity.BASE_SEATS} + ms / {capacity.SEAT_MS}
-  return math.max(1, math.min(math.ceil(exact * 16) / 16, {SEATS_OF_ONE_MAX}))
+  if fixed then return math.max(playing, {FIXED_SEAT_MS}) end
+  return {capacity.OVERHEAD} * math.max(playing + acting, measured)
 end
 
-local called, late = 0, {schedule.OVERDUE} > {OVERDUE_MAX}
+-- a seat as large as it may be
+local function resized(owner, held, need, wanted)
+  local free = math.max(capacity - taken, 0)
+  local size = math.min(wanted, held + free)
+  local is_greedy = need > {EXCESS_MAX} * size and need > held + free
+  if is_greedy and not fixed and redis.call('HLEN', SEATS) > 1 then
+    local limit = (held + free) / {capacity.OVERHEAD}
+    redis.call('SET', 'live:limit:' .. owner, limit, 'PX', {int(3000 * RENEW_SECONDS)})
+  end
+  return size
+end
+
+if {schedule.OVERDUE} > {OVERDUE_MAX} then redis.call('SET', LATE, '', 'PX', {LATE_FOR_MS}) end
+local called, late = 0, redis.call('EXISTS', LATE) == 1
 for _, claim in ipairs(cjson.decode(ARGV[1])) do
-  local owner, wanted = claim.owner, seats_for(claim)
+  local owner, need = claim.owner, need_of(claim)
+  local most = math.max(capacity * {SHARE_OF_ONE_MAX}, {FIXED_SEAT_MS})
+  local wanted = math.min(math.ceil(need * 8) / 8, most)
   local held = tonumber(redis.call('HGET', SEATS, owner))
   redis.call('ZADD', SEEN, now, owner)
-  if not (held or claim.seated) then
+  if held then
+    wanted = resized(owner, held, need, wanted)
+  elseif not claim.seated then
     redis.call('ZADD', QUEUE, 'NX', claim.since, owner)
     local ahead = redis.call('ZRANK', QUEUE, owner)
-    if late or called >= {CALLED_MAX} or taken + ahead * wanted >= seats then
+    if late or called >= {CALLED_MAX} or taken + (ahead + 1) * wanted > capacity then
       local players = math.max(1, redis.call('HLEN', SEATS))
-      local leaving = ahead + 1 + math.max(0, taken - seats) * players / math.max(1, taken)
+      local leaving = ahead + 1 + math.max(0, taken - capacity) * players / math.max(1, taken)
       waiting[owner] = {{ahead + 1, math.floor(math.floor(leaving) * stay_ms / players)}}
     else
       called = called + 1
@@ -84,7 +117,7 @@ for _, claim in ipairs(cjson.decode(ARGV[1])) do
     redis.call('ZREM', QUEUE, owner)
   end
 end
-redis.call('HSET', TOTALS, 'stay_ms', stay_ms, 'seats', seats, 'taken', math.ceil(taken))
+redis.call('HSET', TOTALS, 'stay_ms', stay_ms, 'capacity', capacity, 'taken', taken)
 for _, key in ipairs({{SEEN, SEATS, SINCE, QUEUE, TOTALS}}) do redis.call('EXPIRE', key, 600) end
 return cjson.encode(waiting)
 """)
@@ -95,7 +128,7 @@ class Ticket:
     """What one socket wants of the workers."""
 
     owner: str
-    kind: str  # see `capacity.kind_of`
+    kind: str  # see `costs.kind_of`
     run: str
     tell: Callable[[dict[str, Any]], None]  # sends a frame
     speed: float = 1
@@ -135,7 +168,7 @@ class Admission:
     async def renew(self) -> None:
         long_ago = time.monotonic() - IDLE_SECONDS
         self.tickets -= {one for one in self.tickets if one.seated and one.used_at < long_ago}
-        await self._claim(sorted(self.tickets, key=lambda one: (not one.seated, one.since)))
+        await self._claim(list(self.tickets))
 
     async def _keep_renewing(self) -> None:
         while self.tickets:
@@ -158,13 +191,14 @@ class Admission:
 
 
 def _claims(tickets: Collection[Ticket]) -> list[dict[str, Any]]:
-    """One for each owner. A run counts once, however many sockets watch it."""
+    """One for each owner, those with a seat first. A run counts once, however many watch it."""
     claims: dict[str, dict[str, Any]] = {}
     paused_at, counted = time.monotonic() - PLAYING_SECONDS, set()
-    for one in tickets:
-        first = {"owner": one.owner, "seated": one.seated, "since": one.since, "speeds": {}}
-        speeds = claims.setdefault(one.owner, first)["speeds"]
-        if one.run not in counted and (one.used_at > paused_at or not one.seated):
+    for one in sorted(tickets, key=lambda one: (not one.seated, one.since)):
+        first = {"owner": one.owner, "seated": one.seated, "since": one.since, "runs": []}
+        runs = claims.setdefault(one.owner, first)["runs"]
+        if one.run not in counted:
             counted.add(one.run)
-            speeds[one.kind] = speeds.get(one.kind, 0) + one.speed
+            plays = one.used_at > paused_at or not one.seated
+            runs.append({"id": one.run, "kind": one.kind, "speed": one.speed if plays else 0})
     return list(claims.values())

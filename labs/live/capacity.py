@@ -1,98 +1,153 @@
-"""How many players the workers can serve, counted in seats.
+"""How much processor time the site has for live runs, in milliseconds per second.
 
-Each worker announces its machine and what its labs cost. A machine gives seats for each core that
-a worker can use. A player takes one seat, or more if the lab is expensive at its speed.
+Every second, each worker process reports its cores, how busy they are, and how much of that was
+its own work. What is left after the load of other programs is the site's capacity. It is measured
+in time and not in players, so a slower machine admits fewer players without any setting.
 """
 
 from __future__ import annotations
 
+import math
 import os
 import socket
 import time
+from collections import Counter, defaultdict
+from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
+from statistics import fmean
 
 import msgspec
+import psutil
 
-from labs.live.scripts import NOW, Script
-from labs.models import Run
-from labs.runs.spec import Played
+from labs.live.scripts import NOW, Script, command
 
-SEATS_PER_CORE = 250
-# A player takes a part of a seat for commands and for the way to the browser, and a seat for so
-# many milliseconds of the engine in each second. Both are from `manage.py bench stream --together`.
-BASE_SEATS, SEAT_MS = 0.6, 1.6
-WORKERS, COSTS = "live:workers", "live:costs"
+# The site's processor time for each second that a worker computes. The rest goes to the web
+# processes, Redis and PostgreSQL (`cores_used` of `manage.py bench stream`).
+OVERHEAD = 1.6
+UTILISATION_MAX = 0.8  # closer to full, queueing delay rises steeply
+SHARE_MIN = 0.3  # of a machine that other programs fill: the kernel still gives workers their turn
+SMOOTHING_SECONDS = 3
 SILENT_MS = 15_000  # a worker that is started again within this time is not missed
-KEEP_MS = 24 * 3600 * 1000
-AVERAGE_US = 200_000_000  # a cost is the mean over about so much virtual time
+REPORTS, CAPACITY = "live:reports", "live:capacity"
+CPU_MAX = Path("/sys/fs/cgroup/cpu.max")
 
-# Lua: the seats of all machines. Without any worker, those of one core.
-SEATS = f"""
-local function seats_of_workers()
-  local used, cores = {{}}, 0
-  for _, worker in ipairs(redis.call('ZRANGEBYSCORE', '{WORKERS}', now - {SILENT_MS}, '+inf')) do
-    local machine, most = string.match(worker, '^(%S+) (%d+)')
-    used[machine] = (used[machine] or 0) + 1
-    if used[machine] <= tonumber(most) then cores = cores + 1 end
+# Lua. Without any worker, the capacity is that of one core.
+CAPACITY_MS = f"tonumber(redis.call('GET', '{CAPACITY}') or {1000 * UTILISATION_MAX})"
+
+_RECENT = f"""{NOW}
+local function recent()
+  local all, kept = redis.call('HGETALL', '{REPORTS}'), {{}}
+  for at = 1, #all, 2 do
+    local at_ms, report = string.match(all[at + 1], '^(%d+) (.*)')
+    if now - at_ms > {SILENT_MS} then redis.call('HDEL', '{REPORTS}', all[at])
+    else table.insert(kept, report) end
   end
-  return math.max(cores, 1) * {SEATS_PER_CORE}
+  return '[' .. table.concat(kept, ',') .. ']'
 end
 """
-
-_ANNOUNCE = Script(f"""{NOW}
-for kind, spent in pairs(cjson.decode(ARGV[2])) do
-  local cost = spent[1] * 1e9 / spent[2]
-  local before = redis.call('HGET', '{COSTS}', kind) or cost
-  redis.call('HSET', '{COSTS}', kind,
-    before + (cost - before) * math.min(1, spent[2] / {AVERAGE_US}))
-end
-redis.call('PEXPIRE', '{COSTS}', {KEEP_MS})
-local new = redis.call('ZADD', '{WORKERS}', now, ARGV[1])
-redis.call('ZREMRANGEBYSCORE', '{WORKERS}', '-inf', now - {SILENT_MS})
-redis.call('PEXPIRE', '{WORKERS}', {KEEP_MS})
-return 1 - new
+_READ = Script(f"{_RECENT} return recent()")
+_REPORT = Script(f"""{_RECENT}
+local new = redis.call('HSET', '{REPORTS}', ARGV[1], string.format('%d ', now) .. ARGV[2])
+redis.call('PEXPIRE', '{REPORTS}', {SILENT_MS})
+return {{1 - new, recent()}}
 """)
-_ANNOUNCED = Script(
-    f"{NOW} return redis.call('ZRANGEBYSCORE', '{WORKERS}', now - {SILENT_MS}, '+inf')"
-)
 
 
-def kind_of(run: Run) -> str:
-    """Runs of one kind cost about the same."""
-    return f"{run.lab} {run.scenario}"
+class Report(msgspec.Struct, frozen=True, kw_only=True):
+    """Of one worker process. Loads are in cores."""
+
+    worker: str
+    machine: str  # containers have host names of their own, but share the kernel
+    cores: int  # that the process may run on
+    container: str
+    quota: float  # of its container
+    busy: float = 0  # all load on these cores
+    own: float = 0  # this process's work on runs
 
 
-class Costs(dict[str, tuple[float, int]]):
-    """For each kind of run: processor seconds, and the virtual microseconds computed in them."""
-
-    def of(self, run: Run, made: Played) -> Played:
-        """The same chunks, counted."""
-        kind, began = kind_of(run), time.thread_time()
-        for chunk, events in made:
-            seconds, computed_us = self.get(kind, (0, 0))
-            seconds += time.thread_time() - began
-            self[kind] = seconds, computed_us + chunk.to_us - chunk.from_us
-            yield chunk, events
-            began = time.thread_time()
+_decode = msgspec.json.Decoder(list[Report]).decode
 
 
-def announce(worker: str, costs: Costs) -> bool:
-    """Tells Redis of a worker and empties `costs`. False if Redis did not know the worker."""
-    known = _ANNOUNCE(args=[f"{machine()} {worker}", msgspec.json.encode(costs)])
-    costs.clear()
+def capacity_ms(reports: Sequence[Report]) -> float:
+    machines: dict[tuple[str, int], list[Report]] = defaultdict(list)
+    for one in reports:
+        machines[one.machine, one.cores].append(one)
+    return 1000 * UTILISATION_MAX * sum(map(_usable_cores, machines.values()))
+
+
+def _usable_cores(reports: Sequence[Report]) -> float:
+    """Of one machine. A process uses one core at most, and a container its quota."""
+    cores = reports[0].cores
+    containers = Counter((one.container, one.quota) for one in reports)
+    for_workers = sum(min(quota, processes) for (_, quota), processes in containers.items())
+    foreign = fmean(one.busy for one in reports) - OVERHEAD * sum(one.own for one in reports)
+    return min(OVERHEAD * for_workers, max(cores - max(foreign, 0), SHARE_MIN * cores))
+
+
+class Meter:
+    """Measures the load for a worker process."""
+
+    def __init__(self) -> None:
+        self.at, self.busy_s = time.monotonic(), _busy_seconds()
+        self.busy = self.own = 0.0
+
+    def report(self, worker: str, own_seconds: float) -> Report:
+        """`own_seconds` were spent on runs since the last report."""
+        now, busy_s = time.monotonic(), _busy_seconds()
+        passed = max(now - self.at, 1e-3)
+        weight = 1 - math.exp(-passed / SMOOTHING_SECONDS)
+        self.busy += weight * ((busy_s - self.busy_s) / passed - self.busy)
+        self.own += weight * (own_seconds / passed - self.own)
+        self.at, self.busy_s = now, busy_s
+        return Report(
+            worker=worker,
+            machine=_machine(),
+            cores=len(_cores()),
+            container=socket.gethostname(),
+            quota=_quota(),
+            busy=self.busy,
+            own=self.own,
+        )
+
+
+def announce(report: Report) -> bool:
+    """Tells Redis of a worker, and of the capacity of all. False if Redis did not know it."""
+    known, reports = _REPORT(args=[report.worker, msgspec.json.encode(report)])
+    command("SET", CAPACITY, capacity_ms(_decode(reports)), "PX", SILENT_MS)
     return bool(known)
 
 
 def announced() -> list[str]:
-    """The machine and name of each worker that announced itself within `SILENT_MS`."""
-    return [name.decode() for name in _ANNOUNCED()]
+    """The name of each worker that announced itself within `SILENT_MS`."""
+    return [one.worker for one in _decode(_READ())]
+
+
+def _busy_seconds() -> float:
+    """Of the cores that this process may use. Time that a hypervisor withheld counts as busy, and
+    that of programs with a lower priority does not.
+    """
+    every = psutil.cpu_times(percpu=True)
+    fields = ("user", "system", "irq", "softirq", "steal")
+    usable = [every[core] for core in _cores() if core < len(every)]
+    return float(sum(getattr(times, field, 0) for times in usable for field in fields))
+
+
+def _cores() -> Sequence[int]:
+    if hasattr(os, "sched_getaffinity"):
+        return list(os.sched_getaffinity(0))
+    return range(os.cpu_count() or 1)
+
+
+def _quota() -> float:
+    try:
+        allowed, period = CPU_MAX.read_text().split()
+        return int(allowed) / int(period)
+    except (OSError, ValueError):  # no control group, or "max"
+        return len(_cores())
 
 
 @cache
-def machine() -> str:
-    """Its name and its cores. Containers have host names of their own, but share the kernel."""
+def _machine() -> str:
     boot = Path("/proc/sys/kernel/random/boot_id")
-    name = boot.read_text().strip() if boot.exists() else socket.gethostname()
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return f"{name} {cores or 1}"
+    return boot.read_text().strip() if boot.exists() else socket.gethostname()

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-from labs.live import capacity, processes, quotas, schedule, telemetry
+from labs.live import costs, processes, quotas, schedule, telemetry
 from labs.live.admission import Admission, Ticket
 from labs.live.batches import Batch
 from labs.live.hub import hub
@@ -35,7 +35,7 @@ class Demand:
     ) -> None:
         self.run, self.deleted, self.to_sandbox = run, deleted, to_sandbox
         self.shared = _shared(asyncio.get_running_loop())
-        self.ticket = Ticket(str(run.owner_id), capacity.kind_of(run), run.pk.hex, tell)
+        self.ticket = Ticket(str(run.owner_id), costs.kind_of(run), run.pk.hex, tell)
         self.live_until = 0.0  # until when this run is known to be played
 
     async def admitted(self) -> bool:
@@ -52,7 +52,7 @@ class Demand:
         self.ticket.speed = request.speed
         if not await self.admitted():
             return
-        if self.run.host == Run.Host.PROCESSES:
+        if processes.host_of(self.run) == Run.Host.PROCESSES:
             await in_a_thread(partial(self._ask_sandbox, request))
         elif request.ready_us <= request.at_us:  # the player waits
             await self.shared.requests.flush(request)

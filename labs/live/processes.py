@@ -37,6 +37,12 @@ def why_not(slug: str) -> str:
     return "" if status else f"Real processes need the sandbox. {status.reason}"
 
 
+def host_of(run: Run) -> str:
+    """Jails have only the installed labs. An older run is simulated, with the same events."""
+    is_simulated = run.host == Run.Host.PROCESSES and not (run.recorded or runs.is_current(run))
+    return Run.Host.SIMULATOR if is_simulated else run.host
+
+
 def check_ready(run: Run) -> None:
     """Raises Refused if no sandbox worker can go on with the run now."""
     if why := why_not(run.lab) or cache.get(_trouble_key(run)):

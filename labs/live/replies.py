@@ -8,6 +8,7 @@ from typing import Any
 from labs import runs
 from labs.engine import limits
 from labs.engine.events import SCHEMA_VERSION
+from labs.live import processes
 from labs.models import Run
 from labs.runs.rights import Rights
 
@@ -21,7 +22,7 @@ def welcome(run: Run, may: Rights, ahead_us_max: int) -> dict[str, Any]:
         "run": str(run.pk),
         "lab": run.lab,
         "lab_version": run.lab_version,
-        "host": run.host,
+        "host": processes.host_of(run),
         "recorded": run.recorded,
         "seed": run.seed,
         "parameters": run.parameters,
@@ -32,7 +33,7 @@ def welcome(run: Run, may: Rights, ahead_us_max: int) -> dict[str, Any]:
             for one in runs.log_of(run)
         ],
         "verdicts": [],
-        "rights": {"act": may.act and runs.is_current(run)},
+        "rights": {"act": may.act and runs.code_of(run) is not None},
         "limits": {"until_us_max": limits.RUN_US_MAX, "ahead_us_max": ahead_us_max},
     }
 

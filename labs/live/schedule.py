@@ -46,6 +46,7 @@ class Request(msgspec.Struct, frozen=True, kw_only=True):
     ready_us: int  # the player can play up to here
     at_us: int  # its playhead
     speed: float = 1
+    owner: str = ""
     rewinds: bool = False  # after a command: no worker has this moment in memory
 
 
@@ -72,6 +73,9 @@ local function key_of(run, revision) return 'run:' .. run .. ':job:' .. revision
 local function home_key(run) return 'run:' .. run .. ':home' end
 
 local function enqueue(key, job)
+  if redis.call('EXISTS', 'live:resting:' .. job.owner) == 1 then  -- its player asks again
+    return redis.call('DEL', key)
+  end
   local needed = job.asked_ms + (job.ready_us - job.at_us) / job.speed / 1000
   local due = math.max(now, math.min(needed - {DELIVERY_MS}, now + {PATIENCE_MS}))
   job.due = math.floor(math.min(due, job.due or due))

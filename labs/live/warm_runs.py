@@ -35,6 +35,7 @@ class WarmRun:
     )
     marks: dict[int, tuple[int, bytes]] = field(default_factory=dict)
     used_at: float = 0
+    computed_us: int = 0  # virtual time, also what was computed more than once
 
     def drop_engine(self) -> None:
         """Without its reference cycles it is freed at once, and the collector has no work."""

@@ -14,13 +14,10 @@ from contextlib import nullcontext
 
 from isal import isal_zlib
 
-from labs import runs
+from labs import releases, runs
 from labs.engine import limits
 from labs.engine.chunks import Run as EngineRun
-from labs.engine.dump import dump, load
-from labs.engine.simulation import Simulation
 from labs.live import checkpoints, lease, processes, stream, telemetry, timeline_marks
-from labs.live.capacity import Costs
 from labs.live.checkpoints import Checkpoint, Place, fits_log
 from labs.live.lease import Standing
 from labs.live.stream import Cursor
@@ -63,7 +60,7 @@ def simulate(
 def read(run_id: uuid.UUID) -> WarmRun | None:
     """The run and its log; None if it cannot be computed."""
     run, _ = command_log.head(run_id)
-    return read_on(WarmRun(run, [])) if run is not None and runs.is_current(run) else None
+    return read_on(WarmRun(run, [])) if run is not None and runs.code_of(run) else None
 
 
 def read_on(warm: WarmRun) -> WarmRun:
@@ -85,7 +82,6 @@ def append(
     asked_from: Cursor,
     seconds: float,
     cluster: Cluster | None = None,
-    costs: Costs | None = None,
 ) -> int:
     """One slice. Each chunk is simulated, searched for marks and progress, published, and followed
     by a checkpoint. Returns how far the run is computed; 0 if another worker came between.
@@ -101,8 +97,8 @@ def append(
     taken: list[Checkpoint] = []
     passed: dict[int, tuple[int, bytes]] = {}  # marks of chunks on the way, which the stream has
     appended_us, overtaken = 0, False
-    made = played(engine, log, standing.wanted_us)
-    for chunk, events in unbroken(made if costs is None else costs.of(run, made), rewind_us):
+    for chunk, events in unbroken(played(engine, log, standing.wanted_us), rewind_us):
+        warm.computed_us += chunk.to_us - chunk.from_us
         marks = timeline_marks.encoded(events, engine.simulation.lab)
         if chunk.index <= base.index and chunk.to_us <= rewind_us:
             warm.marks[chunk.index] = passed[chunk.index] = base.revision, marks
@@ -151,7 +147,7 @@ def take(warm: WarmRun, engine: EngineRun, taken: list[Checkpoint]) -> None:
     place = place_of(engine)
     if taken and taken[-1].place == place:
         return
-    dumped = dump(engine)
+    dumped = releases.module(engine.simulation.lab, "engine.dump").dump(engine)
     taken.append(Checkpoint(place, isal_zlib.compress(dumped, 1)))
     warm.saved.append(taken[-1])
     warm.size_bytes = len(dumped)
@@ -190,8 +186,11 @@ def resume(warm: WarmRun, places: list[Place], index_max: float, rewind_us: floa
             return warm.engine
         if deflated := own.get(place) or checkpoints.deflated_at(run.pk, place):
             warm.drop_engine()
-            warm.engine = load(runs.lab_of(run), isal_zlib.decompress(deflated))
-            return warm.engine
+            lab = runs.lab_of(run)
+            load = releases.module(lab, "engine.dump").load
+            loaded: EngineRun = load(lab, isal_zlib.decompress(deflated))
+            warm.engine = loaded
+            return loaded
     warm.drop_engine()
-    warm.engine = EngineRun(Simulation(runs.lab_of(run), run.parameters, run.seed))
+    warm.engine = releases.begin(runs.lab_of(run), run.parameters, run.seed)
     return warm.engine

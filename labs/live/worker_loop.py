@@ -21,6 +21,7 @@ from django.conf import settings
 from redis.exceptions import RedisError
 
 from labs.live import capacity, schedule, scripts, worker
+from labs.live.costs import Costs
 from labs.live.schedule import Job
 from labs.live.warm_runs import WarmRuns
 
@@ -69,7 +70,7 @@ class Loop:
     def __init__(self) -> None:
         self.name = secrets.token_hex(6)
         self.warm_runs = WarmRuns()
-        self.costs = capacity.Costs()
+        self.costs, self.meter = Costs(), capacity.Meter()
         self.announce_at = 0.0
         self.reached_us: dict[Job, int] = {}  # for the jobs that it holds
 
@@ -100,7 +101,7 @@ class Loop:
         """
         if time.monotonic() >= self.announce_at:
             self.warm_runs.trim()
-            if not capacity.announce(self.name, self.costs):
+            if not capacity.announce(self.meter.report(self.name, self.costs.charge())):
                 self.warm_runs.restore()
             self.announce_at = time.monotonic() + ANNOUNCE_SECONDS
         jobs = schedule.take(self.name, self.reached_us.items())
@@ -134,6 +135,8 @@ class Loop:
             warm = worker.read_on(warm)
         if warm is None or warm.run.revision < newest:  # deleted, or replaced by an older backup
             return worker.ALL_US
-        reached_us = worker.append(warm, standing, job.cursor, TURN_SECONDS, costs=self.costs)
+        began, before_us = time.thread_time(), warm.computed_us
+        reached_us = worker.append(warm, standing, job.cursor, TURN_SECONDS)
+        self.costs.add(warm.run, time.thread_time() - began, warm.computed_us - before_us)
         self.warm_runs.put(warm)
         return reached_us

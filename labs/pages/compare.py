@@ -29,7 +29,7 @@ def viewable(request: HttpRequest, run_id: uuid.UUID) -> Run:
     business.
     """
     run = get_object_or_404(Run.objects.select_related("parent"), pk=run_id)
-    if not rights(request.user, run).view or not known_labs.has(run.lab):
+    if not rights(request.user, run).view or not known_labs.can_show(run):
         raise Http404("This run does not exist, or it is not yours.")
     return run
 
@@ -59,7 +59,7 @@ def start_pair(request: HttpRequest, slug: str) -> HttpResponse:
 def side_by_side(request: HttpRequest, a: uuid.UUID, b: uuid.UUID) -> HttpResponse:
     """Two players under one clock. Runs of two different labs have nothing to be compared by."""
     pair = [viewable(request, a), viewable(request, b)]
-    titles = [known_labs.find(run.lab).title for run in pair]
+    titles = [(runs.code_of(run) or known_labs.find(run.lab)).title for run in pair]
     recorded = any(run.recorded for run in pair)
     if recorded or pair[0].lab != pair[1].lab:
         return render(

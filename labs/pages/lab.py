@@ -16,12 +16,13 @@ from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import condition, require_GET, require_POST
 
 from labs import catalog, runs
+from labs.engine.definition import Lab
 from labs.models import Run
 from labs.pages import hosts
 from labs.pages import source as sources
 from labs.pages.json_api import body_of, json_door
 from labs.pages.player import player_context
-from labs.runs import known_labs
+from labs.runs import known_labs, versions
 from labs.runs.rights import rights
 
 
@@ -48,8 +49,21 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
     return render(request, "labs/lab.html", {"player": player, **player})
 
 
-def _etag(request: HttpRequest, slug: str) -> str | None:
-    return sources.etag(slug) if known_labs.is_computable(slug) else None
+def _lab_to_read(request: HttpRequest, slug: str) -> Lab:
+    """The installed lab, or the `version` and `engine` that the address names."""
+    found = known_labs.find(slug) if known_labs.has(slug) else None
+    if "version" in request.GET:
+        try:
+            found = versions.find(slug, int(request.GET["version"]), int(request.GET["engine"]))
+        except (ValueError, KeyError):
+            found = None
+    if found is None or not known_labs.has_own_nodes(found):
+        raise Http404("There is no such lab.")
+    return found
+
+
+def _etag(request: HttpRequest, slug: str) -> str:
+    return sources.etag_of(_lab_to_read(request, slug))
 
 
 @require_GET
@@ -58,9 +72,8 @@ def _etag(request: HttpRequest, slug: str) -> str | None:
 @condition(etag_func=_etag)
 def source(request: HttpRequest, slug: str) -> JsonResponse:
     """The code that runs in a lab's nodes. Public, as the lab is."""
-    if not known_labs.is_computable(slug):
-        raise Http404("There is no such lab.")
-    return JsonResponse(sources.source(slug), json_dumps_params={"separators": (",", ":")})
+    told = sources.source_of(_lab_to_read(request, slug))
+    return JsonResponse(told, json_dumps_params={"separators": (",", ":")})
 
 
 @require_GET
@@ -101,7 +114,7 @@ def run(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
     """
     found = get_object_or_404(Run.objects.select_related("owner"), pk=run_id)
     may = rights(request.user, found)
-    if not may.view or not known_labs.has(found.lab):
+    if not may.view or not known_labs.can_show(found):
         raise Http404("This run does not exist, or it is not yours.")
     player = player_context(
         request.user, found.lab, found.scenario, place=found.place, name=found.lab, run=found

@@ -35,7 +35,7 @@ def panels_of(lab: Lab) -> list[dict[str, Any]]:
             (
                 "source",
                 "Source",
-                known_labs.is_computable(lab.slug) or not known_labs.has(lab.slug),
+                known_labs.has_own_nodes(lab) or not known_labs.has(lab.slug),
             ),
         )
         if wanted and name not in declared

@@ -10,11 +10,14 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
-from labs import catalog, runs
+from labs import catalog, releases, runs
 from labs.engine.definition import Lab
 from labs.models import Run
 from labs.pages.brief import brief_html
 from labs.pages.panels import panel_modules, panel_sheets, panels_of
+
+# What the player expects of a lab, and the labs of the first release do not say.
+LATER_FIELDS: dict[str, Any] = {"story": [], "outcomes": [], "labels": {}}
 
 
 def player_context(
@@ -33,8 +36,12 @@ def player_context(
 
     Raises runs.Refused for a lab that does not exist.
     """
-    recorded, listed = bool(run and run.recorded), slug in catalog.slugs()
-    lab, chosen, settings = runs.resolve(slug, scenario, parameters, recorded=recorded)
+    recorded, older = bool(run and run.recorded), bool(run and not runs.is_current(run))
+    listed = slug in catalog.slugs() and not older
+    if run and older and (version := runs.code_of(run)):
+        lab, chosen, settings = runs.resolve_in(version, scenario, parameters)
+    else:
+        lab, chosen, settings = runs.resolve(slug, scenario, parameters, recorded=recorded)
     left = None if run or fresh else runs.latest(user, place, slug)
     if left:
         chosen = lab.scenario(left.scenario)  # what the page says is said of the run it shows
@@ -60,12 +67,18 @@ def player_context(
         "name": name or slug,
         "create_url": reverse("labs:create_run", args=[slug]),
         "beginning_url": _beginning_url(slug, chosen.name, parameters),
-        "source_url": reverse("labs:source", args=[slug]),
+        "source_url": _source_url(lab, older),
         "hosts_url": reverse("labs:hosts", args=[slug]) if listed else "",
         "listed": listed,
+        "older": older,
         "ws_path": "/ws/runs/",
         "run_url": "/runs/",
     }
+
+
+def _source_url(lab: Lab, older: bool) -> str:
+    version = f"?version={lab.version}&engine={releases.engine_version_of(lab)}"
+    return reverse("labs:source", args=[lab.slug]) + (version if older else "")
 
 
 def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | None) -> str:
@@ -75,7 +88,7 @@ def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | Non
 
 @cache
 def _lab_json(lab: Lab) -> str:
-    return _for_script(json.dumps({**lab.info(), "panels": panels_of(lab)}))
+    return _for_script(json.dumps({**LATER_FIELDS, **lab.info(), "panels": panels_of(lab)}))
 
 
 def _for_script(text: str) -> str:

@@ -68,9 +68,8 @@ def run_list(request: HttpRequest) -> HttpResponse:
 
 def titles(run: Run) -> tuple[str, str]:
     """What the lab and the scenario of a run are called; the lab may be gone."""
-    if not known_labs.has(run.lab):
-        return run.lab, run.scenario
-    return known_labs.find(run.lab).title, lineage.subject(run)
+    lab = known_labs.find(run.lab) if known_labs.has(run.lab) else runs.code_of(run)
+    return lab.title if lab else run.lab, lineage.subject(run)
 
 
 @login_required
@@ -189,7 +188,7 @@ def shared(request: HttpRequest, key: str) -> HttpResponse:
     run = get_object_or_404(Run.objects.select_related("parent"), share_key=key)
     if why := kept_back(run):
         raise Http404(why)
-    if not known_labs.has(run.lab):
+    if not known_labs.can_show(run):
         raise Http404("The lab of this run is no longer here.")
     player = player_context(
         request.user, run.lab, run.scenario, place=f"shared:{key}", name=run.lab, run=run

@@ -32,12 +32,11 @@ from pygments.token import (
     _TokenType,
 )
 
-from labs import catalog, parts
+from labs import releases
 from labs.engine.definition import Lab
 from labs.engine.node import Node
 from labs.runs import known_labs
 
-PARTS = f"{parts.__name__}."
 # Token of the lexer -> the letter the style sheet knows; the first that fits. The rest is plain
 # text.
 LETTERS: tuple[tuple[_TokenType, str], ...] = (
@@ -58,22 +57,26 @@ LETTERS: tuple[tuple[_TokenType, str], ...] = (
 Spot = dict[str, Any]
 
 
-@cache
 def source(slug: str) -> dict[str, Any]:
     """Files and handlers of a lab, as JSON-able data. Raises KeyError for an unknown lab."""
-    lab = known_labs.find(slug)
-    if bug := known_labs.bug_of(slug):  # the node alone: its folder also has the solution
+    return source_of(known_labs.find(slug))
+
+
+@cache
+def source_of(lab: Lab) -> dict[str, Any]:
+    """The same of a lab in any version."""
+    slug, package = lab.slug, releases.package_of(lab)
+    if bug := known_labs.bug_of(lab):  # the node alone: its folder also has the solution
         files = [{"name": "node.py", "lines": _lines(bug.source.text)}]
         return {"lab": slug, "version": lab.version, "files": files, "handlers": {}, "classes": {}}
     nodes = _nodes(lab)
     keys = _class_keys(nodes)
-    paths = [*_paths(slug, keys), *_parts(keys)]
+    paths = [*_paths(lab, keys), *_parts(keys, f"{package}.parts.")]
     classes: dict[str, list[str]] = {}  # a node can be of another class in another scenario
     for id, key in dict.fromkeys((id, keys[kind]) for id, kind in nodes):
         classes.setdefault(id, []).append(key)
-    files = [
-        {"name": path.name, "lines": _lines(path.read_text(encoding="utf-8"))} for path in paths
-    ]
+    texts = [(path.name, path.read_text(encoding="utf-8")) for path in paths]
+    files = [{"name": name, "lines": _lines(text.replace(package, "labs"))} for name, text in texts]
     return {
         "lab": slug,
         "version": lab.version,
@@ -84,11 +87,11 @@ def source(slug: str) -> dict[str, Any]:
 
 
 @cache
-def etag(slug: str) -> str:
+def etag_of(lab: Lab) -> str:
     """Another one for another version of the lab, and for any other text."""
-    told = source(slug)
+    told = source_of(lab)
     digest = hashlib.sha256(repr(told).encode()).hexdigest()[:16]
-    return f'"{slug}-{told["version"]}-{digest}"'
+    return f'"{lab.slug}-{told["version"]}-{digest}"'
 
 
 def _nodes(lab: Lab) -> list[tuple[str, type[Node]]]:
@@ -108,28 +111,29 @@ def _class_keys(nodes: list[tuple[str, type[Node]]]) -> dict[type[Node], str]:
     return keys
 
 
-def _paths(slug: str, classes: Iterable[type[Node]]) -> list[Path]:
+def _paths(lab: Lab, classes: Iterable[type[Node]]) -> list[Path]:
     """The folder's own modules: those the servers' class is made of first, from the class down,
     then the others by name.
     """
-    folder = catalog.folder(slug)
+    folder = known_labs.folder_of(lab)
+    assert folder is not None
     beside = sorted(path for path in folder.glob("*.py") if path.name != "__init__.py")
     classes_at = [_path_of(part) for node in classes for part in node.__mro__]
     first = [path for path in dict.fromkeys(classes_at) if path in beside]
     return [*first, *(path for path in beside if path not in first)]
 
 
-def _parts(classes: Iterable[type[Node]]) -> list[Path]:
+def _parts(classes: Iterable[type[Node]], prefix: str) -> list[Path]:
     """The modules of `labs.parts` that the lab's nodes are made of, then those that these use."""
     modules = {part.__module__: None for kind in classes for part in kind.__mro__}
     used = {
         getattr(value, "__module__", None) or getattr(value, "__name__", "")
         for module in modules
-        if module.startswith(PARTS)
+        if module.startswith(prefix)
         for value in vars(sys.modules[module]).values()
     }
     names = [*modules, *sorted(name for name in used if isinstance(name, str))]
-    files = [sys.modules[name].__file__ for name in names if name.startswith(PARTS)]
+    files = [sys.modules[name].__file__ for name in names if name.startswith(prefix)]
     return [Path(file).resolve() for file in dict.fromkeys(files) if file]
 
 
@@ -138,9 +142,8 @@ def _path_of(part: type) -> Path | None:
     return Path(file).resolve() if file else None
 
 
-def _in_a_lab(path: Path) -> bool:
-    folders = (*catalog.__path__, *parts.__path__)
-    return any(path.is_relative_to(Path(folder).resolve()) for folder in folders)
+def _in_a_lab(part: type) -> bool:
+    return part.__module__.split(".")[1:2] in (["catalog"], ["parts"])
 
 
 def _lines(text: str) -> list[list[list[str]]]:
@@ -195,7 +198,7 @@ def _functions(node: type[Node]) -> Iterator[tuple[str, ast.FunctionDef]]:
     seen: set[str] = set()
     for part in node.__mro__:
         path = _path_of(part)
-        if path is None or not _in_a_lab(path):
+        if path is None or not _in_a_lab(part):
             continue
         tree = ast.parse(inspect.getsource(sys.modules[part.__module__]))
         body = next(

@@ -5,8 +5,9 @@ from lab version, parameters, seed and command log, and its goal is judged on th
 browser sent is believed but the commands themselves.
 
 How far. A goal counts if it is met at or before the last command plus `SPAN_US`, and never beyond
-the length of a run. The replay stops at the end of the chunk in which it was met. Under an older
-version of the lab there is no verdict, which is nobody's fault.
+the length of a run. The replay stops at the end of the chunk in which it was met. A run is
+judged by the version of the lab that made it. Where that code is gone there is no verdict, which is
+nobody's fault.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from __future__ import annotations
 import json
 import uuid
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from hashlib import blake2b
@@ -24,13 +26,13 @@ from django.db.models import Max, Q
 from labs import runs
 from labs.engine import limits
 from labs.engine.commands import Command
-from labs.engine.definition import ENGINE_VERSION
+from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.errors import LabError
 from labs.engine.events import GoalEvent
 from labs.engine.simulation import Simulation
 from labs.models import ChallengePassed, Run
-from labs.runs import RunSpec, copies
-from labs.runs.known_labs import find, slugs
+from labs.runs import RunSpec, copies, versions
+from labs.runs.known_labs import find
 from labs.runs.spec import played
 
 SPAN_US = 120_000_000  # virtual: so long after the last command a goal may still be met
@@ -99,13 +101,13 @@ def verified(
         "lab_version": one.lab_version,
         "engine_version": one.engine_version,
     }
-    if not one.is_current:
+    lab = runs.code_of(one)
+    if lab is None:
         text = (
             f"This run was made with version {one.lab_version} of the lab, which is not here "
             f"any more."
         )
         return Verdict(outcome="unavailable", text=text, **same)
-    lab = find(one.lab)
     start = {found.name: found.goal.start for found in lab.challenges}[challenge]
     bound = bound_us(one.commands)
     bound = bound if until_us is None else min(bound, until_us)
@@ -180,6 +182,27 @@ def meets_itself(
 # Whose run counts
 
 
+def lab_for(dealt: Mapping[str, Any]) -> Lab | None:
+    """The newest version of the lab in which a challenge can be played as it was dealt."""
+    for lab in versions.newest_first(dealt["lab"]):
+        if any(one.name == dealt["challenge"] for one in lab.challenges):
+            with suppress(runs.Refused):
+                _, _, parameters = runs.resolve_in(lab, dealt["scenario"], dealt["parameters"])
+                if includes(parameters, dealt["parameters"]):
+                    return lab
+    return None
+
+
+def includes(parameters: Mapping[str, Any], dealt: Mapping[str, Any]) -> bool:
+    """A newer version of a lab may have more parameters than were dealt."""
+    return dealt.items() <= parameters.items()
+
+
+def script_of(run: Run) -> Sequence[tuple[int, str, Mapping[str, Any]]]:
+    lab = runs.code_of(run)
+    return lab.scenario(run.scenario).script if lab else ()
+
+
 def belongs(
     run: Run, registered: Collection[uuid.UUID], owner: Any, dealt: Mapping[str, Any]
 ) -> bool:
@@ -199,7 +222,8 @@ def why_not(
     on, all of them the owner's. Its log begins with the scenario's script; a branch lacks what was
     to come after the moment it left, as any branch does.
     """
-    if any(getattr(run, name) != dealt[name] for name in ("lab", "scenario", "parameters", "seed")):
+    is_dealt = all(getattr(run, name) == dealt[name] for name in ("lab", "scenario", "seed"))
+    if not is_dealt or not includes(run.parameters, dealt["parameters"]):
         return "This run is of another lab, scenario or seed than the one you were given."
     one, left_us = run, limits.RUN_US_MAX
     for _ in range(FAMILY_MAX):
@@ -227,8 +251,7 @@ def keeps_script(run: Run, left_us: int) -> bool:
     """Whether the log begins with the scenario's script, as far as that went when a branch left at
     `left_us`.
     """
-    script = find(run.lab).scenario(run.scenario).script if run.lab in slugs() else ()
-    kept = [(at_us, action, args) for at_us, action, args in script if at_us <= left_us]
+    kept = [(at_us, action, args) for at_us, action, args in script_of(run) if at_us <= left_us]
     log = [(c.at_us, c.action, c.args) for c in runs.log_of(run)]
     return log[: len(kept)] == kept
 
@@ -265,11 +288,7 @@ def candidates(
 
 def has_own_commands(run: Run) -> bool:
     """Whether there is more in its log than its scenario's script."""
-    return (
-        run.origin == Run.Origin.BRANCH
-        or run.lab not in slugs()
-        or run.revision > len(find(run.lab).scenario(run.scenario).script)
-    )
+    return run.origin == Run.Origin.BRANCH or run.revision > len(script_of(run))
 
 
 def sealed(

@@ -11,10 +11,9 @@ import uuid
 from collections.abc import Iterable
 from typing import Any
 
-from labs import runs
+from labs import releases, runs
 from labs.engine.definition import Lab
 from labs.engine.events import Event, NoteEvent, OperationEvent
-from labs.engine.histories import CHECKERS, Budget, check_run
 from labs.models import Run
 from labs.runs import recordings
 
@@ -23,9 +22,9 @@ JUDGE_SECONDS = 8.0
 
 
 def judge(run_id: uuid.UUID, until_us: int) -> dict[str, Any] | None:
-    """The `verdict` frame of docs/stream.md; None where the run is gone or of an older version."""
+    """The `verdict` frame of docs/stream.md; None where the run is gone, or its code is."""
     run = Run.objects.filter(pk=run_id).first()
-    if run is None or not runs.is_current(run):
+    if run is None or not runs.code_of(run):
         return None
     lab, history, seen_us = runs.lab_of(run), [], 0
     for to_us, events in _spans(run, until_us):
@@ -55,11 +54,12 @@ def told(events: Iterable[Event], lab: Lab) -> list[Event]:
 def verdicts(lab: Lab, history: Iterable[Event], seconds: float) -> list[dict[str, Any]]:
     """What each of the lab's history checkers says within `seconds`."""
     stop, said, events = time.monotonic() + seconds, [], list(history)
+    checkers = releases.module(lab, "engine.histories")
     for name in lab.history_checkers():
-        verdict, looked_at = check_run(
-            name, events, lab.effects, Budget(spent=lambda: time.monotonic() > stop)
+        verdict, looked_at = checkers.check_run(
+            name, events, lab.effects, checkers.Budget(spent=lambda: time.monotonic() > stop)
         )
-        words = verdict.text or f"{looked_at} {CHECKERS[name].satisfied}"
+        words = verdict.text or f"{looked_at} {checkers.CHECKERS[name].satisfied}"
         said.append(
             {
                 "checker": name,

@@ -18,14 +18,15 @@ from typing import Any
 
 from django.db import transaction
 
-from labs import runs
+from labs import releases, runs
 from labs.catalog import find
 from labs.engine.commands import Command
-from labs.engine.definition import ENGINE_VERSION, Arg, Lab
+from labs.engine.definition import Arg, Lab
 from labs.engine.errors import LabError, ParameterError
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, replay
+from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
 from labs.models import Run, RunCommand
-from labs.runs.spec import is_here
+from labs.releases import installed
+from labs.runs import versions
 
 CALL = re.compile(r"(?P<action>[a-z][a-z0-9_]*)\((?P<args>[^()]*)\)")
 CALL_EXAMPLE = "crash(node=n3)"
@@ -66,17 +67,23 @@ class Looked:
     digest: str
 
 
-def look(asked: Asked) -> Looked:
-    """Replay the run and look. Raises Unclear where its answer does not follow from what is shown,
-    ParameterError or runs.Refused where what is asked does not fit the lab.
+def look(asked: Asked, lab: Lab | None = None) -> Looked:
+    """Replay the run and look, in this version of the lab or else the installed one. Raises Unclear
+    where its answer does not follow from what is shown, ParameterError or runs.Refused where what
+    is asked does not fit the lab.
     """
-    return _look(json.dumps([getattr(asked, name) for name in Asked.__slots__], sort_keys=True))
+    written = json.dumps([getattr(asked, name) for name in Asked.__slots__], sort_keys=True)
+    return _look(written, lab or _installed(asked.lab))
+
+
+def _installed(slug: str) -> Lab:
+    return runs.resolve(slug, None, None)[0]
 
 
 @lru_cache(maxsize=LOOKS_KEPT)
-def _look(written: str) -> Looked:
+def _look(written: str, lab: Lab) -> Looked:
     asked = Asked(**dict(zip(Asked.__slots__, json.loads(written), strict=True)))
-    lab, scenario, parameters = runs.resolve(asked.lab, asked.scenario, asked.parameters)
+    _, scenario, parameters = runs.resolve_in(lab, asked.scenario, asked.parameters)
     shown = [(given_of(lab, name), at_us) for name, at_us in asked.shows]
     measure, measured_us = measure_of(lab, asked.measure[0]), asked.measure[1]
     tables: dict[int, Table] = {}
@@ -89,8 +96,8 @@ def _look(written: str) -> Looked:
         if measured_us == moment.at_us:
             found.append(measure.take(moment))
 
-    commands = log(asked.lab, scenario.name, asked.parameters, asked.script)
-    digest = replay(
+    commands = _log(lab, scenario.name, asked.parameters, asked.script)
+    digest = releases.module(lab, "engine.measures").replay(
         lab,
         parameters,
         asked.seed,
@@ -166,7 +173,13 @@ def log(
     """The scenario's script and the question's, as the log of one run. Raises runs.Refused,
     ParameterError.
     """
-    lab, chosen, settings = runs.resolve(slug, scenario, parameters)
+    return _log(_installed(slug), scenario, parameters, script)
+
+
+def _log(
+    lab: Lab, scenario: str | None, parameters: Mapping[str, Any], script: Sequence[Sequence[Any]]
+) -> tuple[Command, ...]:
+    _, chosen, settings = runs.resolve_in(lab, scenario, parameters)
     own = [
         (at_us, action, lab.check_action(action, args, settings)) for at_us, action, args in script
     ]
@@ -180,17 +193,29 @@ def log(
 
 
 def is_current(kept: Mapping[str, Any]) -> bool:
-    """Whether the lab is still here as it was when this was dealt."""
-    return is_here(kept["lab"], kept["lab_version"], kept["engine_version"])
+    """Whether the installed lab has the version that this was dealt under."""
+    lab = installed.lab(kept["lab"])
+    return lab is not None and lab.version == kept["lab_version"]
 
 
-def facts(asked: Asked, looked: Looked) -> dict[str, Any]:
+def lab_of(kept: Mapping[str, Any]) -> Lab:
+    """The lab in the version that this was dealt under. Raises Unavailable."""
+    if lab := versions.find(kept["lab"], kept["lab_version"], kept["engine_version"]):
+        return lab
+    raise Unavailable(
+        f"This was asked of version {kept['lab_version']} of the lab {kept['lab']}, which is gone."
+    )
+
+
+def facts(asked: Asked, looked: Looked, lab: Lab | None = None) -> dict[str, Any]:
     """What is kept with a grade: enough to compute the very run again, and what came out of it."""
-    lab, scenario, _ = runs.resolve(asked.lab, asked.scenario, asked.parameters)
+    lab, scenario, _ = runs.resolve_in(
+        lab or _installed(asked.lab), asked.scenario, asked.parameters
+    )
     return {
         "lab": lab.slug,
         "lab_version": lab.version,
-        "engine_version": ENGINE_VERSION,
+        "engine_version": releases.engine_version_of(lab),
         "scenario": scenario.name,
         "parameters": dict(asked.parameters),
         "seed": asked.seed,
@@ -209,15 +234,9 @@ def play(user: Any, facts: Mapping[str, Any], place: str) -> Run:
     open it at. It is a copy of what the question did, so it counts for no challenge. Raises
     runs.Refused, Unavailable.
     """
-    if not is_current(facts):
-        raise Unavailable(
-            f"Version {facts['lab_version']} of the lab {facts['lab']}, under which this was "
-            f"asked, is not here any more."
-        )
-    commands = log(facts["lab"], facts["scenario"], facts["parameters"], facts["script"])
-    run = runs.create(
-        user, facts["lab"], facts["scenario"], facts["parameters"], facts["seed"], place
-    )
+    lab, scenario, parameters = lab_of(facts), facts["scenario"], facts["parameters"]
+    commands = _log(lab, scenario, parameters, facts["script"])
+    run = runs.create(user, lab.slug, scenario, parameters, facts["seed"], place, version=lab)
     run.origin, run.revision = Run.Origin.COPY, len(commands)
     run.save(update_fields=["origin", "revision"])
     run.commands.all().delete()
@@ -236,6 +255,7 @@ __all__ = [
     "facts",
     "given_of",
     "is_current",
+    "lab_of",
     "line",
     "log",
     "look",

@@ -18,7 +18,6 @@ import msgspec
 
 from labs import runs
 from labs.engine.commands import Command
-from labs.engine.definition import ENGINE_VERSION
 from labs.engine.events import CheckEvent
 from labs.live import stream
 from labs.models import Run
@@ -63,12 +62,7 @@ def begin(user: Any, run: Run, *, count: int, until_us: int, key: str = "") -> s
     if not rights(user, run, key).view:
         raise Refused("denied", "This run is not yours, and you hold no link to it.")
     runs.check_computable(run, "tried with other seeds")
-    if not runs.is_current(run):
-        raise Refused(
-            "unavailable",
-            "This run was made with an older version of the lab. Start it again to try other "
-            "seeds.",
-        )
+    runs.lab_of(run)  # refuses a run whose code is gone
     runs.whole_number("count", count, 1, COUNT_MAX)
     runs.whole_number("until_us", until_us, 1, UNTIL_US_MAX)
     _take_place(user.pk)
@@ -78,6 +72,7 @@ def begin(user: Any, run: Run, *, count: int, until_us: int, key: str = "") -> s
         "owner": user.pk,
         "lab": run.lab,
         "lab_version": run.lab_version,
+        "engine_version": run.engine_version,
         "parameters": run.parameters,
         "log": log,
     }
@@ -178,15 +173,15 @@ def work(id: str) -> bool:
 
 
 def _play(about: dict[str, Any], seed: int) -> Finding:
-    lab, history = runs.lab(about["lab"]), []
     spec = runs.RunSpec(
         lab=about["lab"],
         lab_version=about["lab_version"],
-        engine_version=ENGINE_VERSION,
+        engine_version=about["engine_version"],
         parameters=about["parameters"],
         seed=seed,
         commands=[Command(**command) for command in about["log"]],
     )
+    lab, history = runs.lab_of(spec), []
     for _, events in spec.play(about["until_us"]):
         for event in events:
             if isinstance(event, CheckEvent) and not event.holds and event.t_us < about["until_us"]:

@@ -13,10 +13,9 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from labs import runs
+from labs import releases, runs
 from labs.engine import limits
 from labs.engine.chunks import Run as EngineRun
-from labs.engine.tracing import Tracer
 from labs.live import checkpoints, quotas, stream, worker
 from labs.live.warm_runs import WarmRun
 from labs.models import Run
@@ -50,9 +49,7 @@ class Question(NamedTuple):
 def question_of(run: Run, from_us: Any, to_us: Any, request: Any) -> Question:
     """Raises Refused."""
     runs.check_computable(run, "searched for other requests")
-    if not runs.is_current(run):
-        raise Refused("unavailable", "This run was made with an older version of the lab.")
-    if not _field(run):
+    if not _field(run) or not releases.has_module(runs.lab_of(run), "engine.tracing"):
         raise Refused("unavailable", "This lab has no waterfall of its requests.")
     longest_us = LIST_US_MAX if request is None else TRACE_US_MAX
     runs.whole_number("from_us", from_us, 0, limits.RUN_US_MAX - 1)
@@ -125,7 +122,10 @@ def _approach(warm: WarmRun, at_us: int) -> EngineRun:
 
 
 def _trace(warm: WarmRun, engine: EngineRun, question: Question) -> dict[str, Any]:
-    engine.simulation = tracer = Tracer(engine.simulation, question.request, _field(warm.run))
+    tracing = releases.module(engine.simulation.lab, "engine.tracing")
+    engine.simulation = tracer = tracing.Tracer(
+        engine.simulation, question.request, _field(warm.run)
+    )
     for _, events in played(engine, warm.log, question.to_us, SPAN_SECONDS):
         tracer.search(events)
     span = range(question.from_us, question.to_us)

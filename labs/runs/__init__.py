@@ -3,7 +3,8 @@
 
 Views, consumers and tasks come through here. Beside these: copies and share links (`copies`),
 relatives (`lineage`), runs as files (`files`), what a student has met (`progress`), runs that
-cannot be computed again (`recordings`), and runs that nobody uses (`expiry`).
+cannot be computed again (`recordings`), runs that nobody uses (`expiry`), and the code of older
+runs (`versions`).
 """
 
 from labs.runs.checks import (
@@ -14,13 +15,16 @@ from labs.runs.checks import (
     check_computable,
     check_room,
     check_seed,
+    lab_of,
     resolve,
+    resolve_in,
     whole_number,
 )
 from labs.runs.command_log import Accepted, append, log_of
 from labs.runs.creation import beginning, copy_of, create, exists, latest, poster
 from labs.runs.known_labs import find as lab
-from labs.runs.spec import RunSpec, is_current, lab_of
+from labs.runs.spec import RunSpec
+from labs.runs.versions import code_of, is_current
 
 __all__ = [
     "RUNS_MAX",
@@ -34,6 +38,7 @@ __all__ = [
     "check_computable",
     "check_room",
     "check_seed",
+    "code_of",
     "copy_of",
     "create",
     "exists",
@@ -44,5 +49,6 @@ __all__ = [
     "log_of",
     "poster",
     "resolve",
+    "resolve_in",
     "whole_number",
 ]

@@ -15,6 +15,7 @@ from labs.engine.definition import Lab, Scenario
 from labs.engine.errors import LabError, ParameterError
 from labs.models import Run
 from labs.runs.known_labs import find, has, is_computable
+from labs.runs.versions import CODE_GONE, Versioned, code_of
 
 RUNS_PER_HOUR_MAX = 120
 RUNS_MAX = 500  # of one user
@@ -73,6 +74,13 @@ def check_computable(run: Run, done: str) -> None:
         )
 
 
+def lab_of(run: Versioned) -> Lab:
+    """The lab in the version that made the run. Raises Refused where that code is gone."""
+    if lab := code_of(run):
+        return lab
+    raise Refused("unavailable", CODE_GONE)
+
+
 def resolve(
     slug: str, scenario: str | None, parameters: Mapping[str, Any] | None, recorded: bool = False
 ) -> tuple[Lab, Scenario, dict[str, Any]]:
@@ -84,11 +92,17 @@ def resolve(
         raise Refused(
             "bad_args", f"There is no lab {str(slug)[:40]!r}; there are {', '.join(slugs())}."
         )
+    return resolve_in(find(slug), scenario, parameters)
+
+
+def resolve_in(
+    found: Lab, scenario: str | None, parameters: Mapping[str, Any] | None
+) -> tuple[Lab, Scenario, dict[str, Any]]:
+    """The same in a certain version of a lab."""
     if scenario is not None and not isinstance(scenario, str):
         raise Refused("bad_args", "The scenario must be a name.")
     if parameters is not None and not isinstance(parameters, Mapping):
         raise Refused("bad_args", "Parameters must be an object of names and values.")
-    found = find(slug)
     try:
         chosen = found.scenario(scenario)
         return found, chosen, found.check_parameters(chosen.parameters | dict(parameters or {}))
@@ -98,7 +112,7 @@ def resolve(
 
 def check_action(run: Run, action: str, args: Mapping[str, Any]) -> None:
     """Raises Refused where this run's lab has no such action, or not with these arguments."""
-    subject = find(run.lab)
+    subject = lab_of(run)
     retired = getattr(subject, "retired_actions", ())  # a lab of an earlier release has none
     if action not in {a.name for a in (*subject.actions, *retired)}:
         raise Refused("unknown_action", f"{subject.title} has no action {str(action)[:40]!r}.")

@@ -23,7 +23,6 @@ from labs.runs import prepared, recordings
 from labs.runs.checks import Refused, check_action, check_room
 from labs.runs.creation import copy_of
 from labs.runs.rights import rights
-from labs.runs.spec import is_current
 
 FIELDS = [field.attname for field in Run._meta.fields]
 RUN = f"""
@@ -198,11 +197,6 @@ def _already_done(run: Run, client_id: uuid.UUID) -> Accepted | None:
 
 
 def _check(run: Run, at_us: int, action: str, args: Mapping[str, Any]) -> None:
-    if not is_current(run):
-        raise Refused(
-            "unavailable",
-            "This run was made with an older version of the lab. Start it again to act on it.",
-        )
     if run.revision >= limits.COMMANDS_MAX:
         raise Refused(
             "limit", f"A run takes at most {limits.COMMANDS_MAX} commands. Start a new one."

@@ -31,11 +31,7 @@ def copy(
     if not rights(user, run, key).view:
         raise Refused("denied", "This run is not yours, and you hold no link to it.")
     runs.check_computable(run, "copied")
-    if not runs.is_current(run):
-        raise Refused(
-            "unavailable",
-            "This run was made with an older version of the lab. Start it again to act on it.",
-        )
+    runs.lab_of(run)  # a copy of what cannot be played is of no use
     runs.check_room(user)
     changes: dict[str, Any] = {} if seed is None else {"seed": runs.check_seed(seed)}
     if run.shared:

@@ -10,13 +10,15 @@ from typing import Any
 
 from django.db import connection, transaction
 
+from labs import releases
 from labs.engine.commands import Command
-from labs.engine.definition import ENGINE_VERSION
+from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import SCHEMA_VERSION
 from labs.models import Poster, Run, RunCommand
 from labs.runs import progress
-from labs.runs.checks import Refused, check_room, check_seed, resolve
-from labs.runs.spec import RunSpec, is_current
+from labs.runs.checks import Refused, check_room, check_seed, resolve, resolve_in
+from labs.runs.spec import RunSpec
+from labs.runs.versions import is_current
 
 BEGINNING_US = (
     12_000_000  # of a run that nobody touches: as far as it is shown before it starts over
@@ -31,9 +33,16 @@ def create(
     seed: int | None = None,
     place: str = "",
     host: str = Run.Host.SIMULATOR,
+    version: Lab | None = None,
 ) -> Run:
-    """A new run of a lab, the scenario's script in its log. Raises Refused."""
-    found, chosen, settings = resolve(slug, scenario, parameters)
+    """A new run of a lab, the scenario's script in its log. `version` is the lab in another version
+    than the installed one. Raises Refused.
+    """
+    found, chosen, settings = (
+        resolve_in(version, scenario, parameters)
+        if version
+        else resolve(slug, scenario, parameters)
+    )
     seed = chosen.seed if seed is None else check_seed(seed)
     if not isinstance(place, str) or len(place) > 120 or not place.isprintable():
         raise Refused(
@@ -45,7 +54,7 @@ def create(
             owner=user,
             lab=slug,
             lab_version=found.version,
-            engine_version=ENGINE_VERSION,
+            engine_version=releases.engine_version_of(found),
             scenario=chosen.name,
             parameters=settings,
             seed=seed,

@@ -1,50 +1,23 @@
-"""A run as a file: what it is and what was done to it, as JSON. A run is small; what was seen is
-computed again.
-
-``` {"format": "academy-run", "format_version": 1, "lab", "lab_version", "engine_version",
-"scenario", "parameters", "seed", "name",
- "commands": [{"at_us", "action", "args"}]}
-```
+"""Export and import of runs. `labs.releases.run_file` has the format. A file is small, because
+what was seen is computed again.
 """
 
 from __future__ import annotations
 
 import json
-from typing import Annotated, Any, Literal
+from typing import Any
 
-import msgspec
 from django.db import transaction
 
 from labs import runs
-from labs.engine import limits
-from labs.engine.definition import ENGINE_VERSION
+from labs.engine.definition import ENGINE_VERSION, Lab
+from labs.engine.errors import ParameterError
 from labs.models import Run, RunCommand
-from labs.runs import Refused
+from labs.releases import run_file
+from labs.releases.run_file import FILE_BYTES_MAX, FORMAT_VERSION
+from labs.runs import Refused, known_labs
 
-FORMAT_VERSION = 1
-FILE_BYTES_MAX = 1024 * 1024
 LAYOUTS: tuple[dict[str, Any], ...] = ({"indent": 1}, {"separators": (",", ":")})
-
-Count = Annotated[int, msgspec.Meta(ge=0, le=1_000_000)]
-
-
-class Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    at_us: Annotated[int, msgspec.Meta(ge=0, lt=limits.RUN_US_MAX)]
-    action: Annotated[str, msgspec.Meta(max_length=40)]
-    args: dict[str, Any] = {}
-
-
-class File(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    format: Literal["academy-run"]
-    format_version: Literal[1]
-    lab: Annotated[str, msgspec.Meta(max_length=40)]
-    lab_version: Count
-    engine_version: Count
-    scenario: Annotated[str, msgspec.Meta(max_length=60)]
-    parameters: dict[str, Any]
-    seed: int
-    name: Annotated[str, msgspec.Meta(max_length=80)] = ""
-    commands: Annotated[list[Line], msgspec.Meta(max_length=limits.COMMANDS_MAX)] = []
 
 
 def written(run: Run) -> str:
@@ -69,72 +42,51 @@ def written(run: Run) -> str:
 
 @transaction.atomic
 def read(user: Any, data: bytes) -> Run:
-    """A run of the user's own from the bytes of a file. All of it is checked as if it had been done
-    here. One that an older version of the lab made stays as it was, like a stored one: it can be
-    started again. Raises Refused.
+    """A run of the user's own from the bytes of a file. The version of the lab that made it checks
+    all of it, as if it had been done here. Raises Refused.
     """
-    file = _decoded(data)
-    found, chosen, parameters = runs.resolve(file.lab, file.scenario, file.parameters)
+    try:
+        file = run_file.decoded(data)
+    except run_file.Malformed as error:
+        raise Refused("malformed", str(error)) from error
+    own = runs.code_of(file)
+    lab = own if own and known_labs.has_own_nodes(own) else _stand_in(file)
     runs.check_room(user)
-    seed = runs.check_seed(file.seed)
     if not file.name.isprintable():
         raise Refused("bad_args", "The name in this file has characters that cannot be printed.")
-    run = Run(
+    try:
+        parameters, log = file.checked(lab)
+    except ParameterError as error:
+        raise Refused("bad_args", str(error)) from error
+    run = Run.objects.create(
         owner=user,
         lab=file.lab,
-        scenario=chosen.name,
-        parameters=parameters,
-        seed=seed,
+        lab_version=file.lab_version,
+        engine_version=file.engine_version,
+        scenario=file.scenario,
+        parameters=parameters if lab is own else file.parameters,
+        seed=runs.check_seed(file.seed),
         name=file.name.strip(),
+        origin=Run.Origin.IMPORT,
+        revision=len(log),
+        place=f"lab:{file.lab}",
     )
-    run.lab_version, run.engine_version, run.origin = (
-        file.lab_version,
-        file.engine_version,
-        Run.Origin.IMPORT,
-    )
-    run.revision, run.place = len(file.commands), f"lab:{file.lab}"
-    if file.lab_version > found.version or file.engine_version > ENGINE_VERSION:
-        has = f"version {file.lab_version} of {found.title} (engine {file.engine_version})"
-        raise Refused(
-            "unavailable",
-            f"This file was made with {has}; here is version {found.version} (engine "
-            f"{ENGINE_VERSION}).",
-        )
-    before_us = 0
-    for number, line in enumerate(file.commands, 1):
-        if line.at_us < before_us:
-            raise Refused(
-                "bad_args",
-                f"Command {number} comes at {line.at_us} us, before the one above it, at "
-                f"{before_us} us.",
-            )
-        before_us = line.at_us
-        try:
-            runs.check_action(run, line.action, line.args)
-        except Refused as error:
-            raise Refused("bad_args", f"Command {number}: {error}") from error
-    if not runs.is_current(run):
-        run.parameters = file.parameters
-    run.save()
     RunCommand.objects.bulk_create(
-        RunCommand(run=run, seq=i, at_us=line.at_us, action=line.action, args=line.args)
-        for i, line in enumerate(file.commands, 1)
+        RunCommand(run=run, seq=one.seq, at_us=one.at_us, action=one.action, args=one.args)
+        for one in log
     )
     return run
 
 
-def _decoded(data: bytes) -> File:
-    if len(data) > FILE_BYTES_MAX:
+def _stand_in(file: run_file.File) -> Lab:
+    """The installed lab checks a file of an older version whose code is gone. Such a run keeps its
+    log, but cannot be played.
+    """
+    lab, _, _ = runs.resolve(file.lab, None, None)
+    if file.lab_version > lab.version or file.engine_version > ENGINE_VERSION:
         raise Refused(
-            "malformed",
-            f"A run's file has at most {FILE_BYTES_MAX // 1024} KB; this one has "
-            f"{len(data) // 1024} KB.",
+            "unavailable",
+            f"This file was made with version {file.lab_version} of {lab.title} (engine "
+            f"{file.engine_version}); here is version {lab.version} (engine {ENGINE_VERSION}).",
         )
-    try:
-        return msgspec.json.decode(data.decode(json.detect_encoding(data)), type=File)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
-        raise Refused(
-            "malformed",
-            f"This is not the file of a run: {error}. Export one from this page to see what is "
-            f"expected.",
-        ) from error
+    return lab

@@ -6,14 +6,24 @@ describes recordings and is never computed here.
 
 from __future__ import annotations
 
-from labs import catalog
+from collections.abc import Iterable
+from pathlib import Path
+
+from labs import catalog, releases
 from labs.engine.definition import Lab
 from labs.exercises import registry
 from labs.exercises.planted import Bug
+from labs.models import Run
+from labs.runs import versions
 
 
 def has(slug: str) -> bool:
     return slug in catalog.slugs() or slug in registry.labs()
+
+
+def can_show(run: Run) -> bool:
+    """Whether there is a lab to draw the run with: its own version, or else the installed one."""
+    return has(run.lab) or versions.code_of(run) is not None
 
 
 def slugs() -> tuple[str, ...]:
@@ -26,11 +36,26 @@ def find(slug: str) -> Lab:
     return unlisted or catalog.find(slug)
 
 
-def bug_of(slug: str) -> Bug | None:
-    """The planted bug whose lab this is."""
-    return next((bug for bug in registry.bugs().values() if bug.lab.slug == slug), None)
+def bug_of(lab: Lab) -> Bug | None:
+    """The planted bug whose lab this is, in the lab's own release."""
+    if not lab.slug.startswith("bug-"):
+        return None
+    bugs: Iterable[Bug] = releases.module(lab, "exercises.registry").bugs().values()
+    return next((bug for bug in bugs if bug.lab is lab), None)
+
+
+def folder_of(lab: Lab) -> Path | None:
+    """Where the files of a lab of the catalogue are, in the lab's own release."""
+    names = (lab.slug, lab.slug.replace("-", "_"))
+    paths = (Path(one) / name for one in releases.module(lab, "catalog").__path__ for name in names)
+    return next((path.resolve() for path in paths if path.is_dir()), None)
 
 
 def is_computable(slug: str) -> bool:
     """Whether the nodes are the site's own code, which any worker may run and anybody may read."""
-    return slug in catalog.slugs() or bug_of(slug) is not None
+    return slug in catalog.slugs() or (has(slug) and has_own_nodes(find(slug)))
+
+
+def has_own_nodes(lab: Lab) -> bool:
+    """The same of a lab in any version."""
+    return bool(folder_of(lab) or bug_of(lab))

@@ -11,14 +11,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from labs import releases
 from labs.engine.chunks import Chunk
 from labs.engine.chunks import Run as EngineRun
 from labs.engine.commands import Command
-from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import Event
-from labs.engine.simulation import Simulation
 from labs.models import Run
-from labs.runs.known_labs import find, has
+from labs.runs.checks import lab_of
+from labs.runs.versions import is_current
 
 Played = Iterator[tuple[Chunk, list[Event]]]
 
@@ -51,12 +51,11 @@ class RunSpec:
 
     @property
     def is_current(self) -> bool:
-        """Whether the code that gave this run its meaning is still here."""
-        return is_here(self.lab, self.lab_version, self.engine_version)
+        return is_current(self)
 
     def begin(self) -> EngineRun:
-        """The run at time zero, in the engine."""
-        return EngineRun(Simulation(find(self.lab), self.parameters, self.seed))
+        """The run at time zero, in the engine of its release. Raises Refused."""
+        return releases.begin(lab_of(self), self.parameters, self.seed)
 
     def play(self, until_us: int, seconds: float = math.inf) -> Played:
         """The run from its beginning, as `played` tells it."""
@@ -74,17 +73,3 @@ def played(
         yield engine.next_chunk(commands), engine.simulation.events
         if time.monotonic() > stop:
             return
-
-
-def is_here(lab: str, lab_version: int, engine_version: int) -> bool:
-    """Whether the site has this lab in this version, and the engine is of that one."""
-    return has(lab) and (lab_version, engine_version) == (find(lab).version, ENGINE_VERSION)
-
-
-def is_current(run: Run) -> bool:
-    """The same of a stored run, without its log."""
-    return is_here(run.lab, run.lab_version, run.engine_version)
-
-
-def lab_of(run: Run) -> Lab:
-    return find(run.lab)

@@ -11,6 +11,7 @@ export const HANDLERS = {
       rights: frame.rights,
     });
     Object.assign(session, { parameters: frame.parameters, seed: frame.seed });
+    session.labVersion = frame.lab_version;
     session.parent = frame.parent ?? null;
     session.host = frame.host ?? "simulator";
     session.recorded = Boolean(frame.recorded);

@@ -18,6 +18,7 @@ export class Runs {
         ? `beside ${player.dataset.letter}`
         : player.dataset.place || player.dataset.name,
     );
+    this.named = player.dataset.run; // by the page
     this.parent = null; // {run, at_us} of a branch
     // the run that comes next is a place of its own in the browser's history
     this.branching = false;
@@ -137,11 +138,25 @@ export class Runs {
 
   /** The server told about the run. A branch that this tab did not make is told too. */
   welcomed() {
+    if (this.session.labVersion !== this.player.lab.version && this.reloadLab()) return;
     if (this.player.dataset.hostsUrl) this.session.place.request.host = this.session.host;
     this.player.lineage.look();
     this.parent ??= this.session.parent ? { run: this.session.parent } : null;
     this.showBranch();
     this.player.showHead();
+  }
+
+  /**
+   * The page describes another version of the lab than the run's: the site was upgraded, or a new
+   * run was begun from an old one. A reload brings a page and a run that fit together. False if the
+   * page itself named this run, whose code is gone then.
+   */
+  reloadLab() {
+    if (this.session.run === this.named) return false;
+    this.session.startAgain();
+    this.storage.forget();
+    location.reload();
+    return true;
   }
 
   /** A recording has ended, perhaps before the moment that was asked for. */

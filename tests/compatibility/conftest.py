@@ -14,8 +14,9 @@ from tests.launch.conftest import empty_database as empty_database
 from tests.launch.conftest import manage as manage
 
 MADE = Path(__file__).parent / "made_with_6c0907c"
-collect_ignore = [MADE.name]
-LEFT_OUT = shutil.ignore_patterns(".*", "__pycache__", "docs", MADE.name)
+MADE_LATER = MADE.with_name("made_with_7ac5106")
+collect_ignore = [MADE.name, MADE_LATER.name]
+LEFT_OUT = shutil.ignore_patterns(".*", "__pycache__", "docs", *collect_ignore)
 
 
 @pytest.fixture
@@ -25,12 +26,21 @@ def made():
 
 
 @pytest.fixture(scope="session")
-def extended(tmp_path_factory):
-    """Runs pytest in a copy of this checkout to which somebody has added a lab, a type of question
-    and a course. Gives what it printed, and how many tests passed."""
+def extended_checkout(tmp_path_factory):
+    """A copy of this checkout with the labs, the exercise, the type of question and the lessons
+    that were written for earlier releases.
+    """
     place = tmp_path_factory.mktemp("extended") / "academy"
     shutil.copytree(ROOT, place, ignore=LEFT_OUT)
-    shutil.copytree(MADE / "checkout", place, dirs_exist_ok=True)
+    for made in (MADE, MADE_LATER):
+        shutil.copytree(made / "checkout", place, dirs_exist_ok=True)
+    return place
+
+
+@pytest.fixture(scope="session")
+def extended(extended_checkout):
+    """Runs pytest there, and gives how many tests passed."""
+    place = extended_checkout
     name = f"extended_{secrets.token_hex(4)}"  # pytest makes a database test_NAME and drops it
     environment = {
         name: value for name, value in os.environ.items() if not name.startswith("PYTEST")

@@ -1,10 +1,14 @@
-"""A lab, a type of question and a lesson that were written for commit 6c0907c work unchanged."""
+"""Labs, exercises, types of question and briefs written for an earlier release work unchanged."""
 
+import json
 from importlib import import_module
 
 import pytest
 
-from tests.compatibility.conftest import MADE
+from labs.catalog.studio.design import read_design
+from labs.studio.brief_text import parse_brief
+from labs.studio.judge import judge
+from tests.compatibility.conftest import MADE, MADE_LATER
 
 NAMES = [line.split() for line in (MADE / "names.txt").read_text().splitlines()]
 
@@ -14,6 +18,18 @@ def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
     assert (
         extended("labs/catalog/notebook", "tests/engine/test_every_lab.py", "-k", "notebook") >= 20
     )
+
+
+def test_the_lab_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
+    every = ("tests/engine/test_every_lab.py", "tests/exercises/test_every_exercise.py")
+    assert extended(*every, "-k", "bakery or shout") >= 15
+
+
+def test_the_brief_is_read_and_a_design_for_it_is_judged():
+    lesson = (MADE_LATER / "checkout/course/9.3.md").read_text()
+    brief = parse_brief(lesson.partition("```brief\n")[2].partition("```")[0])
+    drawing = json.loads((MADE_LATER / "design.json").read_text())
+    assert judge(read_design(drawing), brief).mark_percent == 100
 
 
 def test_the_type_of_question_and_the_lesson_pass_their_tests(extended):

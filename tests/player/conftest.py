@@ -467,7 +467,7 @@ class Stage:
             "schema_version": 2,
             "run": name,
             "lab": self.lab,
-            "lab_version": 1,
+            "lab_version": run.lab.version,
             "seed": run.seed,
             "parameters": run.parameters,
             "parent": run.parent,

@@ -1,10 +1,17 @@
 """Seats and their queue, shared by two web processes through a real Redis."""
 
+import uuid
+
+import msgspec
 import pytest
 import redis.asyncio
 
-from labs.live import admission, capacity, schedule, stream
+from labs.live import admission, capacity, costs, schedule, stream
 from labs.live.admission import Admission, Ticket
+from labs.live.capacity import Report
+from labs.live.costs import Costs, Spent
+from labs.live.stream import Cursor
+from labs.models import Run
 
 
 @pytest.fixture
@@ -77,21 +84,100 @@ async def test_seats_and_order_outlast_an_empty_redis(webs, empty_redis):
     assert (alice.seated, bob.place[0], charlie.place[0]) == (True, 1, 2)
 
 
-@pytest.mark.parametrize(("speed", "seated"), [(1, 2), (0.5, 4), (0.01, 6)])
-async def test_an_expensive_lab_takes_seats_by_its_speed(webs, settings, speed, seated):
-    settings.LIVE_SEATS = 80
-    capacity.announce("a", capacity.Costs(heavy=(41 * capacity.SEAT_MS / 1000, 1_000_000)))
-    tickets = [(await comes(webs[0], str(n), "heavy", speed))[0] for n in range(6)]
-    assert sum(one.seated for one in tickets) == seated
+def spend(owner, ms_per_virtual_s, kind="raft steady", virtual_s=20):
+    """A worker has computed the owner's run."""
+    Costs({f"run of {owner}": Spent(owner, kind, ms_per_virtual_s * virtual_s, virtual_s)}).charge()
 
 
-async def test_each_core_that_a_worker_can_use_gives_seats(webs, settings, monkeypatch):
+def report(**changes):
+    usual = {"worker": "a", "machine": "here", "cores": 2, "container": "c", "quota": 2}
+    return Report(**usual | changes)
+
+
+def two_workers(**changes):
+    for worker in "ab":
+        capacity.announce(report(worker=worker, **changes))
+
+
+async def admitted(web, count, **ticket):
+    return sum([(await comes(web, f"guest {n}", **ticket))[0].seated for n in range(count)])
+
+
+@pytest.mark.parametrize(("speed", "seated"), [(1, 6), (0.5, 12), (0.01, 20)])
+async def test_an_expensive_lab_takes_fixed_seats_by_its_speed(webs, settings, speed, seated):
+    settings.LIVE_SEATS = 60
+    spend("somebody", 10 * admission.FIXED_SEAT_MS)
+    assert await admitted(webs[0], 20, speed=speed) == seated
+
+
+@pytest.mark.parametrize(
+    ("cost_ms", "speed", "busy", "seated"),
+    [(25, 1, 0, 22), (50, 1, 0, 11), (50, 0.1, 0, 37), (25, 1, 1, 11)],
+    ids=["usual", "half as fast", "slow motion", "one core is taken"],
+)
+async def test_players_are_admitted_by_measured_cost_and_load(
+    webs, settings, cost_ms, speed, busy, seated
+):
     settings.LIVE_SEATS = 0
-    for worker, machine in enumerate(["small 2"] * 4 + ["large 16"]):
-        monkeypatch.setattr(capacity, "machine", lambda machine=machine: machine)
-        capacity.announce(str(worker), capacity.Costs())
+    two_workers(busy=busy)
+    spend("somebody", cost_ms)
+    assert await admitted(webs[0], 40, speed=speed) == pytest.approx(seated, abs=1)
+
+
+@pytest.mark.parametrize(
+    ("reports", "cores"),
+    [
+        ([report()] * 4, 2),
+        ([report(cores=1, quota=1)] * 4, 1),
+        ([report(cores=16, quota=16)], capacity.OVERHEAD),
+        ([report(cores=16, quota=0.5)] * 2, capacity.OVERHEAD / 2),
+        ([report(), report(), report(machine="other"), report(machine="other")], 4),
+        ([report(busy=capacity.OVERHEAD, own=0.5)] * 2, 2),
+        ([report(busy=2)] * 2, 2 * capacity.SHARE_MIN),
+    ],
+    ids=["laptop", "pinned", "one process", "quota", "two machines", "own load", "foreign load"],
+)
+def test_the_capacity_is_what_workers_can_use(reports, cores):
+    assert capacity.capacity_ms(reports) == pytest.approx(1000 * capacity.UTILISATION_MAX * cores)
+
+
+def is_scheduled(owner):
+    asked = schedule.Request(
+        run=uuid.uuid4(), revision=0, until_us=1, cursor=Cursor(), ready_us=0, at_us=0, owner=owner
+    )
+    schedule._ASK(args=[msgspec.json.encode([asked])])
+    return bool(schedule.take("a"))
+
+
+async def test_one_expensive_run_neither_fills_the_site_nor_takes_the_time_of_others(
+    webs, settings
+):
+    settings.LIVE_SEATS = 0
+    two_workers()
+    for _ in range(3):
+        spend("alice", 25)
+    for name in ("alice", "greedy"):
+        await comes(webs[0], name)
+    for _ in range(2):
+        spend("greedy", 2600, virtual_s=2)
+        await webs[0].renew()
+    spend("alice", 25)
+    assert (is_scheduled("alice"), is_scheduled("greedy")) == (True, False)
+    assert await admitted(webs[1], 5) == 5
+
+
+async def test_a_player_who_is_alone_may_use_the_whole_site(webs, settings):
+    settings.LIVE_SEATS = 0
     await comes(webs[0], "alice")
-    assert int(stream.connection().hget("admission:totals", "seats")) == 3 * capacity.SEATS_PER_CORE
+    for _ in range(2):
+        spend("alice", 2600)
+        await webs[0].renew()
+    assert is_scheduled("alice")
+
+
+def test_other_parameters_are_another_kind_of_run():
+    light, heavy = (Run(lab="capacity", parameters={"people": count}) for count in (1, 1000))
+    assert costs.kind_of(light) != costs.kind_of(heavy)
 
 
 async def test_workers_that_are_late_take_nobody_new(webs, settings):

@@ -209,7 +209,8 @@ def test_a_number_is_right_within_the_tolerance_of_the_question():
         assert TYPE.grade(found, dealt, str(true + most + Decimal("0.1"))).fraction == 0
 
 
-def test_another_version_of_the_lab_gives_no_mark():
+@pytest.mark.django_db
+def test_a_version_whose_code_is_gone_gives_no_mark():
     found, dealt = dealt_with(LEADER)
     old = dealt | {"lab_version": dealt["lab_version"] - 1}
     with pytest.raises(predictions.Unavailable, match="which is gone"):
@@ -291,9 +292,9 @@ def test_a_script_of_the_question_takes_its_place_beside_the_scenarios(alice):
 
 
 @pytest.mark.django_db
-def test_a_run_of_an_older_version_cannot_be_played(alice):
+def test_a_run_whose_code_is_gone_cannot_be_played(alice):
     _, dealt = dealt_with(LEADER)
-    with pytest.raises(predictions.Unavailable, match="is not here any more"):
+    with pytest.raises(predictions.Unavailable, match="which is gone"):
         predictions.play(alice, TYPE.facts(dealt) | {"engine_version": 0}, "quiz:check-8-5")
     assert not Run.objects.exists()
 

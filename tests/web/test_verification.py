@@ -410,14 +410,12 @@ def test_the_run_acted_in_last_counts_though_no_worker_saw_it_met_yet(honest, al
     assert TYPE.grade(question(), dealt, unchosen(dealt, alice, honest)).fraction == 1
 
 
-def test_runs_that_did_not_meet_it_are_worth_nothing_and_say_how_near_they_came(
-    alice, dealt, monkeypatch
-):
+def test_runs_that_did_not_meet_it_are_worth_nothing_and_say_how_near_they_came(alice, dealt):
     run = act(alice, begun(alice, dealt), 2 * S, "heal", {})
     mark = TYPE.grade(question(), dealt, kept := unchosen(dealt, alice, run))
     assert (mark.fraction, mark.facts["outcome"]) == (0, "not_met")
     assert "none that you played met the challenge" in mark.said[0].html
-    monkeypatch.setattr(runs.spec, "ENGINE_VERSION", 0)
+    kept["runs"][0]["engine_version"] = 0
     with pytest.raises(challenges.Unavailable):
         TYPE.grade(question(), dealt, kept)
 

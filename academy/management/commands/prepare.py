@@ -24,6 +24,7 @@ from academy.archive.file import ArchiveError
 from academy.archive.load import known, named
 from academy.launch.place import COMMAND, HERE, Place
 from labs import catalog
+from labs.runs.versions import archive_own_labs
 from lessons.content import course_files
 
 LOCK = 8_180_431  # any number, the same for every process of the site
@@ -59,6 +60,7 @@ class Command(BaseCommand):
             self.begin_on_two_cores(static)
         with alone():
             self.migrate()
+            archive_own_labs()
             call_command(
                 "content", "import", "--keep-going", *quick, stdout=self.stdout, stderr=self.stderr
             )

@@ -38,7 +38,6 @@ from labs import runs
 from labs.engine.definition import Action, Lab
 from labs.models import ChallengePassed, Run, RunCommand
 from labs.replay import challenges
-from labs.runs.known_labs import find, slugs
 from lessons import question_bank
 
 RUNS_MAX = 30  # begun for one challenge of an attempt; branches do not count
@@ -135,9 +134,16 @@ def begin(item: AttemptItem, user: Any) -> Run:
             dealt["parameters"],
             dealt["seed"],
             place_of(item),
+            version=lab_of(item),
         )
         AttemptRun.objects.create(item=item, run=run)
     return run
+
+
+def lab_of(item: AttemptItem) -> Lab | None:
+    """An attempt stays with the version of the lab that it was begun in, also after an upgrade."""
+    first = Run.objects.filter(pk__in=item.runs.values("run")).order_by("created_at").first()
+    return (first and runs.code_of(first)) or challenges.lab_for(item.dealt)
 
 
 def place_of(item: AttemptItem) -> str:
@@ -263,10 +269,9 @@ def solution(item: AttemptItem) -> list[str]:
     """One way to meet the goal, step by step, for whoever teaches; nothing where the lab has it no
     more.
     """
-    dealt = item.dealt
-    if not is_challenge(item) or dealt.get("lab") not in slugs():
+    dealt, lab = item.dealt, is_challenge(item) and lab_of(item)
+    if not lab:
         return []
-    lab = find(dealt["lab"])
     steps = next((one.solution for one in lab.challenges if one.name == dealt["challenge"]), ())
     return steps_in_words(lab, steps)
 

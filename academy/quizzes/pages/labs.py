@@ -60,7 +60,7 @@ def lab(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     if chosen:
         run = run_of(item, chosen)
         page["run"] = run
-        if runs.is_current(run):
+        if runs.code_of(run):
             player = player_context(
                 request.user, run.lab, run.scenario, place=run.place, name=run.lab, run=run
             )
@@ -156,8 +156,8 @@ def standing(item: AttemptItem, found: Sequence[Begun], ask: bool = False) -> di
 
 
 def seen(item: AttemptItem, run: Run, ask: bool = False) -> Any:
-    if not runs.is_current(run):
-        return "It was made with an older version of the lab."
+    if not runs.code_of(run):
+        return "It was made with an older version of the lab, whose code is no longer here."
     return (
         challenges.look(item, run)
         if ask and item.attempt.state == State.IN_PROGRESS
@@ -179,7 +179,7 @@ def replay(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     if "measured" not in facts:
         raise Http404("There is no run to play.")
     place = f"review:{item.pk}"
-    run = runs.latest(request.user, place, facts["lab"])
+    run = Run.objects.filter(owner=request.user.pk, place=place, share_key=None).first()
     try:
         run = run or predictions.play(request.user, facts, place)
     except LabError as error:

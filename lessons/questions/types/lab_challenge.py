@@ -107,12 +107,13 @@ class LabChallenge(QuestionType):
         )
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
-        """Words of the challenge, as the lab has them now; nothing where it has it no more."""
-        lab = runs.lab(dealt["lab"])
-        challenge = next((one for one in lab.challenges if one.name == dealt["challenge"]), None)
+        """Words of the challenge, from the newest version of the lab that has it."""
+        lab = challenges.lab_for(dealt)
+        declared = lab.challenges if lab else ()
+        challenge = next((one for one in declared if one.name == dealt["challenge"]), None)
         return {
-            "lab": lab.slug,
-            "lab_title": lab.title,
+            "lab": dealt["lab"],
+            "lab_title": lab.title if lab else dealt["lab"],
             "title": challenge.title if challenge else dealt["challenge"],
             "brief": challenge.brief if challenge else "",
             "start": challenge.goal.start if challenge else "",

@@ -275,22 +275,15 @@ class Predict(QuestionType):
     # The key
 
     def looked(self, dealt: Mapping[str, Any]) -> tuple[predictions.Asked, predictions.Looked]:
-        """Raises measuring.Unavailable under another version of the lab than the one the tables
-        came from.
-        """
-        if not predictions.is_current(dealt):
-            raise predictions.Unavailable(
-                f"This was asked of version {dealt['lab_version']} of the lab {dealt['lab']}, "
-                f"which is gone."
-            )
+        """In the version of the lab that the tables came from. Raises predictions.Unavailable."""
         asked = predictions.Asked(**{name: dealt[name] for name in predictions.Asked.__slots__})
-        return asked, predictions.look(asked)
+        return asked, predictions.look(asked, predictions.lab_of(dealt))
 
     def facts(self, dealt: Mapping[str, Any]) -> dict[str, Any]:
-        """The run and what it gives, for `measuring.play`; also for who left the question blank.
-        Raises measuring.Unavailable.
+        """The run and what it gives, for `predictions.play`; also for who left the question blank.
+        Raises predictions.Unavailable.
         """
-        return predictions.facts(*self.looked(dealt))
+        return predictions.facts(*self.looked(dealt), predictions.lab_of(dealt))
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         try:
