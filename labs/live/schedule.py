@@ -73,7 +73,7 @@ local function key_of(run, revision) return 'run:' .. run .. ':job:' .. revision
 local function home_key(run) return 'run:' .. run .. ':home' end
 
 local function enqueue(key, job)
-  if redis.call('EXISTS', 'live:resting:' .. job.owner) == 1 then  -- its player asks again
+  if redis.call('EXISTS', 'live:resting:' .. (job.owner or '')) == 1 then  -- its player asks again
     return redis.call('DEL', key)
   end
   local needed = job.asked_ms + (job.ready_us - job.at_us) / job.speed / 1000

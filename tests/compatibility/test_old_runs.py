@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 import pytest
@@ -15,25 +16,25 @@ from labs.engine.commands import Command
 from labs.live import stream, worker
 from labs.live.stream import Cursor
 from labs.models import Run
-from labs.releases import installed, replay
+from labs.releases import installed, release, replay
 from labs.runs import files
 from labs.runs.spec import played
 from tests.lab_page import log_in, player, scrub, until
 
 HERE = Path(__file__).parent
 EXPECTED = {
-    f"{release}/{slug}": expected
-    for release in ("6c0907c", "7ac5106")
+    f"{commit}/{slug}": expected
+    for commit in ("6c0907c", "7ac5106")
     for slug, expected in json.loads(
-        (HERE / f"made_with_{release}/runs/expected.json").read_text()
+        (HERE / f"made_with_{commit}/runs/expected.json").read_text()
     ).items()
     if slug != "bakery"  # not a lab of the project; see test_upgraded_site.py
 }
 
 
 def file_of(name):
-    release, slug = name.split("/")
-    return HERE / f"made_with_{release}/runs/{slug}.json"
+    commit, slug = name.split("/")
+    return HERE / f"made_with_{commit}/runs/{slug}.json"
 
 
 def replayed(capsys, file, *options):
@@ -81,6 +82,13 @@ def test_replay_says_why_it_cannot_play_a_file(change, words, capsys, tmp_path):
     file.write_text(json.dumps(json.loads(file_of("6c0907c/raft").read_text()) | change))
     code, (line,) = replayed(capsys, file)
     assert code == 2 and words in line
+
+
+def test_code_is_never_imported_from_a_folder_that_others_can_write_to(tmp_path, monkeypatch):
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    usual = release._cache_folder()
+    usual.chmod(0o777)
+    assert release._cache_folder() != usual
 
 
 def digest_of(lab, scenario, script):
