@@ -63,6 +63,9 @@ class Run(models.Model):
         blank=True,
         help_text="Where it was started: a lesson's lab block, or the lab's own page.",
     )
+    challenge = models.CharField(
+        max_length=60, blank=True, db_default="", default="", help_text="What it was started for."
+    )
     parent = models.ForeignKey(
         "self", on_delete=models.SET_NULL, null=True, blank=True, related_name="branches"
     )
@@ -176,8 +179,8 @@ class LabTried(models.Model):
 
 
 class ChallengePassed(models.Model):
-    """A challenge was met in a run, as a worker saw it. Shown to the student as progress; no grade
-    is made of it.
+    """A challenge was met in a run, as a worker saw it. It is shown as progress if the student had
+    taken the challenge on; no grade is made of it.
     """
 
     user = models.ForeignKey(
@@ -190,6 +193,9 @@ class ChallengePassed(models.Model):
         Run, null=True, on_delete=models.SET_NULL, related_name="challenges_passed"
     )
     t_us = models.BigIntegerField()  # the moment in the run
+    taken_on = models.BooleanField(
+        default=True, db_default=True, help_text="The run was started for this challenge."
+    )
     passed_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

@@ -187,7 +187,7 @@ def kept(user: Any) -> Kept:
         guides=frozenset(GuideDone.objects.filter(user=user).values_list("lesson_id", "guide")),
         tried=frozenset(LabTried.objects.filter(user=user).values_list("place", "lab")),
         passed=list(
-            ChallengePassed.objects.filter(user=user)
+            ChallengePassed.objects.filter(user=user, taken_on=True)
             .select_related("run")
             .order_by("passed_at", "pk")
         ),

@@ -120,7 +120,7 @@ SHAPES: dict[str, Shape] = {
         left={"id": OURS, "actor": OTHERS},
     ),
     "labs.ChallengePassed": Shape(
-        told=("lab", "challenge", "run", "t_us", "passed_at"), left={"id": OURS}
+        told=("lab", "challenge", "run", "t_us", "taken_on", "passed_at"), left={"id": OURS}
     ),
     "labs.LabTried": Shape(told=("lab", "place", "tried_at"), left={"id": OURS}),
     "labs.Run": Shape(
@@ -135,6 +135,7 @@ SHAPES: dict[str, Shape] = {
             "origin",
             "host",
             "place",
+            "challenge",
             "parent",
             "branched_at_us",
             "created_at",

@@ -26,6 +26,7 @@ def welcome(run: Run, may: Rights, ahead_us_max: int) -> dict[str, Any]:
         "recorded": run.recorded,
         "seed": run.seed,
         "parameters": run.parameters,
+        "challenge": run.challenge,
         "parent": str(run.parent_id) if shows_parent else None,
         "revision": run.revision,
         "commands": [

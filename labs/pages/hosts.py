@@ -38,7 +38,8 @@ def start(user: Any, slug: str, host: str, asked: dict[str, Any]) -> Run:
     """A new run on a host that was checked. Raises Refused."""
     given = asked.get("scenario"), asked.get("parameters"), asked.get("seed")
     if host != Run.Host.WALL_CLOCK:
-        return runs.create(user, slug, *given, asked.get("place") or "", host)
+        place, challenge = asked.get("place") or "", asked.get("challenge") or ""
+        return runs.create(user, slug, *given, place, host, challenge=challenge)
     quotas.take_command(user.pk)
     run = wall_clock.create(user, slug, *given)
     try:

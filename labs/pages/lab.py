@@ -95,7 +95,7 @@ def create_run(request: HttpRequest, slug: str) -> JsonResponse:
     """Start a run. A visitor without an account becomes a guest, whose runs stay when they
     sign up.
     """
-    asked = body_of(request, "scenario, parameters, seed, place and host, each optional")
+    asked = body_of(request, "scenario, parameters, seed, place, host and challenge, each optional")
     runs.resolve(slug, asked.get("scenario"), asked.get("parameters"))
     host = asked.get("host", Run.Host.SIMULATOR)
     hosts.check_host(slug, host)

@@ -34,6 +34,8 @@ def create(
     place: str = "",
     host: str = Run.Host.SIMULATOR,
     version: Lab | None = None,
+    *,
+    challenge: str = "",
 ) -> Run:
     """A new run of a lab, the scenario's script in its log. `version` is the lab in another version
     than the installed one. Raises Refused.
@@ -48,6 +50,8 @@ def create(
         raise Refused(
             "bad_args", "The place must be a text of at most 120 characters that can be printed."
         )
+    if challenge not in ["", *(one.name for one in found.challenges)]:
+        raise Refused("bad_args", f"{found.title} has no challenge {str(challenge)[:60]!r}.")
     check_room(user)
     with transaction.atomic():
         run = Run.objects.create(
@@ -60,6 +64,7 @@ def create(
             seed=seed,
             place=place,
             host=host,
+            challenge=challenge,
             revision=len(chosen.script),
         )
         RunCommand.objects.bulk_create(
@@ -85,6 +90,7 @@ def copy_of(run: Run, owner: Any, origin: str, at_us: int | None = None, **chang
             "parameters",
             "seed",
             "place",
+            "challenge",
         )
     }
     lineage = {"parent": run, "branched_at_us": at_us} if run.owner_id == owner.pk else {}

@@ -5,6 +5,10 @@ For progress only, never for grades. A pass is what one worker saw while it comp
 nothing here has been verified by replay, and what a student will be graded by is computed anew from
 the run's log.
 
+Every goal of a lab watches every run, so a scenario or a guide can meet one by accident. A pass
+counts as progress only in a run that was started for its challenge. The others are kept, because a
+quiz asks which runs to replay.
+
 A worker is some seconds ahead of the student. What it saw beyond a later command was never to be:
 the statement that adds the command takes that back (`labs/runs.py`).
 """
@@ -50,6 +54,7 @@ def record(run: Run, events: Iterable[Event]) -> None:
                 challenge=one.challenge,
                 run=held,
                 t_us=one.t_us,
+                taken_on=one.challenge == held.challenge,
             )
             for one in met
         ]

@@ -13,6 +13,7 @@ export const HANDLERS = {
     Object.assign(session, { parameters: frame.parameters, seed: frame.seed });
     session.labVersion = frame.lab_version;
     session.parent = frame.parent ?? null;
+    session.challenge = frame.challenge ?? "";
     session.host = frame.host ?? "simulator";
     session.recorded = Boolean(frame.recorded);
     session.greeted = true;

@@ -140,6 +140,7 @@ export class Runs {
   welcomed() {
     if (this.session.labVersion !== this.player.lab.version && this.reloadLab()) return;
     if (this.player.dataset.hostsUrl) this.session.place.request.host = this.session.host;
+    this.session.place.request.challenge = this.session.challenge || undefined;
     this.player.lineage.look();
     this.parent ??= this.session.parent ? { run: this.session.parent } : null;
     this.showBranch();
@@ -235,9 +236,13 @@ export class Runs {
     });
   }
 
-  /** A new run from time zero. `changes` of the request: scenario, parameters, seed. */
+  /**
+   * A new run from time zero. `changes` of the request: scenario, parameters, seed, challenge.
+   * Another set-up leaves the challenge that was taken on.
+   */
   startAgain(changes) {
     const { player, session, clock } = this;
+    if (changes.scenario || changes.parameters) session.place.request.challenge = undefined;
     Object.assign(session.place.request, changes);
     session.startAgain();
     this.storage.forget();
@@ -255,11 +260,16 @@ export class Runs {
   }
 
   /** A run that begins as a challenge asks, with the seed of its scenario. */
-  startChallenge({ scenario, parameters }) {
+  startChallenge({ name, scenario, parameters }) {
     const chosen = this.player.lab.scenarios.find((one) => one.name === scenario);
     const { request } = this.session.place;
     if (request.host === "wall_clock") request.host = "processes"; // a recording would not count
-    this.startAgain({ scenario: chosen.name, seed: chosen.seed, parameters: parameters ?? {} });
+    this.startAgain({
+      scenario: chosen.name,
+      seed: chosen.seed,
+      parameters: parameters ?? {},
+      challenge: name,
+    });
   }
 
   /**

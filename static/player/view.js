@@ -81,6 +81,7 @@ export class View {
       judge: () => player.judge(),
       show: (panel) => this.tabs.showNamed(panel),
       challenges: (player.lab.challenges ?? []).filter(({ name }) => !asked || name === asked),
+      isTakenOn: ({ name }) => Boolean(asked) || player.session.place.request.challenge === name,
       start: (challenge) =>
         asked ? player.runs.startAgain({}) : player.runs.startChallenge(challenge),
     };

@@ -7,6 +7,7 @@ import uuid
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from academy.accounts import guests
 from academy.accounts.models import User
@@ -15,6 +16,7 @@ from labs.engine.events import GoalEvent
 from labs.live import worker
 from labs.live.stream import Cursor
 from labs.models import ChallengePassed, LabTried, Run
+from labs.runs import creation
 from labs.runs import progress as lab_progress
 from lessons import progress, revisions
 from lessons.models import GuideDone, Lesson, LessonPlace, SectionRead
@@ -112,7 +114,7 @@ def test_only_what_the_published_lesson_has_is_kept(as_user, alice, lesson):
         '{"lessons": {"9.1": {"sections": ["%s"]}}}' % ("x" * 81),
         '{"user": 1}',
         '{"at": {"lesson": "9.1"}}',
-        "[" * 100_000,
+        "[" * 60,  # deeper nesting is refused before any view
     ],
 )
 def test_a_report_that_is_none_is_refused_with_what_was_expected(as_user, alice, lesson, body):
@@ -242,6 +244,30 @@ def goal(t_us=12_345_678, progress=1.0, challenge="change-membership"):
     )
 
 
+def taken_on(user):
+    return runs.create(user, "raft", place="9.1#first", challenge="change-membership")
+
+
+def test_only_the_challenge_that_was_taken_on_counts(alice, lesson):
+    other = goal(challenge="three-split-votes")
+    lab_progress.record(runs.create(alice, "raft", place="9.1#first"), [goal(), other])
+    assert progress.of(alice, lesson).passed == 0
+    branch = creation.copy_of(taken_on(alice), alice, Run.Origin.BRANCH, 0)
+    lab_progress.record(branch, [goal(), other])
+    passed = [one.passed.challenge for one in progress.of(alice, lesson).challenges if one.passed]
+    assert passed == ["change-membership"]
+
+
+@pytest.mark.parametrize(
+    ("challenge", "status"), [("change-membership", 201), ("x", 400), ([1], 400)]
+)
+def test_a_run_is_started_for_a_challenge_that_the_lab_has(as_user, alice, challenge, status):
+    address = reverse("labs:create_run", args=["raft"])
+    response = as_user(alice).post(address, {"challenge": challenge}, "application/json")
+    assert response.status_code == status
+    assert [run.challenge for run in Run.objects.all()] == [challenge] * (status == 201)
+
+
 def test_a_lab_is_tried_when_a_run_is_made_there_and_stays_so(as_user, alice, lesson):
     runs.create(alice, "raft", place="9.1#first")
     newest = runs.create(alice, "raft", place="9.1#first")
@@ -254,7 +280,7 @@ def test_a_lab_is_tried_when_a_run_is_made_there_and_stays_so(as_user, alice, le
 
 
 def test_a_challenge_met_is_written_down_once_with_its_moment(as_user, alice, lesson):
-    run = runs.create(alice, "raft", place="9.1#first")
+    run = taken_on(alice)
     for _ in range(2):
         lab_progress.record(run, [goal(progress=0.5), goal(), goal(t_us=20_000_000)])
     passed = ChallengePassed.objects.get()
@@ -315,7 +341,7 @@ def test_a_worker_writes_down_what_the_students_own_runs_meet(alice, monkeypatch
 
 def test_everybody_sees_their_own(as_user, alice, bob, lesson):
     report(as_user(alice), ["first"])
-    lab_progress.record(runs.create(alice, "raft", place="9.1#first"), [goal()])
+    lab_progress.record(taken_on(alice), [goal()])
     page = as_user(bob).get("/progress/").content.decode()
     assert "You have no progress yet" in page
     assert "/runs/" not in page.partition("<main")[2]

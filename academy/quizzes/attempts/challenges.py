@@ -135,6 +135,7 @@ def begin(item: AttemptItem, user: Any) -> Run:
             dealt["seed"],
             place_of(item),
             version=lab_of(item),
+            challenge=dealt["challenge"],
         )
         AttemptRun.objects.create(item=item, run=run)
     return run

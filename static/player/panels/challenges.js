@@ -5,6 +5,8 @@ import { seconds } from "../descriptions.js";
 import { el, setText } from "../dom.js";
 import { evidenceOf, momentOf, proofOf } from "../evidence.js";
 
+const UNCOUNTED = "It counts in your progress only in a run that you start for this challenge.";
+
 export function createPanel(spec, player) {
   const items = player.challenges.map((challenge) => new Item(challenge, player));
   const element = el(
@@ -112,6 +114,7 @@ class Item {
       " ",
       link,
     );
-    this.met.replaceChildren(said, evidenceOf(goal.evidence, player) ?? "");
+    const uncounted = player.isTakenOn(challenge) ? "" : el("p", { class: "hint" }, UNCOUNTED);
+    this.met.replaceChildren(said, uncounted, evidenceOf(goal.evidence, player) ?? "");
   }
 }
