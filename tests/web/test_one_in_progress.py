@@ -35,8 +35,8 @@ def school(request, quiz, taught, alice):
 
 
 def test_postgresql_14_skips_no_constraint(db, monkeypatch):
-    monkeypatch.setitem(
-        vars(connection.features), "supports_nulls_distinct_unique_constraints", False
+    monkeypatch.setattr(
+        type(connection.features), "supports_nulls_distinct_unique_constraints", False
     )
     assert checks.run_checks(tags=[checks.Tags.models], databases=["default"]) == []
 
