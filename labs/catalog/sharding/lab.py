@@ -254,7 +254,7 @@ FAULTS = (
 LAB = Lab(
     slug="sharding",
     title="Sharding",
-    version=2,
+    version=3,
     summary="A key-value store cut into shards: who holds which key, and how keys move while "
     "traffic runs.",
     brief=Path(__file__).with_name("brief.md").read_text(encoding="utf-8"),

@@ -179,8 +179,7 @@ class Shard(Moving):
     def work(self, ctx: Context) -> None:
         """A piece of work is done; the next one begins."""
         memory = self.memory
-        src, body, cost_us = memory.station.busy.pop(WORKER)
-        memory.busy_us += cost_us
+        src, body, _ = memory.station.busy.pop(WORKER)
         if memory.station.queue:
             self.begin(ctx)
         if isinstance(body, Request):
@@ -195,9 +194,10 @@ class Shard(Moving):
     def tell_heat(self, ctx: Context) -> None:
         memory = self.memory
         memory.rate_per_s = memory.served * 1_000_000 // HEAT_US
-        memory.busy_percent = min(100, memory.busy_us * 100 // HEAT_US)
+        ahead_us = max(0, memory.busy_until_us - ctx.monotonic_us)  # belongs to later windows
+        memory.busy_percent = min(100, (memory.busy_us - ahead_us) * 100 // HEAT_US)
         memory.queue_shown = memory.queue_most
-        memory.served = memory.busy_us = memory.queue_most = 0
+        memory.served, memory.queue_most, memory.busy_us = 0, 0, ahead_us
         ctx.set_timer("heat", HEAT_US)
 
     def resend(self, ctx: Context) -> None:

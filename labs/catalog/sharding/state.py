@@ -84,7 +84,8 @@ class ShardState(Node):
             default_factory=Station
         )
         served: int = 0  # requests since the load was last told
-        busy_us: int = 0
+        busy_us: int = 0  # of work that was begun and is in no earlier window
+        busy_until_us: int = 0
         queue_most: int = 0  # the most that waited or were served since then
         rate_per_s: int = 0
         queue_shown: int = 0
@@ -123,6 +124,8 @@ class ShardState(Node):
         """Take the next piece of work."""
         station = self.memory.station
         station.busy[WORKER] = piece = station.next()
+        self.memory.busy_us += piece[2]
+        self.memory.busy_until_us = ctx.monotonic_us + piece[2]
         ctx.set_timer(WORKER, piece[2])
 
     def put(self, key: str, item: Item, ctx: Context) -> None:

@@ -181,3 +181,14 @@ def test_a_router_that_heard_of_no_change_learns_from_the_shards_and_no_request_
     router = played.simulation.processes["r2"].node.memory
     assert router.map.epoch == 3
     assert router.parked == []
+
+
+def test_a_shard_that_receives_batches_of_a_second_each_stays_fully_utilised():
+    parameters = {"keys": 2000, "copy_us": 10_000, "batch_keys": 100, "rate_per_s": 1}
+    move = next(one for one in LAB.challenges if one.name == "first-move").solution
+    shown = [
+        event.changed["busy_percent"]
+        for event in play(LAB, 6 * S, move, parameters, 1).events
+        if isinstance(event, StateEvent) and event.node == "s5" and "busy_percent" in event.changed
+    ]
+    assert shown[-1] == 100 and shown == sorted(shown)
