@@ -90,7 +90,7 @@ def read_transactions(lines: Iterable[bytes]) -> list[Operation]:
 
 def as_txn(entry: dict[str, Any]) -> dict[str, Any]:
     steps = entry.get("value")
-    has_steps = isinstance(steps, list) and all(map(is_list, steps))
+    has_steps = isinstance(steps, list) and all(is_list(step) for step in steps)
     return entry | {"f": TXN} if has_steps or entry.get("f") is None else entry
 
 
