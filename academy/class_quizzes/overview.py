@@ -216,6 +216,15 @@ class Looked:
         return challenges.solution(self.item)
 
     @property
+    def runs(self) -> list[dict[str, Any]]:
+        """The run that a replay judged, whichever mark counts now; else those handed in."""
+        judged = [one.facts for one in self.events if one.facts.get("run")][-1:]
+        final = [one.answer for one in self.log if one.kind == ResponseEvent.Kind.FINAL]
+        answer = final[-1] if final and challenges.is_challenge(self.item) else None
+        found = judged or (answer.get("runs", [answer]) if isinstance(answer, dict) else [])
+        return [{"run": one["run"], "t_us": one.get("t_us")} for one in found if one.get("run")]
+
+    @property
     def drafts(self) -> list[ResponseEvent]:
         return [one for one in self.log if one.kind == ResponseEvent.Kind.DRAFT][-DRAFTS_SHOWN:]
 

@@ -93,12 +93,16 @@ def students_of(user: Any) -> QuerySet[Membership]:
     )
 
 
-def may_watch(user: Any, run: Run) -> bool:
-    """Whether `user` is staff of a class in which the run's owner is a student."""
+def may_watch(user: Any, run: Run, played_in: int | None = None) -> bool:
+    """Whether `user` is staff of a class in which the run's owner is a student, or of the class
+    whose quiz it was `played_in`, which the student may have left since.
+    """
     if not is_somebody(user):
         return False
     staff = Membership.objects.agreed().filter(
         user=user, role__in=STAFF, school_class__archived_at=None
     )
     students = Membership.objects.agreed().filter(user_id=run.owner_id, role=Role.STUDENT)
-    return students.filter(school_class__in=staff.values("school_class")).exists()
+    return students.filter(school_class__in=staff.values("school_class")).exists() or (
+        played_in is not None and staff.filter(school_class=played_in).exists()
+    )

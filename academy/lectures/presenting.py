@@ -16,6 +16,7 @@ from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
 from academy.lectures import cues
 from academy.lectures.models import PLACE, Lecture
+from academy.quizzes.attempts import challenges
 from labs import runs
 from labs.models import Run
 from labs.runs import copies
@@ -79,7 +80,7 @@ def turn_to(lecture: Lecture, run_id: uuid.UUID) -> Run | None:
 
 def may_watch(user: Any, run: Run) -> bool:
     """What the labs ask (LABS_MAY_WATCH): a class watches its lecture, staff watch students."""
-    return attends(user, run) or access.may_watch(user, run)
+    return attends(user, run) or access.may_watch(user, run, challenges.class_of(run))
 
 
 def attends(user: Any, run: Run) -> bool:

@@ -22,7 +22,7 @@ def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
 
 def test_the_lab_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
     every = ("tests/engine/test_every_lab.py", "tests/exercises/test_every_exercise.py")
-    assert extended(*every, "-k", "bakery or shout") >= 15
+    assert extended(*every, "-k", "bakery or shout", "-m", "not soak") >= 15
 
 
 def test_the_brief_is_read_and_a_design_for_it_is_judged():

@@ -48,12 +48,14 @@ def assert_nothing_is_lost(site, checkout, labs):
         regraded="regrade()",
         predictions="predictions()",
         open="finish_open_attempt()",
+        appeal="appeal()",
     )
     assert labs <= {lab for lab, _ in found["runs"]}
     assert [lab for lab, is_whole in found["runs"] if not is_whole] == []
     assert found["regraded"] and [one for one in found["regraded"] if one[1]] == []
     assert found["predictions"] and all(found["predictions"])
     assert found["open"] == {lab: [True, True, 1] for lab in labs}
+    assert found["appeal"] == [[200, 404]] * len(labs)
     return found
 
 

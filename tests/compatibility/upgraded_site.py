@@ -1,12 +1,17 @@
 """What `test_upgraded_site.py` asks of a restored site, in `manage.py shell`."""
 
 import json
+import re
+from decimal import Decimal
 
 from django.conf import settings
 from django.test import Client
+from django.urls import reverse
 
+from academy.accounts.models import User
+from academy.classes import members
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.marking import marks
+from academy.quizzes.marking import interventions, marks
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, State
 from academy.quizzes.regrades import modes, replay
 from academy.studio.models import Design as Design
@@ -88,6 +93,22 @@ def finish_open_attempt():
     for item in items:
         found[item.dealt["lab"]].append(float(row_of(item).grade.fraction))
     return found
+
+
+def appeal():
+    """Alice's attempt as her instructor meets it, after a mark by hand and after she has left: the
+    status of each run that its page links to, and what a stranger gets there.
+    """
+    attempt = Attempt.objects.get(user__username="alice", quiz__name="exam-9-3")
+    ines, school = User.objects.get(username="ines"), attempt.school_class
+    theirs, stranger = client_of(ines), client_of(User.objects.create_user("charlie"))
+    schedule = school.quiz_schedules.get(quiz=attempt.quiz)
+    for item in attempt.items.all():
+        interventions.mark(item, actor=ines, points=Decimal(1), reason="An appeal.")
+    members.leave(school.memberships.get(user=attempt.user))
+    page = theirs.get(reverse("class_quizzes:attempt", args=[school.pk, schedule.pk, attempt.pk]))
+    links = re.findall(r'href="(/runs/[^/"]+/)[^"]*">Watch', page.text)
+    return [[theirs.get(link).status_code, stranger.get(link).status_code] for link in links]
 
 
 def pages(name, *addresses):

@@ -881,16 +881,14 @@ def test_a_cell_that_was_not_posted_is_found_and_posted(school, quiz, take, alic
 
 
 def test_who_comes_back_finds_what_was_marked_meanwhile(school, quiz, essay, alice, bob, take):
-    """Removed during an attempt: it is marked, and the cell is computed once there is a
-    seat again.
-    """
+    """A student who leaves during an attempt is marked, and keeps the cell as a dropped student."""
     take(quiz, bob, RIGHT)
     for user in (alice, bob):  # alice begins her first attempt, bob his second
         attempt = lifecycle.begin(user, quiz.schedule.quiz, school)
         members.leave(seat_of(school, user))
         lifecycle.submit(attempt.pk, user, attempt.submit_key, {1: Sent(answer="b", base_rev=0)})
         assert marks.grade(attempt.pk)
-    assert not GradebookEvent.objects.filter(user=alice).exists()
+    assert GradebookEvent.objects.filter(user=alice).exists()
     for user in (alice, bob):
         again, _ = members.seat(school, user, How.CODE)
         seated.send(sender=Membership, membership=again)

@@ -26,6 +26,7 @@ from academy.classes.time_zones import wall_clock
 from academy.quizzes import signals
 from academy.quizzes.attempts import endings, locks, refusals
 from academy.quizzes.models import (
+    Attempt,
     AttemptItem,
     AttemptRun,
     ChallengeAttempt,
@@ -152,6 +153,18 @@ def place_of(item: AttemptItem) -> str:
     return f"attempt:{item.attempt_id}:{item.slot}"
 
 
+def class_of(run: Run) -> int | None:
+    """The class in which the run was played for an attempt; None for any other run."""
+    kind, _, rest = run.place.partition(":")
+    if kind != "attempt":
+        return None
+    try:
+        found = Attempt.objects.filter(pk=uuid.UUID(rest.partition(":")[0]), user=run.owner_id)
+    except ValueError:  # a browser may name any place
+        return None
+    return found.values_list("school_class", flat=True).first()
+
+
 def begun(item: AttemptItem) -> list[Begun]:
     """The runs of a challenge and their branches, newest first."""
     if not is_challenge(item):
@@ -188,8 +201,9 @@ def seen_met(item: AttemptItem, found: Sequence[Run]) -> set[uuid.UUID]:
     since = RunCommand.objects.filter(
         run=OuterRef("run"), created_at__gt=OuterRef("created_at"), at_us__lte=OuterRef("t_us")
     )
-    replayed = item.challenge_attempts.filter(
-        ~Exists(since), run__in=found, outcome="met"
+    # not the item's own verdicts alone: a reopened attempt has the runs of the one before
+    replayed = ChallengeAttempt.objects.filter(
+        ~Exists(since), run__in=found, challenge=item.dealt["challenge"], outcome="met"
     ).values_list("run", flat=True)
     return {*seen, *replayed}
 
