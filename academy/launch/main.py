@@ -3,6 +3,7 @@ remove, a Django command.
 """
 
 import os
+import signal
 import sys
 from pathlib import Path
 from typing import NoReturn
@@ -76,6 +77,7 @@ def main(argv: list[str]) -> int:
         if name == "replay":
             from labs.releases import replay
 
+            signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # as with `| head`
             return replay.main(rest, f"{COMMAND} replay")
         if name == "remove":
             from academy.launch import removal

@@ -6,7 +6,6 @@ The output is that of `python -m labs.catalog` in the release that made the run.
 from __future__ import annotations
 
 import argparse
-import signal
 import sys
 from pathlib import Path
 
@@ -24,7 +23,6 @@ def main(argv: list[str], prog: str) -> int:
     parser.add_argument("file", type=Path, help="a run that was exported from the site")
     add_output_options(parser)
     options = parser.parse_args(argv)
-    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # as with `| head`
     try:
         with options.file.open("rb") as file:
             play(run_file.decoded(file.read(run_file.FILE_BYTES_MAX + 1)), options)

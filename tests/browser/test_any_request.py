@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.lab_page import player, until
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 WORKER_MS = 30_000
 
 

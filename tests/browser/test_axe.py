@@ -16,7 +16,7 @@ from labs.runs import copies
 from lessons.models import Lesson
 from tests.lab_page import log_in
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.searches]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.searches]
 
 AXE = (files("axe_playwright_python") / "axe.min.js").read_text()
 GRAVE = ("serious", "critical")

@@ -15,7 +15,7 @@ from lessons.models import Quiz
 from tests.browser.test_axe import violations
 from tests.lab_page import log_in
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 QUIZ = "check-8-1"  # every type but the challenge; two predict questions in each attempt
 
 

@@ -9,7 +9,7 @@ from labs import runs
 from labs.models import Run
 from tests.lab_page import log_in, player, scrub, until
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

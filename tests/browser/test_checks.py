@@ -25,7 +25,7 @@ from tests.quiz_source import (
     quiz_of,
 )
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 TYPES = (VOTES, WHICH, LONG, WORD, PAIRS, ORDER, CAUSE, PREDICT, ELECT)
 
 

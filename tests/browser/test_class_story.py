@@ -21,7 +21,7 @@ from lessons.models import Lesson, Quiz
 from tests.lab_page import log_in, player, until
 from tests.quiz_source import QUIZ, keyed
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = (
     '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
     "{#one}\n\nText.\n\n"

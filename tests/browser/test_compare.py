@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from labs.models import Run
 from tests.lab_page import SET_RANGE, drag
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 STORY = (
     "Object.entries({}.now.state.nodes).map(([id, n]) => [id, n.status, "
@@ -205,6 +205,7 @@ def test_by_keyboard_alone(lab):
     expect(page.locator('.one[data-side="B"]')).to_have_class(re.compile("active"))
 
 
+@pytest.mark.quick
 def test_the_page_is_not_wider_than_a_phone_and_dark_is_dark(lab):
     page = lab
     run = Run.objects.get()

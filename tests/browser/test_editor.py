@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from lessons.models import Lesson
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ACE = "ace.edit(document.querySelector('.ace_editor'))"
 
 
@@ -70,6 +70,7 @@ def test_a_draft_is_saved_and_found_again(editor):
     assert Lesson.objects.get(number="8.5").drafts.get().source.endswith("A thought.\n")
 
 
+@pytest.mark.quick
 def test_a_text_that_is_too_large_stays_in_the_editor(editor):
     editor.evaluate(
         f"{ACE}.session.insert({{row: {ACE}.session.getLength(), column: 0}}, 'word "

@@ -79,6 +79,7 @@ def log_in_again(page):
     page.get_by_role("button", name="Log in").click()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lost", ["session", pytest.param("cookies", marks=pytest.mark.slow)])
 def test_after_a_lost_session_the_student_returns_with_the_unsaved_answers(alice, live_site, lost):
     begin(alice, live_site)

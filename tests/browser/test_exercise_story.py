@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.test_axe import violations
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 JUDGED = {"timeout": 90_000}
 HEAD = 'from cluster import node\n@node.on("echo")\ndef echo(msg):\n    print("<b>heard</b>")\n'

@@ -5,7 +5,7 @@ import pytest
 from labs.models import Run
 from tests.lab_page import player, until
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 SERVERS = "Object.values(p.now.state.nodes).filter((n) => n.kind === 'server')"
 LEADERS = f"{SERVERS}.filter((n) => n.status === 'up' && n.state.role === 'leader')"

@@ -8,7 +8,7 @@ from labs.live import admission, stream, worker
 from tests.lab_page import log_in, player, scrub, until
 from tests.sockets import open_socket
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from academy.accounts.models import User
 from lessons import progress
 from tests.lab_page import log_in
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def read_two_sections(page, address):

@@ -12,7 +12,7 @@ from academy.classes.models import How, SchoolClass
 from academy.gradebook import cell_values, columns
 from tests.lab_page import log_in
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CELL = "table.grades tbody tr:nth-child({row}) td:nth-child({column})"
 
 
@@ -48,6 +48,7 @@ def focused(page):
     )
 
 
+@pytest.mark.quick
 def test_arrow_keys_walk_through_the_cells_and_enter_explains_one(page, school):
     log_in(page, school["address"], school["ines"])
     page.goto(school["address"] + school["path"])

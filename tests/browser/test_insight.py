@@ -10,7 +10,7 @@ from academy.accounts.models import User
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from tests.lab_page import log_in
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CUT_OFF = """(chart) => {
   const room = chart.querySelector(".main-svg").getBoundingClientRect();
   const labels = Array.from(chart.querySelectorAll(".xtick text"));

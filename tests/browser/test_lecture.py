@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.lab_page import log_in, player, scrub, until
 from tests.lecture_hall import lecture_with_people
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWER_MS = 20_000
 
 

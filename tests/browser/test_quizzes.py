@@ -20,7 +20,7 @@ from lessons.models import Quiz
 from tests.lab_page import log_in
 from tests.quiz_source import QUIZ
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = (
     '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
     "{#one}\n\nText.\n\n"
@@ -234,6 +234,7 @@ def test_a_countdown_begins_a_day_before_the_end(alice, live_site, scheduled):
     expect(alice.get_by_role("timer")).to_have_text(re.compile(r"^22:\d\d:\d\d left"))
 
 
+@pytest.mark.quick
 def test_practice_checks_one_answer_at_a_time(alice, live_site):
     alice.goto(f"{live_site}/quizzes/check-9-1/")
     alice.get_by_role("button", name="Practise").click()

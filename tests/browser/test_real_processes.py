@@ -9,7 +9,7 @@ from labs import runs
 from labs.live import sandbox_workers
 from tests.lab_page import log_in, player, scrub, until
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 PATIENT = {"timeout": 30_000}
 
 

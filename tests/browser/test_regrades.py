@@ -22,7 +22,7 @@ from tests.browser.test_axe import violations
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed, quiz_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = (
     '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
     "{#one}\n\nText.\n\n"

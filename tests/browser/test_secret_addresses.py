@@ -13,7 +13,7 @@ from labs import runs
 from labs.runs import copies
 from tests.lab_page import log_in
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 PASSWORD = "seven-green-kettles"
 
 

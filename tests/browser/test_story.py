@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from labs.models import Run
 from tests.lab_page import drag, player, until
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 LEADER = (
     "Object.values(p.now.state.nodes).find((n) => n.status === 'up' && n.state.role === 'leader')"

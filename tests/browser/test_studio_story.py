@@ -16,7 +16,7 @@ from tests.browser.test_board import item, press, start
 from tests.lab_page import until
 from tests.studio_cases import lacking
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 JUDGED = {"timeout": 120_000}
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 TERM = ".prose a.concept"
 BESIDE = """term => {
   const box = document.querySelector(".term-box")?.getBoundingClientRect();

@@ -13,6 +13,7 @@ from tests.compatibility.conftest import MADE, MADE_LATER
 NAMES = [line.split() for line in (MADE / "names.txt").read_text().splitlines()]
 
 
+@pytest.mark.slow
 def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
     """The arguments that `docs/adding-a-lab.md` named. The lab has 11 tests of its own."""
     assert (
@@ -20,6 +21,7 @@ def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
     )
 
 
+@pytest.mark.slow
 def test_the_lab_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
     every = ("tests/engine/test_every_lab.py", "tests/exercises/test_every_exercise.py")
     assert extended(*every, "-k", "bakery or shout", "-m", "not soak") >= 15
@@ -32,6 +34,7 @@ def test_the_brief_is_read_and_a_design_for_it_is_judged():
     assert judge(read_design(drawing), brief).mark_percent == 100
 
 
+@pytest.mark.slow
 def test_the_type_of_question_and_the_lesson_pass_their_tests(extended):
     assert extended("tests/test_estimate.py") == 6
     assert extended("tests/compatibility/old_type.py") == 1

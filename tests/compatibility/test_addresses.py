@@ -133,6 +133,7 @@ def test_a_django_command_takes_its_arguments(line):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LAUNCHED)
 def test_a_command_of_the_launcher_has_its_options(name, manage):
     code, said = manage(*name.split(), "--help")
@@ -140,6 +141,7 @@ def test_a_command_of_the_launcher_has_its_options(name, manage):
     assert [option for option in LAUNCHED[name] if option not in said] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "reads", "code", "begins"), MODULES, ids=[line for line, *_ in MODULES]
 )
@@ -155,6 +157,7 @@ def test_an_address_leads_somewhere(route):
     assert resolve(route).func
 
 
+@pytest.mark.slow
 def test_the_servers_find_what_they_are_told_to_run():
     """By these names compose.yaml and the Dockerfile start uvicorn and Celery."""
     code = "import academy.asgi, academy.wire, academy.celery\n"

@@ -21,6 +21,8 @@ from labs.runs import files
 from labs.runs.spec import played
 from tests.lab_page import log_in, player, scrub, until
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 EXPECTED = {
     f"{commit}/{slug}": expected
@@ -48,6 +50,7 @@ def test_replay_gives_the_digest_of_the_release(name, capsys):
     assert replayed(capsys, file_of(name), "--digest") == (0, [EXPECTED[name]["digest"]])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["6c0907c/raft", "6c0907c/sharding", "7ac5106/locks"])
 def test_replay_gives_the_verdicts_of_the_release(name, capsys):
     _, lines = replayed(capsys, file_of(name))
@@ -67,6 +70,7 @@ def test_the_command_needs_no_site(tmp_path):
     assert not (tmp_path / "none").exists()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("change", "words"),
     [
@@ -84,6 +88,7 @@ def test_replay_says_why_it_cannot_play_a_file(change, words, capsys, tmp_path):
     assert code == 2 and words in line
 
 
+@pytest.mark.quick
 def test_code_is_never_imported_from_a_folder_that_others_can_write_to(tmp_path, monkeypatch):
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     usual = release._cache_folder()

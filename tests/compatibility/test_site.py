@@ -6,8 +6,11 @@ import sys
 import zipfile
 
 import psycopg
+import pytest
 
 from academy.launch.place import ROOT, Place
+
+pytestmark = pytest.mark.slow
 
 # To these tables a later version adds rows by itself. All others have exactly the rows they had.
 GROWS = {"auth_group_permissions", "auth_permission", "django_content_type", "django_migrations"}

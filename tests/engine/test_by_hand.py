@@ -356,6 +356,7 @@ def told(events, t_us):
     }
 
 
+@pytest.mark.slow
 def test_at_every_moment_the_events_tell_exactly_the_timers_that_are_set():
     log = [
         Command(1, 2_500_000, "crash", {"node": "leader"}),
@@ -477,6 +478,7 @@ def aimed(draw, seed, parameters):
     return log
 
 
+@pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(data=st.data(), seed=st.integers(0, 2**31 - 1))
 def test_with_commands_by_hand_a_run_survives_dump_and_load_and_rewinds_byte_for_byte(data, seed):

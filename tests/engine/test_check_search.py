@@ -16,6 +16,8 @@ from labs.engine.histories import Budget, Operation, check_history
 from labs.engine.histories.evidence import beginning, remains_true, stretch
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.slow
+
 
 def same(a, b):
     return a == b and isinstance(a, bool) == isinstance(b, bool)
@@ -105,6 +107,7 @@ def histories(draw, operations_max=6):
     return sorted(found, key=lambda operation: operation.invoked)
 
 
+@pytest.mark.quick
 @settings(max_examples=repeats(175, 700), deadline=None)
 @given(histories())
 def test_the_search_agrees_with_brute_force(operations):
@@ -144,6 +147,7 @@ def test_what_may_be_left_out_never_makes_an_order_disappear(operations, data):
         assert has_order(fact.operation for fact in kept)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("invoked", "completed", "certain"), [(2, 3, False), (11, 15, False), (11, 12, True)]
 )

@@ -10,6 +10,8 @@ import pytest
 from labs.catalog import find, slugs
 from labs.engine.dump import load
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -19,6 +21,7 @@ def catalog(*args):
     )
 
 
+@pytest.mark.quick
 def test_it_ends_quietly_once_its_reader_has_seen_enough():
     command = [sys.executable, "-m", "labs.catalog", "--list"]
     with subprocess.Popen(
@@ -29,6 +32,7 @@ def test_it_ends_quietly_once_its_reader_has_seen_enough():
         assert started.stderr.read() == b""
 
 
+@pytest.mark.quick
 def test_the_trace_is_the_golden_one():
     """Seed 7: one candidate, one round of votes, then writes. Rewrite the file on purpose, with the
     command in its first line.
@@ -40,6 +44,7 @@ def test_the_trace_is_the_golden_one():
     assert result.stdout == trace
 
 
+@pytest.mark.quick
 def test_json_gives_one_event_a_line_with_kind_seq_and_time():
     rows = [
         json.loads(line)

@@ -22,6 +22,8 @@ from labs.engine.schema import javascript
 from labs.engine.simulation import Simulation
 from labs.engine.testing import attempt, play, play_challenge
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[2]
 LABS = slugs()
 SECONDS = 8
@@ -137,6 +139,7 @@ def test_every_scenario_gives_events_of_the_schema_within_the_limits(slug):
             assert json.loads(chunk.frame(3))["revision"] == 3
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("slug", LABS)
 def test_every_pointer_in_a_definition_resolves(slug):
     lab = find(slug)
@@ -159,6 +162,7 @@ def test_every_pointer_in_a_definition_resolves(slug):
     assert len(keys) == len(set(keys))
 
 
+@pytest.mark.quick
 def test_the_browsers_copy_of_the_schema_is_the_generated_one():
     assert (ROOT / "static" / "player" / "schema.js").read_text() == javascript()
 
@@ -245,6 +249,7 @@ def test_a_challenge_is_not_met_by_its_near_miss(slug, challenge):
     assert reached < 1, "The near miss meets the goal."
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("slug", LABS)
 def test_no_browser_is_told_a_solution(slug):
     told = msgspec.json.encode(find(slug).info()).decode()

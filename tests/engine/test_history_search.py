@@ -14,6 +14,8 @@ from hypothesis import strategies as st
 from labs.engine.histories import CHECKERS, Budget, Operation
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.slow
+
 SESSIONS = ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"]
 
 
@@ -242,6 +244,7 @@ def histories(draw, count_max=8, differentiated=True, overlapping=False, appends
     return sorted(found, key=lambda o: o.invoked)
 
 
+@pytest.mark.quick
 @settings(
     max_examples=repeats(150, 600), deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
@@ -298,6 +301,7 @@ def test_causal_agrees_with_the_definition_of_causal_memory_and_so_does_its_evid
         assert CHECKERS["causal"].check(verdict.operations, None).pattern == verdict.pattern
 
 
+@pytest.mark.quick
 def test_evidence_shows_that_what_was_never_answered_happened():
     operations = [
         Operation(process=1, f="write", key="x", value=1, type="ok", invoked=1, completed=6),

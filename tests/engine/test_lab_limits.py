@@ -56,6 +56,7 @@ def most_load(lab):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", slugs())
 def test_each_extreme_of_each_parameter_is_refused_or_starts(slug):
     lab = find(slug)
@@ -104,6 +105,7 @@ def test_parameters_that_do_not_go_together_are_refused_with_a_sentence(capsys):
     assert "there is room for 5 servers" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameters", "script"),
     [

@@ -12,6 +12,8 @@ from labs.engine.simulation import Simulation
 from labs.engine.tracing import Tracer
 from labs.parts import bench
 
+pytestmark = pytest.mark.slow
+
 WITH_WATERFALL = [s for s in slugs() if any(p["panel"] == "waterfall" for p in find(s).panels)]
 
 

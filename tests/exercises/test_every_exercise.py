@@ -18,6 +18,8 @@ from labs.exercises.judge import judge
 from labs.exercises.trial import Trial, chunks
 from labs.releases import shipped
 
+pytestmark = pytest.mark.slow
+
 OPERATIONS_MAX, FAULTS_MAX = 10, 4  # of a small counterexample
 EXERCISES, BUGS = registry.exercises(), registry.bugs()
 WRONG = {f"{slug}-{one.name}": (of, one) for slug, of in EXERCISES.items() for one in of.wrong}
@@ -39,6 +41,7 @@ def hardest(exercise):
     return max(cases(exercise), key=lambda case: len({fault.action for fault in case.faults}))
 
 
+@pytest.mark.quick
 @every_exercise
 def test_an_exercise_is_complete(exercise):
     assert len(exercise.wrong) >= 6
@@ -63,6 +66,7 @@ def test_the_reference_gets_the_same_mark_on_other_seeds(exercise, first_seed):
     assert verdict.tier == exercise.tiers[-1].name, (verdict.text, verdict.figures)
 
 
+@pytest.mark.quick
 @every_exercise
 def test_the_starter_and_an_empty_file_run_and_fail(exercise):
     empty = exercise.starter.replaced(((exercise.starter.text, ""),))
@@ -84,6 +88,7 @@ def first_breach(exercise, wrong, first_seed):
     return next(filter(None, (Trial(exercise, source, case).breach() for case in drawn)), None)
 
 
+@pytest.mark.quick
 @every_shipped_exercise
 def test_every_rule_of_the_task_has_a_wrong_solution(exercise):
     quotes = {wrong.ignores for wrong in exercise.wrong}

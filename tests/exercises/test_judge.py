@@ -117,6 +117,7 @@ async def echo(msg):
     return judge(exercise, source).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "hint"),
     [

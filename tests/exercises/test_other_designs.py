@@ -24,6 +24,7 @@ def design(exercise):
     return exercise.starter.replaced(((exercise.starter.text, text),))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", ["lock", "register", "consumer", "cache"])
 def test_a_plain_design_holds_and_reaches_bronze(slug):
     exercise = registry.find(slug)
@@ -109,6 +110,7 @@ def test_a_release_that_checks_and_then_writes_is_refused():
     assert first_broken_rule(lock, design(lock).replaced((blind,))) == "one-holder"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "old", "new", "rule"),
     [

@@ -18,6 +18,8 @@ from labs.sandbox.student.library.messages import Error
 from labs.sandbox.student.library.node import Node
 from labs.sandbox.student.protocol import Crash, parse
 
+pytestmark = pytest.mark.slow
+
 ECHO = registry.find("echo")
 ASK = (Call(100_000, "c1", "n1", "echo", value=7),)
 N1 = {"node": "n1"}
@@ -36,6 +38,7 @@ def prints(source, **case):
     return [(note.t_us // 1000, note.fields["text"]) for note in notes if note.node == "n1"]
 
 
+@pytest.mark.quick
 def test_the_manual_names_the_whole_interface_and_its_examples_work():
     assert all(f"node.{name}(" in INTERFACE for name in vars(Node) if name[0] != "_")
     for name, code in vars(Error).items():
@@ -46,6 +49,7 @@ def test_the_manual_names_the_whole_interface_and_its_examples_work():
     assert prints(examples + asking, nodes=2)[0][1] == "42"
 
 
+@pytest.mark.quick
 def test_timers_ring_in_virtual_time_until_they_are_cancelled():
     source = """
     node.after(50, print, "once")
@@ -58,6 +62,7 @@ def test_timers_ring_in_virtual_time_until_they_are_cancelled():
     assert prints(source) == [(50, "once"), (705, "705"), (1405, "1405")]
 
 
+@pytest.mark.quick
 def test_a_timer_that_is_replaced_after_a_pause_does_not_ring_early():
     source = """
     timer = node.after(200, print, "old")

@@ -20,6 +20,8 @@ from academy.launch.place import Place
 from academy.management.commands.prepare import Command
 from tests.launch.conftest import new_database
 
+pytestmark = pytest.mark.slow
+
 FILL = """
 from django.contrib.auth import get_user_model
 from django.db import connection
@@ -205,10 +207,12 @@ def rewrite(path, member, content):
     return other
 
 
+@pytest.mark.quick
 def test_a_whole_archive_is_read(archive):
     assert read(archive).rows == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "content", [b"", b"PGDMP garbage", os.urandom(4000)], ids=["empty", "another format", "noise"]
 )
@@ -219,6 +223,7 @@ def test_garbage_is_refused(tmp_path, content):
         read(path)
 
 
+@pytest.mark.quick
 def test_a_truncated_archive_is_refused_at_every_length(archive, tmp_path):
     whole = archive.read_bytes()
     short = tmp_path / "short.academy"

@@ -166,6 +166,7 @@ def install_from(way_in, folder):
     way_in.run([*pip, "--no-index", "--find-links", str(folder), "rare-package==1.2"], 1)
 
 
+@pytest.mark.slow
 def test_a_package_with_wheels_for_other_systems_only_is_named(way_in, tmp_path):
     (tmp_path / "rare_package-1.2-cp311-cp311-win_amd64.whl").touch()
     with pytest.raises(SystemExit, match=r"no wheel of rare-package==1.2 for this Python on \w+ "):

@@ -9,7 +9,10 @@ import pytest
 from academy.launch.place import ROOT
 from academy.launch.processes import Program
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="copies are made on Linux only")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform != "linux", reason="copies are made on Linux only"),
+]
 TOLD = """
 import os, sys, time
 with open(sys.argv[1], "w") as file:

@@ -41,6 +41,7 @@ def log_in(browser, password):
     return browser.ask("POST", "/accounts/login/", body.encode(), FORM)[0]
 
 
+@pytest.mark.slow
 def test_no_log_holds_a_password_a_link_or_a_share_key(failing_site, place, eventually):
     password, key = f"horse-{secrets.token_hex(8)}", secrets.token_hex(12)
     assert log_in(failing_site, password) >= 500
@@ -62,6 +63,7 @@ def test_no_log_holds_a_password_a_link_or_a_share_key(failing_site, place, even
         assert key not in text, log
 
 
+@pytest.mark.slow
 def test_pages_are_served_though_the_disk_takes_no_line_any_more(place, children):
     place.prepare(None)
     (place.logs / "web.log").symlink_to("/dev/full")

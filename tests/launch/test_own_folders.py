@@ -94,6 +94,7 @@ def test_an_installed_package_declares_its_labs(run, labs, tmp_path):
     assert said.startswith(f"{LABS} Fault(file='lost.labs'")
 
 
+@pytest.mark.slow
 def test_lessons_and_types_of_questions_of_ones_own_are_in_the_course(run, labs, lessons):
     (lessons / "questions" / "broken.py").write_text("import nothing_of_this_name\n")
     said = run("-c", COURSE, LABS_DIR=str(labs), LESSONS_DIR=str(lessons))
@@ -102,6 +103,7 @@ def test_lessons_and_types_of_questions_of_ones_own_are_in_the_course(run, labs,
     assert f"{lessons}/questions/broken.py" in said
 
 
+@pytest.mark.slow
 def test_a_lesson_of_ones_own_replaces_the_one_with_its_number(run, lessons):
     (lessons / "8.5.md").write_text("Mine.\n")
     code = """

@@ -91,6 +91,7 @@ def test_the_tests_own_place_is_not_in_the_directory_of_every_pytest(local, tmp_
     assert server_account() is None or reachable(local.local.parent, server_account())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["up", "migrate"])
 def test_a_file_in_the_way_is_refused_with_what_to_do(tmp_path, manage, command):
     (tmp_path / "local").touch()
@@ -104,6 +105,7 @@ def test_a_file_in_the_way_is_refused_with_what_to_do(tmp_path, manage, command)
     assert said.count("\n") == 1
 
 
+@pytest.mark.slow
 def test_a_command_before_the_first_start_finds_its_tables(local, manage):
     """What asks the site something is answered as an empty site would."""
     code, said = manage(
@@ -116,6 +118,7 @@ def test_a_command_before_the_first_start_finds_its_tables(local, manage):
     assert re.fullmatch(r"\d+ lessons, no problems\.\n", said)
 
 
+@pytest.mark.slow
 def test_help_names_the_sites_own_commands_first(manage):
     code, said = manage("--help")
     assert code == 0

@@ -77,6 +77,7 @@ def test_celery_and_redis_py_meet_in_one_database(server):
             assert ours.llen("acts") == 1, form
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", ["/0", "/3", "/", "?db=2"])
 def test_settings_take_every_form(end):
     url = os.environ["REDIS_URL"] + end

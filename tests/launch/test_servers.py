@@ -21,6 +21,8 @@ from academy.launch.server_programs import PostgreSQL
 from academy.launch.services import Services
 from academy.launch.supervise import Supervisor
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def start(place, children, monkeypatch):
@@ -89,6 +91,7 @@ def test_lost_passwords_are_set_anew_by_the_owner_of_the_files(start, children, 
         assert server.execute("SELECT 1").fetchone() == (1,)
 
 
+@pytest.mark.quick
 def test_redis_asks_for_the_password_and_never_evicts_a_queue(place, children, monkeypatch):
     monkeypatch.setattr(server_programs, "redis_servers", list)  # a machine without: it is fetched
     account = server_account()
@@ -129,11 +132,13 @@ def machine(monkeypatch, tmp_path):
     return build
 
 
+@pytest.mark.quick
 def test_without_data_the_best_program_chooses(machine):
     server, data = choose(machine([17, 18], []), Offline())
     assert (server.major, data.name) == (17, "17")
 
 
+@pytest.mark.quick
 def test_data_chooses_the_program(machine):
     server, data = choose(machine([18, 16, 15], [15]), Offline())
     assert (server.major, data.name) == (15, "15")

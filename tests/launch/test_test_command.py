@@ -34,11 +34,13 @@ def test_servers_are_started_unless_only_pure_tests_are_named(arguments, needed)
     assert needs_servers(named_paths(arguments)) == needed
 
 
+@pytest.mark.slow
 def test_engine_tests_run_without_servers_or_a_browser(manage):
     code, said = manage("test", "--", "tests/engine/test_placement.py", "-q", PATH="", CHROMIUM="")
     assert code == 0 and " passed" in said, said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tier", ["quick", "slow", "soak"])
 def test_each_test_is_in_one_tier(tier, tmp_path, checkout):
     (tmp_path / "test_sample.py").write_text(SAMPLE)

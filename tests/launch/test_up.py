@@ -14,6 +14,8 @@ import pytest
 
 from academy.launch.place import ROOT, Place, alive
 
+pytestmark = pytest.mark.slow
+
 PRIVATE = dict.fromkeys(
     ("DATABASE_URL", "REDIS_URL", "SECRET_KEY", "REDIS_BROKER_URL", "REDIS_CHUNKS_URL"), ""
 )
@@ -171,6 +173,7 @@ def test_with_other_settings_the_site_of_a_killed_launcher_is_started_anew(up, p
     assert not left
 
 
+@pytest.mark.quick
 def test_a_start_that_fails_leaves_nothing_behind(place):
     wrong = environment(place.local) | {"REDIS_URL": "redis://127.0.0.1:1"}
     ended = subprocess.run(

@@ -124,6 +124,7 @@ def test_a_child_that_ignores_the_signal_is_killed_after_its_grace(children, tmp
     assert child.poll() == -signal.SIGKILL
 
 
+@pytest.mark.slow
 def test_a_killed_worker_leaves_none_of_its_processes(place, children, eventually):
     """Neither those that work nor the one that keeps the clock."""
     place.prepare(None)

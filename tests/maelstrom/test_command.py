@@ -16,6 +16,8 @@ from labs.sandbox.maelstrom import limits, process
 from labs.sandbox.maelstrom.arguments import read_options
 from labs.sandbox.maelstrom.main import main
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 PYTHON = shlex.join([sys.executable, "-IS"])
 NODES = f"{PYTHON} {shlex.quote(str(ROOT / 'tests/maelstrom/nodes.py'))}"
@@ -43,6 +45,7 @@ def doing(code):
     return f"{PYTHON} node.py"
 
 
+@pytest.mark.quick
 def test_a_cluster_of_processes_is_judged_and_its_logs_are_kept(run):
     code, text = run(f"{NODES} Proxy", "-w lin-kv --nodes 3 --latency 1")
     assert code == 0
@@ -54,6 +57,7 @@ def test_a_cluster_of_processes_is_judged_and_its_logs_are_kept(run):
     assert json.loads(init) == {"id": 3, "src": "c2", "dest": "n2", "body": body}
 
 
+@pytest.mark.quick
 def test_a_counterexample_names_lines_of_the_history(run):
     code, text = run(NODES, "-w unique-ids --nodes 2 --json -- LocalIds")
     assert (code, text) == (1, Path("store/latest/results.json").read_text())
@@ -62,6 +66,7 @@ def test_a_counterexample_names_lines_of_the_history(run):
     assert {(row["type"], row["node"]) for row in rows} == {("invoke", "n0"), ("invoke", "n1")}
 
 
+@pytest.mark.quick
 def test_a_bom_crlf_and_empty_lines_are_read_as_they_were_meant(run):
     script = (ROOT / "tests/maelstrom/nodes.py").read_text()
     Path("my node").write_text(

@@ -27,6 +27,7 @@ def echoing(handler):
     return type("Odd", (nodes.Node,), {"on_echo": handler})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("patience", ["", "--timeout 0.1"])
 @pytest.mark.parametrize("workload", WORKLOADS)
 def test_a_right_node_holds(workload, patience):

@@ -12,6 +12,8 @@ from labs.catalog.studio.board import palette
 from labs.catalog.studio.design import Change, changed, plain, read, read_design
 from labs.catalog.studio.free_play import FIRST_DESIGN, FREE_PLAY
 
+pytestmark = pytest.mark.slow
+
 Script = Callable[[str], Any]
 MODULES = ("areas", "drawings", "edits", "geometry", "layout", "readings")
 SHOP = plain(FIRST_DESIGN)  # people, balancer, shop, database
@@ -41,6 +43,7 @@ def by_id(design: Any) -> dict[str, Any]:
     return {item["id"]: item for item in (*design["boxes"], *design["wires"])}
 
 
+@pytest.mark.quick
 def test_the_server_makes_the_same_design_of_any_edits_and_undo_takes_them_back(js: Script) -> None:
     changes, last, undone, redone = js("""
       let dice = 7;

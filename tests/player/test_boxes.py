@@ -4,9 +4,12 @@ import re
 from collections import Counter
 from itertools import pairwise
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.test_busy_panels import a_run, field_at, player, scrub, until
+
+pytestmark = pytest.mark.slow
 
 EDGES = """Object.fromEntries([...p.view.cluster.plan.places].map(
   ([id, { x, w }]) => [id, [x - w / 2, x + w / 2]]))"""
@@ -79,6 +82,7 @@ def test_a_request_that_is_selected_shows_its_way_and_its_waterfall(stage):
     expect(page.get_by_role("button", name="Newest")).to_have_attribute("aria-pressed", "true")
 
 
+@pytest.mark.quick
 def test_a_lab_can_leave_out_the_links_that_nobody_uses(stage):
     stage.lab = "streams"
     stage.open()

@@ -11,6 +11,8 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from tests.player.test_busy_panels import a_run, player, scrub, until
 
+pytestmark = pytest.mark.slow
+
 PLACES = "Object.fromEntries([...p.view.cluster.plan.places].map(([id, { x }]) => [id, x]))"
 DRAWN = """[...p.view.cluster.flight.drawn.values()].map(({ message, x, y }) =>
   [message.seq, Math.round(x), Math.round(y)])"""
@@ -87,6 +89,7 @@ def test_a_full_shard_looks_full_and_the_head_says_that_requests_fail(stage):
     expect(page.locator(".node.overloaded")).to_have_count(0)
 
 
+@pytest.mark.quick
 def test_the_figures_in_the_head_are_those_of_all_requests(stage):
     run = a_run(stage, "sharding", "steady", 6)
     scrub(stage.page, 5)

@@ -18,6 +18,8 @@ from labs.engine.events import FaultEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 LOOKS_UP = {"where", "predict"}  # these answer in words and change nothing
 # what the three undoing kinds of actions need: something stopped, paused, cut

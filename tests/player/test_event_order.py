@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.test_space_time import centre, player, scrub, until
+
+pytestmark = pytest.mark.slow
 
 CHAIN = "A1 happened before C2: A1 → B1 → B2 → C2."
 CONCURRENT = "C1 and B2 are concurrent: neither knew of the other."

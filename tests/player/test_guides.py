@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = '<script type="module" src="/static/js/guide.js"></script>'
 
 
@@ -147,6 +149,7 @@ def test_a_link_of_a_guide_lets_a_paused_run_go_on(stage: Any) -> None:
     until(page, "p.clock.playing")
 
 
+@pytest.mark.quick
 def test_a_broken_promise_and_a_challenge_met_tick_too(stage: Any) -> None:
     page = open_with(
         stage, guide("falls", ("election-safety", "It breaks."), ("new-leader", "It is met."))

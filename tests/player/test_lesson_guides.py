@@ -16,6 +16,8 @@ from lessons.content.references import values_of
 from tests.lab_page import FIND, player, until
 from tests.player.conftest import replay, template
 
+pytestmark = pytest.mark.slow
+
 GUIDES = [
     pytest.param(guide, lab, id=f"{file.number}-{guide.key}")
     for file in course_files.read_all()

@@ -21,6 +21,8 @@ from labs.engine.simulation import Simulation
 from labs.pages.panels import PLAYER, panel_modules, with_imports
 from tests.lab_page import until
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -31,6 +33,7 @@ def blank(stage: Any) -> Any:
     return stage.page
 
 
+@pytest.mark.quick
 def test_the_browsers_copy_of_the_schema_is_the_generated_one() -> None:
     made = subprocess.run(
         [sys.executable, "-m", "labs.engine.schema"],
@@ -242,6 +245,7 @@ def test_the_end_of_a_chunk_is_the_keyframe_of_the_next(
     assert told == [True] * (len(chunks) - 1)
 
 
+@pytest.mark.quick
 def test_reducing_never_changes_the_state_it_was_given(
     blank: Any, chunks: list[dict[str, Any]]
 ) -> None:

@@ -12,6 +12,8 @@ from playwright.sync_api import expect
 
 from tests.lab_page import player, until
 
+pytestmark = pytest.mark.slow
+
 MESSAGES = '.pending ul[aria-label="Messages in flight"] > li'
 TIMERS = '.pending ul[aria-label="Timers"] > li'
 

@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.slow
+
 LINK = '<p><a class="drive" href="#lab-raft-first" data-lab="raft-first" {0}>Do it</a></p>{{lab}}'
 
 
@@ -124,6 +126,7 @@ def test_playing_past_the_poster_makes_a_run_that_goes_on_from_it(stage: Any) ->
     assert stage.said[0] == {"kind": "hello", "have": {"revision": 0, "index": 1}}
 
 
+@pytest.mark.quick
 def test_without_scripts_the_lessons_own_words_stand_there(stage: Any) -> None:
     html = stage.partial("steady", fallback="<p>Five servers would be here.</p>")
     assert "<p>Five servers would be here.</p>" in html

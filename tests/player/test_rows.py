@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.test_busy_panels import a_run, field_at, scrub, tab
+
+pytestmark = pytest.mark.slow
 
 ROWS = {"panel": "rows", "rows": "log", "columns": ["Term", "Command"], "empty": "No entries."}
 

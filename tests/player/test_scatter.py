@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.test_busy_panels import a_run, scrub, tab
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_point_for_each_half_second_up_to_the_playhead(stage: Any) -> None:

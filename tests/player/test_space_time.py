@@ -12,6 +12,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.slow
+
 PANEL = "p.view.tabs.panels[p.view.tabs.names.indexOf('space-time')]"
 
 
@@ -88,6 +90,7 @@ def course(
     )
 
 
+@pytest.mark.quick
 def test_a_message_is_drawn_as_far_as_it_has_come(blank: Any) -> None:
     assert course(blank, "delivered", 150)["points"] == [[100, 0], [150, 0.5]]
     assert course(blank, "delivered", 150)["arrived"] is False

@@ -12,6 +12,8 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from tests.lab_page import until
 
+pytestmark = pytest.mark.slow
+
 # Tabs that stick out of their bar, by name.
 OUTSIDE = """() => {
   const bar = document.querySelector('.tab-bar').getBoundingClientRect();

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.test_busy_panels import a_run, scrub, tab
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_window_closes_and_loses_late_events_also_when_seen_backwards(stage: Any) -> None:

@@ -5,6 +5,8 @@ import pytest
 from tests.player import atlas_lab, conftest, test_busy_panels
 from tests.player.test_busy_panels import a_run, player, scrub, until
 
+pytestmark = pytest.mark.slow
+
 REGIONS = "Object.fromEntries(p.view.cluster.plan.regions.map((one) => [one.region, one]))"
 ON_LAND = """(() => {
   const land = document.querySelector("lab-run .land");

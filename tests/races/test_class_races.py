@@ -10,7 +10,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import GradeEvent
 from tests.races.rounds import RIGHT, race, sent
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 TIMES = 20
 
 

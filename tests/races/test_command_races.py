@@ -54,6 +54,7 @@ def test_of_two_tabs_one_acts_and_one_is_told(alice, made):
         assert (run.revision, [c.seq for c in run.commands.all()]) == (1, [1])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("branch", [False, True])
 def test_a_retry_beside_its_command_is_the_same_command(alice, made, branch):
     ids = [uuid.uuid4() for _ in range(ROUNDS)]

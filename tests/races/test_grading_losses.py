@@ -37,6 +37,8 @@ from academy.quizzes.models import Attempt, Receipt, ResponseEvent
 from academy.quizzes.schedules import policy
 from tests.races.rounds import HALF, LEADER, RIGHT, STUCK_S, Queue, audit, sent, waiting_for_a_lock
 
+pytestmark = pytest.mark.slow
+
 ANSWER_S = 30
 # the longest that handing in may take while nobody takes the call for marks; alone on a machine it
 # is 3
@@ -209,6 +211,7 @@ def test_a_whole_worker_killed_gives_its_message_back(course, doomed, eventually
     assert audit(made) == {attempt.pk: (2, 3, 0)}
 
 
+@pytest.mark.quick
 def test_a_slow_worker_is_heard_after_another_gave_up(course, asked, eventually):
     """Its marks are written while somebody is already asked to look: then there is nothing left to
     look at, and the cell says so.
@@ -224,6 +227,7 @@ def test_a_slow_worker_is_heard_after_another_gave_up(course, asked, eventually)
     assert audit(made) == {attempt.pk: (2, 3, 0)}
 
 
+@pytest.mark.quick
 def test_an_attempt_that_kills_its_workers_ends_with_a_person(course, asked):
     made = course(1)
     [attempt] = made.handed_in(made.users, 1, lambda i: HALF)
@@ -234,6 +238,7 @@ def test_an_attempt_that_kills_its_workers_ends_with_a_person(course, asked):
     assert marks.ungraded(policy.now()) == []
 
 
+@pytest.mark.quick
 def test_one_attempt_that_cannot_be_ended_keeps_no_other(course, asked, monkeypatch, caplog):
     made = course(3, time_limit_s=60)
     rows = made.begun(made.users)

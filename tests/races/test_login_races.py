@@ -70,6 +70,7 @@ def test_a_class_that_logs_in_at_once_gets_in(quick_hashes, students):
     assert at_once(*(lambda one=one: log_in(one.username) for one in students)) == [True] * STUDENTS
 
 
+@pytest.mark.slow
 def test_five_guesses_at_once_are_heard_and_others_log_in_meanwhile(students):
     alice, others = students[0], students[1:GUESSES]
     guesses = [lambda n=n: log_in(alice.username, f"guess-{n}") for n in range(GUESSES)]
@@ -80,6 +81,7 @@ def test_five_guesses_at_once_are_heard_and_others_log_in_meanwhile(students):
     assert log_in(alice.username) == refused
 
 
+@pytest.mark.slow
 def test_so_many_guests_at_once_as_the_limit_says_and_no_more():
     def come():
         return Client().post("/accounts/guest/").status_code

@@ -17,7 +17,7 @@ from academy.quizzes.models import Attempt, GradeEvent, Receipt
 from labs.models import Run
 from tests.races.rounds import RIGHT, audit, race, sent
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 TIMES = 30
 
 

@@ -49,7 +49,7 @@ from tests.races.rounds import (
     sent,
 )
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LIMIT_S, GRACE_S = 60, 15
 LONG_S = 7200  # no race lasts so long
 CHANGES = 30  # of rules, each of which dates every attempt and posts every cell anew
@@ -296,6 +296,7 @@ def test_beginning_against_a_change_of_rules(course):
     audit(made)
 
 
+@pytest.mark.quick
 def test_who_begins_while_rules_change_gets_the_new_ones(course, eventually):
     made = course(time_limit_s=LONG_S)
     [user] = made.enrol(1)
@@ -304,6 +305,7 @@ def test_who_begins_while_rules_change_gets_the_new_ones(course, eventually):
     assert is_dated_by(line.told[0], LONG_S + 4)
 
 
+@pytest.mark.quick
 def test_who_changes_rules_while_somebody_begins_dates_that_attempt_as_well(course, eventually):
     made = course(time_limit_s=LONG_S)
     [one] = made.enrol(1)
@@ -315,6 +317,7 @@ def test_who_changes_rules_while_somebody_begins_dates_that_attempt_as_well(cour
     assert is_dated_by(begun[0], LONG_S + 4)
 
 
+@pytest.mark.quick
 def test_students_do_not_wait_for_each_other_to_begin(course):
     made = course(time_limit_s=LONG_S)
     one, other = made.enrol(2)

@@ -67,6 +67,7 @@ def test_the_owner_alone_gets_each_chunk_as_it_is_made_and_later_without_redis(
     assert closed.value.rcvd.code == DENIED
 
 
+@pytest.mark.slow
 def test_a_recording_is_compressed_and_ends_at_its_limit(run, chunks, monkeypatch):
     fitting = [chunk.frame(0) for chunk in chunks[:2]]
     monkeypatch.setattr(recordings, "SIZE_BYTES_MAX", sum(map(len, fitting)))

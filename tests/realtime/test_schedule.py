@@ -76,6 +76,7 @@ def ends_as_its_log_says(run, until_s):
     return zlib.decompress(newest[b"frame"]) == chunk.frame(run.commands.count())
 
 
+@pytest.mark.slow
 def test_the_player_who_runs_out_first_is_served_first():
     calm, waiting, short = sorted(uuid.uuid4() for _ in range(3))
     ask(request(calm, 4, left_s=2), request(waiting, 4), request(short, 4, left_s=1))

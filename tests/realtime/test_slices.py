@@ -15,7 +15,7 @@ from labs.live import timeline_marks as marks
 from labs.live.checkpoints import Place
 from labs.live.stream import Cursor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -68,6 +68,7 @@ def replayed(run, until_us, log=None):
     return frames
 
 
+@pytest.mark.quick
 def test_a_slice_rounds_up_to_a_chunk_and_the_next_one_goes_on_from_there(run):
     worker.simulate(run.pk, 3_000_000, Cursor())
     assert cursors(run) == [(0, 1), (0, 2)]
@@ -78,12 +79,14 @@ def test_a_slice_rounds_up_to_a_chunk_and_the_next_one_goes_on_from_there(run):
     ]
 
 
+@pytest.mark.quick
 def test_the_same_slice_done_twice_adds_nothing(run):
     worker.simulate(run.pk, 4_000_000, Cursor())
     worker.simulate(run.pk, 4_000_000, Cursor())
     assert cursors(run) == [(0, 1), (0, 2)]
 
 
+@pytest.mark.quick
 def test_a_command_replaces_the_chunk_that_holds_it_and_all_after(run):
     worker.simulate(run.pk, 8_000_000, Cursor())
     act(run, 0, 5_000_000, node="leader")

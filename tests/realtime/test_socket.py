@@ -13,6 +13,8 @@ from labs.live import admission, quotas, stream
 from labs.runs import copies
 from tests.sockets import open_socket
 
+pytestmark = pytest.mark.slow
+
 ANSWER_S = 15
 
 
@@ -90,6 +92,7 @@ def run(alice):
     return runs.create(alice, "raft", "steady")
 
 
+@pytest.mark.quick
 def test_a_run_is_computed_by_a_worker_and_arrives_in_order(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         welcome = tab.hello()
@@ -106,6 +109,7 @@ def test_a_run_is_computed_by_a_worker_and_arrives_in_order(live_site, alice, ru
         assert seqs == list(range(1, len(seqs) + 1)), "no event twice, none missing"
 
 
+@pytest.mark.quick
 def test_who_has_watched_the_recorded_beginning_goes_on_from_there(live_site, alice, run):
     """A page may hold more of a new run than any worker has computed for it."""
     with Tab(live_site, alice, run.pk) as tab:
@@ -120,6 +124,7 @@ def test_who_has_watched_the_recorded_beginning_goes_on_from_there(live_site, al
         assert tab.chunks()[:2] == [(1, 5), (1, 6)]
 
 
+@pytest.mark.quick
 def test_stopping_the_leader_replaces_the_future_and_brings_another_leader(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()

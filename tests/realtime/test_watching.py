@@ -51,6 +51,7 @@ def people(live_site):
     return found
 
 
+@pytest.mark.slow
 def test_staff_see_a_students_run_and_cannot_act_in_it(live_site, people):
     run = runs.create(people["alice"], "raft", "steady")
     for name in ("ines", "tom"):

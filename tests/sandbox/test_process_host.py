@@ -66,6 +66,7 @@ def state_of(pid):
         return None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "chunk_us"), [("raft", 2_000_000), ("sharding", 400_000), ("caching", 400_000)]
 )
@@ -95,6 +96,7 @@ def test_both_hosts_give_the_same_digest_with_faults_actions_and_a_rewind(
         assert dump(real) == dump(simulated)
 
 
+@pytest.mark.slow
 def test_a_goal_that_watches_messages_sees_the_state_of_the_moment_of_sending():
     lab = catalog.find("replication")
     challenge = next(one for one in lab.challenges if one.name == "survive-a-region")
@@ -108,6 +110,7 @@ def test_a_goal_that_watches_messages_sees_the_state_of_the_moment_of_sending():
     assert simulated.simulation.goals[challenge.name].percent > 0
 
 
+@pytest.mark.slow
 def test_faults_are_signals_and_a_lost_process_is_no_event(eventually):
     lab = catalog.find("raft")
     n1, n2 = {"node": "n1"}, {"node": "n2"}

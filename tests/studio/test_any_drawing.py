@@ -64,6 +64,7 @@ def start(case):
     return Random(case), briefs()[slug], reference(slug)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", range(CASES))
 def test_a_run_with_edits_and_faults_is_the_same_from_every_checkpoint(case):
     dice, brief, design = start(case)
@@ -85,6 +86,7 @@ def test_a_run_with_edits_and_faults_is_the_same_from_every_checkpoint(case):
     assert run.digest == played.run.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", range(CASES))
 def test_fixes_end_in_a_design_in_which_every_request_has_a_route(case):
     dice, brief, design = start(case)
@@ -101,6 +103,7 @@ def test_fixes_end_in_a_design_in_which_every_request_has_a_route(case):
     assert not [why for crowd in crowds for why in crowd.memory.reasons if "no route" in why]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "case", [*range(9), *(pytest.param(n, marks=pytest.mark.soak) for n in range(9, 150))]
 )

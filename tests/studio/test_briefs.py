@@ -16,6 +16,8 @@ from labs.studio.problems import problems
 from labs.studio.trial import play
 from tests.studio_cases import drawing, lacking
 
+pytestmark = pytest.mark.slow
+
 FEW, MANY = range(1, 3), range(1, 51)
 WITH_STORY = list(briefs())[:-1]
 
@@ -71,6 +73,7 @@ def test_a_cheaper_design_without_one_idea_fails_on_the_day_that_needs_it(
     assert verdict.mark_percent < 50
 
 
+@pytest.mark.quick
 def test_a_cache_may_not_answer_a_click_that_must_reach_the_service():
     brief = briefs()["shortener"]
     design = drawing(
@@ -82,6 +85,7 @@ def test_a_cache_may_not_answer_a_click_that_must_reach_the_service():
     assert problems(changed(design, verdict.problems[0].fix), brief) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("slug", "workers"), [("ticket-sale", "cashier"), ("video", "converter")])
 def test_a_write_that_must_be_stored_at_once_may_not_wait_in_the_queue(slug, workers):
     design = reference(slug)
@@ -92,6 +96,7 @@ def test_a_write_that_must_be_stored_at_once_may_not_wait_in_the_queue(slug, wor
     assert "needs a database" in problem.text
 
 
+@pytest.mark.quick
 def test_a_flood_that_is_served_costs_more_than_a_rate_limiter():
     design = drawing(
         "people cdn s:functions db:database",

@@ -9,6 +9,8 @@ from labs.studio.judge import judge
 from labs.studio.library import briefs
 from tests.studio_cases import drawing, lacking
 
+pytestmark = pytest.mark.slow
+
 TEXTBOOK = drawing(
     "people lb:balancer s:service c:cache db:database",
     "people-lb lb-s s-c c-db",

@@ -13,10 +13,13 @@ from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
 from tests.studio_cases import drawing, lacking
 
+pytestmark = pytest.mark.slow
+
 SHOP, DESIGN = briefs()["shop"], reference("shop")
 TICKETS = replace(briefs()["ticket-sale"], days=())
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("sample", [1, 30])
 def test_what_is_measured_agrees_with_the_envelope(sample):
     """A sample multiplies requests and bytes, but no machine."""
@@ -38,6 +41,7 @@ def test_what_is_measured_agrees_with_the_envelope(sample):
     )
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("budget", "mark"), [(400, 100), (290, 90), (161, 50), (9, 2)])
 def test_the_mark_falls_with_the_multiple_of_the_budget(budget, mark):
     brief = replace(SHOP, days=(), budget_dollars=budget)
@@ -64,6 +68,7 @@ def test_a_spike_is_billed_for_its_hours_of_a_month(hours, billed):
     assert ("for spikes and floods" in verdict.boxes[0].price) == bool(billed)
 
 
+@pytest.mark.quick
 def test_functions_pay_for_a_sample_once_for_their_work_and_each_time_for_their_wait():
     design = drawing("people s:functions db:database", "people-s s-db")
     one, ten = (

@@ -25,6 +25,7 @@ def shown(played):
     return next(iter(played.simulation.processes.values())).snapshot
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", briefs())
 def test_a_reference_design_keeps_every_promise_on_an_ordinary_day_and_a_hard_one(slug):
     brief = briefs()[slug]

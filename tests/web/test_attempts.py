@@ -33,6 +33,8 @@ from lessons.models import QuestionVersion, Quiz
 from tests.quiz_source import ELECT, LONG, RIGHT, VOTES, WHICH, WORD, pooled, quiz_of
 from tests.quiz_source import QUIZ as EVERY_TYPE
 
+pytestmark = pytest.mark.slow
+
 QUIZ = quiz_of(VOTES, pooled(WHICH), pooled(LONG), pooled(WORD), pick=2)
 
 
@@ -65,6 +67,7 @@ def right(attempt):
     }
 
 
+@pytest.mark.quick
 def test_the_same_text_is_the_same_version(quiz, lesson_source):
     assert QuestionVersion.objects.count() == 4
     revisions.take_file(lesson_source(extra=QUIZ.replace("More than needed.", "Too many.")))
@@ -77,6 +80,7 @@ def test_the_same_text_is_the_same_version(quiz, lesson_source):
         version.save()
 
 
+@pytest.mark.quick
 def test_an_attempt_asks_what_the_seed_draws(quiz, alice):
     first = lifecycle.begin(alice, quiz)
     uids = [item.question_version.question.uid for item in first.items.all()]
@@ -130,6 +134,7 @@ def test_handing_in_again_gives_the_same_receipt(quiz, alice):
     assert ResponseEvent.objects.filter(kind="final").count() == 3
 
 
+@pytest.mark.quick
 def test_a_page_of_another_attempt_hands_in_nothing(quiz, alice):
     attempt = lifecycle.begin(alice, quiz)
     with pytest.raises(Refused, match="does not belong"):

@@ -19,7 +19,7 @@ from labs import runs
 from labs.models import Run
 from lessons import revisions
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 MADE, CHANGED, DELETED, DID = (
     Entry.Action.CREATE,
     Entry.Action.UPDATE,
@@ -55,6 +55,7 @@ def as_actor(user):
 # --- lessons ---
 
 
+@pytest.mark.quick
 def test_who_published_which_revision_is_told(lesson, lesson_source, instructor, as_user):
     client = as_user(instructor)
     response = client.get(f"/admin/lessons/lesson/{lesson.pk}/change/")
@@ -71,6 +72,7 @@ def test_who_published_which_revision_is_told(lesson, lesson_source, instructor,
     assert "Text about it" not in everything()
 
 
+@pytest.mark.quick
 def test_a_conflict_and_its_end_are_told(lesson, lesson_source, instructor):
     revisions.edit(lesson, lesson_source(title="Mine"), author=instructor, base=1)
     revisions.take_file(lesson_source(title="New"))
@@ -82,6 +84,7 @@ def test_a_conflict_and_its_end_are_told(lesson, lesson_source, instructor):
     assert (entry.actor_name, entry.changes["pending"]) == ("ines", ["9.1 r3", "None"])
 
 
+@pytest.mark.quick
 def test_what_a_command_does_is_told_without_a_name(lesson):
     assert last("lesson").actor_name == ""
     assert last("lesson").actor_id is None

@@ -2,12 +2,15 @@
 
 import uuid
 
+import pytest
 from django.utils import timezone
 
 from academy.bench.answers import audit
 from academy.quizzes.attempts import lifecycle
 from lessons.models import Quiz
 from tests.course import put_course
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_missing_a_replaced_and_a_repeated_answer_are_counted(alice):

@@ -21,6 +21,7 @@ def test_a_good_text_has_nothing_to_say(lesson, lesson_source):
     assert checklist.of(lesson, lesson_source()) == checklist.Checklist(errors=(), warnings=())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("extra", "what"),
     [

@@ -25,6 +25,8 @@ from tests.quiz_source import (
     quiz_of,
 )
 
+pytestmark = pytest.mark.slow
+
 ALL = (VOTES, WHICH, LONG, WORD, PAIRS, ORDER, CAUSE, PREDICT, ELECT)
 HTMX = {"HX-Request": "true"}
 # By question: a wrong answer as the form sends it, and what is right in words.
@@ -86,6 +88,7 @@ def test_each_type_tells_the_mark_and_what_is_right(practice, as_user, alice, ui
     assert AttemptItem.objects.get(pk=item.pk).draft is None
 
 
+@pytest.mark.quick
 def test_a_prediction_is_checked_and_tried_again_with_another_run(practice, as_user, alice):
     client, item = as_user(alice), item_of(practice, "q-predict")
     told = check(client, item, {"value": wrong_of(item)}, headers=HTMX)
@@ -102,6 +105,7 @@ def test_a_prediction_is_checked_and_tried_again_with_another_run(practice, as_u
     assert "2 of 2" in check(client, other, {"value": right_of(other)}, headers=HTMX)
 
 
+@pytest.mark.quick
 def test_a_challenge_tells_what_a_replay_says(practice, as_user, alice, monkeypatch):
     client, item = as_user(alice), item_of(practice, "q-elect")
     assert "Play first, then check." in check(client, item, {}, headers=HTMX)
@@ -175,6 +179,7 @@ def test_an_attempt_that_counts_is_not_checked_and_deals_nothing_again(
     assert "/check/" not in page
 
 
+@pytest.mark.quick
 def test_practice_is_handed_in_as_before_after_checks(practice, as_user, alice):
     client, item = as_user(alice), item_of(practice, "q-votes")
     check(client, item, {"choice": "a"}, headers=HTMX)

@@ -16,7 +16,7 @@ from academy.classes import access, codes, members, time_zones
 from academy.classes.models import ClassDate, How, Invitation, Membership, Role, SchoolClass
 from labs import runs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NEW = {
     "name": "Systems",
     "time_zone": "Europe/Berlin",
@@ -48,11 +48,13 @@ def apply(client, school, text):
 # --- opening ---
 
 
+@pytest.mark.quick
 def test_who_is_in_no_class_reads_how_to_come_into_one(ines, as_user, alice):
     assert "To teach a class, choose “Open a class”" in page(ines.get("/classes/"))
     assert "ask your instructor for a code or a link" in page(as_user(alice).get("/classes/"))
 
 
+@pytest.mark.quick
 def test_a_teacher_who_is_called_by_the_role_has_it_said_once(
     ines, as_user, alice, instructor, school
 ):
@@ -63,6 +65,7 @@ def test_a_teacher_who_is_called_by_the_role_has_it_said_once(
     assert "Students see you as “instructor”" in page(ines.get(f"/classes/{school.pk}/"))
 
 
+@pytest.mark.quick
 def test_an_instructor_opens_a_class_and_is_in_it(ines, instructor):
     response = ines.post("/classes/new/", NEW, follow=True)
     school = SchoolClass.objects.get()

@@ -63,6 +63,7 @@ def states(pks):
     return set(Attempt.objects.filter(pk__in=pks).values_list("state", flat=True))
 
 
+@pytest.mark.slow
 def test_ending_and_marking_many_takes_as_many_statements_as_a_few(begun):
     costs = []
     for name, count in (("few", FEW), ("many", MANY)):
@@ -81,6 +82,7 @@ def test_ending_and_marking_many_takes_as_many_statements_as_a_few(begun):
     assert costs[0] == costs[1]
 
 
+@pytest.mark.slow
 def test_changing_the_rules_of_a_large_class_takes_as_many_statements_as_of_a_small_one(begun):
     costs = []
     for name, count in (("few", FEW), ("many", MANY)):

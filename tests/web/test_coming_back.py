@@ -71,6 +71,7 @@ def by_name(school, user, instructor):
 WAYS = [by_code, by_roster, by_link, by_name]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("come_back", WAYS)
 def test_an_attempt_that_was_marked_meanwhile_is_in_the_cell(
     school, column, alice, instructor, as_user, come_back

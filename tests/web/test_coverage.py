@@ -34,6 +34,7 @@ def texts():
     return {file.number: file.text for file in course_files.read_all()}
 
 
+@pytest.mark.slow
 def test_every_concept_has_its_section_and_its_lab_in_its_lesson(texts):
     rows = coverage.rows(concepts.every(), texts, catalog.slugs())
     assert [f"{row.concept.slug}: {hole}" for row in rows for hole in row.holes] == []

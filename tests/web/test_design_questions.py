@@ -32,6 +32,8 @@ from tests.studio_cases import (
     send,
 )
 
+pytestmark = pytest.mark.slow
+
 OF_LIBRARY = QUESTION.partition("A kiosk")[0] + ":brief: ticket-sale\nDraw it.\n:::\n"
 
 
@@ -137,6 +139,7 @@ def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob, prac
     assert closed is not practice_open
 
 
+@pytest.mark.quick
 def test_a_page_from_before_the_drawing_hands_the_drawing_in(begin, as_user, alice):
     attempt, hers = begin(), as_user(alice)
     answer(hers, attempt, STRONG)
@@ -145,6 +148,7 @@ def test_a_page_from_before_the_drawing_hands_the_drawing_in(begin, as_user, ali
     assert attempt.items.get().responses.get(kind="final").answer == STRONG
 
 
+@pytest.mark.quick
 def test_in_practice_the_judge_runs_the_hidden_days(publish, as_user, alice):
     publish()
     hers = as_user(alice)
@@ -213,6 +217,7 @@ def test_a_missed_day_of_an_answer_is_watched_once_nothing_is_kept_back(
     assert not watched(as_user(bob)) and not watched(client)
 
 
+@pytest.mark.quick
 def test_a_verdict_from_practice_is_kept_back_while_its_brief_is_sealed(begin, as_user, alice):
     hers = as_user(alice)
     url = drawn(hers, brief="ticket-sale")

@@ -7,7 +7,7 @@ from django.test import Client
 from lessons import revisions
 from lessons.models import Draft
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -36,6 +36,7 @@ def sent(source, action="save", **more):
     return {"source": source, "base": 1, "action": action} | more
 
 
+@pytest.mark.quick
 def test_a_draft_is_kept_and_readers_go_on_seeing_what_is_published(
     as_user, instructor, lesson, edit, lesson_source, client
 ):
@@ -49,6 +50,7 @@ def test_a_draft_is_kept_and_readers_go_on_seeing_what_is_published(
     assert "Text about it." in as_user(instructor).get(edit + "?published").content.decode()
 
 
+@pytest.mark.quick
 def test_a_draft_is_published_later_and_is_gone_then(
     as_user, instructor, lesson, edit, lesson_source, client
 ):
@@ -64,6 +66,7 @@ def test_a_draft_is_published_later_and_is_gone_then(
     assert not Draft.objects.exists()
 
 
+@pytest.mark.quick
 def test_an_assistant_writes_drafts_and_does_not_publish(
     as_user, assistant, lesson, edit, lesson_source
 ):

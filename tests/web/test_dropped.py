@@ -23,6 +23,8 @@ from tests.web.test_overrides import quiz as quiz
 from tests.web.test_overrides import scheduled as scheduled
 from tests.web.test_overrides import school as school
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def held(scheduled, alice):
@@ -46,6 +48,7 @@ def rows(school):
 DROPPED = [("Alice Adler", 1, True), ("bob", None, False)]
 
 
+@pytest.mark.quick
 def test_the_gradebook_and_its_export_keep_the_student(left, school, ines):
     assert rows(school) == DROPPED
     assert grid.of_class(school).means == [None]
@@ -68,6 +71,7 @@ def test_the_gradebook_and_its_export_keep_the_student(left, school, ines):
     assert Entry.objects.filter(actor__username="alice", changes__has_key="dropped_at").exists()
 
 
+@pytest.mark.quick
 def test_a_dropped_student_is_a_stranger_to_the_class(left, school, alice, as_user, ines):
     client = as_user(alice)
     for page in ("", "marks/", "gradebook/"):

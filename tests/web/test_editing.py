@@ -9,7 +9,7 @@ from lessons import revisions
 from lessons.content.text import parse
 from lessons.content.text_limits import PARAGRAPH_MAX, SOURCE_BYTES_MAX
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -32,6 +32,7 @@ def conflict(lesson, lesson_source, instructor):
     return lesson
 
 
+@pytest.mark.quick
 def test_an_instructor_edits_a_lesson_and_readers_see_it(
     as_user, instructor, lesson, paths, lesson_source, client
 ):
@@ -57,6 +58,7 @@ def test_an_instructor_edits_a_lesson_and_readers_see_it(
     assert "Better at length" in client.get("/lessons/9.1/").content.decode()
 
 
+@pytest.mark.quick
 def test_a_text_with_a_mistake_is_not_published_and_not_lost(
     as_user, instructor, lesson, paths, lesson_source
 ):
@@ -73,6 +75,7 @@ def test_a_text_with_a_mistake_is_not_published_and_not_lost(
     assert lesson.published.n == 1
 
 
+@pytest.mark.quick
 def test_a_lesson_cannot_become_another(as_user, instructor, lesson, paths, lesson_source):
     page = (
         as_user(instructor)

@@ -57,6 +57,7 @@ def points(held):
     return cell.points
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "usual", "own", "later"),
     [
@@ -120,6 +121,7 @@ def test_an_upgrade_changes_no_date_of_a_student(scheduled, alice):
     assert policy.for_user(change(held, closes_at=day(20)), alice).closes_at == day(20)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("due", "unit", "count", "shown", "hours"),
     [
@@ -160,6 +162,7 @@ def ahead(days):
     return timezone.now() + timedelta(days=days)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("last_day", "first_day", "opens", "stays"),
     [

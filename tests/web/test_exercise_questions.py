@@ -26,7 +26,7 @@ from lessons.questions.registry import type_of
 from tests.exercise_cases import RIGHT, STARTER, WRONG, first_bug, play, question, save
 from tests.quiz_source import quiz_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("sandbox")]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.usefixtures("sandbox")]
 
 
 @pytest.fixture
@@ -80,6 +80,7 @@ def test_the_code_in_the_editor_at_the_deadline_is_marked(begin, as_user, alice,
     assert "<b>no" not in as_user(bob).get(f"/attempts/{his.pk}/").text
 
 
+@pytest.mark.quick
 def test_a_mark_has_seeds_of_its_own_that_nobody_has_practised_on(begin, as_user, alice):
     hers, his = begin()
     practised = sorted(call.value for call in registry.find("echo").tests[0].case(1).calls)
@@ -95,6 +96,7 @@ def test_a_mark_has_seeds_of_its_own_that_nobody_has_practised_on(begin, as_user
     assert all(jobs.first_seed(one) == one.verdict["first_seed"] for one in marked)
 
 
+@pytest.mark.quick
 def test_the_starter_file_is_a_blank(begin, as_user, alice):
     hers, _ = begin()
     fields = {"q1-source": STARTER.replace("\n", "\r\n"), "q1-rev": 0}

@@ -18,7 +18,7 @@ from labs.exercises import registry
 from labs.models import Run
 from tests.exercise_cases import ECHO, PAGE, RIGHT, STARTER, WRONG, first_bug, play, save
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("sandbox")]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.usefixtures("sandbox")]
 
 
 @pytest.fixture
@@ -50,6 +50,7 @@ def test_every_page_says_what_its_tests_do_and_keeps_the_solution_for_staff(
         assert staff.get(f"{address}solution/").status_code == 200
 
 
+@pytest.mark.quick
 def test_an_assistant_reads_solutions_unless_a_student_elsewhere(student, alice, taught):
     taught(alice)
     assert student.get(f"{PAGE}solution/").status_code == 403
@@ -59,6 +60,7 @@ def test_an_assistant_reads_solutions_unless_a_student_elsewhere(student, alice,
     assert student.get(f"{PAGE}solution/").status_code == 403
 
 
+@pytest.mark.quick
 def test_typing_is_one_version_and_what_is_wiped_out_stays(student):
     base = ""
     for source in ("a", "\ufeffa\r\nb\r\nc", ""):
@@ -66,6 +68,7 @@ def test_typing_is_one_version_and_what_is_wiped_out_stays(student):
     assert kept() == ["a\nb\nc", ""]
 
 
+@pytest.mark.quick
 def test_a_second_page_overwrites_nothing(student):
     base = save(student, "a")["base"]
     assert save(student, "ab", base=base)["text"] == ""

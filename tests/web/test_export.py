@@ -26,6 +26,7 @@ def content(*arguments):
     return out.getvalue()
 
 
+@pytest.mark.slow
 @given(body=BODY, tail=LINE, end=ENDS)
 @settings(
     max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]

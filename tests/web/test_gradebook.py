@@ -27,7 +27,7 @@ from academy.quizzes.schedules import policy
 from lessons import revisions
 from lessons.models import Quiz
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 HOUR = datetime.timedelta(hours=1)
 QUIZ = """
 ::::{quiz} check-9-1
@@ -143,6 +143,7 @@ def words(html):
 # --- the table ---
 
 
+@pytest.mark.quick
 def test_the_table_shows_points_totals_by_weight_and_means(
     as_user, instructor, school, quiz, essay, take, alice, bob
 ):
@@ -161,6 +162,7 @@ def test_the_table_shows_points_totals_by_weight_and_means(
     assert foot.strip() == "Mean of the class 45.83 % 62.5 25"
 
 
+@pytest.mark.quick
 def test_each_state_has_a_word(as_user, instructor, school, quiz, essay, take, alice, bob, person):
     carol = person("carol")
     members.seat(school, carol, How.CODE)
@@ -174,6 +176,7 @@ def test_each_state_has_a_word(as_user, instructor, school, quiz, essay, take, a
     assert "<td class=empty>–" in shown
 
 
+@pytest.mark.quick
 def test_what_waits_for_its_mark_says_so(school, quiz, alice):
     schedule = quiz.schedule
     attempt = lifecycle.begin(alice, schedule.quiz, school)

@@ -25,7 +25,7 @@ from academy.quizzes.models import QuizSchedule
 from academy.tables.downloads import download
 from lessons.models import Quiz
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -116,6 +116,7 @@ def points(school):
 # --- out ---
 
 
+@pytest.mark.quick
 def test_the_export_has_points_the_total_and_what_each_cell_is(
     ines, school, essay, quiz, mark, alice, bob
 ):
@@ -130,6 +131,7 @@ def test_the_export_has_points_the_total_and_what_each_cell_is(
     assert exported(ines, school).startswith("\ufeff")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("form", ["", "?as=xlsx", "?as=semicolons"])
 def test_the_page_offers_each_form_and_a_stranger_gets_none(
     as_user, ines, school, essay, person, form
@@ -374,6 +376,7 @@ def test_the_example_on_the_page_names_this_class_columns(ines, school, essay):
     assert "username,Essay:50" in page(ines.get(address(school)))
 
 
+@pytest.mark.quick
 def test_a_plan_of_many_cells_takes_one_reading_of_the_table(
     school, essay, django_assert_max_num_queries
 ):

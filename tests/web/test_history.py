@@ -27,6 +27,7 @@ def test_any_two_revisions_are_compared(as_user, instructor, path):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "query",
     ["", "?from=1", "?from=x&to=3", "?from=99&to=3", "?from=" + "9" * 40 + "&to=1", "?page=99"],

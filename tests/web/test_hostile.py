@@ -25,6 +25,7 @@ def words(response):
     return html.unescape(re.sub("<[^>]+>", "", response.content.decode()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("extra", "said"),
     [
@@ -57,6 +58,7 @@ def test_it_is_not_published_and_the_reason_is_said(
     assert lesson.published.n == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "evil",
     [

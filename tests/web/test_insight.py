@@ -39,7 +39,7 @@ from lessons import question_bank, revisions
 from lessons.models import Question, QuestionVersion, Quiz
 from lessons.questions import model, registry
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 KEYS = "abcdefgh"
 
 
@@ -285,11 +285,13 @@ def test_no_sound_key_is_accused_in_twenty_classes(students):
     assert not any(doubted(seed, students) for seed in range(20))
 
 
+@pytest.mark.quick
 def test_a_wrong_key_is_found_in_a_class_of_thirty():
     found = [doubted(seed, 30, wrong=seed % 10) for seed in range(20)]
     assert sum(one == {seed % 10: '"b"'} for seed, one in enumerate(found)) >= 18
 
 
+@pytest.mark.quick
 def test_one_student_decides_nothing():
     """Students join one by one who are able and say c, which counts as wrong: the first class that
     is enough is not yet doubted.
@@ -430,6 +432,7 @@ def test_first_attempts_count_and_those_of_students_who_are_in_the_class(publish
     assert sorted(own) == ["a", "b"]
 
 
+@pytest.mark.quick
 def test_attempts_that_wait_for_a_mark_are_told_apart(publish, taught, alice, bob):
     quiz = publish(single(1, "b"))
     schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice, bob))

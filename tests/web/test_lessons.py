@@ -9,7 +9,7 @@ from lessons.content import course_files
 from lessons.models import Lesson, LessonRevision, Origin
 from tests.course import put_course
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def run(*args):
@@ -27,6 +27,7 @@ def folder(tmp_path, lesson_source):
 # --- the page ---
 
 
+@pytest.mark.quick
 def test_everyone_reads_a_lesson(client, lesson):
     response = client.get("/lessons/9.1/")
     page = response.content.decode()
@@ -37,6 +38,7 @@ def test_everyone_reads_a_lesson(client, lesson):
     assert 'id="first"' in page
 
 
+@pytest.mark.quick
 def test_the_lesson_of_the_course_shows_its_lab(client):
     put_course()
     page = client.get("/lessons/8.5/").content.decode()
@@ -45,6 +47,7 @@ def test_the_lesson_of_the_course_shows_its_lab(client):
     assert "This lab cannot be shown" not in page
 
 
+@pytest.mark.quick
 def test_a_lab_that_fails_leaves_its_words(client, monkeypatch):
     put_course()
     monkeypatch.setattr(embeds, "player_context", lambda *args, **options: {}["gone"])

@@ -10,7 +10,7 @@ from django.test import Client
 from academy.accounts import one_time_links, roles
 from academy.accounts.models import User
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NEW = {"new_password1": "a-new-horse-99", "new_password2": "a-new-horse-99"}
 
 
@@ -34,6 +34,7 @@ def set_new_password(path):
 # --- the first instructor ---
 
 
+@pytest.mark.quick
 def test_the_first_instructor_comes_in_by_a_link_and_sets_a_password(client):
     path = first_login_link()
     assert path.startswith("/accounts/link/")
@@ -51,6 +52,7 @@ def test_the_first_instructor_comes_in_by_a_link_and_sets_a_password(client):
     assert client.get("/admin/").status_code == 200
 
 
+@pytest.mark.quick
 def test_looking_at_the_link_does_not_burn_it(client):
     path = first_login_link()
     for _ in range(3):
@@ -59,6 +61,7 @@ def test_looking_at_the_link_does_not_burn_it(client):
     assert Client().post(path).status_code == 302
 
 
+@pytest.mark.quick
 def test_the_link_works_once(client):
     path = first_login_link()
     client.post(path)

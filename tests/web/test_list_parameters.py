@@ -17,6 +17,8 @@ from lessons import revisions
 from lessons.models import Lesson, Quiz
 from tests.quiz_source import VOTES, quiz_of
 
+pytestmark = pytest.mark.slow
+
 VALUES = [["0"], ["-1"], ["9" * 20], ["x"], ["\0"], ["1", "x"], [""], ["²"]]
 OTHERS = ["o", "q", "all", "sort", "order", "extended"]
 ENDS_THE_LOG_IN = {"admin/logout/", "accounts/logout/"}

@@ -41,6 +41,7 @@ def test_another_account_finds_no_clock(attempt, bob, as_user):
     assert as_user(bob).get(f"/attempts/{attempt.pk}/clock/").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["", "1/lab/", "1/code/", "1/design/"])
 @pytest.mark.parametrize("who", ["visitor", "guest"])
 def test_a_page_leads_to_the_login_whether_the_attempt_exists_or_not(

@@ -32,7 +32,7 @@ from lessons import revisions
 from lessons.models import Quiz
 from lessons.questions.types import short_text
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 QUIZ = """
 ::::{quiz} clocks
 :title: Clocks
@@ -156,6 +156,7 @@ def cell_of(held, user):
 # --- looking ---
 
 
+@pytest.mark.quick
 def test_the_list_says_of_each_attempt_what_came_of_it(
     ines, held, handed_in, alice, bob, school, quiz
 ):
@@ -176,6 +177,7 @@ def test_the_list_says_of_each_attempt_what_came_of_it(
     assert "alice" not in page(ines.get(path(held) + "?show=running"))
 
 
+@pytest.mark.quick
 def test_what_waits_for_review_comes_first(ines, held, stuck, handed_in, bob):
     handed_in(bob)
     shown = page(ines.get(path(held)))
@@ -184,6 +186,7 @@ def test_what_waits_for_review_comes_first(ines, held, stuck, handed_in, bob):
     assert "bob" not in page(ines.get(path(held) + "?show=review"))
 
 
+@pytest.mark.quick
 def test_late_work_says_what_of_it_counts(ines, held, handed_in, alice):
     rules = {"due_at": timezone.now() - datetime.timedelta(hours=1), "late": [[24, 50]]}
     scheduling.change(held, rules=rules, points=Decimal(100), weight=Decimal(1))

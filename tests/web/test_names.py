@@ -20,7 +20,7 @@ from lessons import revisions
 from lessons.models import Quiz
 from tests.quiz_source import VOTES, quiz_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 HEAD = "username,email,name\n"
 
 
@@ -78,6 +78,7 @@ def pair(line, seat):
 # --- joining by code and standing on the roster ---
 
 
+@pytest.mark.quick
 def test_who_joins_by_code_gets_the_name_of_the_roster_and_the_invitation_closes(
     ines, school, person, as_user
 ):
@@ -95,6 +96,7 @@ def test_who_joins_by_code_gets_the_name_of_the_roster_and_the_invitation_closes
     assert "Invited" not in page(ines.get(f"/classes/{school.pk}/"))
 
 
+@pytest.mark.quick
 def test_who_is_asked_by_name_is_recognised_when_they_agree_and_not_before(
     ines, school, person, as_user
 ):
@@ -109,6 +111,7 @@ def test_who_is_asked_by_name_is_recognised_when_they_agree_and_not_before(
     )
 
 
+@pytest.mark.quick
 def test_an_address_takes_nobodys_place_and_is_shown_to_the_instructors(
     ines, school, person, as_user, helper
 ):

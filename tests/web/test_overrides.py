@@ -24,7 +24,7 @@ from academy.quizzes.schedules import policy
 from lessons import revisions
 from lessons.models import Quiz
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 QUIZ = """
 ::::{quiz} clocks
 :title: Clocks
@@ -105,6 +105,7 @@ def started(attempt, ago):
     return Attempt.objects.get(pk=attempt.pk)
 
 
+@pytest.mark.quick
 def test_a_student_gets_rules_of_their_own_and_nobody_else(ines, scheduled, alice, bob):
     held = scheduled(
         time_limit_s=1800,
@@ -133,6 +134,7 @@ def test_a_student_gets_rules_of_their_own_and_nobody_else(ines, scheduled, alic
     assert "Extra time, as agreed" in listed
 
 
+@pytest.mark.quick
 def test_a_student_is_chosen_from_the_list(ines, scheduled, alice):
     held = scheduled()
     seat = Membership.objects.get(user=alice)
@@ -175,6 +177,7 @@ def test_rules_that_cannot_be_say_why_and_what_was_typed_stays(ines, scheduled, 
         assert f'value="{value.strip()}"' in page(response).replace('value="   "', 'value=""')
 
 
+@pytest.mark.quick
 def test_the_newest_row_counts_whole(scheduled, give, alice):
     held = scheduled(time_limit_s=600, attempts_max=1)
     give(held, time_factor=Decimal(2), attempts_max=4)

@@ -63,6 +63,7 @@ def plain(page):
     return " ".join(unescape(re.sub(r"<[^>]+>", " ", page.content.decode())).split())
 
 
+@pytest.mark.slow
 def test_the_documented_type_is_played_from_the_preview_to_the_statistics(
     documented, own_folder, lesson_source, as_user, instructor, alice
 ):
@@ -149,6 +150,7 @@ def test_templates_that_types_share_are_none_of_a_type(root):
     assert there - set(registry.types()) == registry.TAKEN
 
 
+@pytest.mark.slow
 def test_what_was_answered_stays_readable_without_its_type(
     documented, own_folder, lesson_source, as_user, instructor, alice
 ):

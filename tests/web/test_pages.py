@@ -9,6 +9,8 @@ from django.test import Client, RequestFactory
 from academy import request_limits
 from academy.site import health, views
 
+pytestmark = pytest.mark.slow
+
 PAGES = [
     "/",
     "/accounts/login/",
@@ -18,6 +20,7 @@ PAGES = [
 ]
 
 
+@pytest.mark.quick
 @pytest.mark.django_db
 def test_the_first_page_shows_a_live_lab_and_the_lessons(client, lesson):
     page = client.get("/").content.decode()
@@ -27,6 +30,7 @@ def test_the_first_page_shows_a_live_lab_and_the_lessons(client, lesson):
     assert "Clocks" in page
 
 
+@pytest.mark.quick
 @pytest.mark.django_db
 def test_the_first_page_goes_on_where_the_reader_was(as_user, alice, lesson):
     client = as_user(alice)
@@ -36,6 +40,7 @@ def test_the_first_page_goes_on_where_the_reader_was(as_user, alice, lesson):
     assert "Continue with 9.1" in page
 
 
+@pytest.mark.quick
 @pytest.mark.django_db
 def test_a_site_without_lessons_says_how_to_get_them(client):
     assert "content import" in client.get("/").content.decode()

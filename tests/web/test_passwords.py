@@ -8,7 +8,7 @@ from academy.accounts.hashers import Argon2PasswordHasher
 from academy.accounts.models import User
 from academy.audit.models import Entry
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 PASSWORD = "correct-horse-9"
 OLD = "t=2,p=8"
 
@@ -42,6 +42,7 @@ def is_in(client):
     return client.get("/accounts/password/forgot/").context["user"].is_authenticated
 
 
+@pytest.mark.quick
 def test_a_log_in_renews_an_old_hash_and_logs_nobody_out(alice, as_user):
     assert OLD in alice.password
     before, entries = as_user(alice), Entry.objects.count()
@@ -106,6 +107,7 @@ def test_only_wrong_passwords_count_against_an_address(alice, bob, settings):
     assert "came from your network" in log_in().said
 
 
+@pytest.mark.quick
 def test_a_refused_request_counts_for_no_other_limit(client, settings):
     settings.ACCOUNT_RATE_LIMITS = {"guest": "3/m/ip,1/h/ip"}
     assert [Client().post("/accounts/guest/").status_code for _ in range(5)] == [

@@ -307,6 +307,7 @@ def asked_in_the_course(kind):
     return [one for text in texts for one in text.questions if one.type == kind]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", asked_in_the_course("predict"), ids=lambda one: one.uid)
 def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(found, monkeypatch):
     """A small replay each: the questions of an attempt are dealt while the student waits."""
@@ -326,6 +327,7 @@ def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(f
     assert len(told) == sum("|" in text for text in found.spec["parameters"].values())
 
 
+@pytest.mark.slow
 def test_every_challenge_of_every_lab_is_asked_once():
     asked = [(one.spec["lab"], one.key["challenge"]) for one in asked_in_the_course("challenge")]
     assert sorted(asked) == sorted(

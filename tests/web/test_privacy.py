@@ -66,7 +66,7 @@ from lessons.models import (
 )
 from tests.quiz_source import ELECT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 PASSWORD = "correct-horse-9"
 HOUR = datetime.timedelta(hours=1)
 DATA, EXPORT, DELETE = "/accounts/data/", "/accounts/data/export/", "/accounts/data/delete/"
@@ -419,15 +419,18 @@ def rows_of(line, user):
 # --- the table ---
 
 
+@pytest.mark.quick
 def test_every_column_that_points_at_an_account_has_a_line_and_every_line_a_column():
     assert personal_data.pointing_at(User) == {(line.model, line.column) for line in OF_ACCOUNTS}
 
 
+@pytest.mark.quick
 def test_so_has_every_column_that_points_at_a_row_of_the_persons():
     pointing = set().union(*(personal_data.pointing_at(model) for model in personal_data.owned()))
     assert pointing == {(line.model, line.column) for line in personal_data.OF_THEIR_ROWS}
 
 
+@pytest.mark.quick
 def test_a_model_of_another_app_would_be_noticed():
     """A many-to-many field at the account, and a model one-to-one with a run: both are columns
     somewhere.

@@ -21,7 +21,7 @@ from labs.runs import progress as lab_progress
 from lessons import progress, revisions
 from lessons.models import GuideDone, Lesson, LessonPlace, SectionRead
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 PASSWORD = "correct-horse-9"
 SIGN_UP = {"username": "carol", "email": "", "password1": PASSWORD, "password2": PASSWORD}
 LAB = (
@@ -58,6 +58,7 @@ def read_by(user):
 # --- reading ---
 
 
+@pytest.mark.quick
 def test_what_a_student_reads_is_kept_once(as_user, alice, lesson):
     client = as_user(alice)
     for _ in range(2):
@@ -70,11 +71,13 @@ def test_what_a_student_reads_is_kept_once(as_user, alice, lesson):
     assert "data-finished" in page
 
 
+@pytest.mark.quick
 def test_a_guest_has_progress_too(client, guest, lesson):
     assert report(client, ["first"]).status_code == 200
     assert read_by(guest) == {("9.1", "first")}
 
 
+@pytest.mark.quick
 def test_a_stranger_reports_nothing(client, lesson):
     assert report(client, ["first"]).status_code == 403
     assert not SectionRead.objects.exists()

@@ -20,6 +20,8 @@ from lessons.questions import item_flaws, numbers, order_scores, partial_credit,
 from lessons.questions.model import Unreadable
 from lessons.questions.types import causal_order, multiple, ordering
 
+pytestmark = pytest.mark.slow
+
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
 BODIES = {
     "single": "How many?\n\n- [ ] {a} 2 | Too `few`.\n- [x] {b} 3 | Yes.\n- [ ] {c} 5 | Too "
@@ -99,6 +101,7 @@ def placed(*ids):
 # What is dealt
 
 
+@pytest.mark.quick
 def test_the_same_seed_deals_the_same_order_for_ever():
     assert shuffling.shuffled("abcdef", "7") == ["f", "e", "b", "a", "d", "c"]
     assert shuffling.shuffled("fedcba", "7") == ["f", "e", "b", "a", "d", "c"]
@@ -107,6 +110,7 @@ def test_the_same_seed_deals_the_same_order_for_ever():
     }
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", ["single", "multiple", "matching", "ordering", "causal"])
 def test_students_are_dealt_everything_in_different_orders(kind):
     asked = question(kind)
@@ -116,6 +120,7 @@ def test_students_are_dealt_everything_in_different_orders(kind):
     assert all(len(order) == len(set(order)) >= 3 for order in dealt)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", ["ordering", "causal"])
 def test_no_student_is_dealt_a_right_order(kind):
     asked = question(kind)

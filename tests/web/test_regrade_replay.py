@@ -23,6 +23,8 @@ from lessons.models import Quiz
 from lessons.questions.types import lab_challenge
 from tests.quiz_source import ELECT, quiz_of
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 
 
@@ -79,6 +81,7 @@ def judged_otherwise(monkeypatch):
     return make
 
 
+@pytest.mark.quick
 def test_what_is_as_stored_is_no_difference_though_the_runs_are_gone(school):
     Run.objects.all().delete()
     assert replayed() == "2 played again, 0 differ, 0 could not be played.\n"

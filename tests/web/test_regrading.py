@@ -39,6 +39,8 @@ from lessons.questions.types import single
 from tests.course import added_by, put
 from tests.quiz_source import LONG, VOTES, keyed, quiz_of
 
+pytestmark = pytest.mark.slow
+
 RIGHT = quiz_of(VOTES, LONG)
 WRONG = keyed(RIGHT, "a")
 # Of q-votes and q-long: six were marked wrong by the wrong key, three right, two are wrong anyhow,
@@ -148,6 +150,7 @@ def points(school):
 # What is offered
 
 
+@pytest.mark.quick
 def test_a_changed_key_is_offered_and_says_what_changed(corrected, school):
     (offer,) = requests.offered(school)
     assert (offer.question, offer.answers, offer.what) == (corrected, 12, "key")
@@ -157,6 +160,7 @@ def test_a_changed_key_is_offered_and_says_what_changed(corrected, school):
     ]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -171,6 +175,7 @@ def test_another_wording_offers_nothing(publish, school, old, new):
     assert requests.offered(school) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("old", "new", "what"),
     [(":points: 1", ":points: 3", "points"), ("- [ ] {c} Four | More than needed.\n", "", "parts")],

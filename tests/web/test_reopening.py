@@ -24,6 +24,8 @@ from lessons import revisions
 from lessons.models import Quiz
 from tests.quiz_source import ELECT, LONG, VOTES, WORD, quiz_of
 
+pytestmark = pytest.mark.slow
+
 MARKS = {"points": Decimal(5), "weight": Decimal(1)}
 
 
@@ -70,6 +72,7 @@ def address(held, attempt):
     return f"/classes/{held.school_class_id}/quizzes/{held.pk}/attempts/{attempt.pk}/reopen/"
 
 
+@pytest.mark.quick
 def test_the_student_goes_on_after_the_closing_and_is_not_late(
     held, ended, alice, bob, instructor, as_user
 ):
@@ -97,6 +100,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
         interventions.restore(ended.pk, actor=instructor, reason="Both")
 
 
+@pytest.mark.quick
 def test_a_student_who_does_not_come_back_keeps_the_mark(held, ended, reopen):
     made = reopen(ended)
     hour_ago = timezone.now() - timedelta(hours=1)

@@ -14,7 +14,7 @@ from academy.accounts import guests, roles
 from academy.classes import access, members
 from academy.classes.models import Membership, Role
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -112,6 +112,7 @@ def test_only_who_manages_a_class_changes_it(clients, school, alice, path):
     assert not managers & {403, "login"}
 
 
+@pytest.mark.quick
 def test_instructors_open_classes_and_nobody_else(clients):
     expected = dict.fromkeys(clients, 403) | {
         "instructor": 200,
@@ -181,6 +182,7 @@ def test_an_instructor_of_other_classes_finds_nothing_of_this_one_in_the_admin(
     assert school.name == "Mine now"
 
 
+@pytest.mark.quick
 def test_an_author_edits_lessons_and_opens_no_class(clients, author, lesson):
     assert author.has_perms(["lessons.change_lesson", "lessons.view_lessonrevision"])
     assert clients["author"].get(f"/admin/lessons/lesson/{lesson.pk}/change/").status_code == 200
@@ -188,6 +190,7 @@ def test_an_author_edits_lessons_and_opens_no_class(clients, author, lesson):
     assert not roles.may_hand_out_reset_link(author, author)
 
 
+@pytest.mark.quick
 def test_an_instructor_may_all_that_an_author_may(author, instructor):
     assert author.get_all_permissions() < instructor.get_all_permissions()
 

@@ -18,7 +18,7 @@ from academy.classes import members, roster
 from academy.classes.models import How, Invitation, Membership, Role
 from academy.tables import export
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 HEAD = "username,email,name\n"
 
 
@@ -49,6 +49,7 @@ def apply(client, school, text):
 # --- the roster ---
 
 
+@pytest.mark.quick
 def test_a_roster_says_what_it_would_do_and_does_nothing_yet(ines, school, alice, bob):
     members.seat(school, bob, How.CODE)
     guest = guests.new_guest()
@@ -74,6 +75,7 @@ def test_a_roster_says_what_it_would_do_and_does_nothing_yet(ines, school, alice
     assert not Invitation.objects.exists()
 
 
+@pytest.mark.quick
 def test_a_roster_is_applied_once_however_often_it_is_sent(ines, school, alice):
     text = HEAD + 'alice,,"Liddell, Alice"\n,grace@example.org,Grace\n'
     assert "1 asked to join, 1 invited." in page(apply(ines, school, text))
@@ -92,6 +94,7 @@ def workbook(rows):
     return out.getvalue()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "data",
     [

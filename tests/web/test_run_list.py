@@ -11,7 +11,7 @@ from labs import runs
 from labs.models import Run
 from labs.runs import checks, copies, expiry, files
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -45,6 +45,7 @@ def uploaded(text, name="run.json"):
     return {"file": SimpleUploadedFile(name, text.encode() if isinstance(text, str) else text)}
 
 
+@pytest.mark.quick
 def test_the_list_shows_ones_own_runs_and_no_others(alice, bob, run, as_user):
     other = runs.create(bob, "raft")
     page = as_user(alice).get(reverse("labs:runs")).content.decode()
@@ -53,12 +54,14 @@ def test_the_list_shows_ones_own_runs_and_no_others(alice, bob, run, as_user):
     assert str(other.pk) not in page
 
 
+@pytest.mark.quick
 def test_a_visitor_sees_an_empty_list_and_the_way_to_a_lab(client):
     page = client.get(reverse("labs:runs")).content.decode()
     assert "You have no runs" in page and reverse("labs:labs") in page
     assert 'type="file"' not in page
 
 
+@pytest.mark.quick
 def test_the_list_asks_no_more_questions_for_more_runs(
     alice, run, as_user, django_assert_max_num_queries
 ):

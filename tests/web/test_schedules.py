@@ -26,7 +26,7 @@ from academy.quizzes.schedules import policy, rule_warnings
 from lessons import revisions
 from lessons.models import Quiz
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ASKED = (
     ":type: single\n:points: 1\n:concepts: majority\nHow many of five?\n\n- [ ] {{a}} 2 | Too "
     "few.\n- [x] {{b}} 3 | Right.\n"
@@ -117,6 +117,7 @@ def cell_of(schedule, user):
 # --- setting one ---
 
 
+@pytest.mark.quick
 def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
     typed = RULES | {
         "quiz": quiz.pk,
@@ -164,6 +165,7 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
     assert "20 points, weight 2.5" in listed
 
 
+@pytest.mark.quick
 def test_only_quizzes_that_are_asked_and_not_set_are_offered(
     ines, school, quiz, lesson_source, scheduled
 ):
@@ -259,6 +261,7 @@ def test_rules_that_cannot_be_say_why_and_what_was_typed_stays(ines, school, qui
             assert f'value="{value}"' in page(response), name
 
 
+@pytest.mark.quick
 def test_the_door_itself_takes_no_rules_that_cannot_be(school, quiz):
     for late in (
         [[24, 80], [12, 50]],

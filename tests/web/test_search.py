@@ -11,7 +11,7 @@ from lessons.content.sections import sections
 from lessons.content.text import parse
 from lessons.models import Lesson, SearchEntry
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 TEXT = """
 ## Vector clocks {#vectors}
@@ -45,6 +45,7 @@ def titles(words):
 # --- what is found ---
 
 
+@pytest.mark.quick
 def test_sections_are_found_by_heading_by_stem_and_by_the_beginning_of_a_word(course):
     assert titles("vector clocks")[0] == "Vector clocks"
     assert titles("exchanging") == ["Vector clocks"]
@@ -54,6 +55,7 @@ def test_sections_are_found_by_heading_by_stem_and_by_the_beginning_of_a_word(co
     assert titles("election archivist") == ["Deeper"]
 
 
+@pytest.mark.quick
 def test_results_lead_to_the_section(course):
     assert search.find("archivist").results[0].url == "/lessons/9.1/#deeper"
     assert search.find("archivist").results[0].kind == "Lesson 9.1"
@@ -68,6 +70,7 @@ def test_labs_and_concepts_are_found(lesson_source):
     assert titles("Majority decision")[0] == "Majority decision"
 
 
+@pytest.mark.quick
 def test_a_heading_weighs_more_than_a_mention(lesson_source):
     revisions.take_file(
         lesson_source(

@@ -112,6 +112,7 @@ def pages(right):
             yield f"/lessons/{concepts.by_slug()[one].lesson}/#{concepts.by_slug()[one].section}"
 
 
+@pytest.mark.slow
 def test_questions_of_beginners_find_their_answer():
     put_course()
     missed = []

@@ -28,7 +28,7 @@ from lessons import question_bank, revisions, search, search_index
 from lessons.models import Quiz
 from tests.quiz_source import CAUSE, ELECT, LONG, ORDER, PAIRS, RIGHT, VOTES, WHICH, WORD, quiz_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 QUIZ = quiz_of(VOTES, WHICH, LONG, WORD, PAIRS, ORDER, CAUSE, ELECT)
 LETTERS_MIN = 12  # of a text that is looked for: shorter ones are words that any page may have
 
@@ -265,6 +265,7 @@ def refusal(user, quiz):
         return ""
 
 
+@pytest.mark.quick
 def test_a_quiz_is_closed_until_all_are_done(schedule, quiz, alice, bob, person, instructor):
     charlie = person("charlie")
     assert refusal(charlie, quiz) == ""
@@ -279,6 +280,7 @@ def test_a_quiz_is_closed_until_all_are_done(schedule, quiz, alice, bob, person,
     assert refusal(charlie, quiz) == ""
 
 
+@pytest.mark.quick
 def test_without_a_date_the_instructor_opens_it(schedule, quiz, alice, bob, instructor, as_user):
     from academy.classes import members
 
@@ -295,6 +297,7 @@ def test_without_a_date_the_instructor_opens_it(schedule, quiz, alice, bob, inst
     assert refusal(bob, quiz) == ""
 
 
+@pytest.mark.quick
 def test_of_two_classes_the_stricter_wins(schedule, quiz, alice, bob, instructor, as_user):
     opened = schedule(alice, name="Open", practice_open=True)
     schedule(bob, name="Secret section", closes_at=ahead(days=2))

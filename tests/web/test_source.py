@@ -95,6 +95,7 @@ def test_a_note_leads_to_the_line_that_says_it(raft):
     assert spot["from"] <= spot["line"] <= spot["to"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", catalog.slugs())
 def test_every_lab_tells_its_source_and_every_spot_is_in_it(client, slug):
     told = client.get(f"/labs/{slug}/source/").json()

@@ -34,6 +34,8 @@ from tests.studio_cases import (
     send,
 )
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def hers(lesson_source, as_user, alice):
@@ -61,6 +63,7 @@ def test_every_brief_opens_and_no_page_or_run_has_a_hidden_day(hers):
             assert not [one for one in [*titles, '"hidden": true'] if one in page.text], address
 
 
+@pytest.mark.quick
 def test_a_save_never_overwrites_another_page_unknowingly(hers):
     save = f"{drawn(hers)}save/"
     assert send(hers, save, design=STRONG, revision=0).json()["revision"] == 1, "a lost reply"
@@ -71,6 +74,7 @@ def test_a_save_never_overwrites_another_page_unknowingly(hers):
     assert unwired["revision"] == 2 and unwired["problems"]
 
 
+@pytest.mark.quick
 def test_a_stranger_finds_nothing_of_a_design(hers, as_user, bob, client):
     url = drawn(hers)
     for stranger in (as_user(bob), client):
@@ -90,6 +94,7 @@ def test_designs_are_renamed_copied_and_deleted(hers, monkeypatch):
     assert [(one.name, one.drawing) for one in Design.objects.all()] == [("<b>Big (2)", STRONG)]
 
 
+@pytest.mark.quick
 def test_designs_of_a_guest_move_to_the_account_or_expire(hers, client, alice):
     kept = drawn(client)
     guests.adopt(Design.objects.get().user, alice)

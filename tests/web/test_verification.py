@@ -21,7 +21,7 @@ from lessons.content.text import parse
 from lessons.questions.model import Unreadable
 from lessons.questions.types.lab_challenge import TYPE
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 S = 1_000_000
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
 ELECT = ":lab: raft\n:challenge: elect-after-crash\n:nodes: 3|5\n"
@@ -79,6 +79,7 @@ def honest(alice, dealt):
 # What a replay says
 
 
+@pytest.mark.quick
 def test_an_honest_run_passes_with_its_evidence(honest):
     verdict = challenges.verify(honest, "elect-after-crash")
     assert (verdict.outcome, verdict.met, verdict.percent) == ("met", True, 100)
@@ -88,6 +89,7 @@ def test_an_honest_run_passes_with_its_evidence(honest):
     assert (verdict.lab_version, verdict.engine_version) == (honest.lab_version, ENGINE_VERSION)
 
 
+@pytest.mark.quick
 def test_the_digest_is_that_of_the_same_run_without_a_site(honest, tmp_path):
     script = tmp_path / "acts.json"
     script.write_text('[{"at": "2s", "action": "crash", "args": {"node": "leader"}}]')
@@ -114,6 +116,7 @@ def test_the_digest_is_that_of_the_same_run_without_a_site(honest, tmp_path):
     assert challenges.verify(honest, "elect-after-crash").digest == printed
 
 
+@pytest.mark.quick
 def test_doing_nothing_passes_nothing(alice, dealt):
     verdict = challenges.verify(begun(alice, dealt), "elect-after-crash", until_us=10 * S)
     assert (verdict.outcome, verdict.percent, verdict.t_us) == ("not_met", 0, None)

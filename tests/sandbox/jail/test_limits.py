@@ -21,6 +21,8 @@ from labs.sandbox.jail import (
 from labs.sandbox.jail.layers import Layer
 from labs.sandbox.jail.limits import MIB, STDERR_KEPT_BYTES
 
+pytestmark = pytest.mark.slow
+
 LOOP = "while time.process_time() < {}: pass\n"
 # The limit, a value that is too small, the error, and what the guest does before it waits for us.
 EXCESSES = [
@@ -42,6 +44,7 @@ def read_until_done(jail):
         pass
 
 
+@pytest.mark.quick
 @each_excess
 def test_a_guest_past_a_limit_is_ended_with_its_name(start, limit, value, error, source):
     jail = start(f"say(); input()\n{source}input()", **{limit: value})
@@ -60,12 +63,14 @@ def test_the_same_guest_finishes_under_the_default_limits(start, limit, value, e
     read_until_done(start(f"{source}say(done=1)"))
 
 
+@pytest.mark.quick
 def test_a_loop_is_ended_by_its_processor_time(start):
     with pytest.raises(ProcessorLimit, match="endless loop") as raised:
         start(LOOP.format(5)).receive(processor_s=0.02)
     assert raised.value.limit == "answer_processor_s"
 
 
+@pytest.mark.quick
 def test_a_sleeping_guest_is_not_called_a_loop(start, eventually):
     jail = start("say(); time.sleep(20)", answer_wall_s=0.1)
     eventually("its first line", jail.poll)

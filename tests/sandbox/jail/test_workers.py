@@ -29,6 +29,7 @@ def test_a_worker_with_a_jail_takes_the_queue_and_says_so_after_redis_is_emptied
     assert "sandbox" in [queue["name"] for queue in queues]
 
 
+@pytest.mark.slow
 def test_a_worker_without_a_jail_stays_up_takes_nothing_and_says_why(tmp_path, eventually):
     options = "--app academy worker --hostname bare@here --queues sandbox --concurrency 1"
     program = Program(

@@ -12,11 +12,14 @@ from labs.engine.testing import play
 from labs.parts import balancer
 from labs.parts.invariants import Accounted
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 GOLDEN = Path(__file__).with_name("golden-small.txt")
 SECOND = {"node": "second-server"}
 
 
+@pytest.mark.quick
 def test_the_golden_trace(capsys):
     """Rewriting it is a decision, and calls for a new version of the lab."""
     head, expected = GOLDEN.read_text().split("\n", 1)
@@ -37,6 +40,7 @@ def slowest_ms(scenario, seconds=8):
     return found, played.violations()
 
 
+@pytest.mark.quick
 def test_with_a_slow_server_rules_that_look_at_the_servers_win():
     found, broken = slowest_ms("slow-server")
     looking = {"weighted", "two-choices", "least-connections", "least-response-time"}
@@ -54,6 +58,7 @@ def test_with_unequal_work_least_connections_wins_and_with_equal_work_round_robi
     assert equal["random"] > 2 * equal["round-robin"]
 
 
+@pytest.mark.quick
 def test_with_little_to_do_the_rule_hardly_matters():
     found, broken = slowest_ms("quiet")
     assert max(found.values()) < 1.25 * min(found.values())

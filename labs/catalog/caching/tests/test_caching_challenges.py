@@ -44,11 +44,13 @@ def attempt(name, script):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHALLENGES)
 def test_its_solution_makes_no_node_fail(name):
     assert not attempt(name, CHALLENGES[name].solution).notes("failed")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHALLENGES)
 def test_a_challenge_is_not_met_by_doing_nothing_or_by_its_scenarios_own_script(name):
     script = LAB.scenario(CHALLENGES[name].scenario).script  # which may be part of the run, or not
@@ -57,6 +59,7 @@ def test_a_challenge_is_not_met_by_doing_nothing_or_by_its_scenarios_own_script(
         assert attempt(name, script).goal(name) < 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHALLENGES)
 def test_a_challenge_is_not_met_by_the_obvious_mistake(name):
     assert attempt(name, WRONG[name]).goal(name) < 1

@@ -58,6 +58,7 @@ def played(policy, room, tables):
     return hits, min(inside, key=rank)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", ["fifo", "lru", "lfu"])
 @pytest.mark.parametrize("room", [3, 4])
 def test_a_cache_on_paper_has_the_hits_of_the_real_one(policy, room):
@@ -112,6 +113,7 @@ def test_a_read_goes_on_to_the_database_where_the_cache_was_told_to_forget(write
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("single_flight", "least"), [(True, 1), (False, 3)])
 def test_all_who_miss_before_the_first_value_is_back_ask_the_database(single_flight, least):
     def solve(tables):
@@ -132,6 +134,7 @@ def test_all_who_miss_before_the_first_value_is_back_ask_the_database(single_fli
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("journal", "least"), [(True, 1), (False, 3)])
 @pytest.mark.parametrize("flush_ms", [1000, 2000])
 def test_what_was_written_since_the_last_flush_is_lost_without_a_journal(journal, least, flush_ms):

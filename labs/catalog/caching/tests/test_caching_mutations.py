@@ -19,6 +19,8 @@ from labs.catalog.caching.writing import Writing
 from labs.engine.placement import preference
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 LONG = {"ttl_ms": 600_000, "bound_ms": 400, "compare": False, "rate_per_s": 1_000, "keys": 200}
 RACES = {**LONG, "reads_percent": 90, "jitter_us": 15_000, "workers": 32}

@@ -21,6 +21,8 @@ from labs.catalog.caching.policies.sketch import COUNT_MAX, Sketch
 from labs.engine.dice import Dice, seed_of
 from labs.engine.workload import zipf_sums
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[4]
 SIZES = {key: 1 + i % 4 for i, key in enumerate("abcdefgh")}
 
@@ -126,6 +128,7 @@ MODELS = {
 TRACES = st.lists(st.sampled_from("abcdefgh"), max_size=60)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", MODELS)
 @settings(max_examples=80, deadline=None)
 @given(keys=TRACES, capacity=st.integers(0, 14), sized=st.booleans())
@@ -153,6 +156,7 @@ def fewest_misses(trace, capacity):
     return min(states.values())
 
 
+@pytest.mark.quick
 @settings(max_examples=60, deadline=None)
 @given(keys=st.lists(st.sampled_from("abcdef"), max_size=20), capacity=st.integers(1, 4))
 def test_no_choice_of_victims_has_fewer_misses_than_beladys(keys, capacity):
@@ -160,6 +164,7 @@ def test_no_choice_of_victims_has_fewer_misses_than_beladys(keys, capacity):
     assert len(trace) - belady(trace, capacity) == fewest_misses(trace, capacity)
 
 
+@pytest.mark.quick
 @settings(max_examples=40, deadline=None)
 @given(keys=TRACES, capacity=st.integers(1, 8))
 def test_no_policy_that_admits_every_miss_beats_belady(keys, capacity):

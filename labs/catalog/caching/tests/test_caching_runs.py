@@ -18,6 +18,8 @@ from labs.engine.metrics import percentile
 from labs.engine.simulation import Simulation
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 GOLDEN = Path(__file__).with_name("golden-steady.txt")
 
@@ -26,6 +28,7 @@ def series(played, name):
     return [e.value for e in played.events if isinstance(e, MetricEvent) and e.name == name]
 
 
+@pytest.mark.quick
 def test_the_golden_trace(capsys):
     """Rewriting it is a decision, and calls for a new version of the lab."""
     head, expected = GOLDEN.read_text().split("\n", 1)
@@ -48,6 +51,7 @@ def test_a_scenario_shows_what_it_says(scenario):
         assert series(played, "hit_percent.cache")[-1] > 60
 
 
+@pytest.mark.quick
 def test_a_crashed_cache_node_is_passed_over_and_its_keys_move_on_along_the_ring():
     parameters = {
         "rate_per_s": 600,
@@ -66,6 +70,7 @@ def test_a_crashed_cache_node_is_passed_over_and_its_keys_move_on_along_the_ring
     assert hits[-1] > min(hits[4:7])
 
 
+@pytest.mark.quick
 def test_the_policies_side_by_side_see_every_request_of_the_trace():
     """The chart's hits are those of the command on the same keys, from the very first request."""
     parameters = {

@@ -9,6 +9,8 @@ from labs.catalog.capacity import LAB
 from labs.engine.events import MetricEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 GOLDEN = Path(__file__).with_name("golden-quiet.txt")
 
@@ -26,6 +28,7 @@ def state(played, node):
     return played.simulation.processes[node].node.snapshot()
 
 
+@pytest.mark.quick
 def test_the_golden_trace(capsys):
     """Rewriting it is a decision, and calls for a new version of the lab."""
     head, expected = GOLDEN.read_text().split("\n", 1)
@@ -33,6 +36,7 @@ def test_the_golden_trace(capsys):
     assert capsys.readouterr().out == expected
 
 
+@pytest.mark.quick
 def test_in_a_stress_test_the_database_is_full_first_and_then_even_images_wait():
     played = run("stress-test", 14)
     full = [note.node for note in played.notes("full")]
@@ -41,6 +45,7 @@ def test_in_a_stress_test_the_database_is_full_first_and_then_even_images_wait()
     assert images[9] < 10_000 < 200_000 < images[-1]
 
 
+@pytest.mark.quick
 def test_in_an_endurance_test_connections_run_out_while_the_database_is_idle():
     played = run("endurance-test", 20)
     assert series(played, "ok.page_us.p95")[9] < 150_000

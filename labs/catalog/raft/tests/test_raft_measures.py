@@ -13,6 +13,8 @@ from labs.engine.measures import Unclear, replay, states_at
 from labs.engine.simulation import Simulation
 from labs.engine.testing import clear, commands_of, look, play
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 QUIET = {"jitter_ms": 0, "latency_ms": 10, "sync_ms": 0}
 STOP = [(2 * S, "crash", {"node": "leader"})]
@@ -71,6 +73,7 @@ def agree(solve, *args, least=3, **parameters):
     assert len(answers) >= least, answers
 
 
+@pytest.mark.quick
 def test_who_leads_is_whose_patience_ends_first():
     agree(
         first_to_stand,
@@ -83,6 +86,7 @@ def test_who_leads_is_whose_patience_ends_first():
     )
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("nodes", "least"), [(5, 1), (7, 3)])
 def test_nobody_leads_once_too_few_are_left(nodes, least):
     script = [(2 * S, "crash", {"node": "two-followers"}), (3 * S, "crash", {"node": "leader"})]
@@ -124,6 +128,7 @@ def test_a_log_that_is_behind_wins_no_election():
     assert any(impatient), "the first to lose patience always won, so the logs were never looked at"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("pre_vote", [True, False])
 def test_a_new_leader_takes_one_round_trip_or_two(pre_vote):
     def solve(tables):

@@ -464,6 +464,7 @@ on_client_request, on_append_entries_reply = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MISTAKES)
 def test_the_mistake_is_caught_by_a_named_checker_within_50_seeds(name, monkeypatch):
     checker, method, replacement, parameters, script, until_us = MISTAKES[name]
@@ -478,6 +479,7 @@ def test_the_mistake_is_caught_by_a_named_checker_within_50_seeds(name, monkeypa
     pytest.fail(f"{checker} did not fire in {SEEDS} seeds; {failed} handlers raised an exception")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MISTAKES)
 def test_without_the_mistake_the_same_runs_break_nothing(name):
     _, _, _, parameters, script, until_us = MISTAKES[name]

@@ -162,6 +162,7 @@ def broken(seed):
     return wrong
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", range(0, SEEDS, CHUNK))
 def test_faults_inside_the_model_break_no_promise_and_a_healed_cluster_takes_a_write(first):
     for seed in range(first, first + CHUNK):
@@ -169,6 +170,7 @@ def test_faults_inside_the_model_break_no_promise_and_a_healed_cluster_takes_a_w
         assert not wrong, "\n".join(wrong)
 
 
+@pytest.mark.slow
 def test_the_runs_go_where_it_is_dangerous():
     """Not every run meets everything, but all together do: else the sweep would prove little."""
     seen = set()

@@ -57,6 +57,7 @@ SOLVE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", RULES)
 @pytest.mark.parametrize("measure", SOLVE)
 def test_a_rule_on_paper_decides_as_the_gateway_does(measure, rule):

@@ -44,6 +44,7 @@ def test_the_golden_trace(capsys):
     assert capsys.readouterr().out == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", LAB.scenarios, ids=lambda scenario: scenario.name)
 def test_a_scenario_breaks_the_promises_that_it_is_about(scenario):
     played = play(LAB, 6 * S, scenario.script, scenario.parameters, scenario.seed)

@@ -33,12 +33,14 @@ def slowest(tables):
     return max(worked, key=worked.get)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["stable", "amber", "blue", "green"])
 def test_the_slowest_box_is_the_one_that_worked_longest_between_two_messages(release):
     shows = [("waterfall", 3 * S)]
     agree(slowest, ("slowest_box", 3 * S), shows, "world", least=1, release=release)
 
 
+@pytest.mark.slow
 def test_a_visit_asks_for_the_address_once_the_last_answer_has_expired():
     def solve(tables):
         known_until, count = 0, 0

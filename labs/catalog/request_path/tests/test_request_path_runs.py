@@ -58,6 +58,7 @@ def test_with_one_region_every_layer_is_a_single_point_of_failure(layer):
     assert "no-single-box" in played.violations()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layer", [*LAYERS, "cdn", "dns"])
 def test_with_two_regions_no_box_is(layer):
     played = lost(f"{layer}-na", regions=2)

@@ -9,6 +9,8 @@ from labs.catalog.resilience import LAB
 from labs.engine.events import MetricEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 GOLDEN = Path(__file__).with_name("golden-quiet.txt")
 
@@ -42,18 +44,21 @@ def metric(played, name, from_s, to_s):
     return sum(values) / len(values)
 
 
+@pytest.mark.quick
 def test_the_golden_trace(capsys):
     command, _, trace = GOLDEN.read_text().partition("\n")
     command_line.main(command.split()[4:])
     assert capsys.readouterr().out == trace
 
 
+@pytest.mark.quick
 def test_slow_reviews_take_the_orders_down_which_do_not_need_them():
     played = scenario("slow-reviews", 14)
     assert served_percent(played, "order", 0, 6) == 100
     assert served_percent(played, "order", 11, 14) < 50
 
 
+@pytest.mark.quick
 def test_reviews_that_fail_at_once_do_no_harm():
     played = scenario("unprotected", 6, [(S, "fail", {"node": "reviews", "percent": 100})])
     assert served_percent(played, "order", 0, 6) == 100

@@ -32,11 +32,13 @@ def progress(name, script, seconds):
     return play(LAB, seconds * S, [*scenario.script, *script], parameters, scenario.seed).goal(name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHALLENGES)
 def test_the_challenge_is_not_met_by_doing_nothing(name):
     assert progress(name, [], 4) < 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHALLENGES)
 def test_the_challenge_is_not_met_by_what_only_seems_to_help(name):
     assert progress(name, NOT_MET[name], 6) < 1

@@ -11,6 +11,8 @@ from labs.catalog.sharding import LAB
 from labs.engine.measures import Unclear
 from labs.engine.testing import clear, look
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000
 IDLE = {
     "rate_per_s": 1,
@@ -62,6 +64,7 @@ def test_modulo_moves_what_has_another_remainder(shards):
     agree(holder, ("holder", 5 * S), [("remainders", 0)], "steady", JOIN, **settings)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("shards", [3, 4, 5])
 def test_a_ring_gives_the_new_shard_the_arcs_before_it(shards):
     settings = IDLE | {"scheme": "ring", "shards": shards, "virtual_nodes": 2}
@@ -81,6 +84,7 @@ def test_a_ring_gives_the_new_shard_the_arcs_before_it(shards):
     agree(holder, ("holder", 5 * S), shows, "steady", JOIN, **settings)
 
 
+@pytest.mark.quick
 def test_a_shard_that_leaves_a_ring_moves_its_own_keys_alone():
     def moved(tables):
         return sum(
@@ -98,6 +102,7 @@ def test_a_shard_that_leaves_a_ring_moves_its_own_keys_alone():
     )
 
 
+@pytest.mark.quick
 def test_splits_cut_the_alphabet():
     def fullest(tables):
         shards = (

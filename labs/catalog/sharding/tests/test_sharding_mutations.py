@@ -305,6 +305,7 @@ write, route, on_progress, begin = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MISTAKES)
 def test_the_mistake_is_caught_by_a_named_checker(name, monkeypatch):
     checker, node, method, replacement, parameters, script, until_us = MISTAKES[name]
@@ -319,6 +320,7 @@ def test_the_mistake_is_caught_by_a_named_checker(name, monkeypatch):
     pytest.fail(f"{checker} did not fire in {SEEDS} seeds; {failed} handlers raised an exception")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MISTAKES)
 def test_without_the_mistake_the_same_runs_break_nothing(name):
     _, _, _, _, parameters, script, until_us = MISTAKES[name]

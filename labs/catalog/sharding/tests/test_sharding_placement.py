@@ -21,6 +21,8 @@ from labs.catalog.sharding.placement.modulo import modulo
 from labs.catalog.sharding.placement.rendezvous import Rendezvous
 from labs.catalog.sharding.placement.ring import Ring
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[4]
 KEYS = [key64(f"user{i}") for i in range(4000)]
 uint64 = st.integers(0, 2**64 - 1)
@@ -78,6 +80,7 @@ VECTORS = [
 ]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("key", "buckets", "bucket"), VECTORS)
 def test_jump_gives_the_answers_that_other_implementations_publish(key, buckets, bucket):
     """Sources: ClickHouse, tests/queries/0_stateless/00580_consistent_hashing_functions; the Rust
@@ -86,12 +89,14 @@ def test_jump_gives_the_answers_that_other_implementations_publish(key, buckets,
     assert jump(key, buckets) == bucket
 
 
+@pytest.mark.quick
 @settings(max_examples=80, deadline=None)
 @given(key=uint64, buckets=st.one_of(st.integers(1, 64), st.integers(1, 2**31 - 1)))
 def test_jump_is_the_papers_arithmetic_to_the_bit(key, buckets):
     assert jump(key, buckets) == jump_in_fractions(key, buckets)
 
 
+@pytest.mark.quick
 @settings(max_examples=200, deadline=None)
 @given(key=uint64, buckets=st.integers(1, 500))
 def test_jump_moves_a_key_only_to_the_bucket_that_is_new(key, buckets):

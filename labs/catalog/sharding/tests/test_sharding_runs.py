@@ -16,6 +16,8 @@ from labs.engine.events import FlowEvent, MessageEvent, MetricEvent, OperationEv
 from labs.engine.simulation import Simulation
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[4]
 S = 1_000_000
 
@@ -29,6 +31,7 @@ def series(played, name):
     return [int(e.value) for e in played.events if isinstance(e, MetricEvent) and e.name == name]
 
 
+@pytest.mark.quick
 def test_the_trace_is_the_golden_one():
     """Rewriting it is deliberate: the file is the output of the command in its first line."""
     command, _, trace = Path(__file__).with_name("golden-lose-ring.txt").read_text().partition("\n")
@@ -59,6 +62,7 @@ def test_the_tenth_shard_costs_modulo_nine_keys_of_ten_and_a_ring_one():
     assert 100 * modulo // 2000 in range(87, 93)
 
 
+@pytest.mark.quick
 def test_half_the_alphabet_is_not_half_the_load():
     rates = {
         id: p.node.memory.rate_per_s
@@ -69,6 +73,7 @@ def test_half_the_alphabet_is_not_half_the_load():
     assert rates["s3"] == rates["s4"] == 0
 
 
+@pytest.mark.quick
 def test_a_celebrity_fills_the_queue_of_its_shard():
     assert series(scenario("celebrity", 4 * S), "ok.read_us.p99")[-1] > 400_000
 
