@@ -22,9 +22,9 @@ import psutil
 
 from labs.live.scripts import NOW, Script, command
 
-# The site's processor time for each second that a worker computes. The rest goes to the web
-# processes, Redis and PostgreSQL (`cores_used` of `manage.py bench stream`).
-OVERHEAD = 1.6
+# The site's processor time for each second of a slice, and for each second of a worker process. The
+# rest goes to scheduling, the web processes, Redis and PostgreSQL (`manage.py bench stream`).
+OVERHEAD, SITE_PER_WORKER = 2.5, 1.6
 UTILISATION_MAX = 0.8  # closer to full, queueing delay rises steeply
 SHARE_MIN = 0.3  # of a machine that other programs fill: the kernel still gives workers their turn
 SMOOTHING_SECONDS = 3
@@ -82,7 +82,7 @@ def _usable_cores(reports: Sequence[Report]) -> float:
     containers = Counter((one.container, one.quota) for one in reports)
     for_workers = sum(min(quota, processes) for (_, quota), processes in containers.items())
     foreign = fmean(one.busy for one in reports) - OVERHEAD * sum(one.own for one in reports)
-    return min(OVERHEAD * for_workers, max(cores - max(foreign, 0), SHARE_MIN * cores))
+    return min(SITE_PER_WORKER * for_workers, max(cores - max(foreign, 0), SHARE_MIN * cores))
 
 
 class Meter:

@@ -112,7 +112,7 @@ async def test_an_expensive_lab_takes_fixed_seats_by_its_speed(webs, settings, s
 
 @pytest.mark.parametrize(
     ("cost_ms", "speed", "busy", "seated"),
-    [(25, 1, 0, 22), (50, 1, 0, 11), (50, 0.1, 0, 37), (25, 1, 1, 11)],
+    [(25, 1, 0, 14), (50, 1, 0, 7), (50, 0.1, 0, 23), (25, 1, 1, 7)],
     ids=["usual", "half as fast", "slow motion", "one core is taken"],
 )
 async def test_players_are_admitted_by_measured_cost_and_load(
@@ -129,8 +129,8 @@ async def test_players_are_admitted_by_measured_cost_and_load(
     [
         ([report()] * 4, 2),
         ([report(cores=1, quota=1)] * 4, 1),
-        ([report(cores=16, quota=16)], capacity.OVERHEAD),
-        ([report(cores=16, quota=0.5)] * 2, capacity.OVERHEAD / 2),
+        ([report(cores=16, quota=16)], capacity.SITE_PER_WORKER),
+        ([report(cores=16, quota=0.5)] * 2, capacity.SITE_PER_WORKER / 2),
         ([report(), report(), report(machine="other"), report(machine="other")], 4),
         ([report(busy=capacity.OVERHEAD, own=0.5)] * 2, 2),
         ([report(busy=2)] * 2, 2 * capacity.SHARE_MIN),
