@@ -27,7 +27,6 @@ import redis.asyncio
 from django.conf import settings
 from redis.exceptions import RedisError
 
-from labs.engine import limits
 from labs.live import capacity, costs, schedule
 from labs.live.scripts import NOW, Script
 
@@ -38,10 +37,9 @@ PLAYING_SECONDS = 30  # a run that was not asked for so long is paused, and cost
 STAY_MS = 300_000  # how long a seat is kept, until that was measured
 SHARE_OF_ONE_MAX = 0.2
 EXCESS_MAX = 2  # an owner is limited who needs so many times what the seat reserves
-# A command recomputes the chunk that holds it and the player's lead. Seats reserve enough for a
-# class whose students all act within so many seconds.
-TOGETHER_S = 5
-CHUNK_S, LEAD_S = limits.CHUNK_US / 1e6, 2
+# A command costs as much as so many virtual seconds, because its chunk is computed again. Seats
+# reserve enough for a class whose students all act within the same few seconds.
+COMMAND_S, TOGETHER_S = 2.6, 5
 OVERDUE_MAX = 8  # with more late jobs the workers are full, whatever the seats say
 LATE_FOR_MS = 3_000
 CALLED_MAX = 10  # from the queue at once
@@ -71,7 +69,7 @@ local function need_of(claim)
   for _, run in ipairs(claim.runs) do
     local cost, spending = cost_of(run.id, run.kind)
     playing, measured = playing + cost * run.speed, measured + spending
-    acting = math.max(acting, cost * ({CHUNK_S} + {LEAD_S} * run.speed) / {TOGETHER_S})
+    acting = math.max(acting, cost * {COMMAND_S} / {TOGETHER_S})
   end
   if fixed then return math.max(playing, {FIXED_SEAT_MS}) end
   return {capacity.OVERHEAD} * math.max(playing + acting, measured)

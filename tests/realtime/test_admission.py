@@ -112,7 +112,7 @@ async def test_an_expensive_lab_takes_fixed_seats_by_its_speed(webs, settings, s
 
 @pytest.mark.parametrize(
     ("cost_ms", "speed", "busy", "seated"),
-    [(25, 1, 0, 14), (50, 1, 0, 7), (50, 0.1, 0, 23), (25, 1, 1, 7)],
+    [(25, 1, 0, 16), (50, 1, 0, 8), (50, 0.1, 0, 20), (25, 1, 1, 8)],
     ids=["usual", "half as fast", "slow motion", "one core is taken"],
 )
 async def test_players_are_admitted_by_measured_cost_and_load(
