@@ -173,8 +173,10 @@ def live_site(served, worker, transactional_db, request):
     that nothing leaks into the next. Only a test with the marker `searches` can rely on the search.
     """
     from django.conf import settings
+    from django.db.models import F
 
     from labs.live import sandbox_workers
+    from labs.models import Run
     from labs.sandbox.jail import availability
     from tests.course import put_course
 
@@ -186,6 +188,9 @@ def live_site(served, worker, transactional_db, request):
     wait_for("an idle worker", lambda: worker("active") == [])
     with redis.Redis.from_url(settings.REDIS_CHUNKS_URL) as chunks:
         chunks.flushdb()
+    # A slice may still be under way. One that is overtaken records no progress, so it cannot
+    # deadlock with the emptying of the tables.
+    Run.objects.update(revision=F("revision") + 1)
 
 
 @pytest.fixture(scope="session")
