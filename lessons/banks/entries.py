@@ -5,11 +5,10 @@ import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from html import escape, unescape
+from html import escape
 from pathlib import PurePosixPath
 from urllib.parse import unquote
 
-from lessons.content import maths
 from lessons.media.refusal import Refused
 from lessons.pasting.html import to_markdown, visible
 from lessons.questions.written import Written, one_line
@@ -20,15 +19,6 @@ ALL_TEXTS_MAX = 4_000_000  # characters; the time to convert them is what this l
 TEXT_MIN = 100  # what a shorter text counts as
 NAME_MAX = 200
 DATA_URL = re.compile(r"data:[\w/+.-]+;base64,([A-Za-z0-9+/=\s]+)")
-CODE = r"(?P<code><(?P<tag>pre|code)\b.*?(?:</(?P=tag)>|\Z))"
-CANVAS_FORMULA = r"<img\b[^<>]*?\bdata-equation-content=\"(?P<image>[^\"]*)\"[^<>]*>"
-TEX = (
-    r"\\\((?P<inline>(?:(?!\\\().){1,2000}?)\\\)"
-    r"|\\\[(?P<display>(?:(?!\\\[).){1,2000}?)\\\]"
-    r"|\$\$(?P<dollars>.{1,2000}?)\$\$"
-)
-FORMULA = re.compile(f"{CODE}|{CANVAS_FORMULA}|{TEX}", re.DOTALL)
-HOLE = re.compile("\ue000([0-9]+)\ue001")  # stands for a formula while the rest is converted
 EMBEDDED = re.compile(r"<(audio|video|iframe|object|embed|svg|script)\b", re.IGNORECASE)
 FENCED = re.compile(r"^(`{3,}).*\n((?:.*\n)*?)\1$", re.MULTILINE)
 BLOCKS = re.compile(r"^(```|\||- |\d+\. |#)", re.MULTILINE)
@@ -107,18 +97,13 @@ class Entry:
             self.note(f"Its embedded {embedded[1].lower()} element was left out.")
         if re.search(r"<a\b[^<>]*href=[\"'](\$|@@|%24|/)", html):
             self.note("A link to a file or a page of the other system became plain text.")
-        formulas: list[str] = []
-        held = FORMULA.sub(
-            lambda found: self.hold(found, formulas), re.sub("[\ue000\ue001]", "", html)
-        )
         try:
-            converted = to_markdown(f"<div>{held}</div>", self.picture)
+            converted = to_markdown(f"<div>{html}</div>", self.picture)
         except Refused as error:
             raise NotUnderstood("its text is too long or too deeply nested.") from error
         for remark in converted.remarks:
             self.note(remark)
-        known = {str(n): formula for n, formula in enumerate(formulas)}
-        return HOLE.sub(lambda found: known.get(found[1], ""), converted.text)
+        return converted.text
 
     def from_markdown(self, text: str) -> str:
         def stored(found: re.Match[str]) -> str:
@@ -130,17 +115,6 @@ class Entry:
 
         self.admit(text)
         return PICTURE.sub(stored, visible(text).strip())
-
-    def hold(self, found: re.Match[str], formulas: list[str]) -> str:
-        if found["code"]:
-            return found[0]
-        written = found["image"] or found["inline"] or found["display"] or found["dollars"] or ""
-        tex = " ".join(unescape(re.sub(r"</?(br|span|p)\b[^<>]*>", " ", written)).split())
-        if not tex or "$" in tex or maths.unreadable(tex):
-            self.note("A formula could not be read, so it is shown as its source.")
-            return escape(tex)
-        formulas.append(f"${tex}$")
-        return f"\ue000{len(formulas) - 1}\ue001"
 
     def picture(self, source: str) -> str:
         """Raises Refused. Nothing is ever fetched from another site."""

@@ -85,6 +85,7 @@ def reader() -> MarkdownIt:
         allow_digits=False,
         allow_blank_lines=False,
     )
+    md.inline.ruler.at("math_inline", maths.read_inline)
     md.add_render_rule("math_inline", maths.render_inline)
     md.add_render_rule("math_block", maths.render_block)
     return md

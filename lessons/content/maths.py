@@ -7,6 +7,8 @@ from typing import Any
 
 from latex2mathml.converter import convert
 from markdown_it.common.utils import escapeHtml
+from markdown_it.rules_inline import StateInline
+from mdit_py_plugins.dollarmath.index import math_inline_dollar
 
 SOURCE_MAX = 400  # characters of one formula
 TAGS = {
@@ -47,6 +49,19 @@ ATTRIBUTES = {
     "width",  # of a space
 }
 EXAMPLE = r"$\lfloor n/2 \rfloor + 1$"
+DOLLARS = math_inline_dollar(allow_space=False, allow_digits=False)
+
+
+def read_inline(state: StateInline, silent: bool) -> bool:
+    """The plugin's rule. For a formula at the start of a text, it takes the text's last character
+    for the one before the dollar sign, and so it would see a price in `$n$ is 5`.
+    """
+    source = state.src
+    if state.pos == 0 and source.startswith("$"):
+        state.src += " "
+    found = bool(DOLLARS(state, silent))
+    state.src = source
+    return found
 
 
 @lru_cache(maxsize=1024)

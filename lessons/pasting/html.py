@@ -12,7 +12,7 @@ from markdownify import ATX, BACKSLASH, MarkdownConverter
 
 from lessons.content import text_limits
 from lessons.media.refusal import Refused
-from lessons.pasting import office
+from lessons.pasting import formulas, office
 
 TAGS_MAX = 80_000
 COLUMNS_MAX = 40
@@ -21,7 +21,7 @@ TAGS = {
     *office.BLOCKS,
     *office.INLINE,
     *("a", "br", "img", "li", "sub", "sup", "s", "del", "strike", "dl", "dt", "dd"),
-    *("caption", "thead", "tbody", "tr", "td", "th", "section", "article", "math"),
+    *("caption", "thead", "tbody", "tr", "td", "th", "section", "article"),
 }
 ATTRIBUTES = {
     "*": {"style", "class", "id", "role", "aria-level", "data-aria-level"},
@@ -39,8 +39,6 @@ INVISIBLE = re.compile(
     "[\x00-\x08\x0e-\x1f\x7f-\x9f\u00ad\u200b\u2060\ufeff\u202a-\u202e\u2066-\u2069]"
 )
 SPACES = re.compile("[\x0b\x0c\xa0\u2028\u2029]")
-RAISED = str.maketrans("0123456789+-=()ni", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿⁱ")
-LOWERED = str.maketrans("0123456789+-=()aeijkmnx", "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₐₑᵢⱼₖₘₙₓ")
 TOO_LONG = "The text is too long or too deeply nested for one lesson. Paste it in parts."
 
 StorePicture = Callable[[str], str | None]  # from a `src` to the name of the stored picture
@@ -62,23 +60,25 @@ def to_markdown(
     """
     if html.count("<") > TAGS_MAX:
         raise Refused(TOO_LONG)
+    writer = Writer(picture)
     clean = nh3.clean(
-        html,
+        writer.formulas.take_out(html),
         tags=TAGS,
         attributes=ATTRIBUTES,
         clean_content_tags={"script", "style", "title"},
         url_schemes={"http", "https", "mailto", "data", "file", "blob"},
         link_rel=None,
     )
-    writer = Writer(picture)
     try:
         soup = BeautifulSoup(clean, "html.parser")
+        formulas.drop_typeset_copies(soup)
         office.tidy(soup, titled)
         heading = soup.find("h1") if titled else None
         title = " ".join(visible(heading.extract().get_text()).split()) if heading else ""
         text = writer.convert_soup(soup).replace(f"!{LINK}", "\\!").replace(LINK, "")
     except RecursionError:
         raise Refused(TOO_LONG) from None
+    text, title = writer.formulas.put_back(text), writer.formulas.as_text(title)
     return Converted(text=text.strip(), remarks=list(dict.fromkeys(writer.remarks)), title=title)
 
 
@@ -96,6 +96,7 @@ class Writer(MarkdownConverter):
         super().__init__(heading_style=ATX, bullets="-", newline_style=BACKSLASH)
         self.picture = picture
         self.remarks: list[str] = []
+        self.formulas = formulas.Formulas(self.remarks)
         self.cells: dict[int, str] = {}  # by the id of the tag
 
     def escape(self, text: str, parent_tags: Parents) -> str:
@@ -188,11 +189,7 @@ class Writer(MarkdownConverter):
         return f'![{alt}](media:{name} "{title}")' if title else f"![{alt}](media:{name})"
 
     def convert_sup(self, el: Tag, text: str, parent_tags: Parents) -> str:
-        moved = text.translate(RAISED if el.name == "sup" else LOWERED)
-        if not re.search(r"[!-~]", moved) or el.find("call"):
-            return moved
-        is_ordinal = el.name == "sup" and text in ("st", "nd", "rd", "th")
-        return text if is_ordinal else f"{'^' if el.name == 'sup' else '_'}({text})"
+        return self.formulas.script(el, text)
 
     convert_sub = convert_sup
 
@@ -201,10 +198,6 @@ class Writer(MarkdownConverter):
         return text
 
     convert_del = convert_strike = convert_s
-
-    def convert_math(self, el: Tag, text: str, parent_tags: Parents) -> str:
-        self.remarks.append("Equations became plain text. Add them again with Insert, Formula.")
-        return text
 
     def convert_call(self, el: Tag, text: str, parent_tags: Parents) -> str:
         return f"[^{el['label']}]"

@@ -7,6 +7,7 @@ from html import escape
 from itertools import groupby
 
 from lessons.content.text_limits import lines_of
+from lessons.pasting import formulas
 
 ITEM = re.compile(
     r"(?P<indent>[ \t]*)"
@@ -19,7 +20,7 @@ HEADING_LENGTH_MAX = 70
 
 
 def to_html(text: str) -> str:
-    lines = unwrapped([line.rstrip(" ") for line in lines_of(text)])
+    lines = unwrapped([line.rstrip(" ") for line in lines_of(formulas.join_lines(text))])
     kinds = [kind_of(lines, at) for at in range(len(lines))]
     html = []
     for kind, group in groupby(zip(kinds, lines, strict=True), key=lambda pair: pair[0]):
@@ -52,6 +53,8 @@ def kind_of(lines: list[str], at: int) -> str:
         return ""
     if ITEM.match(line):
         return "item"
+    if line.lstrip().startswith(("\\[", "$$")):
+        return "p"
     if is_row(lines, at):
         return "table"
     following = next((one for one in lines[at + 1 : at + 3] if one.strip()), "")

@@ -5,7 +5,7 @@ from html import escape, unescape
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from hypothesis import given, settings
+from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from lessons.content.text import parse
@@ -173,5 +173,6 @@ def test_a_long_table_list_or_paragraph_stays_within_the_limits():
 @given(st.lists(st.sampled_from([*"*_`[]()<>#$|\\!-+=:~&;{}^ a1.", "amp", "{#a}"]), max_size=12))
 def test_pasted_words_are_never_read_as_markup(signs):
     words = " ".join("".join(signs).split())
+    assume(not re.search(r"\\\(.+\\\)|\\\[.+\\\]|\$\$.+\$\$", words))  # a formula
     html = shown(to_markdown(f"<p>{escape(words)}</p>").text)
     assert unescape(html.strip().removeprefix("<p>").removesuffix("</p>")) == words

@@ -5,7 +5,8 @@ import { field, openDialog } from "./dialog.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
-const STRUCTURE = "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, img";
+const STRUCTURE = "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, img, math, sub, sup";
+const FORMULA = /\\\(.+\\\)|\\\[[^\]]+\\\]/;
 const DOCUMENTS = ".docx,.html,.htm,.txt";
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\\w+-?\d* ?|\{[^{}]*\}|\s)*([\da-f\s]{64,})\}/gi;
 
@@ -49,7 +50,8 @@ function pasted(editor, clipboard) {
     embedPictures(page, clipboard.getData("text/rtf"));
     return convert(editor, new File([page.body.innerHTML], "clipboard.html"), plain);
   }
-  const isDocument = plain.trim().includes("\n") && !MARKUP.test(plain) && !/^ {2}/m.test(plain);
+  const needsConverting = plain.trim().includes("\n") || FORMULA.test(plain);
+  const isDocument = needsConverting && !MARKUP.test(plain) && !/^ {2}/m.test(plain);
   return isDocument && convert(editor, new File([plain], "clipboard.txt"), plain);
 }
 
