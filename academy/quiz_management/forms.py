@@ -135,7 +135,12 @@ class ScheduleForm(OnTheClassClock):
         label="Which attempt counts", choices=Aggregate.choices, initial=Aggregate.BEST
     )
     shuffle = forms.BooleanField(
-        label="Shuffle the questions in each attempt", required=False, initial=True
+        label="Shuffle the questions and their choices in each attempt",
+        required=False,
+        initial=True,
+    )
+    shuffle_choices = forms.BooleanField(
+        label="Shuffle the choices even if the questions keep their order", required=False
     )
     practice_open = forms.BooleanField(
         label="Everybody may practise this quiz before it closes",
@@ -292,6 +297,7 @@ class ScheduleForm(OnTheClassClock):
             "attempts_max",
             "aggregate",
             "shuffle",
+            "shuffle_choices",
             "practice_open",
             "late",
             "late_zone",
@@ -312,6 +318,7 @@ def initial_of(schedule: QuizSchedule | None, column: Column | None) -> dict[str
         "attempts_max",
         "aggregate",
         "shuffle",
+        "shuffle_choices",
         "practice_open",
         "score_when",
         "feedback_when",

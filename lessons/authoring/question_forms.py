@@ -25,7 +25,7 @@ from lessons.content.problems import Problem
 from lessons.media.refusal import Refused
 from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
-from lessons.questions import item_flaws, registry, rendering, written
+from lessons.questions import form_values, item_flaws, registry, rendering, written
 from lessons.questions.model import Question
 from lessons.questions.written import Written
 
@@ -71,7 +71,7 @@ def open_form(request: HttpRequest) -> dict[str, Any]:
         question = Written(options={"points": "1"})
     kinds = sorted(registry.types().values(), key=lambda one: (not one.can_check, one.slowness))
     return {
-        "question": msgspec.to_builtins(question),
+        "question": msgspec.to_builtins(form_values.from_written(question)),
         "types": [[one.name, one.title] for one in kinds],
         "concepts": [[one.slug, one.name, one.lesson] for one in own_concepts.every()],
         "free_uid": next(free_names(request, "q")),
@@ -82,7 +82,8 @@ def open_form(request: HttpRequest) -> dict[str, Any]:
 @for_the_editor
 def check(request: HttpRequest) -> dict[str, Any]:
     """The form that fits the `question` so far, its block, its faults and its preview."""
-    question = msgspec.json.decode(request.POST.get("question", ""), type=Written)
+    values = msgspec.json.decode(request.POST.get("question", ""), type=form_values.FormValues)
+    question = form_values.to_written(values)
     if question.type not in registry.types():
         raise Refused("Choose a type of question.")
     kind, block = registry.type_of(question.type), written.block(question)

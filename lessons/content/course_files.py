@@ -2,8 +2,10 @@
 other.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from lessons.content import encoding
@@ -45,6 +47,13 @@ def read_all(folder: Path = FOLDER) -> list[File]:
     folders = (folder, *lesson_folders()) if folder == FOLDER else (folder,)
     paths = {path.name: path for one in folders for path in one.glob("*.md")}
     return sorted(map(read, paths.values()), key=lambda file: (file.order, file.path.name))
+
+
+@cache
+def built_in_questions() -> frozenset[str]:
+    """The ids of the questions that come with the project."""
+    texts = (path.read_text(encoding="utf-8") for path in FOLDER.glob("*.md"))
+    return frozenset(uid for text in texts for uid in re.findall(r"\{question\} +(\S+)", text))
 
 
 def folder_of(number: str) -> Path:

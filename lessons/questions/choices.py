@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 from lessons.content.problems import Problem
 from lessons.questions import answer_fields, body_lines, compatibility, rendering, shuffling
 from lessons.questions.answer_statistics import Given, Way
-from lessons.questions.forms import FEEDBACK, Field, Rows
+from lessons.questions.forms import FEEDBACK, Field, Options, Rows
 from lessons.questions.model import Answers, Item, Question, QuestionType, Raw, Unreadable
 
 START = r"- \["
@@ -23,13 +23,29 @@ CATCH_ALL = re.compile(
 )
 
 
-def rows(*columns: Field) -> Rows:
+ORDER_OPTIONS = frozenset({"shuffle", "pinned"})
+SHUFFLE = {"true": True, "yes": True, "false": False, "no": False}
+ORDER = Field(
+    name="shuffle",
+    label="Order of the choices",
+    control="select",
+    choices=(("", "shuffled"), ("false", "as written")),
+)
+PINNED = Field(name="pinned", label="Pinned", control="checkbox")
+
+
+def is_shuffled(options: Options) -> bool:
+    return SHUFFLE.get(options.get("shuffle", "").lower(), True)
+
+
+def rows(*columns: Field, can_pin: bool = False) -> Rows:
     """The choices in an author's form. `columns` say what each is worth."""
+    text = Field(name="text", label="Choice", is_markdown=True)
     return Rows(
         label="Choices",
         noun="choice",
-        help="Mark what is right. Each student gets the choices in a different order.",
-        columns=(*columns, Field(name="text", label="Choice"), FEEDBACK),
+        help="Mark what is right." + " A pinned choice keeps its place when shuffled." * can_pin,
+        columns=(*columns, text, FEEDBACK, *[PINNED] * can_pin),
         initial=3,
         start=START,
         pattern=CHOICE,
@@ -71,6 +87,24 @@ def read(raw: Raw) -> Answers:
     return answers
 
 
+def read_order(raw: Raw, answers: Answers) -> None:
+    """The spec names pinned choices only if there are any, so other versions keep their hash."""
+    ids, named = [one.id for one in answers.items], raw.options.get("pinned", "")
+    pinned, shuffle = named.replace(",", " ").split(), raw.options.get("shuffle", "true")
+    if shuffle.lower() not in SHUFFLE:
+        what = f"`shuffle` is {shuffle[:40]!r}."
+        answers.problems.append(
+            Problem(line=raw.line, what=what, expected="true or false.", example=":shuffle: false")
+        )
+    if not set(pinned) <= set(ids):
+        what, expected = f"`pinned` is {named[:40]!r}.", f"some of {', '.join(ids)}."
+        answers.problems.append(
+            Problem(line=raw.line, what=what, expected=expected, example=":pinned: d")
+        )
+    if fixed := [one for one in ids if one in pinned or not is_shuffled(raw.options)]:
+        answers.spec["pinned"] = fixed
+
+
 def too_few(raw: Raw, answers: Answers) -> Iterator[Problem]:
     if len(answers.items) < CHOICES_MIN and not answers.problems:
         what = f"The question has {len(answers.items)} choices."
@@ -83,7 +117,7 @@ def too_few(raw: Raw, answers: Answers) -> Iterator[Problem]:
 
 
 class Choices(QuestionType):
-    """Choices are dealt in another order to each student, and marked."""
+    """Each student gets the choices in another order, except for those that are pinned."""
 
     example = EXAMPLE
     ways_head = "Choice"
@@ -93,7 +127,8 @@ class Choices(QuestionType):
         return [choice["id"] for choice in question.spec["choices"]]
 
     def deal(self, question: Question, seed: str) -> dict[str, Any]:
-        return {"order": shuffling.shuffled(self.ids(question), seed)}
+        pinned = question.spec.get("pinned", ())
+        return {"order": shuffling.shuffled_except(self.ids(question), pinned, seed)}
 
     def marked(self, question: Question, fields: answer_fields.Fields) -> list[str]:
         """The ids that came, each once, in the author's order: the same choices are the same
@@ -129,11 +164,11 @@ class Choices(QuestionType):
 
     def form_warnings(self, question: Question) -> Iterable[Problem]:
         for item in question.items:
-            if CATCH_ALL.search(item.text):
+            if CATCH_ALL.search(item.text) and item.id not in question.spec.get("pinned", ()):
                 yield self.problem(
                     item.line,
-                    f"The choice {item.text[:40]!r} is about the other choices.",
-                    "one that can be judged alone.",
+                    f"The choice {item.text[:40]!r} is about the other choices, but not pinned.",
+                    "one that is pinned, or that can be judged alone.",
                     "- [ ] {c} A majority, counted twice | Why.",
                 )
 

@@ -15,7 +15,7 @@ Control = Literal[
     "checks",  # some of the choices, with commas between them
     "moments",  # up to `most` choices, each with a time; `placeholder` is the format of one
     "radio",  # marks the one right row
-    "checkbox",  # marks each right row
+    "checkbox",  # marks any number of rows
     "rows",  # ids of other rows
 ]
 
@@ -34,13 +34,14 @@ class Field:
     most: int = 1
     narrow: bool = False
     group: str = ""  # the heading under which it is folded away
+    is_markdown: bool = False  # then what is typed into it is escaped where necessary
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rows:
     """The list of answers. A column is a group of `pattern`, or `feedback`, which follows the group
-    `last`. Three columns stand for options: `weight` for `:weights:`, `after` for `:before:`, and
-    the sum of `points` for `:points:`.
+    `last`. Four columns stand for options: `weight` for `:weights:`, `after` for `:before:`,
+    `pinned` for `:pinned:`, and the sum of `points` for `:points:`.
     """
 
     label: str
@@ -66,7 +67,7 @@ class Form:
     rows: Rows | None = None
 
 
-FEEDBACK = Field(name="feedback", label="Feedback")
+FEEDBACK = Field(name="feedback", label="Feedback", is_markdown=True)
 TOLERANCES = (
     Field(name="atol", label="Tolerance", placeholder="0", help="0.5 accepts 9.5 to 10.5 for 10."),
     Field(name="rtol", label="Relative tolerance", placeholder="0", help="0.05 accepts 5 % off."),

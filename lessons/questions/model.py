@@ -182,7 +182,7 @@ class QuestionType(ABC):
         return [
             Problem(
                 line=item.line,
-                what=f"The answer {item.text[:40]!r} has no feedback.",
+                what=f"The answer {rendering.words(item.html)[:40]!r} has no feedback.",
                 expected="a reason after |.",
                 example=self.example,
             )

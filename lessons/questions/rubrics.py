@@ -38,8 +38,8 @@ ROWS = Rows(
     "answer gets a single mark.",
     columns=(
         Field(name="points", label="Points", initial="1", narrow=True),
-        Field(name="text", label="Criterion"),
-        Field(name="feedback", label="What earns the points"),
+        Field(name="text", label="Criterion", is_markdown=True),
+        Field(name="feedback", label="What earns the points", is_markdown=True),
     ),
     initial=2,
     start=START,

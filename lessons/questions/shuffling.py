@@ -2,7 +2,7 @@
 stays what it is for ever, since answers and reviews of years ago are shown in it.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from hashlib import blake2b
 from typing import Any
 
@@ -15,6 +15,12 @@ def shuffled(ids: Iterable[str], seed: str, salt: int = 0) -> list[str]:
         ids,
         key=lambda one: (blake2b(f"{seed}\0{salt}\0{one}".encode(), digest_size=16).digest(), one),
     )
+
+
+def shuffled_except(ids: Sequence[str], pinned: Collection[str], seed: str) -> list[str]:
+    """The pinned ids keep their places, and the others are shuffled around them."""
+    others = iter(shuffled((one for one in ids if one not in pinned), seed))
+    return [one if one in pinned else next(others) for one in ids]
 
 
 def unlike(ids: Sequence[str], seed: str, is_right: Callable[[Sequence[str]], bool]) -> list[str]:

@@ -6,6 +6,7 @@ import re
 from abc import abstractmethod
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
+from html import escape
 from typing import Any, ClassVar
 
 from lessons.content.problems import Problem
@@ -54,7 +55,7 @@ def read(raw: Raw, example: str) -> Answers:
             Item(
                 line=line,
                 text=words,
-                html=raw.render(words, line),
+                html=f"<p>{escape(words, quote=False)}</p>\n",  # what students type is no Markdown
                 right=found["mark"] in "xX",
                 fraction=share,
                 feedback=said,

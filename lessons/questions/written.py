@@ -83,6 +83,8 @@ def columns_from_options(question: Written, layout: Rows) -> None:
     for one in question.rows:
         if layout.has("weight"):
             one["weight"] = weights.get(one["id"], "")
+        if layout.has("pinned"):
+            one["pinned"] = "x" * ([one["id"]] in listed("pinned", ","))
         if layout.has("after"):
             one["after"] = " ".join(first for first, then in edges if then == one["id"])
 
@@ -92,6 +94,8 @@ def options_from_columns(rows: list[Row], layout: Rows) -> dict[str, str]:
     if layout.has("weight"):
         weighed = [one for one in rows if one["weight"] and one["text"]]
         options["weights"] = ", ".join(f"{one['id']}={one['weight']}" for one in weighed)
+    if layout.has("pinned"):
+        options["pinned"] = ", ".join(one["id"] for one in rows if one["pinned"])
     if layout.has("after"):
         ids = {one["id"] for one in rows}
         options["before"] = ", ".join(

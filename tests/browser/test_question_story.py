@@ -26,6 +26,7 @@ SLOW_MS = 30_000
 def write_the_exam(page):
     dialog = insert(page, "Exam…")
     choices = {"Choice 1": "Two", "Choice 2": "Three", "Right 1": True}
+    choices |= {"Choice 3": "2*3*4", "Pinned 3": True}
     fill(dialog, "One answer", "How many of five?", {"Title of the quiz": "Midterm", **choices})
     expect(dialog.frame_locator("iframe").get_by_label("Three")).to_be_enabled(timeout=SLOW_MS)
     expect(dialog.get_by_role("button", name="Insert", exact=True)).to_be_in_viewport()
@@ -37,6 +38,8 @@ def write_the_exam(page):
     confirm(dialog)
     page.get_by_role("button", name="Edit this question…").click()
     expect(dialog.get_by_label("Choice 2", exact=True)).to_have_value("Three", timeout=SLOW_MS)
+    expect(dialog.get_by_label("Choice 3", exact=True)).to_have_value("2*3*4")
+    expect(dialog.get_by_label("Pinned 3")).to_be_checked()
     dialog.get_by_label("Right 2").check()
     confirm(dialog, "Save")
     rubric = {"Criterion 1": "Names the cause", "Points 1": "3", "Criterion 2": "Gives a remedy"}
@@ -85,6 +88,7 @@ def test_an_exam_is_written_without_markup_taken_and_marked(page, live_site):
     page.goto(f"{live_site}/quizzes/{exams[0].name}/")
     page.get_by_role("button", name="Begin attempt 1").click()
     expect(page.locator("[data-count]")).to_have_text("0 of 3 answered")
+    expect(page.get_by_role("radio").nth(2)).to_have_accessible_name("2*3*4")
     page.get_by_label("Three").check()
     page.get_by_role("textbox").fill("The vote is split.")
     expect(page.locator("[data-words]")).to_have_text("4")

@@ -209,7 +209,9 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt |
         deadline_at=rules.deadline(at),
     )
     try:
-        AttemptItem.objects.bulk_create(question_selection.items(attempt, quiz, rules.shuffle))
+        AttemptItem.objects.bulk_create(
+            question_selection.items(attempt, quiz, rules.shuffle, rules.shuffle_choices)
+        )
     except LookupError as error:
         raise Refused(
             f"This quiz cannot be taken at the moment: {error} Tell your instructor."

@@ -11,7 +11,9 @@ from hashlib import blake2b
 
 from academy.quizzes.models import Attempt, AttemptItem
 from lessons import question_bank
+from lessons.content import course_files
 from lessons.models import Question, QuestionVersion, Quiz
+from lessons.questions.choices import Choices
 
 DEALS_MAX = 5  # until a question is another one; each may play a run
 
@@ -36,14 +38,33 @@ def in_order(uids: Iterable[str], seed: str, purpose: str) -> list[str]:
     return sorted(uids, key=lambda uid: drawn(seed, purpose, uid))
 
 
-def items(attempt: Attempt, quiz: Quiz, shuffle: bool) -> list[AttemptItem]:
+def items(
+    attempt: Attempt, quiz: Quiz, shuffle: bool, shuffle_choices: bool = False
+) -> list[AttemptItem]:
     """Not saved yet. Raises LookupError where the quiz asks what the bank does not have."""
     uids = asked(quiz, attempt.seed, shuffle)
     rows = Question.objects.filter(uid__in=uids).select_related("current", "current__question")
     found = {one.uid: one.current for one in rows if one.current is not None}
     if missing := sorted(set(uids) - set(found)):
         raise LookupError(f"The bank has no question {missing[0]}.")
-    return [item(attempt, slot, found[uid]) for slot, uid in enumerate(uids, 1)]
+    made = [item(attempt, slot, found[uid]) for slot, uid in enumerate(uids, 1)]
+    if not (shuffle or shuffle_choices):
+        for one in made:
+            fix_choices(one)
+    return made
+
+
+def fix_choices(item: AttemptItem) -> None:
+    """Gives every student the choices as they are written. Built-in questions get one mixed order
+    instead, because many of them list the right choice first.
+    """
+    question = question_bank.question_of(item.question_version)
+    kind = question_bank.kind_of(question)
+    if isinstance(kind, Choices) and "order" in item.dealt:
+        is_built_in = question.uid in course_files.built_in_questions()
+        item.dealt["order"] = (
+            kind.deal(question, question.uid)["order"] if is_built_in else kind.ids(question)
+        )
 
 
 def deal_again(item: AttemptItem) -> None:

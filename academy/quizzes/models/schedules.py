@@ -62,6 +62,8 @@ class QuizSchedule(models.Model):
     shuffle = models.BooleanField(
         default=True, help_text="Each attempt asks its questions in an order of its own."
     )
+    # `shuffle` includes the choices. This shuffles them although the questions keep their order.
+    shuffle_choices = models.BooleanField(default=False, db_default=False)
     # [[days or hours after the due date, percent of the marks], ...], the first rising: what
     # arrives later than the last gets 0. Empty: no discount.
     late = models.JSONField(default=list, blank=True)

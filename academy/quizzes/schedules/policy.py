@@ -49,6 +49,7 @@ class Policy:
     attempts_max: int | None = None
     aggregate: str = Aggregate.BEST
     shuffle: bool = True
+    shuffle_choices: bool = False  # even without `shuffle`
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
     reopened_until: datetime | None = None  # of one attempt, which has at least until then
@@ -138,6 +139,7 @@ def of_schedule(
         attempts_max=chosen("attempts_max", placed, override),
         aggregate=schedule.aggregate,
         shuffle=schedule.shuffle,
+        shuffle_choices=schedule.shuffle_choices,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         score_when=schedule.score_when,

@@ -13,9 +13,11 @@ from academy.quizzes.models import OVER, Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules import embargoes, policy
 from academy.tables.notes import listed
-from lessons.models import Quiz
+from lessons.content import course_files
+from lessons.models import Question, Quiz
 
 REPEATED_MAX = Fraction(1, 2)  # of the questions, on average, that two attempts have in common
+PATTERN_MIN = 4  # questions whose right choice has the same place, before students would notice
 WORDS = {
     "score": "The mark is",
     "feedback": "The feedback is",
@@ -237,11 +239,29 @@ def newest_overrides(schedule: QuizSchedule) -> dict[int, PolicyOverride]:
     return {one.user_id: one for one in rows}
 
 
+def key_in_one_place(schedule: QuizSchedule, at: datetime) -> str:
+    if schedule.shuffle or schedule.shuffle_choices:
+        return ""
+    own = schedule.quiz.uids - course_files.built_in_questions()
+    versions = Question.objects.filter(uid__in=own, type="single", current__isnull=False)
+    places = [
+        [choice["id"] for choice in spec["choices"]].index(key["right"][0])
+        for spec, key in versions.values_list("current__spec", "current__key")
+    ]
+    if len(places) < PATTERN_MIN or len(set(places)) > 1:
+        return ""
+    return (
+        f"The choices are not shuffled, and choice {places[0] + 1} is the right one in all "
+        f"{len(places)} questions with one answer."
+    )
+
+
 CHECKS: tuple[Callable[[QuizSchedule, datetime], str], ...] = (
     practice_is_open,
     asked_elsewhere,
     key_while_open,
     feedback_between_attempts,
+    key_in_one_place,
     waits_for_nothing,
     due_without_effect,
     less_time_than_said,

@@ -81,7 +81,7 @@ class CausalOrder(Places):
             noun="event",
             help="Tick the rows that an event must follow. Concurrent events may stand either way.",
             columns=(
-                Field(name="text", label="Event"),
+                Field(name="text", label="Event", is_markdown=True),
                 Field(name="after", label="After", control="rows"),
                 FEEDBACK,
             ),

@@ -89,8 +89,8 @@ class Matching(QuestionType):
             noun="pair",
             help="Several items can have the same match. A match without an item is a distractor.",
             columns=(
-                Field(name="text", label="Item"),
-                Field(name="answer", label="Match"),
+                Field(name="text", label="Item", is_markdown=True),
+                Field(name="answer", label="Match", is_markdown=True),
                 FEEDBACK,
                 Field(name="weight", label="Weight", placeholder="1", narrow=True),
             ),

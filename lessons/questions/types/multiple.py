@@ -58,7 +58,7 @@ class Multiple(choices.Choices):
     name = "multiple"
     title = "One or more answers"
     control = "checkbox"
-    options = frozenset({"rule", "weights"})
+    options = choices.ORDER_OPTIONS | {"rule", "weights"}
     shared_key = True
     rule_words = {
         "balanced_net": "a part for each right choice, less for each wrong one",
@@ -68,6 +68,7 @@ class Multiple(choices.Choices):
 
     def parse(self, raw: Raw) -> Answers:
         answers = choices.read(raw)
+        choices.read_order(raw, answers)
         answers.rule = raw.options.get(
             "rule", "weights" if "weights" in raw.options else "balanced_net"
         )
@@ -106,7 +107,9 @@ class Multiple(choices.Choices):
         if options.get("rule", rule.initial) == "weights":
             columns.append(Field(name="weight", label="Weight", placeholder="0.5", narrow=True))
         return Form(
-            about="Students tick all right choices.", fields=(rule,), rows=choices.rows(*columns)
+            about="Students tick all right choices.",
+            fields=(rule, choices.ORDER),
+            rows=choices.rows(*columns, can_pin=choices.is_shuffled(options)),
         )
 
     def read_weights(self, raw: Raw, answers: Answers) -> None:

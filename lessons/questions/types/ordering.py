@@ -75,7 +75,7 @@ class Ordering(Places):
             label="Steps",
             noun="step",
             help="List them in the right order. Students get them shuffled.",
-            columns=(Field(name="text", label="Step"), FEEDBACK),
+            columns=(Field(name="text", label="Step", is_markdown=True), FEEDBACK),
             initial=STEPS_MIN,
             start=START,
             pattern=STEP,

@@ -27,11 +27,13 @@ class Single(choices.Choices):
     name = "single"
     title = "One answer"
     control = "radio"
+    options = choices.ORDER_OPTIONS
     shared_key = True
     rule_words = {"all_or_nothing": "all or nothing"}
 
     def parse(self, raw: Raw) -> Answers:
         answers = choices.read(raw)
+        choices.read_order(raw, answers)
         answers.rule = "all_or_nothing"
         right = len(answers.key["right"])
         if right != 1 and not answers.problems:
@@ -44,7 +46,11 @@ class Single(choices.Choices):
 
     def author_form(self, options: Options) -> Form:
         right = Field(name="mark", label="Right", control="radio")
-        return Form(about="Students pick the one right choice.", rows=choices.rows(right))
+        return Form(
+            about="Students pick the one right choice.",
+            fields=(choices.ORDER,),
+            rows=choices.rows(right, can_pin=choices.is_shuffled(options)),
+        )
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
         return self.shown(question, dealt, [answer] if answer else [])

@@ -53,8 +53,8 @@ class TrueOrFalse(choices.Choices):
             about="Students decide whether a statement is true.",
             fields=(
                 select("answer", "The statement is", WORDS.items()),
-                Field(name="if-true", label="Feedback for “True”"),
-                Field(name="if-false", label="Feedback for “False”"),
+                Field(name="if-true", label="Feedback for “True”", is_markdown=True),
+                Field(name="if-false", label="Feedback for “False”", is_markdown=True),
             ),
         )
 

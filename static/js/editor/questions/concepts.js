@@ -1,7 +1,7 @@
 // The concepts of a question, and the form for a concept of the instructor's own.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { select } from "./controls.js";
+import { escapeProducts, select } from "./controls.js";
 import { ask } from "./site.js";
 
 /** `[slug, name, lesson]` of the site's concepts and of those that the text defines. */
@@ -42,7 +42,7 @@ function conceptDialog(known, done, block) {
       done({
         slug,
         name: name.value,
-        text: `:::{concept} ${slug}\n:name: ${name.value}\n${body}\n:::`,
+        text: `:::{concept} ${slug}\n:name: ${name.value}\n${escapeProducts(body)}\n:::`,
       });
     },
   });

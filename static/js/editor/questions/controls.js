@@ -1,6 +1,7 @@
 // The controls for the fields that a question type describes (lessons/questions/forms.py).
 // Every value is the text that stands in the block, and `change(text)` reports a new one.
 import { button, el } from "../../../player/dom.js";
+import { field as labelled } from "../dialog.js";
 
 const listed = (text) => text.split(/[\s,]+/).filter(Boolean);
 
@@ -28,6 +29,27 @@ export function checks(choices, value, change, joiner = ", ") {
     "div",
     { class: "question-checks", role: "group", onchange: () => change(ticked().join(joiner)) },
     ...boxes.map((box, n) => el("label", {}, box, choices[n][1])),
+  );
+}
+
+/** For titles and definitions, which go into the lesson's Markdown as they are: `2*3*4` is a product. */
+export const escapeProducts = (typed) => typed.replace(/(?<=[\w)])\*(?=[\w(])/g, "\\*");
+export const unescapeProducts = (source) => source.replace(/(?<=[\w)])\\\*(?=[\w(])/g, "*");
+
+/** Whether the texts of a question are read as they are typed, or as Markdown. */
+export function markupChoice(question, changed) {
+  const ways = [
+    ["", "as typed, with simple formatting"],
+    ["markdown", "as Markdown"],
+  ];
+  const choice = select(ways, question.is_markdown ? "markdown" : "", (value) => {
+    question.is_markdown = Boolean(value);
+    changed();
+  });
+  return labelled(
+    "Texts are shown",
+    choice,
+    "Both ways have **bold**, *italics*, `code` and $n^2$.",
   );
 }
 

@@ -4,7 +4,7 @@ import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
 import { pictureDialog } from "../media_tools.js";
 import { conceptPicker, knownConcepts } from "./concepts.js";
-import { control, select, text } from "./controls.js";
+import { control, markupChoice, select, text } from "./controls.js";
 import { optionLines, quizFields } from "./quiz_dialog.js";
 import { newRow, rowsEditor } from "./rows.js";
 import { ask } from "./site.js";
@@ -67,6 +67,7 @@ class QuestionDialog {
       el("div", {}, pictureButton(editor, prompt)),
       this.own,
       field("Explanation", option("why"), "Optional. Students read it with the right answer."),
+      markupChoice(question, () => this.changed(0)),
       conceptPicker({ known, number: editor.number, options, defined }),
       folded("Pool", [field("Name of the pool", option("pool"), pool)], options.pool),
     );
@@ -137,7 +138,7 @@ class QuestionDialog {
       const now = form.fields.find((one) => one.name === name);
       if (!now || String(now.choices) !== String(choices)) delete options[name];
     }
-    if (previous) for (const name of ["weights", "before"]) delete options[name];
+    if (previous) for (const name of ["weights", "before", "pinned"]) delete options[name];
     if (!form.rows || (this.block && !previous)) return;
     const typed = rows.filter((row) => row.text || row.answer);
     rows.splice(0, rows.length, ...typed.map((row) => ({ ...newRow(form.rows), ...row })));

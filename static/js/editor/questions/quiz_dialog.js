@@ -1,7 +1,7 @@
 // The settings of a quiz: its title, whether it is an exam, and how many questions a pool gives.
 import { el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { select, text } from "./controls.js";
+import { escapeProducts, select, text, unescapeProducts } from "./controls.js";
 
 export const USES = [
   ["", "Practice: every reader can take it"],
@@ -14,7 +14,10 @@ export function quizFields(options) {
   const isExam = "exam" in options && !/^(false|no)$/i.test(options.exam);
   options.exam = isExam ? "true" : "";
   return [
-    field("Title of the quiz", text(options.title ?? "", set("title"))),
+    field(
+      "Title of the quiz",
+      text(unescapeProducts(options.title ?? ""), (typed) => set("title")(escapeProducts(typed))),
+    ),
     field("Use", select(USES, options.exam, set("exam"))),
   ];
 }

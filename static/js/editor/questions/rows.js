@@ -26,7 +26,8 @@ function cell(column, row, rows, changed) {
     return checks(others, value, set, " ");
   }
   if (!["radio", "checkbox"].includes(column.control)) return control(column, value, set);
-  const mark = el("input", { type: column.control, name: "right", checked: value !== "" });
+  const name = column.name === "mark" ? "right" : column.name;
+  const mark = el("input", { type: column.control, name, checked: value !== "" });
   mark.addEventListener("change", () => {
     if (column.control === "radio") for (const other of rows) other[column.name] = "";
     set(mark.checked ? "x" : "");

@@ -1,0 +1,73 @@
+"""A question as its form holds it: with texts as they are typed, where the block has Markdown."""
+
+from collections.abc import Callable
+
+from lessons.content.text_limits import LINES_MAX, PARAGRAPH_MAX, SOURCE_BYTES_MAX, lines_of
+from lessons.questions import registry, typed_text
+from lessons.questions.written import Written
+
+
+class FormValues(Written, kw_only=True):
+    is_markdown: bool = False  # whether the texts are Markdown after all
+    sources: dict[str, str] = {}  # by typed text, so that an untouched field keeps its Markdown
+
+
+class NeedsMarkdown(Exception):
+    pass
+
+
+def from_written(question: Written) -> FormValues:
+    """A question whose formatting cannot be typed as plain text stays Markdown."""
+    sources: dict[str, str] = {}
+
+    def as_typed(source: str) -> str:
+        typed = None if is_too_long(source) else typed_text.from_markdown(source)
+        if typed is None:
+            raise NeedsMarkdown
+        sources[typed] = source
+        return typed
+
+    try:
+        values = with_texts(question, as_typed)
+    except NeedsMarkdown:
+        values = with_texts(question, str)
+        values.is_markdown = True
+    else:
+        values.sources = sources
+    return values
+
+
+def to_written(values: FormValues) -> Written:
+    def as_markdown(typed: str) -> str:
+        if values.is_markdown or is_too_long(typed):
+            return typed
+        return values.sources.get(typed) or typed_text.to_markdown(typed)
+
+    return with_texts(values, as_markdown)
+
+
+def is_too_long(text: str) -> bool:
+    """The lesson's limits refuse such a text anyway, and converting it could take long."""
+    lines = lines_of(text)
+    return (
+        len(text) > SOURCE_BYTES_MAX
+        or len(lines) > LINES_MAX
+        or max(map(len, lines)) > PARAGRAPH_MAX
+    )
+
+
+def with_texts(question: Written, convert: Callable[[str], str]) -> FormValues:
+    """A copy in which each field that holds Markdown is converted."""
+    form = registry.type_of(question.type).author_form(question.options)
+    options = {"why", *(one.name for one in form.fields if one.is_markdown)}
+    columns = {one.name for one in form.rows.columns if one.is_markdown} if form.rows else set()
+
+    def converted(fields: dict[str, str], names: set[str]) -> dict[str, str]:
+        return {name: convert(text) if name in names else text for name, text in fields.items()}
+
+    return FormValues(
+        uid=question.uid,
+        options=converted(question.options, options),
+        prompt=convert(question.prompt),
+        rows=[converted(row, columns) for row in question.rows],
+    )
