@@ -15,7 +15,8 @@ from tests.launch.conftest import manage as manage
 
 MADE = Path(__file__).parent / "made_with_6c0907c"
 MADE_LATER = MADE.with_name("made_with_7ac5106")
-collect_ignore = [MADE.name, MADE_LATER.name]
+MADE_LAST = MADE.with_name("made_with_50c7fcea")
+collect_ignore = [MADE.name, MADE_LATER.name, MADE_LAST.name]
 LEFT_OUT = shutil.ignore_patterns(".*", "__pycache__", "docs", *collect_ignore)
 
 
@@ -32,7 +33,7 @@ def extended_checkout(tmp_path_factory):
     """
     place = tmp_path_factory.mktemp("extended") / "academy"
     shutil.copytree(ROOT, place, ignore=LEFT_OUT)
-    for made in (MADE, MADE_LATER):
+    for made in (MADE, MADE_LATER, MADE_LAST):
         shutil.copytree(made / "checkout", place, dirs_exist_ok=True)
     return place
 

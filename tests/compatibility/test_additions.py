@@ -8,9 +8,7 @@ import pytest
 from labs.catalog.studio.design import read_design
 from labs.studio.brief_text import parse_brief
 from labs.studio.judge import judge
-from tests.compatibility.conftest import MADE, MADE_LATER
-
-NAMES = [line.split() for line in (MADE / "names.txt").read_text().splitlines()]
+from tests.compatibility.conftest import MADE, MADE_LAST, MADE_LATER
 
 
 @pytest.mark.slow
@@ -22,9 +20,14 @@ def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
 
 
 @pytest.mark.slow
-def test_the_lab_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
+def test_the_labs_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
     every = ("tests/engine/test_every_lab.py", "tests/exercises/test_every_exercise.py")
-    assert extended(*every, "-k", "bakery or shout", "-m", "not soak") >= 15
+    assert extended(*every, "-k", "bakery or ferry or shout", "-m", "not soak") >= 25
+
+
+@pytest.mark.slow
+def test_the_figure_draws_its_own_picture_and_its_settings_are_accepted(extended):
+    assert extended("tests/player/test_every_figure.py", "-k", "ferry", "-m", "not soak") >= 1
 
 
 def test_the_brief_is_read_and_a_design_for_it_is_judged():
@@ -39,10 +42,13 @@ def test_the_type_of_question_and_the_lesson_pass_their_tests(extended):
     assert extended("tests/test_estimate.py", "tests/compatibility/old_type.py") == 7
 
 
-@pytest.mark.parametrize(("module", "names"), [(module, names) for module, *names in NAMES])
-def test_what_labs_and_types_of_question_import_is_there(module, names):
-    found = import_module(module)
-    assert [name for name in names if not hasattr(found, name)] == []
+@pytest.mark.parametrize("made", [MADE, MADE_LAST], ids=lambda made: made.name)
+def test_what_labs_and_types_of_question_import_is_there(made):
+    missing = []
+    for module, *names in map(str.split, (made / "names.txt").read_text().splitlines()):
+        found = import_module(module)
+        missing += [f"{module}.{name}" for name in names if not hasattr(found, name)]
+    assert missing == []
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Command lines, addresses and settings that the documentation of commit 6c0907c names."""
+"""Command lines, addresses and settings that the documentation of earlier releases names."""
 
 import json
 import os
@@ -7,12 +7,12 @@ import sys
 
 import pytest
 from django.core.management import get_commands, load_command_class
-from django.urls import resolve
+from django.urls import is_valid_path
 
 from academy.runtime.paths import ROOT
-from tests.compatibility.conftest import MADE
+from tests.compatibility.conftest import MADE, MADE_LAST
 
-ROUTES = (MADE / "routes.txt").read_text().split()
+ROUTES = {one for made in (MADE, MADE_LAST) for one in (made / "routes.txt").read_text().split()}
 
 # What Django runs: a command, and each option that was documented or that it had.
 COMMANDS = [
@@ -152,9 +152,10 @@ def test_a_module_is_run_from_the_command_line(line, reads, code, begins):
     assert "Traceback" not in done.stderr
 
 
-@pytest.mark.parametrize("route", ROUTES)
-def test_an_address_leads_somewhere(route):
-    assert resolve(route).func
+def test_every_address_leads_somewhere():
+    """The admin's pattern for all unknown addresses has no name."""
+    found = {route: is_valid_path(route) for route in sorted(ROUTES)}
+    assert [route for route, match in found.items() if not (match and match.url_name)] == []
 
 
 @pytest.mark.slow

@@ -26,11 +26,11 @@ pytestmark = pytest.mark.slow
 HERE = Path(__file__).parent
 EXPECTED = {
     f"{commit}/{slug}": expected
-    for commit in ("6c0907c", "7ac5106")
+    for commit in ("6c0907c", "7ac5106", "50c7fcea")
     for slug, expected in json.loads(
         (HERE / f"made_with_{commit}/runs/expected.json").read_text()
     ).items()
-    if slug != "bakery"  # not a lab of the project; see test_upgraded_site.py
+    if slug not in ("bakery", "ferry")  # not labs of the project; see test_upgraded_site.py
 }
 
 

@@ -3,17 +3,14 @@
 import json
 import subprocess
 import sys
-import zipfile
 
-import psycopg
 import pytest
 
 from academy.runtime.paths import ROOT
+from tests.compatibility.kept_rows import count_kept_rows
 
 pytestmark = pytest.mark.slow
 
-# To these tables a later version adds rows by itself. All others have exactly the rows they had.
-GROWS = {"auth_group_permissions", "auth_permission", "django_content_type", "django_migrations"}
 DIGEST = "bcb0c24d4e4304582c25f37fe4acbdd1"  # of the first 20 seconds of the exported run
 VISIT = """
 from django.conf import settings
@@ -33,31 +30,13 @@ pages("alice", "/lessons/9.2/", "/quizzes/check-9-2/", "/classes/2/marks/", "/ru
 """
 
 
-def rows(server, table, columns):
-    named = psycopg.sql.SQL(", ").join(map(psycopg.sql.Identifier, columns))
-    query = psycopg.sql.SQL("COPY (SELECT {} FROM {}) TO STDOUT").format(
-        named, psycopg.sql.Identifier(table)
-    )
-    with server.cursor().copy(query) as copy:
-        return sorted(b"".join(map(bytes, copy)).splitlines())
-
-
 def test_a_restored_site_has_every_row_and_shows_its_pages(made, manage, empty_database, tmp_path):
     (tmp_path / "local").mkdir()
     site = {"DATABASE_URL": empty_database, "ACADEMY_LOCAL": str(tmp_path / "local")}
     code, said = manage("restore", made / "site.backup", **site)
     assert code == 0, said
 
-    with (
-        zipfile.ZipFile(made / "site.backup") as archive,
-        psycopg.connect(empty_database) as server,
-    ):
-        tables = json.loads(archive.read("manifest.json"))["tables"]
-        assert sum(table["rows"] for table in tables.values()) == 316
-        for name, table in tables.items():
-            kept = sorted(archive.read(f"tables/{name}.copy").splitlines())
-            found = rows(server, name, table["columns"])
-            assert [row for row in found if row in kept or name not in GROWS] == kept, name
+    assert count_kept_rows(made / "site.backup", empty_database) == 316
 
     code, said = manage("shell", "-v0", "-c", VISIT, **site)
     assert code == 0, said

@@ -9,19 +9,22 @@ from pathlib import Path
 import pytest
 
 from academy.runtime.paths import ROOT
+from tests.compatibility.conftest import MADE_LAST
+from tests.compatibility.kept_rows import count_kept_rows
+from tests.launch.conftest import new_database
 
 pytestmark = pytest.mark.slow
 
 HERE = Path(__file__).parent
 NEW = HERE / "made_with_7ac5106"
+TERM = json.loads((MADE_LAST / "expected.json").read_text(encoding="utf-8"))
 TEST_CLIENT = "from django.test.utils import setup_test_environment; setup_test_environment()"
 
 
-@pytest.fixture
-def site(empty_database, tmp_path):
-    """Runs `manage.py` of a checkout on a database of its own; gives what it printed."""
-    (tmp_path / "local").mkdir()
-    own = {"DATABASE_URL": empty_database, "ACADEMY_LOCAL": str(tmp_path / "local")}
+def site_on(database_url, folder):
+    """Runs `manage.py` of a checkout on this database; gives what it printed."""
+    (folder / "local").mkdir()
+    own = {"DATABASE_URL": database_url, "ACADEMY_LOCAL": str(folder / "local")}
 
     def run(checkout, *arguments):
         command = [sys.executable, checkout / "manage.py", *arguments]
@@ -33,10 +36,15 @@ def site(empty_database, tmp_path):
     return run
 
 
-def ask(site, checkout, **questions):
-    """The answers of functions in `upgraded_site.py`."""
+@pytest.fixture
+def site(empty_database, tmp_path):
+    return site_on(empty_database, tmp_path)
+
+
+def ask(site, checkout, module="upgraded_site", **questions):
+    """The answers of functions in a module of this folder."""
     asked = ", ".join(f"{name}={call}" for name, call in questions.items())
-    script = f"{TEST_CLIENT}\nfrom tests.compatibility.upgraded_site import *\nreport({asked})"
+    script = f"{TEST_CLIENT}\nfrom tests.compatibility.{module} import *\nreport({asked})"
     return json.loads(site(checkout, "shell", "-v0", "-c", script).partition("REPORT")[2])
 
 
@@ -85,7 +93,24 @@ def test_a_site_of_7ac5106_whose_own_lab_is_removed_afterwards(site, extended_ch
     assert found["regraded"] and not any(differs for _, differs in found["regraded"])
 
 
-def test_a_file_of_an_own_lab_plays_on_the_engine_that_made_it(site, extended_checkout):
-    expected = json.loads((NEW / "runs/expected.json").read_text())["bakery"]["digest"]
-    options = (NEW / "runs/bakery.json", "--until", "6s", "--digest")
+@pytest.mark.parametrize(("made", "slug"), [(NEW, "bakery"), (MADE_LAST, "ferry")])
+def test_a_file_of_an_own_lab_plays_on_the_engine_that_made_it(made, slug, site, extended_checkout):
+    expected = json.loads((made / "runs/expected.json").read_text())[slug]["digest"]
+    options = (made / f"runs/{slug}.json", "--until", "6s", "--digest")
     assert site(extended_checkout, "replay", *options) == f"{expected}\n"
+
+
+@pytest.fixture(scope="module")
+def term(extended_checkout, tmp_path_factory):
+    """What `upgraded_term.py` finds on the site of 50c7fcea, which is restored only once."""
+    with new_database() as url:
+        site = site_on(url, tmp_path_factory.mktemp("term"))
+        site(extended_checkout, "restore", MADE_LAST / "site.backup")
+        count_kept_rows(MADE_LAST / "site.backup", url)
+        return ask(site, extended_checkout, "upgraded_term", term="survey()")["term"]
+
+
+@pytest.mark.parametrize("subject", TERM)
+def test_a_site_of_50c7fcea_keeps_its(subject, term):
+    assert not isinstance(term[subject], str), term[subject]  # a traceback
+    assert term[subject] == TERM[subject]
