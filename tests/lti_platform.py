@@ -176,6 +176,9 @@ class Lms:
             query["login_hint"], person["roles"], person["name"], person.get("email")
         )
         message.set_launch_context_claim("c-1", context_title="Distributed Systems")
+        if number := person.get("lis_person_sourcedid"):
+            claim = "https://purl.imsglobal.org/spec/lti/claim/lis"
+            message.set_extra_claims({claim: {"person_sourcedid": number}})
         link = self.links.get(title, {})
         message.set_ags(f"{self.url}/items", link.get("line_item_url"))
         message.set_nrps(f"{self.url}/members")

@@ -1,9 +1,9 @@
 """Who of a class's members is who on its roster.
 
-An account with the user name of a roster's line is its person. Everything else is a guess, an equal
-address too: no address is verified, so anybody can type the address of somebody else. Guesses are
-shown to the instructors, who confirm them or rule them out; until then the line stays open for its
-person, and its link works.
+A member with the user name or the student number of a roster's line is its person. Everything else
+is a guess, an equal address too: no address is verified, so anybody can type the address of
+somebody else. Guesses are shown to the instructors, who confirm them or rule them out; until then
+the line stays open for its person, and its link works.
 
 The caller holds the class's row wherever a line is closed or opened: one person takes it, once.
 """
@@ -41,26 +41,42 @@ def waiting(school_class: SchoolClass) -> QuerySet[Invitation]:
 
 
 def arrived(enrolment: Membership) -> None:
-    """The member is in the class from now on: lines with their user name are theirs."""
+    """The member is in the class from now on: lines with their user name are theirs, and so is the
+    line with their student number.
+    """
     for found in waiting(enrolment.school_class).filter(username__iexact=enrolment.user.username):
         close(found, enrolment)
+    match_by_number(enrolment)
+
+
+def match_by_number(enrolment: Membership) -> None:
+    """A student cannot choose their number, because it comes from a roster, the LMS or the staff.
+    It counts only if no other line and no other member has it.
+    """
+    school_class, number = enrolment.school_class, enrolment.student_number
+    if enrolment.agreed_at is None or not is_student_number(number):
+        return
+    lines = school_class.invitations.filter(student_number=number)
+    if lines.count() == 1 == school_class.memberships.filter(student_number=number).count():
+        for found in lines.filter(used_at=None).exclude(ruled_out=enrolment):
+            close(found, enrolment)
+
+
+def is_student_number(text: str) -> bool:
+    """False for the placeholders that rosters have, such as "0" and "n/a"."""
+    return bool(text.strip("0")) and any(map(str.isdecimal, text))
 
 
 def close(found: Invitation, enrolment: Membership) -> None:
     """The line is this member's, and its link opens nothing any more. A student without a name in
-    the class gets the roster's, and likewise each other detail.
+    the class gets the roster's, and likewise each other detail and the accommodation.
     """
     found.used_by, found.used_at = enrolment, timezone.now()
     found.token_hash = found.token_expires_at = None
     found.save()
     if enrolment.role != Role.STUDENT:
         return
-    missing = {
-        name: getattr(found, name)
-        for name in member_details.OF_ROSTER
-        if not getattr(enrolment, name)
-    }
-    member_details.change(found.school_class, [(enrolment, missing)])
+    member_details.fill_in(enrolment, found)
     if found.name and not enrolment.listed_as:
         enrolment.listed_as = found.name
         enrolment.save(update_fields=["listed_as"])
@@ -72,8 +88,8 @@ def reopen(found: Invitation, enrolment: Membership) -> None:
     found.save()
     found.ruled_out.add(enrolment)
     taken = {
-        name: None if name == "section" else ""
-        for name in member_details.OF_ROSTER
+        name: member_details.ERASED.get(name)
+        for name in member_details.ALL
         if getattr(enrolment, name) == getattr(found, name)
     }
     member_details.change(found.school_class, [(enrolment, taken)])

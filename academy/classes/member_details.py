@@ -20,6 +20,7 @@ OF_ROSTER = {
     "email": "email",
 }
 OF_RULES = {"section", "time_factor", "extra_attempts"}
+ALL = (*OF_ROSTER, "time_factor", "extra_attempts")
 EXPORTED = ("student_number", "first_name", "last_name", "section")
 # What an enrolment loses with its account. The section stays, because late penalties depend on it.
 ERASED = {
@@ -55,6 +56,12 @@ def change(
     if user_ids:
         signals.rules_changed.send(sender=Membership, school_class=school_class, user_ids=user_ids)
     return len(changes)
+
+
+def fill_in(enrolment: Membership, source: RosterDetails) -> None:
+    """Give a student the details that they lack, from their invitation or an earlier enrolment."""
+    missing = {name: getattr(source, name) for name in ALL if not getattr(enrolment, name)}
+    change(enrolment.school_class, [(enrolment, missing)])
 
 
 def exported(person: RosterDetails) -> list[str]:

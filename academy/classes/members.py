@@ -314,6 +314,22 @@ def set_details(membership: Membership, fields: Mapping[str, Any]) -> bool:
 
 
 @transaction.atomic
+def accommodate_invited(invitation: Invitation, fields: Mapping[str, Any]) -> None:
+    """The invitation keeps the accommodation until its student joins. If they have joined in the
+    meantime, they get it at once. Raises Refused.
+    """
+    held = lock_open(invitation.school_class_id)
+    current = held.invitations.filter(pk=invitation.pk).first()
+    if current is None or (current.used_at and not current.used_by):
+        raise Refused("This invitation is no longer open.")
+    for name, value in fields.items():
+        setattr(current, name, value)
+    current.save(update_fields=list(fields))
+    if current.used_by:
+        member_details.change(held, [(current.used_by, fields)])
+
+
+@transaction.atomic
 def match(school_class: SchoolClass, pairs: Sequence[tuple[int, int]], *, same: bool = True) -> int:
     """These (invitation, member) are one person, or are not. How many; pairs that are settled
     otherwise by now are left alone.

@@ -105,13 +105,24 @@ class Section(models.Model):
 
 
 class RosterDetails(models.Model):
-    """What a roster says about a student. An invitation keeps it until the student joins."""
+    """What a class knows about a student. An invitation keeps it until the student joins."""
 
     # text, because leading zeros are part of it
     student_number = models.CharField(max_length=150, blank=True, default="", db_default="")
     first_name = models.CharField(max_length=150, blank=True, default="", db_default="")
     last_name = models.CharField(max_length=150, blank=True, default="", db_default="")
     section = models.ForeignKey(Section, null=True, blank=True, on_delete=models.SET_NULL)
+    # The student's accommodation, which holds for every quiz of the class.
+    time_factor = models.DecimalField(
+        max_digits=3,
+        decimal_places=2,
+        null=True,
+        blank=True,
+        validators=[MinValueValidator(Decimal(1)), MaxValueValidator(TIME_FACTOR_MAX)],
+    )
+    extra_attempts = models.PositiveSmallIntegerField(
+        default=0, db_default=0, validators=[MaxValueValidator(EXTRA_ATTEMPTS_MAX)]
+    )
 
     class Meta:
         abstract = True
@@ -173,17 +184,6 @@ class Membership(RosterDetails):
     )
     # from the roster, unlike the account's address, which its owner typed
     email = models.EmailField(blank=True, default="", db_default="")
-    # The student's accommodation, which holds for every quiz of the class.
-    time_factor = models.DecimalField(
-        max_digits=3,
-        decimal_places=2,
-        null=True,
-        blank=True,
-        validators=[MinValueValidator(Decimal(1)), MaxValueValidator(TIME_FACTOR_MAX)],
-    )
-    extra_attempts = models.PositiveSmallIntegerField(
-        default=0, db_default=0, validators=[MaxValueValidator(EXTRA_ATTEMPTS_MAX)]
-    )
     # somebody else changed `listed_as`, and the member was not told yet
     name_is_news = models.BooleanField(default=False, editable=False)
     joined_at = models.DateTimeField(auto_now_add=True)

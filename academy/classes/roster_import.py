@@ -89,9 +89,7 @@ def known_in(school_class: SchoolClass, shared: Sequence[str]) -> Known:
         numbered={
             one.student_number: one
             for one in people
-            if uses[one.student_number] == 1
-            and one.student_number.strip("0")
-            and any(map(str.isdecimal, one.student_number))
+            if uses[one.student_number] == 1 and matching.is_student_number(one.student_number)
         },
         enrolments={enrolment.user_id: enrolment for enrolment in enrolments.values()},
         recognised=recognised,

@@ -13,9 +13,9 @@ from django.utils import timezone
 
 from academy.accounts import external
 from academy.accounts.models import User
-from academy.classes import member_details, members
+from academy.classes import matching, member_details, members
 from academy.classes.access import may_open_classes
-from academy.classes.models import JoinMethod, Membership, Removal, Role, SchoolClass
+from academy.classes.models import Invitation, JoinMethod, Membership, Removal, Role, SchoolClass
 from academy.jobs.advisory_lock import lock_until_commit
 from academy.lti.models import Course, Identity, Member, Platform
 from academy.lti.protocol.claims import Person
@@ -78,21 +78,22 @@ def replace(listed: User, identity: Identity) -> None:
         removal.school_class.removals.get_or_create(user=identity.user)
     places = Membership.objects.filter(user=listed, school_class__in=linked, role=Role.STUDENT)
     for place in places.filter(school_class__archived_at=None).order_by("school_class"):
+        invitations = list(place.school_class.invitations.filter(used_by=place))
         members.leave(place, removed=True)
         if not members.is_removed(place.school_class, identity.user):
             enrol(place.school_class, identity.user, Role.STUDENT)
-            take_details(place, identity.user)
+            take_details(place, invitations, identity.user)
     removals.delete()
     if listed.last_login is None and not Membership.with_dropped.filter(user=listed).exists():
         listed.delete()
 
 
-def take_details(place: Membership, user: User) -> None:
+def take_details(place: Membership, invitations: list[Invitation], user: User) -> None:
     """Staff may have given the place a section or an accommodation. What `user` has stays."""
-    names = {*member_details.OF_ROSTER, *member_details.OF_RULES}
     for own in place.school_class.memberships.filter(user=user, role=Role.STUDENT):
-        missing = {name: getattr(place, name) for name in names if not getattr(own, name)}
-        member_details.change(place.school_class, [(own, missing)])
+        member_details.fill_in(own, place)
+        for invitation in invitations:
+            matching.close(invitation, own)
 
 
 def course_of(platform: Platform, launch: Launch) -> Course | None:
@@ -146,7 +147,9 @@ def keep_student_number(school_class: SchoolClass, user: User, person: Person) -
     without = school_class.memberships.filter(user=user, role=Role.STUDENT, student_number="")
     if person.student_number and without.exists():
         held, details = members.lock(school_class.pk), {"student_number": person.student_number}
-        member_details.change(held, [(one, details) for one in without])
+        for student in without:
+            member_details.change(held, [(student, details)])
+            matching.match_by_number(student)
 
 
 @transaction.atomic

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from academy.classes import time_zones
 from academy.classes.forms import YEARS_OFF_MAX, DayField, check_printable
-from academy.classes.models import EXTRA_ATTEMPTS_MAX, TIME_FACTOR_MAX, Membership, SchoolClass
+from academy.classes.models import EXTRA_ATTEMPTS_MAX, TIME_FACTOR_MAX, RosterDetails, SchoolClass
 from academy.gradebook.forms import NumberField
 from academy.planning import copies, section_dates
 from academy.quiz_management.fields import WholeField
@@ -83,8 +83,8 @@ class AccommodationForm(forms.Form):
         0, EXTRA_ATTEMPTS_MAX, "attempts", label="Extra attempts", required=False
     )
 
-    def __init__(self, enrolment: Membership, data: Any = None) -> None:
-        initial = {name: getattr(enrolment, name) or None for name in self.base_fields}
+    def __init__(self, student: RosterDetails, data: Any = None) -> None:
+        initial = {name: getattr(student, name) or None for name in self.base_fields}
         super().__init__(data, initial=initial)
 
     def clean_time_factor(self) -> Decimal | None:

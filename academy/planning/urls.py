@@ -14,4 +14,9 @@ urlpatterns = [
     ),
     path("<int:pk>/accommodations/", views.accommodations, name="accommodations"),
     path("<int:pk>/accommodations/<int:enrolment>/", views.accommodation, name="accommodation"),
+    path(
+        "<int:pk>/accommodations/invited/<int:invitation>/",
+        views.invited_accommodation,
+        name="invited",
+    ),
 ]

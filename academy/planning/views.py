@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
-from academy.classes import members, names, time_zones
+from academy.classes import matching, members, names, time_zones
 from academy.classes.invitation_views import number
-from academy.classes.models import Role, SchoolClass
+from academy.classes.models import Role, RosterDetails, SchoolClass
 from academy.classes.section_views import managed_section
 from academy.classes.staff_views import managed, student_of
 from academy.planning import copies, section_dates
@@ -21,6 +22,8 @@ from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.schedules import placements, policy, rule_warnings
 from academy.site.refusals import Refused
+
+INVITED = "invited-"  # before an invitation's id, in the choice of a student
 
 
 @login_required
@@ -110,17 +113,30 @@ def accommodations(request: HttpRequest, pk: int) -> HttpResponse:
     """Who has one, and the choice of one more student."""
     found = managed(request, pk)
     if chosen := request.GET.get("student"):
+        if chosen.startswith(INVITED):
+            return redirect("planning:invited", pk, number(chosen.removeprefix(INVITED)))
         return redirect("planning:accommodation", pk, student_of(found, number(chosen)).pk)
     students = names.by_last_name(
         found.memberships.filter(role=Role.STUDENT).select_related("user")
     )
-    granted = [
+    invited = names.by_last_name(matching.waiting(found))
+    page = {
+        "class": found,
+        "students": students,
+        "invited": invited,
+        "granted": with_accommodations(students),
+        "promised": with_accommodations(invited),
+        "unmatched": rule_warnings.accommodations_unmatched(found),
+    }
+    return render(request, "planning/accommodations.html", page)
+
+
+def with_accommodations(people: Iterable[RosterDetails]) -> list[tuple[RosterDetails, str]]:
+    return [
         (one, words)
-        for one in students
+        for one in people
         if (words := placements.accommodation(one.time_factor, one.extra_attempts))
     ]
-    page = {"class": found, "students": students, "granted": granted}
-    return render(request, "planning/accommodations.html", page)
 
 
 @login_required
@@ -145,5 +161,28 @@ def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse
     rows = [
         (one, rules[one.pk], rule_warnings.is_cut_short(rules[one.pk], at)) for one in schedules
     ]
-    page = {"class": found, "enrolment": held, "form": form, "rows": rows}
+    page = {"class": found, "name": held.name, "enrolment": held, "form": form, "rows": rows}
+    return render(request, "planning/accommodation.html", page, status=422 if form.errors else 200)
+
+
+@login_required
+@require_http_methods(["GET", "POST"])
+@never_cache
+def invited_accommodation(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
+    """The accommodation of a student who has not joined yet."""
+    found = managed(request, pk)
+    held = get_object_or_404(found.invitations, pk=invitation)
+    form = AccommodationForm(held, request.POST or None)
+    if form.is_valid():
+        try:
+            members.accommodate_invited(held, form.cleaned_data)
+        except Refused as refused:
+            form.add_error(None, str(refused))
+        else:
+            words = placements.accommodation(**form.cleaned_data) or "no accommodation"
+            messages.success(request, f"{held.label} gets {words} in every quiz of this class.")
+            return redirect("planning:accommodations", pk)
+    elif held.used_by_id and not form.is_bound:
+        return redirect("planning:accommodation", pk, held.used_by_id)
+    page = {"class": found, "name": held.label, "form": form}
     return render(request, "planning/accommodation.html", page, status=422 if form.errors else 200)

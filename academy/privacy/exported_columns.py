@@ -25,7 +25,14 @@ DEALT = (
     "would tell the key"
 )
 MARK = "told where it is released"
-ROSTER_DETAILS = ("student_number", "first_name", "last_name", "section")
+ROSTER_DETAILS = (
+    "student_number",
+    "first_name",
+    "last_name",
+    "section",
+    "time_factor",
+    "extra_attempts",
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,8 +101,6 @@ SHAPES: dict[str, ExportedColumns] = {
             "listed_as",
             *ROSTER_DETAILS,
             "email",
-            "time_factor",
-            "extra_attempts",
             "joined_at",
             "agreed_at",
             "dropped_at",

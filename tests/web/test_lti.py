@@ -363,6 +363,19 @@ def test_a_roster_that_breaks_off_changes_nothing_and_says_so(lms, course):
     assert set(roles(course)) == {"ines", "jane", "kim_lee"}
 
 
+@pytest.mark.parametrize("listed_first", [False, True])
+def test_an_invited_student_who_comes_from_the_lms_has_the_accommodation(
+    lms, course, alice, as_user, listed_first
+):
+    lms.add("u-mia", "Mia Meier", lis_person_sourcedid="0042")
+    invitation = course.school_class.invitations.create(student_number="0042", time_factor=2)
+    if listed_first:
+        synced(course)
+    launch(as_user(alice), lms, "u-mia", account="this")
+    invitation.refresh_from_db()
+    assert (invitation.used_by.user, invitation.used_by.time_factor) == (alice, 2)
+
+
 def test_a_listed_student_can_keep_the_account_that_they_had(lms, course, alice, as_user):
     assert synced(course) == {"jane"}
     section = course.school_class.sections.create(name="Evening")

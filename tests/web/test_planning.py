@@ -208,6 +208,99 @@ def test_an_accommodation_holds_for_later_quizzes_and_attempts_in_progress(
     assert ines.post(address, {"time_factor": "0.5"}).status_code == 422
 
 
+@pytest.fixture
+def invited(ines, school):
+    """Mia is on the roster without an account, and has an accommodation."""
+    upload(school, "name,username,email,student number\nMia Meier,mia,mia@example.org,0042")
+    invitation = school.invitations.get()
+    listed = f"/classes/{school.pk}/accommodations/"
+    assert f'value="invited-{invitation.pk}">Mia Meier' in page(ines.get(listed))
+    address = ines.get(listed, {"student": f"invited-{invitation.pk}"}).url
+    saved = ines.post(address, {"time_factor": "1.5", "extra_attempts": "1"}, follow=True)
+    assert "1 extra attempt, as soon as they join" in page(saved)
+    return invitation
+
+
+def upload(school, text):
+    roster_import.apply(school, roster.read(text).rows)
+
+
+def join_by_link(school, person):
+    [(_, token)] = members.make_links(school, school.invitations.all())
+    return members.join_by_link(person("m2"), token)[0]
+
+
+def join_by_code(school, person, name="Mia"):
+    return members.join_by_code(person(name), school.join_code)[0]
+
+
+def join_when_asked(school, person):
+    return members.agree(members.enrol(school, person("mia"), JoinMethod.HAND)[0])
+
+
+def join_by_a_later_roster(school, person):
+    user = person("m2")
+    upload(school, "username,student number\nm2,0042")
+    return members.agree(Membership.objects.get(user=user))
+
+
+@pytest.mark.parametrize(
+    "join",
+    [
+        pytest.param(join_by_link, marks=pytest.mark.quick),
+        join_by_code,
+        join_when_asked,
+        join_by_a_later_roster,
+    ],
+)
+def test_an_invited_student_has_the_accommodation_on_joining(
+    school, scheduled, invited, person, join
+):
+    schedule = scheduled(time_limit_s=3600, attempts_max=1)
+    rules = policy.for_user(schedule, join(school, person).user)
+    assert (rules.time_limit_s, rules.attempts_max) == (5400, 2)
+
+
+def test_a_match_by_hand_brings_the_accommodation_and_undoing_it_takes_it_away(
+    school, scheduled, invited, person
+):
+    schedule, enrolment = scheduled(time_limit_s=3600), join_by_code(school, person, "m2")
+    attempt = lifecycle.begin(enrolment.user, schedule.quiz, school)
+
+    def minutes():
+        attempt.refresh_from_db()
+        return (attempt.deadline_at - attempt.started_at) / datetime.timedelta(minutes=1)
+
+    def is_warned():
+        return any("invitation of Mia Meier" in one for one in rule_warnings.of(schedule, ahead()))
+
+    assert (minutes(), is_warned()) == (60, True)
+    members.match(school, [(invited.pk, enrolment.pk)])
+    assert (minutes(), is_warned()) == (90, False)
+    members.unmatch(Membership.objects.get(pk=enrolment.pk))
+    assert (minutes(), is_warned()) == (60, True)
+
+
+def test_a_shared_student_number_matches_nobody(school, invited, person):
+    school.invitations.create(name="Max Meier", student_number="0042")
+    assert join_by_a_later_roster(school, person).time_factor is None
+
+
+def test_only_instructors_accommodate_the_invited_even_while_they_join(
+    ines, as_user, school, invited, person, alice, taught
+):
+    path = f"accommodations/invited/{invited.pk}/"
+    address, given = f"/classes/{school.pk}/{path}", {"time_factor": "2"}
+    others = [as_user(one).post(address, given).status_code for one in (alice, person("charlie"))]
+    assert others == [403, 404]
+    assert ines.post(f"/classes/{taught(name='Other').pk}/{path}", given).status_code == 404
+    assert ines.post(address, {"time_factor": "9"}).status_code == 422
+    enrolment = join_by_code(school, person)
+    ines.post(address, given)
+    assert Membership.objects.get(pk=enrolment.pk).time_factor == 2
+    assert ines.get(address).url == f"/classes/{school.pk}/accommodations/{enrolment.pk}/"
+
+
 def test_a_closing_that_cuts_an_accommodation_short_is_pointed_out(scheduled, alice):
     schedule = scheduled(time_limit_s=3600, opens_at=ahead(hours=1), closes_at=ahead(minutes=130))
     assert not rule_warnings.accommodation_cut_short(schedule, ahead())

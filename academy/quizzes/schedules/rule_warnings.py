@@ -8,7 +8,8 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from fractions import Fraction
 
-from academy.classes import names
+from academy.classes import matching, names
+from academy.classes.models import SchoolClass
 from academy.quizzes.models import OVER, Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules import embargoes, policy
@@ -208,6 +209,26 @@ def accommodation_cut_short(schedule: QuizSchedule, at: datetime) -> str:
     )
 
 
+def accommodations_unmatched(school_class: SchoolClass) -> str:
+    """An invited student may have joined with the code, under a name that the roster lacks."""
+    invited = matching.waiting(school_class).exclude(time_factor=None, extra_attempts=0)
+    labels = [one.label for one in names.by_last_name(invited)]
+    if not labels or not matching.unknown(school_class).exists():
+        return ""
+    return (
+        f"An accommodation is still waiting on the invitation of {listed(labels)}. If they have "
+        "joined without their link, it applies only after you choose “Already in the class” "
+        "beside the invitation on the class page."
+    )
+
+
+def accommodation_waits(schedule: QuizSchedule, at: datetime) -> str:
+    is_closed = schedule.closes_at is not None and schedule.closes_at <= at
+    if is_closed or not schedule.time_limit_s:
+        return ""
+    return accommodations_unmatched(schedule.school_class)
+
+
 def is_cut_short(rules: policy.Policy, at: datetime) -> bool:
     """Whether a quiz that has not closed yet is open for less than its time limit."""
     opens, closes, limit = rules.opens_at, rules.closes_at, rules.time_limit_s
@@ -267,5 +288,6 @@ CHECKS: tuple[Callable[[QuizSchedule, datetime], str], ...] = (
     less_time_than_said,
     others_still_answer,
     accommodation_cut_short,
+    accommodation_waits,
     sections_differ,
 )
