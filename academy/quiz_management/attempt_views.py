@@ -23,7 +23,7 @@ from academy.quiz_management import overview
 from academy.quiz_management.forms import MarkForm, ReasonForm, ReopenForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.attempts import endings
-from academy.quizzes.marking import interventions, marks, reopening
+from academy.quizzes.marking import interventions, marks, reopening, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
 
@@ -141,7 +141,7 @@ def attempt_page(
 
 
 def mark_form(item: AttemptItem, data: Any = None) -> MarkForm:
-    return MarkForm(item.question_version.points, data, prefix=f"q{item.slot}", auto_id="id_%s")
+    return MarkForm(rubric_versions.of(item).points, data, prefix=f"q{item.slot}", auto_id="id_%s")
 
 
 @login_required

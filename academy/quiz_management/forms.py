@@ -442,5 +442,6 @@ class MarkForm(forms.Form):
 
     def __init__(self, most: Decimal, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.most = most
         self.fields["points"] = ExactField(Decimal(0), most, "points", label="Points")
         self.order_fields(["points", "reason"])

@@ -12,7 +12,7 @@ from django import forms
 from django.db.models import F, QuerySet
 
 from academy.quiz_management.fields import ExactField
-from academy.quizzes.marking import marks
+from academy.quizzes.marking import marks, rubric_versions
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, QuizSchedule, ResponseEvent
 from lessons import question_bank
 from lessons.models import Question as StoredQuestion
@@ -111,15 +111,27 @@ class RubricForm(forms.Form):
     )
     # the mark that the marker saw, so that two markers do not overwrite each other unawares
     replaces = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    # the version whose rubric the marker saw, which a regrade may replace in the meantime
+    rubric = forms.IntegerField(required=False, widget=forms.HiddenInput)
 
-    def __init__(self, question: Question, standing: GradeEvent | None, data: Any = None) -> None:
-        facts: Mapping[str, Any] = standing.facts if standing else {}
+    def __init__(self, item: AttemptItem, standing: GradeEvent | None, data: Any = None) -> None:
+        self.version = rubric_versions.of(item)
+        given = marks.under_rubric(item.grades.order_by("pk"), self.version)
+        facts: Mapping[str, Any] = given.facts if given else {}
         initial = {"comment": facts.get("comment", ""), "replaces": standing and standing.pk}
         super().__init__(data, initial=initial)
-        self.question, self.criteria = question, rubrics.criteria(question)
+        self.question = question_bank.question_of(self.version)
+        self.criteria = rubrics.criteria(self.question)
         for one in self.criteria:
             self.fields[f"score-{one.id}"] = ExactField(
                 Decimal(0), one.points, "points", initial=facts.get("scores", {}).get(one.id)
+            )
+
+    def clean(self) -> None:
+        if self.cleaned_data.get("rubric") not in (None, self.version.pk):
+            raise forms.ValidationError(
+                "The rubric was corrected while you were marking, so your mark is not saved. "
+                "Check your points against the new rubric, and save again."
             )
 
     @property

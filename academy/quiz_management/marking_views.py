@@ -78,7 +78,7 @@ def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) ->
         raise Http404("This answer does not exist, or its attempt no longer counts.")
     following = marking.next_unmarked(answers, request.user, here.number)
     row, standing = looked_at(item)
-    form = RubricForm(row.question, standing, request.POST if request.method == "POST" else None)
+    form = RubricForm(row.item, standing, request.POST if request.method == "POST" else None)
     if form.is_bound and markable(request, pk) and saved(form, row.item, request.user):
         messages.success(request, f"The mark for answer {here.number} is saved.")
         if following is None:

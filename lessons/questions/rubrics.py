@@ -5,7 +5,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from typing import Any, ClassVar
 
@@ -31,6 +31,7 @@ CRITERION = re.compile(
 )
 POINTS = re.compile(r"\d{1,3}(\.\d{1,2})?")
 COMMENT = "_comment"  # the id of the marker's comment, which no criterion can have
+OVERALL = "overall"  # the id of the one criterion of a question without a rubric
 ROWS = Rows(
     label="Rubric",
     noun="criterion",
@@ -158,11 +159,11 @@ def criteria(question: Question) -> Sequence[Criterion]:
             guidance_html=item.feedback_html,
         )
         for item in question.items
-    ] or [Criterion(id="overall", html="The answer", points=question.points)]
+    ] or [Criterion(id=OVERALL, html="The answer", points=question.points)]
 
 
 def mark_of(question: Question, scores: Mapping[str, Decimal], comment: str) -> Mark:
-    """`scores`: the points given for each criterion, by its id."""
+    """`scores`: the points given for each criterion, by its id. One that is missing earns none."""
     said = [
         Feedback(
             id=one.id,
@@ -171,6 +172,7 @@ def mark_of(question: Question, scores: Mapping[str, Decimal], comment: str) -> 
             f"{one.html}</p>",
         )
         for one in criteria(question)
+        if one.id in scores
     ]
     if comment:
         said.append(Feedback(id=COMMENT, right=None, html=linebreaks(escape(comment))))
@@ -183,3 +185,19 @@ def mark_of(question: Question, scores: Mapping[str, Decimal], comment: str) -> 
             "comment": comment,
         },
     )
+
+
+def carry_over(facts: Mapping[str, Any], old: Question, new: Question) -> Mark:
+    """A mark's `facts` under a corrected rubric. Each criterion keeps its share of the points, so 2
+    of 4 becomes 3 of 6. A criterion that was added has no score.
+    """
+    given = {name: Decimal(score) for name, score in facts["scores"].items()}
+    shares = {one.id: given[one.id] / one.points for one in criteria(old) if one.id in given}
+    if not new.items:
+        shares = {OVERALL: sum(given.values(), Decimal(0)) / old.points}
+    scores = {
+        one.id: (shares[one.id] * one.points).quantize(Decimal("0.01"), ROUND_HALF_UP)
+        for one in criteria(new)
+        if one.id in shares
+    }
+    return mark_of(new, scores, facts.get("comment", ""))

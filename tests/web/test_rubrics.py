@@ -278,3 +278,133 @@ def test_a_reopened_attempt_does_not_inherit_a_regrade(schedule, essays, bob, in
     lifecycle.submit(again.pk, bob, again.submit_key, {})
     marks.grade(again.pk)
     assert points([again.items.get(slot=2)]) == [None]
+
+
+# --- a corrected rubric ---
+
+CAUSE = "- [3] {cause} Names the cause | Two candidates split the vote.\n"
+FIX = "- [1] {fix} Gives a remedy\n"
+ADDED = "- [2] {term} Mentions the term\n"
+
+
+@pytest.fixture
+def correct(lesson_source):
+    def publish(points, *criteria):
+        essay = ESSAY.replace(CAUSE + FIX, "".join(criteria))
+        essay = essay.replace(":points: 4", f":points: {points}")
+        revisions.take_file(lesson_source(extra=quiz_of(TRUTH, essay, UPLOAD)))
+
+    return publish
+
+
+def marking_form(staff, questions, item):
+    form = staff.get(f"{questions}q-essay/{item.pk}/").context["form"]
+    return {one.id: field.value() for one, field in form.rows}, form["comment"].value()
+
+
+@pytest.mark.parametrize(
+    ("rubric", "mode", "mark", "said"),
+    [
+        ((7, CAUSE.replace("[3]", "[6]"), FIX), "new_key", "5", "<b>4 of 6</b> Names the cause"),
+        ((5, CAUSE.replace("[3]", "[4]"), FIX), "new_key", "3.67", "<b>2.67 of 4</b> Names"),
+        ((4, CAUSE, FIX.replace("remedy", "cure")), "new_key", "3", "<b>1 of 1</b> Gives a cure"),
+        ((3, CAUSE), "new_key", "2", "<b>2 of 3</b> Names the cause"),
+        ((3, CAUSE), "best_of", "2.25", "<b>2 of 3</b> Names the cause"),
+        ((6, CAUSE, FIX, ADDED), "best_of", "4.5", "<b>1 of 1</b> Gives a remedy"),
+        ((8,), "new_key", "6", "<b>6 of 8</b> The answer"),
+    ],
+)
+def test_marks_follow_a_corrected_rubric(
+    schedule, essays, correct, as_user, alice, instructor, rubric, mode, mark, said
+):
+    school, most = schedule.school_class, rubric[0]
+    correct(*rubric)
+    [offer] = requests.offered(school)
+    assert "rubric" in offer.what and points(essays) == BEFORE
+    run = regraded(schedule, instructor, mode)
+    assert points(essays) == [(Decimal(mark), most), None, (0, most)]
+    page = as_user(alice).get(f"/attempts/{essays[0].attempt_id}/").text
+    assert said in page and "Say why." in page
+    assert requests.offered(school) == []
+    assert consistency.of_class(school).differences == []
+    revert(run)
+    assert points(essays) == BEFORE and requests.offered(school)
+
+
+def test_an_added_criterion_is_previewed_and_goes_back_to_the_markers(
+    schedule, essays, questions, correct, as_user, alice, instructor
+):
+    school, staff = schedule.school_class, as_user(instructor)
+    correct(9, CAUSE.replace("[3]", "[6]").replace("split", "divide"), FIX, ADDED)
+    address = reverse("class_regrades:choose", args=[school.pk, "q-essay"])
+    assert "“Mentions the term”, 2 points" in staff.get(address).text
+    dry_run = staff.post(address, {"mode": "new_key"}, follow=True)
+    effect = dry_run.context["effect"]
+    assert (effect.waiting, effect.down, effect.fails) == (2, 0, 0)
+    assert "Needs points for “Mentions the term”." in dry_run.text and points(essays) == BEFORE
+    stale = {"score-cause": "3", "score-fix": "1", "rubric": essays[1].question_version_id}
+    requests.finish(requests.apply(RegradeRun.objects.get().pk, actor=instructor, reason="Terms."))
+    assert "0 of 2 answers marked" in staff.get(questions).text
+    kept = {"cause": "4", "fix": "1", "term": None}
+    assert marking_form(staff, questions, essays[0]) == (kept, "Say why.")
+    refused = staff.post(f"{questions}q-essay/{essays[1].pk}/", stale | {"score-term": "0"})
+    assert "The rubric was corrected while" in refused.text
+    given = {"score-cause": "4", "score-fix": "1", "score-term": "2"}
+    staff.post(f"{questions}q-essay/{essays[0].pk}/", given)
+    interventions.mark(essays[1], Decimal(8), actor=instructor, reason="Read aloud.")
+    assert points(essays) == [(7, 9), (8, 9), (0, 9)]
+    assert consistency.of_class(school).differences == []
+    scheduling.release(schedule, True)
+    assert "divide the vote" in as_user(alice).get(f"/attempts/{essays[0].attempt_id}/").text
+
+
+def test_corrections_of_a_rubric_build_on_the_markers_points_and_can_be_taken_back(
+    schedule, essays, questions, correct, as_user, instructor
+):
+    runs, seen = [], [points(essays)]
+    for rubric in ((1, FIX), (6, CAUSE, FIX, ADDED), (4, CAUSE.replace("the", "a"), FIX)):
+        correct(*rubric)
+        runs.append(regraded(schedule, instructor, "new_key"))
+        seen.append(points(essays))
+    assert [one[0] for one in seen] == [(3, 4), (1, 1), None, (3, 4)]
+    for run, before in zip(reversed(runs), reversed(seen[:-1]), strict=True):
+        revert(run)
+        assert points(essays) == before
+    blank = {"cause": None, "fix": None}
+    assert marking_form(as_user(instructor), questions, essays[1]) == (blank, "")
+
+
+def test_a_rubric_is_corrected_before_any_mark_and_holds_for_attempts_in_progress(
+    schedule, questions, correct, as_user, alice, bob, instructor
+):
+    hand_in(as_user(alice), begin(schedule, alice))
+    running = begin(schedule, bob)
+    correct(5, CAUSE, ADDED)
+    assert [one.answers for one in requests.offered(schedule.school_class)] == [1]
+    regraded(schedule, instructor, "new_key")
+    item = hand_in(as_user(bob), running).items.get(slot=2)
+    assert marking_form(as_user(instructor), questions, item)[0] == {"cause": None, "term": None}
+    assert requests.offered(schedule.school_class) == []
+
+
+def test_a_reopened_attempt_keeps_the_markers_points_after_a_correction(
+    schedule, essays, correct, alice, instructor
+):
+    correct(3, CAUSE)
+    regraded(schedule, instructor, "new_key")
+    again = reopening.reopen(essays[0].attempt, minutes=5, actor=instructor, reason="Power cut.")
+    lifecycle.submit(again.pk, alice, again.submit_key, {})
+    marks.grade(again.pk)
+    assert points([again.items.get(slot=2)]) == [(3, 4)]
+    assert [one.answers for one in requests.offered(schedule.school_class)] == [1]
+
+
+@pytest.mark.parametrize(
+    ("uid", "shown"), [("q-essay", "Two candidates split"), ("q-upload", "has no rubric")]
+)
+def test_the_regrade_page_shows_the_rubric_and_speaks_of_no_run(
+    schedule, as_user, instructor, uid, shown
+):
+    address = reverse("class_regrades:question", args=[schedule.school_class_id, uid])
+    page = as_user(instructor).get(address).text
+    assert shown in page and "a run decides" not in page

@@ -18,7 +18,7 @@ from django.utils import timezone
 from academy.audit.models import Entry, record
 from academy.quizzes import signals
 from academy.quizzes.attempts import endings, locks
-from academy.quizzes.marking import judges, marks
+from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
 from lessons.questions.model import Mark
@@ -37,7 +37,7 @@ def mark(item: AttemptItem, points: Decimal, *, actor: Any, reason: str) -> Grad
     """So many of the question's points. It stands above any mark that is not by hand, and over one
     by hand before it. Raises Refused.
     """
-    most = item.question_version.points
+    most = rubric_versions.of(item).points
     if not 0 <= points <= most:
         raise Refused(f"Expected points from 0 to {most.normalize():f}; got {points}.")
     with transaction.atomic():

@@ -20,7 +20,7 @@ from django.db import transaction
 
 from academy.quizzes import signals
 from academy.quizzes.attempts import challenges, endings, locks
-from academy.quizzes.marking import judges
+from academy.quizzes.marking import judges, rubric_versions
 from academy.quizzes.models import (
     OVER,
     Attempt,
@@ -33,7 +33,7 @@ from academy.quizzes.models import (
 from academy.site.refusals import Refused
 from lessons import question_bank
 from lessons.models import QuestionVersion
-from lessons.questions import registry
+from lessons.questions import registry, rubrics
 from lessons.questions.model import Feedback, Mark
 
 logger = logging.getLogger(__name__)
@@ -100,6 +100,22 @@ def effective(events: Iterable[GradeEvent]) -> GradeEvent | None:
         if found:
             return found[-1]
     return None
+
+
+def without_regrades(events: Iterable[GradeEvent]) -> GradeEvent | None:
+    """The event that would count if the item had never been regraded."""
+    return effective(event for event in events if event.regrade_id is None)
+
+
+def under_rubric(events: Iterable[GradeEvent], version: QuestionVersion) -> Mark | None:
+    """The marker's scores under this version's rubric, if the item has any. They are always
+    converted from what the marker gave, so a series of regrades adds no rounding errors.
+    """
+    given = without_regrades(events)
+    if given is None or "scores" not in given.facts:
+        return None
+    old, new = map(question_bank.question_of, (given.question_version, version))
+    return rubrics.carry_over(given.facts, old, new)
 
 
 def graded(attempts_: Iterable[Attempt]) -> dict[uuid.UUID, list[Graded]]:
@@ -309,11 +325,11 @@ def carry_decisions(ended: Attempt, attempt: Attempt) -> None:
     """
     rows = graded([ended, attempt])
     for was, now in zip(rows[ended.pk], rows[attempt.pk], strict=True):
-        event = was.grade
+        event = without_regrades(was.events)
         if event is None or event.kind not in BY_HAND or was.final is None or now.final is None:
             continue
         holds = event.kind == GradeEvent.Kind.EXCUSED or was.final.answer == now.final.answer
-        if holds and not event.regrade_id and not any(one.kind in BY_HAND for one in now.events):
+        if holds and not any(one.kind in BY_HAND for one in now.events):
             event.pk, event._state.adding, event.item, event.response = (
                 None,
                 True,
@@ -357,6 +373,7 @@ def decide(
         kind,
         actor=actor,
         reason=reason.strip()[:300],
+        question_version=rubric_versions.of(item),
         **points_max,
     )
     event.save()

@@ -68,7 +68,8 @@ def shows(item: AttemptItem, name: str) -> bool:
     row = presentation.reviewed(graded, released)
     # after a regrade, the feedback is that of another version
     is_said = any(address in one.html for one in row.said.values())
-    return is_said or (is_named and row.show_key) or (row.explains and address in row.why)
+    is_in_key = is_named or name in names_in(presentation.keyed(graded).source)
+    return is_said or (is_in_key and row.show_key) or (row.explains and address in row.why)
 
 
 def is_only_in_feedback(name: str, question: Question) -> bool:

@@ -12,7 +12,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.challenges import ChallengeRun
-from academy.quizzes.marking import judges, marks
+from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
 from academy.quizzes.schedules import policy
@@ -200,12 +200,19 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
         locked=True,
         said=said if told else {},
         show_key=shows["key"],
-        key=kind.key_view(question, one.item.dealt) if shows["key"] else None,
+        key=kind.key_view(keyed(one), one.item.dealt) if shows["key"] else None,
         grade=grade if shows["score"] else None,
         told=grade if told else None,
         feedback=told,
         answered=answer is not None,
     )
+
+
+def keyed(one: Graded) -> Question:
+    """The question whose key is shown. A rubric may have been corrected since it was asked."""
+    if one.grade is not None and "scores" in one.grade.facts and marks.is_for_a_person(one.item):
+        return question_bank.question_of(one.grade.question_version)
+    return question_bank.question_of(rubric_versions.of(one.item))
 
 
 def checked(item: AttemptItem, answer: Any) -> Row:

@@ -195,7 +195,7 @@ def is_now(run: RegradeRun, state: str) -> bool:
 
 
 def leave(delta: RegradeDelta, note: str) -> None:
-    delta.new = {**delta.new, "left": MOVED}
+    delta.new = {**delta.new, "left": MOVED, "waits": False}
     delta.note, delta.new_points, delta.new_max, delta.pass_flip = (
         note,
         delta.old_points,
@@ -208,20 +208,24 @@ def writes(run: RegradeRun, delta: RegradeDelta, standing: GradeEvent) -> bool:
     """An equal mark by another version of the question or its grader is written too, so that the
     log shows that it was looked at. So are other facts of a replay (`anew`).
     """
+    if delta.new.get("waits"):
+        return standing.pk is not None
     old = (delta.old_points, delta.old_max, delta.from_version_id, standing.grader_version)
     new = (delta.new_points, delta.new_max, run.to_version_id, delta.new["grader_version"])
-    return not delta.new["left"] and (old != new or delta.new.get("anew", False))
+    return not delta.new["left"] and (
+        old != new or standing.pk is None or delta.new.get("anew", False)
+    )
 
 
 def event_of(run: RegradeRun, delta: RegradeDelta, row: Graded) -> GradeEvent:
     """Not saved."""
-    new, is_decision = delta.new, modes.decides(row.item, run.mode)
+    new = delta.new
     return GradeEvent(
         item_id=delta.item_id,
         response=row.final,
         question_version_id=run.to_version_id,
         grader_version=new["grader_version"],
-        kind=modes.FOR_EVERYBODY[run.mode] if is_decision else GradeEvent.Kind.REGRADE,
+        kind=modes.kind_of(row, run.mode, waits=new.get("waits", False)),
         fraction=Decimal(new["fraction"]),
         points=delta.new_points,
         points_max=delta.new_max,
@@ -267,14 +271,22 @@ def undoing(run: RegradeRun, delta: RegradeDelta) -> list[GradeEvent]:
     if own.kind == GradeEvent.Kind.REGRADE:
         assert former is not None
         return [taken_back(run, former, GradeEvent.Kind.REGRADE)]
-    standing = marks.effective(log)
-    if standing is None or standing.regrade_id != run.pk:  # staff have decided since
+    if has_been_decided_since(own, log):
         return []
-    cleared = taken_back(run, own, GradeEvent.Kind.CLEARED)
+    is_cleared = own.kind == GradeEvent.Kind.CLEARED
+    cleared = [] if is_cleared else [taken_back(run, own, GradeEvent.Kind.CLEARED)]
     if former is None or former.kind not in marks.BY_HAND:
-        return [cleared]
+        return cleared
     former.pk, former._state.adding = None, True  # clearing covers it too, so it is given again
-    return [cleared, former]
+    return [*cleared, former]
+
+
+def has_been_decided_since(own: GradeEvent, log: list[GradeEvent]) -> bool:
+    """Whether staff have replaced what a regrade wrote for an essay or a file."""
+    if own.kind == GradeEvent.Kind.CLEARED:
+        return any(one.pk > own.pk and one.regrade_id is None for one in log)
+    standing = marks.effective(log)
+    return standing is None or standing.regrade_id != own.regrade_id
 
 
 def taken_back(run: RegradeRun, former: GradeEvent, kind: str) -> GradeEvent:

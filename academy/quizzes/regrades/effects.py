@@ -33,12 +33,22 @@ MEANS: dict[str, str] = {
     Mode.DROP_ITEM: "The question counts for nobody. The result of an attempt comes from its "
     "other questions.",
 }
+RUBRIC_MEANS: dict[str, str] = {
+    Mode.NEW_KEY: "Each criterion keeps its share of the points, and a removed one no longer "
+    "counts. If you added a criterion, the answers wait until the staff have given points for it.",
+    Mode.BEST_OF: "The points are converted in the same way, but nobody's percentage goes down. An "
+    "added criterion earns nothing unless the staff mark the answer again.",
+}
+
+
+def means(mode: str, *, by_hand: bool) -> str:
+    return (RUBRIC_MEANS if by_hand else MEANS).get(mode, MEANS[mode])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Move:
     """One item: points of how many, before and after. `left`: it is left alone. `flip`: +1 passes
-    now, -1 passes no more. `waited`: it had no mark before.
+    now, -1 passes no more. `waited` and `waits`: it has no mark before, or afterwards.
     """
 
     old: Decimal
@@ -48,6 +58,7 @@ class Move:
     left: bool = False
     flip: int = 0
     waited: bool = False
+    waits: bool = False
 
     @property
     def change(self) -> int:
@@ -75,24 +86,17 @@ class Effect:
     out: int  # they stop counting
     same: int
     left: int
+    waiting: int  # for the staff, afterwards
     passes: int
     fails: int
     before: Spread
     after: Spread
     mode: str = ""
 
-    @property
-    def label(self) -> str:
-        return Mode(self.mode).label
-
-    @property
-    def means(self) -> str:
-        return MEANS[self.mode]
-
 
 def effect(moves: Iterable[Move], mode: str = "") -> Effect:
     found = list(moves)
-    moved = [one for one in found if not one.left]
+    moved = [one for one in found if not (one.left or one.waits)]
     out = sum(one.new_max == 0 < one.old_max for one in moved)
     counts = [one for one in moved if one.new_max]
     up, down = (sum(one.change == sign for one in counts) for sign in (1, -1))
@@ -102,11 +106,12 @@ def effect(moves: Iterable[Move], mode: str = "") -> Effect:
         down=down,
         out=out,
         same=len(moved) - up - down - out,
-        left=len(found) - len(moved),
+        left=sum(one.left for one in found),
+        waiting=sum(one.waits for one in found),
         passes=sum(one.flip > 0 for one in found),
         fails=sum(one.flip < 0 for one in found),
         before=spread([(one.old, one.old_max) for one in found if not one.waited]),
-        after=spread([(one.new, one.new_max) for one in found]),
+        after=spread([(one.new, one.new_max) for one in found if not one.waits]),
         mode=mode,
     )
 
@@ -131,7 +136,8 @@ def spread(found: Sequence[tuple[Decimal, Decimal]]) -> Spread:
 def of_deltas(run: RegradeRun) -> Effect:
     """Of a regrade that was looked at or applied."""
     rows = run.deltas.values_list(
-        "old_points", "old_max", "new_points", "new_max", "new__left", "pass_flip", "new__of"
+        *("old_points", "old_max", "new_points", "new_max", "pass_flip"),
+        *("new__left", "new__of", "new__waits"),
     )
     moves = (
         Move(
@@ -142,8 +148,9 @@ def of_deltas(run: RegradeRun) -> Effect:
             left=bool(left),
             flip=flip,
             waited=of is None,
+            waits=bool(waits),
         )
-        for old, old_max, new, new_max, left, flip, of in rows
+        for old, old_max, new, new_max, flip, left, of, waits in rows
     )
     return effect(moves, run.mode)
 
@@ -181,6 +188,7 @@ def moves_of(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> Itera
             left=bool(one.left),
             flip=0 if one.left else flip,
             waited=one.standing.pk is None,
+            waits=one.waits,
         )
 
 
@@ -201,8 +209,9 @@ def read(question: Question, ids: Sequence[Any]) -> Iterator[tuple[Any, list[Gra
         chunk = Attempt.objects.filter(pk__in=ids[start : start + CHUNK]).order_by("pk")
         for pk, rows in marks.graded(chunk).items():
             for row in rows:
-                if row.grade is not None and row.grade.question_version_id in versions:
-                    row.grade.question_version = versions[row.grade.question_version_id]
+                for event in row.events:
+                    if event.question_version_id in versions:
+                        event.question_version = versions[event.question_version_id]
             yield pk, rows
 
 
@@ -225,7 +234,7 @@ def pass_flip(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> int:
     """Whether an attempt crosses the line between passing and failing. 0 where some of it waits for
     a mark, or nothing of it counts.
     """
-    if any(row.grade is None for row in rows):
+    if any(row.grade is None for row in rows) or any(one.waits for one in found.values()):
         return 0
     score = marks.score(rows)
     points = score.points + sum(

@@ -17,7 +17,9 @@ an answer that the new version cannot judge: one that names a choice which is go
 what is right now since it was not there.
 
 An essay or a file has no other marks than those by hand, so full_credit and drop_item replace its
-rubric's mark, and also cover answers that still wait for one (`decides`).
+rubric's mark, and also cover answers that still wait for one (`decides`). The other modes convert
+the marker's scores to the new rubric. If that has a criterion without a score, new_key returns the
+answer to the staff (`waits`), while the modes that cannot lower a mark count it as no points.
 
 A challenge that was handed in blank though its student had played is judged by the runs as they
 were then (`unchosen`).
@@ -32,12 +34,13 @@ from decimal import ROUND_HALF_EVEN, Decimal
 from typing import Any
 
 from academy.quizzes.attempts import challenges
-from academy.quizzes.marking import judges
+from academy.quizzes.marking import judges, marks
 from academy.quizzes.marking.marks import DECISIONS, Graded, is_for_a_person
 from academy.quizzes.models import AttemptItem, GradeEvent, RegradeRun
 from labs.engine.errors import LabError
 from lessons import question_bank
 from lessons.models import QuestionVersion
+from lessons.questions import rendering, rubrics
 from lessons.questions.model import Mark, Unreadable
 
 logger = logging.getLogger(__name__)
@@ -54,7 +57,8 @@ FOR_EVERYBODY: dict[str, str] = {Mode.FULL_CREDIT: Kind.OVERRIDE, Mode.DROP_ITEM
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedMark:
     """An item and what it would be worth. `left`: why it is left alone, with the reason in words;
-    the mark is the standing one then.
+    the mark is the standing one then. `waits`: it has no mark until staff give one. `fraction` is
+    not rounded yet, so that two thirds of 3 points are exactly 2.
     """
 
     standing: GradeEvent
@@ -64,6 +68,7 @@ class ProposedMark:
     facts: Mapping[str, Any] = field(default_factory=dict)
     left: str = ""
     note: str = ""
+    waits: bool = False
 
     @property
     def points(self) -> Decimal:
@@ -77,10 +82,11 @@ class ProposedMark:
         """As a delta keeps it."""
         return {
             "of": self.standing.pk,
-            "fraction": str(self.fraction),
+            "fraction": str(self.fraction.quantize(FRACTION, ROUND_HALF_EVEN)),
             "feedback": self.feedback,
             "facts": dict(self.facts),
             "left": self.left,
+            "waits": self.waits,
         }
 
 
@@ -95,6 +101,8 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
     answer = row.final.answer if row.final.answer is not None else unchosen(row)
     if answer is None:
         return Mark(fraction=NOTHING)
+    if is_for_a_person(row.item):
+        return marks.under_rubric(row.events, version) or Mark(fraction=NOTHING)
     question, asked = (
         question_bank.question_of(version),
         question_bank.question_of(row.item.question_version),
@@ -134,11 +142,25 @@ def decides(item: AttemptItem, mode: str) -> bool:
     return mode in FOR_EVERYBODY and is_for_a_person(item)
 
 
+def has_rubric(row: Graded) -> bool:
+    """Whether it is an essay or a file, and not blank."""
+    return is_for_a_person(row.item) and row.final is not None and row.final.answer is not None
+
+
+def kind_of(row: Graded, mode: str, *, waits: bool) -> str:
+    """The kind of event that the regrade writes, which must outrank the mark that it replaces."""
+    if decides(row.item, mode):
+        return FOR_EVERYBODY[mode]
+    if has_rubric(row):
+        return Kind.CLEARED if waits else Kind.MANUAL
+    return Kind.REGRADE
+
+
 def standing_of(row: Graded, mode: str) -> GradeEvent | None:
     """The mark that the regrade starts from, or None if it skips the item. An answer that waits for
     staff starts from an unsaved mark of no points.
     """
-    if row.grade is not None or not decides(row.item, mode):
+    if row.grade is not None or not (decides(row.item, mode) or has_rubric(row)):
         return row.grade
     version = row.item.question_version
     return GradeEvent(
@@ -149,7 +171,11 @@ def standing_of(row: Graded, mode: str) -> GradeEvent | None:
 def is_by_hand(row: Graded, standing: GradeEvent, mode: str) -> bool:
     if decides(row.item, mode):
         return standing.kind in DECISIONS and standing.regrade_id is None
-    return standing.kind in (*DECISIONS, Kind.MANUAL)
+    return standing.kind in marks.BY_HAND and not is_by_rubric(standing)
+
+
+def is_by_rubric(event: GradeEvent) -> bool:
+    return event.kind == Kind.MANUAL and "scores" in event.facts
 
 
 def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = None) -> ProposedMark:
@@ -177,6 +203,8 @@ def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = Non
         return found
 
     try:
+        if has_rubric(row) and mode not in FOR_EVERYBODY:
+            return by_rubric(standing, to, by, mode)
         return MODES[mode](standing, to, by)
     except CannotMark as cannot:
         return left(standing, UNJUDGED, str(cannot))
@@ -185,11 +213,16 @@ def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = Non
 def left(standing: GradeEvent, why: str, note: str) -> ProposedMark:
     return ProposedMark(
         standing=standing,
-        fraction=standing.fraction,
+        fraction=share_of(standing),
         points_max=standing.points_max,
         left=why,
         note=note[:300],
     )
+
+
+def share_of(event: GradeEvent) -> Decimal:
+    """More exact than its stored fraction, which has only eight decimals."""
+    return event.points / event.points_max if event.points_max else event.fraction
 
 
 By = Callable[[QuestionVersion], Mark]
@@ -199,7 +232,7 @@ def new_key(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
     found = by(to)
     return ProposedMark(
         standing=standing,
-        fraction=found.fraction.quantize(FRACTION, ROUND_HALF_EVEN),
+        fraction=found.fraction,
         points_max=to.points,
         feedback=[[one.id, one.right, one.html] for one in found.said],
         facts={**found.facts, "decided_by": f"version {to.n}"},
@@ -208,11 +241,8 @@ def new_key(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
 
 def best_of(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
     found = new_key(standing, to, by)
-    return (
-        found
-        if found.fraction >= standing.fraction
-        else kept(standing, to, standing.fraction, "the standing mark")
-    )
+    before = kept(standing, to, share_of(standing), "the standing mark")
+    return found if found.points >= before.points else before
 
 
 def accept_both(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
@@ -224,6 +254,20 @@ def accept_both(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMa
     ):  # an earlier regrade gave a mark under a version that could not have judged it
         return found
     return found if found.fraction >= before.fraction else before
+
+
+def by_rubric(standing: GradeEvent, to: QuestionVersion, by: By, mode: str) -> ProposedMark:
+    """The feedback always names the new criteria, even where the earlier mark is kept."""
+    found = new_key(standing, to, by)
+    scores = found.facts.get("scores", {})
+    unscored = [
+        one.html for one in rubrics.criteria(question_bank.question_of(to)) if one.id not in scores
+    ]
+    if unscored and (mode == Mode.NEW_KEY or standing.pk is None):
+        note = f"Needs points for {rendering.quoted(unscored)}." if scores else ""
+        return replace(found, fraction=NOTHING, waits=True, note=note[:300])
+    before = replace(found, fraction=share_of(standing))
+    return found if mode == Mode.NEW_KEY or found.points >= before.points else before
 
 
 def full_credit(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:

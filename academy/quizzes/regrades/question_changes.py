@@ -7,8 +7,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from lessons import question_bank
 from lessons.models import QuestionVersion
-from lessons.questions import registry
+from lessons.questions import registry, rendering, rubrics
 
 WORDS_MAX = 300  # characters of one side of a change
 
@@ -42,10 +43,14 @@ class Line:
 
 
 def changes(old: QuestionVersion, new: QuestionVersion) -> list[Change]:
-    """What makes another mark possible. Another wording or another feedback is none of it."""
+    """What makes another mark possible. Another wording or another feedback is none of it, except
+    in a rubric, whose words the staff mark by.
+    """
     found = []
     if old.points != new.points:
         found.append(Change(what="points", was=plain(old.points), becomes=plain(new.points)))
+    if registry.type_of(new.question.type).by_hand:
+        return [*found, *of_rubric(old, new)]
     if old.rule != new.rule:
         words = registry.type_of(new.question.type).rule_words
         was, becomes = (words.get(one.rule, one.rule) for one in (old, new))
@@ -61,6 +66,30 @@ def changes(old: QuestionVersion, new: QuestionVersion) -> list[Change]:
             )
         )
     return found
+
+
+def of_rubric(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:
+    before, after = criteria_of(old), criteria_of(new)
+    for name in before | after:
+        was, becomes = before.get(name), after.get(name)
+        if was != becomes:
+            guided = bool(was and becomes and was.guidance_html != becomes.guidance_html)
+            yield Change(
+                what="rubric",
+                was=described(was, guided) if was else "without this criterion",
+                becomes=described(becomes, guided) if becomes else "without this criterion",
+            )
+
+
+def criteria_of(version: QuestionVersion) -> dict[str, rubrics.Criterion]:
+    question = question_bank.question_of(version)
+    return {one.id: one for one in rubrics.criteria(question)} if question.items else {}
+
+
+def described(criterion: rubrics.Criterion, with_guidance: bool) -> str:
+    points = f"{plain(criterion.points)} point{'' if criterion.points == 1 else 's'}"
+    guidance = rendering.words(criterion.guidance_html) if with_guidance else ""
+    return f"{rendering.quoted([criterion.html])}, {points}{guidance and ': '}{guidance}"
 
 
 def of_key(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:

@@ -31,15 +31,23 @@ from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.jobs.retry_policy import Failed
 from academy.quizzes.attempts import challenges
-from academy.quizzes.marking import judges, marks
-from academy.quizzes.models import OVER, AttemptItem, GradeEvent, RegradeDelta, RegradeRun
+from academy.quizzes.marking import judges, marks, rubric_versions
+from academy.quizzes.models import (
+    OVER,
+    AttemptItem,
+    GradeEvent,
+    RegradeDelta,
+    RegradeRun,
+    ResponseEvent,
+)
 from academy.quizzes.regrades import batches, effects, question_changes
-from academy.quizzes.regrades.modes import UNJUDGED
+from academy.quizzes.regrades.modes import UNJUDGED, is_by_rubric
 from academy.quizzes.regrades.question_changes import Change, Line
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from lessons import question_bank
 from lessons.models import Question, QuestionVersion
+from lessons.questions import registry
 
 logger = logging.getLogger(__name__)
 AT_ONCE_MAX = 400  # attempts looked at while somebody waits for the page
@@ -81,6 +89,11 @@ class Offer:
         return question_bank.words_of(question_bank.question_of(self.version))
 
     @property
+    def since(self) -> str:
+        """What happened to the answers before the question changed."""
+        return "handed in" if is_by_hand(self.question) else "marked"
+
+    @property
     def what(self) -> str:
         """The key; the key and the points."""
         found = list(dict.fromkeys(change.what.partition(",")[0] for change in self.changes))
@@ -88,9 +101,9 @@ class Offer:
 
 
 def offered(school_class: SchoolClass, question: Question | None = None) -> list[Offer]:
-    """Questions whose key, rule, points, parts or grader have changed since answers of the class
-    were marked, and challenges that were met in a run that nobody chose. Marks by hand are not
-    counted.
+    """Questions whose key, rubric, rule, points, parts or grader have changed since answers of the
+    class were marked, and challenges that were met in a run that nobody chose. Marks by hand count
+    only if they come from a rubric.
     """
     asked = AttemptItem.objects.filter(attempt__school_class=school_class, attempt__state__in=OVER)
     if question is not None:
@@ -105,7 +118,9 @@ def offered(school_class: SchoolClass, question: Question | None = None) -> list
         .annotate(oldest=Min("grades__grader_version"))
         .exclude(oldest=None)
     )
-    rows = Question.objects.filter(pk__in=oldest_graders).select_related("current__question")
+    rows = Question.objects.filter(pk__in={*oldest_graders, *suspects}).select_related(
+        "current__question"
+    )
     found = [
         offer(school_class, one)
         for one in rows.order_by("uid")
@@ -132,15 +147,41 @@ def offer(school_class: SchoolClass, question: Question) -> Offer | None:
         or grade.item_id in unchosen
         or grade.grader_version < grader
     ]
+    if is_by_hand(question):
+        stale += [pk for pk in rubrics_of_unmarked(school_class, question) if told[pk]]
     if not stale:
         return None
     before = max((versions[pk] for pk in set(stale)), key=lambda one: one.n)
     changes = [*told[before.pk], *([question_changes.UNCHOSEN] if unchosen else [])]
-    if (oldest := min(grade.grader_version for grade in grades)) < grader:
+    if (oldest := min((grade.grader_version for grade in grades), default=grader)) < grader:
         changes.append(Change(what="grader", was=f"version {oldest}", becomes=f"version {grader}"))
     return Offer(
         question=question, version=current, before=before, answers=len(stale), changes=changes
     )
+
+
+def is_by_hand(question: Question) -> bool:
+    return registry.type_of(question.type).by_hand
+
+
+def rubrics_of_unmarked(school_class: SchoolClass, question: Question) -> list[int]:
+    """For each answer that waits for the staff, the version that they would mark it by."""
+    logs = logs_of(school_class, question)
+    regrades = rubric_versions.corrections(school_class.pk, question.pk)
+    items = AttemptItem.objects.filter(
+        attempt__school_class=school_class,
+        attempt__state__in=OVER,
+        question_version__question=question,
+        responses__kind=ResponseEvent.Kind.FINAL,
+        responses__answer__isnull=False,
+    )
+    return [
+        getattr(rubric_versions.latest(regrades, started_at), "pk", asked)
+        for pk, asked, started_at in items.values_list(
+            "pk", "question_version", "attempt__started_at"
+        )
+        if marks.effective(logs.get(pk, ())) is None
+    ]
 
 
 def is_first(grade: GradeEvent) -> bool:
@@ -148,18 +189,25 @@ def is_first(grade: GradeEvent) -> bool:
     return grade.kind == GradeEvent.Kind.AUTO and grade.fraction == 0
 
 
-def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
-    """The marks that count, but for those by hand and those that a regrade to the current version
-    could not judge.
-    """
-    over = {
-        "item__attempt__school_class": school_class,
-        "item__attempt__state__in": OVER,
-        "item__question_version__question": question,
-    }
+def logs_of(school_class: SchoolClass, question: Question) -> dict[int, list[GradeEvent]]:
+    """The marks of the answers that were handed in, by item."""
+    events = GradeEvent.objects.filter(
+        item__attempt__school_class=school_class,
+        item__attempt__state__in=OVER,
+        item__question_version__question=question,
+    )
+    unused = ("feedback",) if is_by_hand(question) else ("feedback", "facts")
     logs: dict[int, list[GradeEvent]] = {}
-    for event in GradeEvent.objects.filter(**over).defer("feedback", "facts").order_by("pk"):
+    for event in events.defer(*unused).order_by("pk"):
         logs.setdefault(event.item_id, []).append(event)
+    return logs
+
+
+def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
+    """The marks that count, but for those by hand without a rubric and those that a regrade to the
+    current version could not judge.
+    """
+    logs = logs_of(school_class, question)
     looked_at = RegradeDelta.objects.filter(
         regrade__question=question,
         regrade__school_class=school_class,
@@ -173,7 +221,7 @@ def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
     return [
         one
         for one in found
-        if one is not None and one.kind in (GradeEvent.Kind.AUTO, GradeEvent.Kind.REGRADE)
+        if one is not None and (one.kind not in marks.BY_HAND or is_by_rubric(one))
     ]
 
 

@@ -28,13 +28,14 @@ from academy.site.refusals import Refused
 from lessons import question_bank
 from lessons.models import Question, QuestionVersion
 from lessons.questions import rendering
+from lessons.questions.model import QuestionType
 
 PER_PAGE = 50
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuestionPreview:
-    """A question as it stands. `sample` none: it is made for each student."""
+    """A question as it stands. `sample` none: its key cannot be shown as an answer."""
 
     question: Any
     version: QuestionVersion
@@ -53,8 +54,16 @@ class QuestionPreview:
         return question_bank.words_of(self.question)
 
     @property
+    def kind(self) -> QuestionType:
+        return question_bank.kind_of(self.question)
+
+    @property
     def by_hand(self) -> bool:
-        return question_bank.kind_of(self.question).by_hand
+        return self.kind.by_hand
+
+    @property
+    def rubric(self) -> dict[str, Any]:
+        return self.kind.key_view(self.question, {})
 
 
 def looked(version: QuestionVersion) -> QuestionPreview:
@@ -155,15 +164,25 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
         else:
             return redirect("class_regrades:regrade", pk, made.pk)
     row, offer = looked(version), next(iter(requests.offered(found, held)), None)
-    # an essay has no key, so the other modes could only change the points of a blank
-    useful = list(FOR_EVERYBODY) if row.by_hand and offer is None else RegradeRun.Mode.values
+    useful = RegradeRun.Mode.values
+    if row.by_hand:
+        useful = [*(effects.RUBRIC_MEANS if offer else ()), *FOR_EVERYBODY]
+    known = {one.mode: one for one in effects.of_modes(held, found, version)}
     page = {
         "class": found,
         "held": held,
         "row": row,
         "offer": offer,
-        "effects": [one for one in effects.of_modes(held, found, version) if one.mode in useful],
-        "modes": [(one, RegradeRun.Mode(one).label, effects.MEANS[one]) for one in useful],
+        "effects": [known[one] for one in useful if one in known],
+        "modes": [
+            (
+                one,
+                RegradeRun.Mode(one).label,
+                effects.means(one, by_hand=row.by_hand),
+                known.get(one),
+            )
+            for one in useful
+        ],
         "refused": refused,
         "pass_percent": effects.PASS_PERCENT,
         "chosen": request.POST.get("mode", useful[0]),
@@ -189,13 +208,14 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         ),
     )
     page = Paginator(deltas, PER_PAGE).get_page(request.GET.get("page"))
+    row = looked(held.to_version)
     told = {
         "class": found,
         "run": held,
-        "row": looked(held.to_version),
+        "row": row,
         "effect": effects.of_deltas(held),
         "page": page,
-        "means": effects.MEANS[held.mode],
+        "means": effects.means(held.mode, by_hand=row.by_hand),
         "pass_percent": effects.PASS_PERCENT,
         "mark_by_hand": "by_hand",
         **state_of(held),

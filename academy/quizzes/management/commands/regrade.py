@@ -119,7 +119,7 @@ class Command(BaseCommand):
             f"{effect.answers} answers, to version {run.to_version.n}: {effect.up} up, "
             f"{effect.down} down, {effect.same} the same, {effect.out} no longer counted, "
             f"{effect.left} not changed; {effect.passes} pass now, {effect.fails} no longer "
-            "pass."
+            "pass." + (f" {effect.waiting} to be marked." if effect.waiting else "")
         )
 
     def write(self, run: RegradeRun, reason: str) -> None:
@@ -174,6 +174,8 @@ def line(one: RegradeDelta) -> str:
     attempt, plain = one.item.attempt, question_changes.plain
     if one.new["left"]:
         return f"{attempt.user}, attempt {attempt.number}: not changed. {one.note}"
+    if one.new.get("waits"):
+        return f"{attempt.user}, attempt {attempt.number}: to be marked. {one.note}".rstrip()
     flip = {1: ", passes now", -1: ", no longer passes"}.get(one.pass_flip, "")
     old, new = (
         f"{plain(one.old_points)} of {plain(one.old_max)}" if one.new["of"] else "no mark",
