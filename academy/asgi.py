@@ -20,14 +20,15 @@ from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.runtime import open_files  # noqa: E402
-from academy.web.request_limits import BodyLimit, ConcurrencyLimit  # noqa: E402
+from academy.web.page_queue import PageQueue  # noqa: E402
+from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
 from academy.web.websocket_user import with_user  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402
 
 application = ProtocolTypeRouter(
     {
-        "http": BodyLimit(ConcurrencyLimit(http), may_upload=may_upload),
+        "http": BodyLimit(PageQueue(http), may_upload=may_upload),
         "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures]))),
     }
 )

@@ -154,7 +154,7 @@ def tried(attempt: Attempt, rows: Sequence[Graded] | None, rules: Policy) -> Att
     if rows is None:
         why = f"It is {attempt.get_state_display()}, so it does not count."
         if attempt.state == AttemptState.VOIDED:
-            why = f"It was reopened as attempt {continued.number}." if continued else VOIDED
+            why = describe_continuation(continued) if continued else VOIDED
         return AttemptExplanation(attempt=attempt, counted=False, sums=[why])
     lines = [
         Line(slot=row.item.slot, uid=row.item.question_version.question.uid, grade=row.grade)
@@ -175,11 +175,15 @@ def tried(attempt: Attempt, rows: Sequence[Graded] | None, rules: Policy) -> Att
         )
     sums = [added(lines, score), *late(attempt, score, rules)]
     if continued:
-        sums.append(
-            f"It was reopened as attempt {continued.number}. This mark stands until the work is "
-            "handed in again and marked."
-        )
+        until = "that is" if continued.has_late_answers else "the work is handed in again and"
+        sums.append(f"{describe_continuation(continued)} This mark stands until {until} marked.")
     return AttemptExplanation(attempt=attempt, counted=True, lines=lines, sums=sums)
+
+
+def describe_continuation(continued: Attempt) -> str:
+    if continued.has_late_answers:
+        return f"Its late answers were accepted, which made attempt {continued.number}."
+    return f"It was reopened as attempt {continued.number}."
 
 
 def added(lines: Sequence[Line], score: Score) -> str:

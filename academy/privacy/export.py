@@ -270,6 +270,8 @@ def question(graded: marks.Graded, shows: dict[str, bool], hidden: bool) -> dict
     )
     if data := files.content(item):
         told["file_base64"] = base64.b64encode(data).decode()
+    if data := files.read_late(item):
+        told["late_file_base64"] = base64.b64encode(data).decode()
     return told | {
         "responses": [row(one) for one in item.responses.all()],
         "grades": [grade(one, graded, shows) for one in graded.events] if shows["score"] else [],

@@ -202,6 +202,7 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "mail.Preferences": ExportedColumns(told=("receipts", "announcements"), left={"id": OURS}),
     "quizzes.AnswerFile": ExportedColumns(left={"id": OURS, "data": "told as `file_base64`"}),
+    "quizzes.LateFile": ExportedColumns(left={"id": OURS, "data": "told as `late_file_base64`"}),
     "quizzes.Attempt": ExportedColumns(
         told=(
             "id",
@@ -228,7 +229,7 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "quizzes.AttemptItem": ExportedColumns(
         told=("slot", "question_version", "draft", "draft_rev", "drafted_at"),
-        left={"id": OURS, "seed": DEALT, "dealt": DEALT},
+        left={"id": OURS, "seed": DEALT, "dealt": DEALT, "draft_event": OURS},
     ),
     "quizzes.AttemptRun": ExportedColumns(told=("run", "created_at"), left={"id": OURS}),
     "quizzes.ChallengeAttempt": ExportedColumns(
@@ -306,7 +307,8 @@ SHAPES: dict[str, ExportedColumns] = {
         },
     ),
     "quizzes.ResponseEvent": ExportedColumns(
-        told=("seq", "kind", "answer", "received_at"), left={"id": OURS, "client_event_id": OURS}
+        told=("seq", "kind", "answer", "received_at"),
+        left={"id": OURS, "client_event_id": OURS, "waited": OURS},
     ),
     "socialaccount.SocialAccount": ExportedColumns(
         told=("provider", "uid", "date_joined", "last_login"),

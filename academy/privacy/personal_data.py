@@ -170,6 +170,7 @@ OF_THEIR_ROWS = (
     Line("lti.Member", "identity", "lms_identities", DELETED),
     Line("lti.Score", "member", "lms_identities", DELETED, "the LMS keeps what it was sent"),
     Line("quizzes.AnswerFile", "item", "attempts", KEPT, "it is the work that was marked"),
+    Line("quizzes.LateFile", "item", "attempts", KEPT, "an instructor may still accept it"),
     Line("quizzes.Attempt", "continues", "attempts", KEPT),
     Line("quizzes.AttemptItem", "attempt", "attempts", KEPT),
     Line("quizzes.AttemptRun", "item", "attempts", DELETED),
@@ -279,6 +280,7 @@ WORDS = (
     Words("lti.Score", "answer", "deleted"),
     Words("mail.Announcement", "text", "stays: it was written to the class"),
     Words("quizzes.AnswerFile", "data", "stays in work that was handed in, else deleted"),
+    Words("quizzes.LateFile", "data", "stays in work that was handed in, else deleted"),
     Words("quizzes.AttemptItem", "draft", "stays in work that was handed in, else deleted"),
     Words("quizzes.GradeEvent", "reason", "stays: the log is never changed"),
     Words(

@@ -19,11 +19,11 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.staff_views import managed
-from academy.quiz_management import overview
+from academy.quiz_management import overview, slow_periods
 from academy.quiz_management.forms import MarkForm, ReasonForm, ReopenForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.attempts import endings
-from academy.quizzes.marking import interventions, marks, reopening, rubric_versions
+from academy.quizzes.marking import interventions, late_answers, marks, reopening, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
 
@@ -80,6 +80,8 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "who": who,
         "page": page,
         "lines": overview.lines(held, page),
+        "was_slow": bool(slow_periods.find(held)),
+        "late": late_answers.select_events(held).values("item__attempt").distinct().count(),
     }
     return render(request, "quizzes/staff/attempts.html", context)
 

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.quiz_management import attempt_views, marking_views, views
+from academy.quiz_management import attempt_views, late_views, marking_views, views
 
 app_name = "quiz_management"
 
@@ -23,6 +23,8 @@ urlpatterns = [
         marking_views.answer,
         name="answer",
     ),
+    path("<int:pk>/quizzes/<int:schedule>/late/", late_views.show, name="late"),
+    path("<int:pk>/quizzes/<int:schedule>/late/accept/", late_views.accept, name="accept_late"),
     path("<int:pk>/quizzes/<int:schedule>/attempts/", attempt_views.attempts, name="attempts"),
     path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/",

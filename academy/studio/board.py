@@ -44,12 +44,14 @@ def picture(name: str, drawing: dict[str, Any], brief: Brief) -> dict[str, Any]:
 
 
 def data(workspace: Workspace) -> dict[str, Any]:
-    doors = ["run", "player", *(["save"] if workspace.can_change else [])]
+    urls = {door: f"{workspace.url}{door}/" for door in ("run", "player")}
+    if workspace.can_change:
+        urls["save"] = workspace.save_url
     return picture(workspace.design.name, workspace.drawing, workspace.task.brief) | {
         "id": str(workspace.design.pk),
         "revision": workspace.revision,
         "read_only": not workspace.can_change,
-        "urls": {door: f"{workspace.url}{door}/" for door in doors},
+        "urls": urls,
     }
 
 
@@ -78,7 +80,7 @@ def save(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     design, asked = sent(request)
     base = runs.whole_number("revision", asked.get("revision"), 0, 2**30)
     try:
-        revision = drafts.save(workspace, plain(design), base)
+        revision = drafts.save(workspace, plain(design), base, asked)
     except Conflict:
         stored = workspaces.own(workspace.user, workspace.design.pk)
         theirs = {"revision": stored.revision, "design": stored.drawing}

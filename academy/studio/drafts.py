@@ -5,6 +5,7 @@ overwrites another without knowing.
 from __future__ import annotations
 
 import unicodedata
+from collections.abc import Mapping
 from typing import Any
 
 from django.db import transaction
@@ -13,6 +14,7 @@ from django.utils import timezone
 from academy.judging.requests import lock_user
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import Conflict
+from academy.quizzes.pages.drafts import identify
 from academy.site.refusals import Refused
 from academy.studio.models import NAME_MAX, Design
 from academy.studio.workspaces import Workspace
@@ -34,11 +36,18 @@ def create(user: Any, name: str, slug: str, drawing: dict[str, Any], **more: Any
     return Design.objects.create(user=user, name=free, slug=slug, drawing=drawing, **more)
 
 
-def save(workspace: Workspace, drawing: dict[str, Any], revision: int) -> int:
-    """The new revision. Raises Conflict, and Over where the attempt has ended."""
+def save(
+    workspace: Workspace,
+    drawing: dict[str, Any],
+    revision: int,
+    fields: Mapping[str, Any] | None = None,
+) -> int:
+    """The new revision. `fields`: those of the request. Raises Conflict, and Over where the attempt
+    has ended.
+    """
     if item := workspace.design.item:
         blank = drawing == plain(library.starter(workspace.task.brief))
-        sent = lifecycle.Sent(answer=None if blank else drawing, base_rev=revision)
+        sent = identify(fields or {}, None if blank else drawing, revision)
         return lifecycle.save(item.attempt_id, workspace.user, item.slot, sent).draft_rev
     row = Design.objects.filter(pk=workspace.design.pk)
     outdated = row.filter(revision=revision).exclude(drawing=drawing)

@@ -43,6 +43,12 @@ urlpatterns = [
         {"opened": workspaces.handed_in},
     ),
     path("attempts/<uuid:pk>/<int:slot>/design/", views.answer, name="answer"),
+    path(
+        "attempts/<uuid:pk>/<int:slot>/design/save/",
+        board.save,
+        {"opened": workspaces.own_answer},
+        name="save_answer",
+    ),
     path("attempts/<uuid:pk>/<int:slot>/design/watch/", watching.of_answer, name="watch_answer"),
     path("classes/<int:pk>/gallery/", gallery_views.galleries, name="galleries"),
     path("classes/<int:pk>/gallery/<slug:slug>/", gallery_views.gallery, name="gallery"),

@@ -61,6 +61,13 @@ class Workspace:
         return self.design.item.draft_rev if self.design.item else self.design.revision
 
     @property
+    def save_url(self) -> str:
+        """An answer's address names its attempt, so that a busy site saves it first."""
+        if item := self.design.item:
+            return reverse("studio:save_answer", args=[item.attempt_id, item.slot])
+        return f"{self.url}save/"
+
+    @property
     def can_change(self) -> bool:
         item = self.design.item
         return self.is_own and (item is None or item.attempt.state == State.IN_PROGRESS)
@@ -83,6 +90,10 @@ def own(user: Any, id: uuid.UUID) -> Workspace:
     if design.item and (embargo := policy.embargo_of(design.item.attempt)) and embargo.hides:
         raise Http404(str(embargo))
     return Workspace(user, design, design.get_absolute_url(), is_own=True)
+
+
+def own_answer(user: Any, pk: uuid.UUID, slot: int) -> Workspace:
+    return own(user, get_object_or_404(Design, item__attempt=pk, item__slot=slot).pk)
 
 
 def shared(user: Any, key: str) -> Workspace:
@@ -113,7 +124,7 @@ def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
 
 
 def in_workspace(view: View) -> View:
-    """Gives the view the workspace that its address names. `opened`: one of the three above."""
+    """Gives the view the workspace that its address names. `opened`: one of those above."""
 
     @never_cache
     @wraps(view)

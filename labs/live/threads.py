@@ -14,7 +14,7 @@ from typing import TypeVar
 
 from django.db import close_old_connections
 
-# Together with PAGES_MAX in academy/web/request_limits.py, this must fit into the database's pool.
+# Together with the slots of academy/web/page_queue.py, this must fit into the database's pool.
 THREADS_MAX = 12
 T = TypeVar("T")
 

@@ -1,9 +1,9 @@
 // Saves what a student edits: a quiz answer, the code of an exercise, a design or an estimate.
 //
-// A change is sent after a short delay. Only one request runs at a time, so saves cannot overtake
-// each other, and whatever changes meanwhile goes with the next one. A request that gets no answer
-// is retried later, or as soon as the browser is online again. The retries have jitter, so that a
-// whole class does not come back at the same moment.
+// A change is sent after a short delay. Until a deadline, only one request runs at a time, and
+// whatever changes meanwhile goes with the next one. A request that gets no answer is retried later,
+// or as soon as the browser is online again. The retries have jitter, so that a whole class does not
+// come back at the same moment.
 //
 // A subclass knows its data and its protocol. It provides:
 //
@@ -11,12 +11,15 @@
 //   atRisk   whether leaving the page now needs a warning
 //   send()   makes one request, and resolves to whether another may follow at once
 
+const UNCONFIRMED_MAX = 50;
+
 export class Autosave extends EventTarget {
   /** `retry_ms`: the pause after each failure in a row; the last one repeats. */
   constructor({ delay_ms, retry_ms, signal }) {
     super();
     Object.assign(this, { delay_ms, retry_ms, failures: 0, timer: null, running: null });
     addEventListener("online", () => this.flush(), { signal });
+    addEventListener("deadline", () => this.overtake(), { signal });
     addEventListener("beforeunload", (event) => this.atRisk && event.preventDefault(), { signal });
     signal?.addEventListener("abort", () => clearTimeout(this.timer));
   }
@@ -24,6 +27,7 @@ export class Autosave extends EventTarget {
   /** Replaces the save that was scheduled before. */
   schedule(wait_ms = this.delay_ms) {
     clearTimeout(this.timer);
+    this.isBehind = this.running !== null;
     this.timer = setTimeout(() => this.flush(), wait_ms);
   }
 
@@ -42,8 +46,41 @@ export class Autosave extends EventTarget {
     return this.running;
   }
 
+  /** At a deadline, a change must not wait behind a save that a busy site has not answered yet. */
+  overtake() {
+    if (!this.dirty) return;
+    if (!this.running) this.flush();
+    else if (this.isBehind) this.sendNewest();
+  }
+
   async sendAll() {
-    while (this.dirty && (await this.send())) this.failures = 0;
+    while (this.dirty && (await this.sendNewest())) this.failures = 0;
+  }
+
+  sendNewest() {
+    this.isBehind = false;
+    return this.send();
+  }
+}
+
+/**
+ * The ids of a page's saves that the site has not confirmed. Each save names them, so that the site
+ * does not take one of them, whose reply is slow or lost, for the work of another page.
+ */
+export class Unconfirmed {
+  /** @type {string[]} */
+  ids = [];
+
+  /** @param {string} event the id of the save that is sent now */
+  add(event) {
+    const earlier = this.ids.filter((id) => id !== event);
+    this.ids = [...earlier, event].slice(-UNCONFIRMED_MAX);
+    return { event, follows: earlier.join(" ") };
+  }
+
+  /** @param {string} event */
+  confirm(event) {
+    this.ids = this.ids.slice(this.ids.indexOf(event) + 1);
   }
 }
 

@@ -1,8 +1,13 @@
 // What the player asks of the site over HTTP: a new run, a copy, a link, a trial with other seeds.
 
-/** Returns `send(url, body) -> answer`, a POST of JSON; rejects with words a student can use. */
+const BUSY_TRIES_MAX = 10;
+
+/**
+ * Returns `send(url, body) -> answer`, a POST of JSON; rejects with words a student can use. If the
+ * site was too busy to begin the request, it is sent again.
+ */
 export function sender(token) {
-  return async function send(url, body = {}) {
+  return async function send(url, body = {}, tries = 1) {
     const headers = {
       "Content-Type": "application/json",
       "X-CSRFToken": cookie("csrftoken") ?? token,
@@ -19,6 +24,11 @@ export function sender(token) {
         "The server cannot be reached, so nothing was done. Try again when you are online.",
       );
     const answer = await response.json().catch(() => ({}));
+    if (answer.code === "busy" && response.status === 503 && tries < BUSY_TRIES_MAX) {
+      const pause_ms = 1000 * Number(response.headers.get("Retry-After"));
+      await new Promise((resolve) => setTimeout(resolve, pause_ms));
+      return send(url, body, tries + 1);
+    }
     if (!response.ok)
       throw new Error(
         answer.text ??
@@ -38,6 +48,15 @@ export async function ask(url) {
     credentials: "same-origin",
   }).catch(() => null);
   return response?.ok ? response.json().catch(() => null) : null;
+}
+
+/** A random (version 4) UUID; crypto.randomUUID is missing on plain http other than localhost. */
+export function uuid() {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  bytes[6] = (bytes[6] & 0x0f) | 0x40;
+  bytes[8] = (bytes[8] & 0x3f) | 0x80;
+  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
 }
 
 function cookie(name) {

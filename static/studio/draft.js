@@ -3,7 +3,8 @@
 // revision, both are merged.
 //
 // Events: "status", "saved", and "replaced" when the design came from elsewhere.
-import { Autosave } from "../js/autosave.js";
+import { Autosave, Unconfirmed } from "../js/autosave.js";
+import { uuid } from "../player/api.js";
 import { difference, merged } from "./edits.js";
 import { store, stored } from "./storage.js";
 
@@ -12,10 +13,11 @@ const RETRY_MS = 5000;
 const CONFLICTS_MAX = 5;
 
 export class Draft extends Autosave {
-  /** `request({design, revision})` asks the server to save. */
+  /** `request({design, revision, event, follows})` asks the server to save. */
   constructor({ id, design, revision, problems, prices }, request, signal) {
     super({ delay_ms: DELAY_MS, retry_ms: [RETRY_MS], signal });
     Object.assign(this, { base: design, revision, problems, prices, request, error: null });
+    this.unconfirmed = new Unconfirmed();
     this.key = `studio draft ${id}`;
     const left = stored(this.key);
     this.design = left ? merged(left.base, left.design, design) : design;
@@ -103,7 +105,10 @@ export class Draft extends Autosave {
 
   async saveOnce() {
     const { design } = this;
-    const { revision, problems, prices } = await this.request({ design, revision: this.revision });
+    const ids = this.unconfirmed.add(uuid());
+    const saved = await this.request({ design, revision: this.revision, ...ids });
+    const { revision, problems, prices } = saved;
+    this.unconfirmed.confirm(ids.event);
     Object.assign(this, { base: design, revision, problems, prices });
     this.keep();
     this.emit("saved");

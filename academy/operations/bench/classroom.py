@@ -56,8 +56,11 @@ def main() -> int:
     result = asyncio.run(classroom.measure())
     saved = [id for one in classroom.people for id in one.saved]
     result["answers"] = found = answers.audit(saved, classroom.handed_in)
+    refused = [at for one in classroom.people for at in one.refused_at]
+    found["refused_in_time"] = sum(at < classroom.closes_at for at in refused)
+    result["busy_replies"] = sum(one.busy for one in (*classroom.people, classroom.instructor))
     print(json.dumps(result, indent=2))
-    return 1 if found["lost"] or found["doubled"] else 0
+    return 1 if found["lost"] or found["doubled"] or found["refused_in_time"] else 0
 
 
 class Classroom:
@@ -77,6 +80,7 @@ class Classroom:
         self.database = ThreadPoolExecutor(max_workers=1)  # each thread would keep a connection
         self.handed_in: list[str] = []  # ids of attempts whose receipt was shown
         self.logged_in = self.last_receipt = 0.0  # when the last of them was
+        self.closes_at = math.inf
 
     async def do(self, act: Callable[..., T], *given: Any) -> T:
         """In a thread of one's own: students wait for the site, never for each other."""
@@ -178,6 +182,7 @@ class Classroom:
     async def handing_in(self) -> dict[str, Any]:
         students = self.people[: len(self.people) // 2] if self.rush else self.people
         if not self.rush:
+            self.closes_at = time.monotonic() + self.options["last"]
             await asyncio.wrap_future(self.database.submit(close_quiz_in, self.options["last"]))
         self.visits.clear()
         usage, self.seen.counting = Usage(self.options["processes"]), True

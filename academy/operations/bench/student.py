@@ -22,6 +22,8 @@ from academy.operations.launch.self_check import Browser
 
 REDIRECTS_MAX = 3
 NO_ANSWER = 0
+BUSY_TRIES_MAX = 30
+OVER = 410
 SECTION = re.compile(r'<h2[^>]* id="([\w-]+)"')
 TRIES_MAX = 20  # to think of another answer
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
@@ -100,6 +102,24 @@ class Student(Browser):
         self.attempt = ""
         self.page: AttemptPage | None = None
         self.saved: list[str] = []  # ids of answers that the site said it has
+        self.refused_at: list[float] = []  # when answers were sent that the site called late
+        self.busy = 0  # how often the site was busy, so that the request was repeated
+        self.status = NO_ANSWER  # of the last visit
+
+    def ask(
+        self, method: str, path: str, body: bytes, headers: dict[str, str]
+    ) -> tuple[int, bytes]:
+        """Repeats what a page would repeat by itself, and the visit's time includes that."""
+        status, reply = super().ask(method, path, body, headers)
+        for _ in range(BUSY_TRIES_MAX):
+            if status != 503 or b"is busy" not in reply or not self.retry_after_s:
+                break
+            if method != "GET" and "Accept" not in headers:
+                break
+            self.busy += 1
+            time.sleep(self.retry_after_s)
+            status, reply = super().ask(method, path, body, headers)
+        return status, reply
 
     def visit(
         self, what: str, method: str, path: str, fields: dict[str, str] | None = None
@@ -123,7 +143,7 @@ class Student(Browser):
             if not seen.failed
             else Visit(what=what, at=began, ms=ms, status=status, said=words(body))
         )
-        self.location = path
+        self.location, self.status = path, status
         return b"" if seen.failed else body
 
     def log_in(self, name: str, password: str) -> bool:
@@ -140,12 +160,15 @@ class Student(Browser):
 
     def begin_lab(self, slug: str) -> str:
         """The path of its socket; "" where there is none."""
-        body = self.visit_json("begin a lab", f"/labs/{slug}/runs/", {"scenario": None})
+        path, wants = f"/labs/{slug}/runs/", {"Accept": "application/json"}
+        body = self.visit_json("begin a lab", path, {"scenario": None}, wants)
         return f"/ws/runs/{body['run']}/" if "run" in body else ""
 
-    def visit_json(self, what: str, path: str, value: object) -> dict[str, str]:
+    def visit_json(
+        self, what: str, path: str, value: object, more: dict[str, str] | None = None
+    ) -> dict[str, str]:
         began, status, body = time.monotonic(), NO_ANSWER, b""
-        headers = {
+        headers = (more or {}) | {
             "Content-Type": "application/json",
             "X-CSRFToken": self.cookies.get("csrftoken", ""),
         }
@@ -177,8 +200,11 @@ class Student(Browser):
             return
         question.answer = other
         sent = question.answer | {f"{prefix}rev": question.revision, "event": event}
+        sent_at = time.monotonic()
         for _ in range(self.sends):
             body = self.visit("save an answer", "POST", question.url, sent)
+        if self.status == OVER:
+            self.refused_at.append(sent_at)
         if body:
             question.revision = str(json.loads(body)["rev"])
             self.saved.append(event)

@@ -102,6 +102,7 @@ class Browser:
         self.address = address
         self.cookies: dict[str, str] = {}
         self.location = ""  # where the last answer sends on to
+        self.retry_after_s = 0  # if the last answer asks for a retry
 
     def ask(
         self, method: str, path: str, body: bytes, headers: dict[str, str]
@@ -121,6 +122,7 @@ class Browser:
                     name: morsel.value for name, morsel in SimpleCookie(header).items()
                 }
             self.location = answer.headers.get("Location", "")
+            self.retry_after_s = int(answer.headers.get("Retry-After", 0))
             return answer.status, answer.read()
         finally:
             line.close()

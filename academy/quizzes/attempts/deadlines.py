@@ -75,8 +75,8 @@ def end_alone(pk: uuid.UUID) -> bool:
 
 @transaction.atomic
 def end_together(pks: Iterable[uuid.UUID]) -> list[uuid.UUID]:
-    """Those of them whose time is up by the rules there are now. The others get the deadline that
-    holds now.
+    """Those of them whose time is up by the rules there are now, unless answers to them are
+    waiting. The others get the deadline that holds now.
     """
     rows = Attempt.objects.select_for_update(
         no_key=True, of=("self",), skip_locked=True
@@ -86,7 +86,9 @@ def end_together(pks: Iterable[uuid.UUID]) -> list[uuid.UUID]:
     )
     at, rules = policy.now(), dict(rules_of(held))
     date(held, [rules[one.pk].deadline(one.started_at) for one in held])
-    over = [one for one in held if rules[one.pk].is_over(one.started_at, at)]
+    over = endings.select_settled(
+        {one: rules[one.pk] for one in held if rules[one.pk].is_over(one.started_at, at)}, at
+    )
     if over:
         items = locks.items_of(over)
         endings.write_ends(endings.timed_out(one, items[one.pk], rules[one.pk]) for one in over)

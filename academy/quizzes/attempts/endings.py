@@ -1,14 +1,16 @@
 """How an attempt ends, once, whoever was first: the student, the sweeper, a late request or staff.
 
-Ending does not mark the attempt. It enqueues the job that does, in the same transaction.
+An attempt whose time is up stays open while answers to it are waiting in a web process, because
+they may have arrived in time. Ending does not mark the attempt. It enqueues the job that does, in
+the same transaction.
 """
 
 from __future__ import annotations
 
 import secrets
 import uuid
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -19,6 +21,8 @@ from academy.quizzes.attempts.locks import items_of, lock
 from academy.quizzes.models import Attempt, AttemptItem, EndReason, Receipt, ResponseEvent, State
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
+from academy.site.refusals import Refused
+from academy.web import arrivals
 from lessons import question_bank
 
 CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -28,11 +32,15 @@ def finalize(pk: uuid.UUID, *, wait: bool = True) -> bool:
     """End the attempt if its time is up. Whether it is over now."""
     with transaction.atomic():
         attempt = lock(pk, wait=wait)
-        return attempt.state != State.IN_PROGRESS or end_if_due(attempt, policy.now())
+        if attempt.state == State.IN_PROGRESS:
+            end_if_due(attempt, policy.now())
+        return attempt.state != State.IN_PROGRESS
 
 
 def end_if_due(attempt: Attempt, at: datetime) -> bool:
-    """Answers count until the deadline and the grace after it. The caller holds the row."""
+    """Whether the deadline and the grace after it had passed at this moment. If so, the attempt
+    ends unless answers to it are waiting. The caller holds the row.
+    """
     rules = policy.of_attempt(attempt)
     deadline = rules.deadline(attempt.started_at)
     if deadline != attempt.deadline_at:  # extra time was given, or taken back
@@ -40,14 +48,26 @@ def end_if_due(attempt: Attempt, at: datetime) -> bool:
         attempt.save(update_fields=["deadline_at"])
     if not rules.is_over(attempt.started_at, at):
         return False
-    end(timed_out(attempt, items_of([attempt])[attempt.pk], rules))
+    if select_settled({attempt: rules}, at):
+        end(timed_out(attempt, items_of([attempt])[attempt.pk], rules))
     return True
+
+
+def select_settled(due: Mapping[Attempt, Policy], at: datetime) -> list[Attempt]:
+    """Of attempts whose time is up, those for which no answer that came in time can be waiting."""
+    recent = [
+        attempt.pk
+        for attempt, rules in due.items()
+        if not rules.is_over(attempt.started_at, at - arrivals.WAIT_MAX)
+    ]
+    waiting = arrivals.find_waiting(recent)
+    return [attempt for attempt in due if attempt.pk not in waiting]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ending:
     """An attempt that ends: why, and as of when. `until`: nothing that was done in its labs later
-    counts.
+    counts. `sealed`: by slot, the answers that an earlier ending has sealed already.
     """
 
     attempt: Attempt
@@ -55,6 +75,20 @@ class Ending:
     why: str
     at: datetime
     until: datetime | None = None
+    sealed: Mapping[int, Any] = field(default_factory=dict)
+
+
+def handed_in(attempt: Attempt, items: list[AttemptItem], at: datetime) -> Ending:
+    """No answer is newer than the hand-in. If that has waited beyond the deadline and its grace,
+    what was played in labs since then does not count.
+    """
+    at = max([at, *(item.drafted_at for item in items if item.drafted_at)])
+    until = attempt.deadline_at
+    if until and until < at + arrivals.measure_wait():
+        until += timedelta(seconds=policy.of_attempt(attempt).grace_s)
+    else:
+        until = None
+    return Ending(attempt=attempt, items=items, why=EndReason.STUDENT, at=at, until=until)
 
 
 def timed_out(attempt: Attempt, items: list[AttemptItem], rules: Policy) -> Ending:
@@ -83,11 +117,10 @@ def end_by_staff(pk: uuid.UUID) -> None:
     """End an attempt in progress as it stands."""
     attempt = lock(pk)
     if attempt.state == State.IN_PROGRESS:
-        end(
-            Ending(
-                attempt=attempt, items=items_of([attempt])[pk], why=EndReason.STAFF, at=policy.now()
-            )
-        )
+        at = policy.now()
+        if policy.of_attempt(attempt).is_over(attempt.started_at, at):
+            raise Refused("The time is up. The attempt ends as soon as its last answers are saved.")
+        end(Ending(attempt=attempt, items=items_of([attempt])[pk], why=EndReason.STAFF, at=at))
 
 
 @transaction.atomic
@@ -108,12 +141,12 @@ def write_ends(endings: Iterable[Ending]) -> None:
     as for many. The caller holds the attempts and their items, and asks for the marks.
     """
     written, finals, receipts, ended = policy.now(), [], [], []
+    waited = arrivals.measure_wait()
     for one in endings:
         answers = [sealed(item, one) for item in one.items]
+        final = {"kind": ResponseEvent.Kind.FINAL, "received_at": written, "waited": waited}
         finals += [
-            ResponseEvent(
-                item=item, kind=ResponseEvent.Kind.FINAL, answer=answer, received_at=written
-            )
+            ResponseEvent(item=item, answer=answer, **final)
             for item, answer in zip(one.items, answers, strict=True)
         ]
         lines = list(map(line, one.items, answers))
@@ -131,6 +164,8 @@ def write_ends(endings: Iterable[Ending]) -> None:
 
 def sealed(item: AttemptItem, ending: Ending) -> Any:
     """The answer that is graded."""
+    if item.slot in ending.sealed:
+        return ending.sealed[item.slot]
     item.attempt = ending.attempt
     question = question_bank.question_of(item.question_version)
     return question_bank.kind_of(question).seal(question, sealing(item, ending.until), item.draft)

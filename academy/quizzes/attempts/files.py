@@ -16,11 +16,11 @@ from django.template.defaultfilters import filesizeformat
 
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import AttemptOver
-from academy.quizzes.models import AnswerFile, AttemptItem
+from academy.quizzes.models import AnswerFile, AttemptItem, LateFile
 from academy.site.refusals import Refused
 
 NOT_IN_PRACTICE = "Files are collected only when a class takes the quiz."
-TOO_LATE = "The attempt is over, so your file was not changed."
+TOO_LATE = "The attempt is over, so this change to your file does not count."
 
 
 def takes_file(item: AttemptItem) -> bool:
@@ -61,8 +61,10 @@ def replace(pk: uuid.UUID, user: Any, slot: int, answer: Any, data: bytes) -> At
             item = lifecycle.save_read(
                 pk, user, slot, lambda held: lifecycle.Sent(answer=answer, base_rev=held.draft_rev)
             )
-        except AttemptOver:
-            pass  # this request may have ended the attempt, and that must be committed
+        except AttemptOver:  # this request may have ended the attempt, and that must be committed
+            if answer:
+                held = AttemptItem.objects.get(attempt=pk, slot=slot)
+                LateFile.objects.update_or_create(item=held, defaults={"data": data})
         else:
             AnswerFile.objects.filter(item=item).delete()
             if answer:
@@ -73,6 +75,11 @@ def replace(pk: uuid.UUID, user: Any, slot: int, answer: Any, data: bytes) -> At
 
 def content(item: AttemptItem) -> bytes | None:
     found = AnswerFile.objects.filter(item=item).first() if takes_file(item) else None
+    return bytes(found.data) if found else None
+
+
+def read_late(item: AttemptItem) -> bytes | None:
+    found = LateFile.objects.filter(item=item).first() if takes_file(item) else None
     return bytes(found.data) if found else None
 
 

@@ -1,14 +1,15 @@
 """What a student does with an attempt: begin it, save answers, hand in, give up practice.
 
-The database's clock decides. It is read once, after the attempt's row is held (`locks`). Whoever
-hands in again gets the same receipt. What arrives after time is kept in the log and not graded.
+An answer counts by the moment at which it reached the site, on the database's clock, however long
+it then waited. Whoever hands in again gets the same receipt. What arrives after time is kept in the
+log, and is graded only if an instructor accepts it (`marking.late_answers`).
 """
 
 from __future__ import annotations
 
 import secrets
 import uuid
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -19,13 +20,12 @@ from django.db.models import Max, QuerySet
 
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import question_selection
-from academy.quizzes.attempts.endings import Ending, end, end_if_due, finalize
+from academy.quizzes.attempts.endings import end, end_if_due, finalize, handed_in
 from academy.quizzes.attempts.locks import items_held, items_of, keep_rules, lock, lock_enrolment
 from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
 from academy.quizzes.models import (
     Attempt,
     AttemptItem,
-    EndReason,
     QuizSchedule,
     Receipt,
     ResponseEvent,
@@ -34,12 +34,14 @@ from academy.quizzes.models import (
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
+from academy.web import arrivals
 from lessons.models import QuestionVersion, Quiz
 
 LOGGED_DRAFTS_MAX = 300  # of one question; drafts beyond are saved and no longer logged one by one
 LOGGED_CHARACTERS_MAX = 500_000  # the same for long answers, such as code
 PRACTICE_PER_HOUR_MAX = 60  # of one user
 BEGIN_TRIES = 5  # looks for an attempt of another tab, each of which another tab has overtaken
+TOO_LATE = "The attempt is over. The answer that you sent just now is kept, but it does not count."
 
 Kind = ResponseEvent.Kind
 
@@ -47,12 +49,14 @@ Kind = ResponseEvent.Kind
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sent:
     """An answer as it arrived: plain data that its type has read, the revision it was based on, the
-    browser's id for it.
+    browser's id for it. `follows`: the ids of the same page's earlier saves that got no reply, so
+    that a page is never in conflict with itself.
     """
 
     answer: Any
     base_rev: int
     client_event_id: uuid.UUID | None = None
+    follows: Collection[uuid.UUID] = ()
 
 
 def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Attempt:
@@ -235,9 +239,11 @@ def save_read(
     """
     with transaction.atomic():
         attempt = lock(pk, user)
-        at = policy.now()
+        at = read_arrival_time()
         item = items_held(attempt).get(slot=slot)
         sent = read(item)
+        if is_repeated(item, sent):  # it has counted, even if the attempt has ended since
+            return item
         if not _ended(attempt, {slot: sent}, at):
             try:
                 return _keep(item, sent, at)
@@ -245,19 +251,26 @@ def save_read(
                 if (embargo := policy.embargo_of(attempt)) and embargo.hides:
                     raise AttemptPaused(str(embargo)) from conflict
                 raise
-    raise AttemptOver(
-        "The attempt is over. The answer that you sent just now is kept, but it does not count."
-    )
+    raise AttemptOver(TOO_LATE)
+
+
+def read_arrival_time() -> datetime:
+    return policy.now() - arrivals.measure_wait()
+
+
+def is_repeated(item: AttemptItem, sent: Sent) -> bool:
+    return sent.client_event_id is not None and sent.client_event_id == item.draft_event
 
 
 def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
     """The caller holds the attempt and the item."""
     if item.draft == sent.answer or logged(item, sent.client_event_id)[1]:
         return item
-    if item.draft_rev != sent.base_rev:
+    if item.draft_rev != sent.base_rev and item.draft_event not in sent.follows:
         raise Conflict([item])
     item.draft, item.draft_rev, item.drafted_at = sent.answer, item.draft_rev + 1, at
-    item.save(update_fields=["draft", "draft_rev", "drafted_at"])
+    item.draft_event = sent.client_event_id
+    item.save(update_fields=["draft", "draft_rev", "drafted_at", "draft_event"])
     if item.draft_rev <= logged_max(sent.answer):
         log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id)
     return item
@@ -281,6 +294,7 @@ def log(
         kind=kind,
         answer=answer,
         received_at=at,
+        waited=arrivals.measure_wait(),
         client_event_id=client_event_id,
     )
 
@@ -320,8 +334,8 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
         if why := policy.why_no_feedback(attempt, policy.now()):
             raise Refused(why)
         question_selection.deal_again(item)
-        item.draft, item.draft_rev = None, item.draft_rev + 1
-        item.save(update_fields=["seed", "dealt", "draft", "draft_rev"])
+        item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
+        item.save(update_fields=["seed", "dealt", "draft", "draft_rev", "draft_event"])
     return item
 
 
@@ -336,11 +350,13 @@ def submit(pk: uuid.UUID, user: Any, submit_key: uuid.UUID, sent: Mapping[int, S
                 "This page does not belong to your attempt. Open the attempt again; your saved "
                 "answers are there."
             )
-        at = policy.now()
+        at = read_arrival_time()
         if not _ended(attempt, sent, at):
             items = items_of([attempt])[attempt.pk]
             _keep_all({item.slot: item for item in items}, sent, at)
-            end(Ending(attempt=attempt, items=items, why=EndReason.STUDENT, at=at))
+            end(handed_in(attempt, items, at))
+    if attempt.state == State.IN_PROGRESS:  # it ends when its earlier answers are stored
+        raise AttemptOver(TOO_LATE)
     return receipt_of(pk)
 
 
@@ -365,22 +381,29 @@ def receipt_of(pk: uuid.UUID) -> Receipt:
 
 
 def _ended(attempt: Attempt, sent: Mapping[int, Sent], at: datetime) -> bool:
-    """Whether the attempt is over, having ended it where its time is up. What came too late is
-    written down. The caller holds the row.
-
-    `at`: when it took it. What is judged by that moment carries it, so that no answer that counts
-    says it came after time.
+    """Whether answers that arrived at this moment are too late. If so, they are logged, and the
+    attempt is ended if it can be. The caller holds the row.
     """
     if attempt.state == State.IN_PROGRESS and not end_if_due(attempt, at):
         return False
     for item in attempt.items.filter(slot__in=sent).order_by("slot"):
-        given = sent[item.slot]
-        known = logged(item, given.client_event_id)[1]
-        if not known and given.answer is not None and given.answer != item.draft:
-            late = item.responses.filter(kind=Kind.LATE).count()
-            if late < logged_max(given.answer):
-                log(item, Kind.LATE, given.answer, at, given.client_event_id)
+        _log_late(item, sent[item.slot], at)
     return True
+
+
+def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
+    """Only what is new: a hand-in repeats the last save, and a stale page repeats older ones. The
+    browser's id is left out, because it marks an answer that has counted.
+    """
+    if sent.answer is None or sent.answer == item.draft or logged(item, sent.client_event_id)[1]:
+        return
+    is_stale = item.draft_rev != sent.base_rev and item.draft_event not in sent.follows
+    if is_stale and item.responses.filter(kind=Kind.DRAFT, answer=sent.answer).exists():
+        return
+    late = item.responses.filter(kind=Kind.LATE)
+    newest = late.order_by("received_at").last()
+    if (newest is None or newest.answer != sent.answer) and late.count() < logged_max(sent.answer):
+        log(item, Kind.LATE, sent.answer, at)
 
 
 @transaction.atomic

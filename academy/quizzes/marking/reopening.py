@@ -40,23 +40,36 @@ def reopen(attempt: Attempt, *, minutes: int, actor: Any, reason: str) -> Attemp
     enrolments = school_class.memberships.agreed().filter(role=Role.STUDENT, user__is_active=True)
     if not enrolments.filter(user=ended.user_id).exists():
         raise Refused("The student is no longer in this class.")
+    time = timedelta(minutes=minutes)
+    return continue_attempt(ended, time, REOPENED, actor=actor, reason=reason)[0]
+
+
+def continue_attempt(
+    ended: Attempt, time: timedelta | None, did: str, *, actor: Any, reason: str
+) -> tuple[Attempt, list[AttemptItem]]:
+    """The attempt that counts in its place, and its items. Without `time`, the student cannot work
+    on it, and the caller ends it. The caller holds the rules and the attempt. Raises Refused.
+    """
+    assert ended.school_class
     items = locks.items_of([ended])[ended.pk]
-    interventions.tell(ended, REOPENED, reason)
+    interventions.tell(ended, did, reason)
     ended.state = State.VOIDED
     ended.save(update_fields=["state"])
-    locks.lock_enrolment(school_class, ended.user_id)
+    locks.lock_enrolment(ended.school_class, ended.user_id)
     try:
-        made = continuation(ended, timedelta(minutes=minutes))
+        made = continuation(ended, time)
     except IntegrityError as error:
         raise Refused(RUNNING) from error
-    interventions.tell(made, REOPENED, reason)
-    because = interventions.because(ended, "was reopened", actor, reason)
+    interventions.tell(made, did, reason)
+    what = "has late answers that were accepted" if time is None else "was reopened"
+    because = interventions.because(ended, what, actor, reason)
     signals.marked.send(sender=Attempt, attempts=[ended], **because)
-    signals.reopened.send(sender=Attempt, items={one.pk: carry(one, made).pk for one in items})
-    return made
+    carried = {one.pk: carry(one, made) for one in items}
+    signals.reopened.send(sender=Attempt, items={was: now.pk for was, now in carried.items()})
+    return made, list(carried.values())
 
 
-def continuation(ended: Attempt, time: timedelta) -> Attempt:
+def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
     """It began when the first did, so the time limit and extra time mean what they did."""
     same = {"quiz": ended.quiz, "school_class": ended.school_class, "user": ended.user}
     now = policy.now()
@@ -66,11 +79,15 @@ def continuation(ended: Attempt, time: timedelta) -> Attempt:
         seed=ended.seed,
         started_at=ended.started_at,
         continues=ended,
-        reopened_until=now + time,
-        closed_for=now - ended.started_at - ended.time_used(now),
         first_submitted_at=ended.counts_as_of,
     )
-    made.deadline_at = policy.of_attempt(made).deadline(made.started_at)
+    if time is None:
+        made.state, made.submitted_at = State.SUBMITTED, ended.submitted_at
+        made.deadline_at, made.closed_for = ended.deadline_at, ended.closed_for
+    else:
+        made.reopened_until = now + time
+        made.closed_for = now - ended.started_at - ended.time_used(now)
+        made.deadline_at = policy.of_attempt(made).deadline(made.started_at)
     made.save()
     return made
 

@@ -143,6 +143,11 @@ class Attempt(models.Model):
         return self.school_class_id is None
 
     @property
+    def has_late_answers(self) -> bool:
+        """Whether it continues another attempt because an instructor accepted late answers."""
+        return self.continues_id is not None and self.reopened_until is None
+
+    @property
     def counts_as_of(self) -> datetime | None:
         """The moment that decides whether it was late. Reopening does not move it."""
         return self.submitted_at and (self.first_submitted_at or self.submitted_at)
@@ -166,6 +171,7 @@ class AttemptItem(models.Model):
     draft = models.JSONField(null=True, blank=True)
     draft_rev = models.PositiveIntegerField(default=0)
     drafted_at = models.DateTimeField(null=True, blank=True)
+    draft_event = models.UUIDField(null=True, blank=True)  # the browser's id for the draft
 
     class Meta:
         ordering = ["attempt", "slot"]
@@ -195,6 +201,8 @@ class ResponseEvent(Log):
     answer = models.JSONField(null=True)  # None: blank
     client_event_id = models.UUIDField(null=True, blank=True)
     received_at = models.DateTimeField()
+    # from then until it was stored
+    waited = models.DurationField(default=timedelta(0), db_default=timedelta(0))
 
     class Meta:
         ordering = ["item", "seq"]
@@ -296,6 +304,19 @@ class AnswerFile(models.Model):
 
     def __str__(self) -> str:
         return f"file of {self.item_id}"
+
+
+class LateFile(models.Model):
+    """The last file that arrived for a question after time, which an instructor may accept."""
+
+    item = models.OneToOneField(AttemptItem, on_delete=models.CASCADE, related_name="late_file")
+    data = models.BinaryField()
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"late file of {self.item_id}"
 
 
 class AttemptRun(models.Model):

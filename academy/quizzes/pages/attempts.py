@@ -4,6 +4,7 @@ nobody else's.
 
 from __future__ import annotations
 
+import re
 import uuid
 from collections.abc import Callable, Mapping
 from functools import wraps
@@ -28,6 +29,7 @@ from academy.site.refusals import Refused
 from lessons.questions.model import Unreadable
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
+EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 
 
 def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
@@ -196,7 +198,9 @@ def in_form(
         fields = presentation.fields_of(request.POST, slot)
         try:
             sent[slot] = Sent(
-                answer=presentation.read(item, fields), base_rev=whole(fields.get("rev", [""])[0])
+                answer=presentation.read(item, fields),
+                base_rev=whole(fields.get("rev", [""])[0]),
+                follows=read_event_ids(request.POST.get("follows")),
             )
         except Unreadable as error:
             unread[slot] = (str(error), fields)
@@ -225,6 +229,7 @@ def save_all(
     """Save what can be read. The page to show where something needs the student first."""
     conflict: list[Any] = []
     lost: list[int] = []
+    too_late = None
     for slot, one in sorted(sent.items()):
         try:
             lifecycle.save(found.pk, request.user, slot, one)
@@ -232,9 +237,11 @@ def save_all(
             conflict += clash.items
         except refusals.AttemptPaused:
             lost.append(slot)
-        except refusals.AttemptOver as refused:
-            messages.error(request, str(refused))
-            return redirect("quizzes:attempt", found.pk)
+        except refusals.AttemptOver as refused:  # the other answers belong in the log too
+            too_late = refused
+    if too_late:
+        messages.error(request, str(too_late))
+        return redirect("quizzes:attempt", found.pk)
     embargo = policy.embargo_of(found)
     if embargo is not None and embargo.hides and (unread or lost):
         return paused(
@@ -293,6 +300,11 @@ def key_of(request: HttpRequest) -> uuid.UUID:
         return uuid.UUID(request.POST.get("submit_key", ""))
     except ValueError:
         return uuid.UUID(int=0)
+
+
+def read_event_ids(written: object) -> list[uuid.UUID]:
+    """The browser's ids for its saves, separated by spaces. Anything else is ignored."""
+    return [uuid.UUID(one) for one in EVENT_ID.findall(str(written))]
 
 
 def whole(written: str) -> int:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.http import HttpRequest, JsonResponse
@@ -17,7 +18,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import AttemptOver, Conflict
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import presentation
-from academy.quizzes.pages.attempts import not_yours, own, whole
+from academy.quizzes.pages.attempts import not_yours, own, read_event_ids, whole
 from lessons.questions.model import Unreadable
 
 
@@ -33,18 +34,18 @@ def item_of(request: HttpRequest, pk: uuid.UUID, slot: int) -> AttemptItem:
 @require_POST
 @never_cache
 def draft(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
-    """Fields of one question, its `rev`, and `event`, the browser's id for this answer.
+    """Fields of one question, its `rev`, `event`, which is the browser's id for this answer, and
+    `follows`, the ids of the page's earlier saves that got no reply.
 
     200 {rev, answered, heard}: kept, and how a number was read that was typed otherwise; 409 {text,
     rev, html, stored}: another answer is stored, as html to go on with and to look at; 410 {text}:
     over; 422 {text}: cannot be read.
     """
     fields = presentation.fields_of(request.POST, slot)
+    rev = fields.get("rev", [""])[0]
 
     def read(item: AttemptItem) -> Sent:
-        answer = presentation.read(item, fields)
-        rev, event = fields.get("rev", [""])[0], request.POST.get("event", "")
-        return Sent(answer=answer, base_rev=whole(rev), client_event_id=event_id(event))
+        return identify(request.POST, presentation.read(item, fields), whole(rev))
 
     if not request.user.is_authenticated:
         raise not_yours(request, pk)
@@ -92,8 +93,11 @@ def part(row: presentation.Row) -> dict[str, object]:
     }
 
 
-def event_id(written: str) -> uuid.UUID | None:
-    try:
-        return uuid.UUID(written) if written else None
-    except ValueError:
-        return None
+def identify(fields: Mapping[str, Any], answer: Any, base_rev: int) -> Sent:
+    """An answer with the ids that its request has in `event` and `follows`."""
+    return Sent(
+        answer=answer,
+        base_rev=base_rev,
+        client_event_id=next(iter(read_event_ids(fields.get("event"))), None),
+        follows=read_event_ids(fields.get("follows")),
+    )

@@ -7,7 +7,8 @@
 // student. It is sent automatically only when this tab comes back from the login, and no other page
 // has saved an answer meanwhile.
 
-import { Autosave, post } from "../autosave.js";
+import { uuid } from "../../player/api.js";
+import { Autosave, post, Unconfirmed } from "../autosave.js";
 import { startCountdown } from "./countdown.js";
 import { isBackFromLogin, needsLogin } from "./login.js";
 import { UnsavedAnswer, unsavedAnswers } from "./unsaved_answers.js";
@@ -41,6 +42,7 @@ class Question extends Autosave {
     this.unsaved = new UnsavedAnswer(form.dataset.user, form.dataset.attempt, this.slot);
     this.sent = this.fields(asServed); // what the site has, as far as this page knows
     this.event = null;
+    this.unconfirmed = new Unconfirmed();
     this.stopped = false; // a conflict or an unreadable answer waits for the student
     article.addEventListener("input", () => this.changed());
     article.addEventListener("change", () => this.changed());
@@ -74,7 +76,7 @@ class Question extends Autosave {
   changed() {
     if (!this.dirty) return;
     this.stopped = false;
-    this.event = crypto.randomUUID();
+    this.event = uuid();
     this.keepCopy();
     this.schedule();
     tell();
@@ -87,12 +89,13 @@ class Question extends Autosave {
   async send() {
     if (this.stopped) return false;
     const fields = this.fields();
-    this.event ??= crypto.randomUUID();
+    this.event ??= uuid();
     const event = this.event;
     const body = new URLSearchParams(fields);
     body.set(this.rev.name, this.rev.value);
-    body.set("event", event);
+    for (const [name, value] of Object.entries(this.unconfirmed.add(event))) body.set(name, value);
     const reply = await postWithToken(this.article.dataset.draft, body);
+    if (this.unconfirmed.ids.at(-1) !== event) return false; // a later save has overtaken it
     if (reply === null) this.unanswered();
     else if ([401, 403, 404].includes(reply.status)) {
       await clock.ask(); // asks for the login, or renews the token of the form
@@ -105,6 +108,7 @@ class Question extends Autosave {
   }
 
   kept(fields, found, event) {
+    this.unconfirmed.confirm(event);
     this.sent = fields;
     this.rev.value = found.rev;
     if (this.event === event) this.event = null;
@@ -138,7 +142,7 @@ class Question extends Autosave {
       this.rev.value = found.rev;
       this.settle();
       this.stopped = false;
-      this.event = crypto.randomUUID();
+      this.event = uuid();
       this.flush();
     });
     const theirs = button("Take the saved answer", () => {
@@ -268,11 +272,12 @@ form.addEventListener("submit", async (event) => {
   if (submitting || event.submitter?.name === "check") return;
   event.preventDefault();
   const { submitter } = event;
-  // the form carries every answer itself
-  await Promise.race([clock.ask().then(flushAll), later(3000)]);
+  // The form carries every answer itself, so a busy site does not hold it back for long.
+  await Promise.race([clock.ask().then(flushAll), later(1000)]);
   if (needsLogin()) return;
   await later(0); // a form cannot be sent while its submit event is still being told
   submitting = true;
+  form.elements.follows.value = questions.flatMap((one) => one.unconfirmed.ids).join(" ");
   form.requestSubmit(submitter);
 });
 

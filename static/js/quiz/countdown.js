@@ -5,6 +5,7 @@ import { askForLogin, loggedIn } from "./login.js";
 
 const TOLD_AT_S = [600, 300, 60, 30];
 const COUNTED_S = 24 * 3600; // while more is left, the page shows the moment of the end
+const LAST_CALL_S = 2;
 const ASK_MS = 5000;
 const ANSWER_MS = 10000;
 const CHANGED_MS = 30000; // a smaller difference may be the network's, and is not announced
@@ -42,6 +43,7 @@ class Countdown {
     if (seconds <= COUNTED_S) this.left.textContent = `${spelled(seconds)} left`;
     this.element.classList.toggle("soon", seconds <= 60);
     this.announce(seconds);
+    if (seconds <= LAST_CALL_S) dispatchEvent(new Event("deadline")); // for `Autosave`
     if (seconds > 0) this.timer = setTimeout(() => this.tick(), left_ms % 1000 || 1000);
     else if (this.state === "running") this.ask();
   }

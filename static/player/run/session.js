@@ -3,6 +3,7 @@
 //
 // Events: "chunks" (something new to show), "status" (connection), "switched" (another run),
 // "notice" (words for the student).
+import { uuid } from "../api.js";
 import { ChunkRequests } from "./chunk_requests.js";
 import { Connection } from "./connection.js";
 import { HANDLERS, NOT_JUDGED } from "./frame_handlers.js";
@@ -282,15 +283,6 @@ const UNCONFIRMED = {
     "The server has not confirmed this yet. " +
     "Your browser sends it again when the connection is back.",
 };
-
-/** A random (version 4) UUID; crypto.randomUUID is missing on plain http other than localhost. */
-function uuid() {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  bytes[6] = (bytes[6] & 0x0f) | 0x40;
-  bytes[8] = (bytes[8] & 0x3f) | 0x80;
-  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-  return hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
-}
 
 function deferred() {
   const made = {};

@@ -1,0 +1,46 @@
+"""When the site was slow during a quiz, judging by how long its answers waited to be stored."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from academy.quizzes.models import QuizSchedule, ResponseEvent
+
+SLOW = timedelta(seconds=3)
+GAP = timedelta(minutes=1)  # a shorter pause between slow answers does not end a period
+
+
+@dataclass(slots=True, kw_only=True)
+class SlowPeriod:
+    start: datetime
+    end: datetime
+    longest_s: int = 0
+    attempts: set[uuid.UUID] = field(default_factory=set)
+
+    @property
+    def length_s(self) -> int:
+        return round((self.end - self.start).total_seconds())
+
+
+def find(schedule: QuizSchedule) -> list[SlowPeriod]:
+    slow = ResponseEvent.objects.filter(
+        item__attempt__quiz=schedule.quiz_id,
+        item__attempt__school_class=schedule.school_class_id,
+        waited__gte=SLOW,
+    ).values_list("kind", "received_at", "waited", "item__attempt")
+    # A final answer is dated when it is written, and the others when they arrive.
+    waits = sorted(
+        (at - waited if kind == ResponseEvent.Kind.FINAL else at, waited, attempt)
+        for kind, at, waited, attempt in slow
+    )
+    periods: list[SlowPeriod] = []
+    for start, waited, attempt in waits:
+        if not periods or start > periods[-1].end + GAP:
+            periods.append(SlowPeriod(start=start, end=start))
+        period = periods[-1]
+        period.end = max(period.end, start + waited)
+        period.longest_s = max(period.longest_s, round(waited.total_seconds()))
+        period.attempts.add(attempt)
+    return periods

@@ -1,0 +1,171 @@
+"""Answers that were stored after their attempt had ended, and an instructor's acceptance of them.
+
+An attempt's logs and receipt never change. So, as in `reopening`, a new attempt continues it. That
+one has the late answers, and is handed in at once as of the original moment.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from academy.quizzes.attempts import endings, files, lifecycle, locks
+from academy.quizzes.marking import interventions, reopening
+from academy.quizzes.models import (
+    OVER,
+    AnswerFile,
+    Attempt,
+    AttemptItem,
+    EndReason,
+    GradeEvent,
+    LateFile,
+    QuizSchedule,
+    ResponseEvent,
+    State,
+)
+from academy.quizzes.models.schedules import Aggregate
+from academy.quizzes.schedules import policy
+
+ACCEPTED = "accepted late answers"
+Kind = ResponseEvent.Kind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Limit:
+    """Which late answers are meant: those that arrived at most `within` after the end, and that
+    were stored by the time the instructor looked (`seen_at`).
+    """
+
+    within: timedelta
+    seen_at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LateAttempt:
+    attempt: Attempt
+    answers: list[ResponseEvent]  # the last one for each question, by slot
+    after_marking: bool  # the student may have seen a result before sending one of them
+
+    @property
+    def late_s(self) -> int:
+        assert self.attempt.submitted_at
+        last = max(answer.received_at for answer in self.answers)
+        return max(0, round((last - self.attempt.submitted_at).total_seconds()))
+
+
+def select_events(schedule: QuizSchedule) -> QuerySet[ResponseEvent]:
+    """Late answers that are newer than what was marked. After a student's own hand-in or an
+    instructor's decision, only those that had arrived before it.
+    """
+    events = ResponseEvent.objects.filter(
+        Q(item__drafted_at=None) | Q(received_at__gt=F("item__drafted_at")),
+        Q(item__attempt__finalize_reason__in=(EndReason.TIME, EndReason.CLOSED))
+        | Q(received_at__lte=F("item__attempt__submitted_at")),
+        kind=Kind.LATE,
+        item__attempt__in=select_attempts(schedule).filter(state__in=OVER),
+    )
+    if schedule.aggregate != Aggregate.LAST:
+        return events
+    # The continuation would become the last attempt, in place of the one that counts.
+    later = select_attempts(schedule).filter(
+        user=OuterRef("item__attempt__user"), number__gt=OuterRef("item__attempt__number")
+    )
+    return events.exclude(Exists(later.exclude(state=State.VOIDED)))
+
+
+def select_attempts(schedule: QuizSchedule) -> QuerySet[Attempt]:
+    return Attempt.objects.filter(quiz=schedule.quiz_id, school_class=schedule.school_class_id)
+
+
+def find(schedule: QuizSchedule, limit: Limit, only: Attempt | None = None) -> list[LateAttempt]:
+    """The least late attempt comes first."""
+    marked = GradeEvent.objects.filter(
+        item__attempt=OuterRef("item__attempt"), created_at__lt=OuterRef("received_at")
+    )
+    events = (
+        select_events(schedule)
+        .filter(received_at__lte=F("item__attempt__submitted_at") + limit.within)
+        .filter(received_at__lte=limit.seen_at - F("waited"))
+        .annotate(is_marked=Exists(marked))
+        .select_related("item__attempt__user", "item__question_version__question")
+        .order_by("received_at")
+    )
+    last: dict[Attempt, dict[int, Any]] = defaultdict(dict)
+    for event in events.filter(item__attempt=only) if only else events:
+        if has_its_file(event):
+            last[event.item.attempt][event.item.slot] = event
+    rules = policy.of_students(schedule, [attempt.user_id for attempt in last])
+    found = [
+        LateAttempt(
+            attempt=attempt,
+            answers=[by_slot[slot] for slot in sorted(by_slot)],
+            after_marking=any(
+                event.is_marked and rules(attempt.user_id).shows(what, event.received_at)
+                for event in by_slot.values()
+                for what in ("score", "feedback", "key")
+            ),
+        )
+        for attempt, by_slot in last.items()
+    ]
+    return sorted(found, key=lambda late: late.late_s)
+
+
+def has_its_file(event: ResponseEvent) -> bool:
+    """Of several late uploads, only the last is kept."""
+    if not files.takes_file(event.item):
+        return True
+    data = files.read_late(event.item)
+    return data is not None and hashlib.sha256(data).hexdigest() == event.answer["sha256"]
+
+
+@transaction.atomic
+def accept(
+    schedule: QuizSchedule, attempt: Attempt, limit: Limit, *, actor: Any, reason: str
+) -> Attempt | None:
+    """The attempt that counts in its place, or None if it has no such answers any more. Raises
+    Refused.
+    """
+    locks.keep_rules(schedule.quiz, schedule.school_class)
+    ended = interventions.hold(attempt.pk, actor)
+    found = find(schedule, limit, only=ended)
+    if not found:
+        return None
+    late = {event.item.slot: event for event in found[0].answers}
+    made, items = reopening.continue_attempt(ended, None, ACCEPTED, actor=actor, reason=reason)
+    for item in items:
+        take_over(ended.items.get(slot=item.slot), item, late.get(item.slot))
+    finals = ResponseEvent.objects.filter(item__attempt=ended, kind=Kind.FINAL)
+    assert ended.submitted_at
+    endings.end(
+        endings.Ending(
+            attempt=made,
+            items=items,
+            why=ended.finalize_reason,
+            at=ended.submitted_at,
+            until=ended.submitted_at + min(limit.within, limit.seen_at - ended.submitted_at),
+            sealed=dict(finals.exclude(item__slot__in=late).values_list("item__slot", "answer")),
+        )
+    )
+    return made
+
+
+def take_over(was: AttemptItem, item: AttemptItem, accepted: ResponseEvent | None) -> None:
+    """The accepted answer becomes the draft. Those that came even later can still be accepted."""
+    if accepted:
+        item.draft, item.drafted_at = accepted.answer, accepted.received_at
+        item.draft_rev += 1
+        item.save(update_fields=["draft", "draft_rev", "drafted_at"])
+        lifecycle.log(item, Kind.DRAFT, accepted.answer, accepted.received_at)
+    if accepted and files.takes_file(item):
+        AnswerFile.objects.update_or_create(item=item, defaults={"data": files.read_late(was)})
+        LateFile.objects.filter(item=was).delete()
+    LateFile.objects.filter(item=was).update(item=item)
+    for event in was.responses.filter(kind=Kind.LATE):
+        if item.drafted_at is None or event.received_at > item.drafted_at:
+            lifecycle.log(item, Kind.LATE, event.answer, event.received_at)

@@ -1,0 +1,115 @@
+"""The queue in front of Django, which makes only a few pages at once and serves answers first.
+
+Django under ASGI gives every request a thread. A class that hands in together would have 150 of
+them, which would wait for database connections until they fail, and take the interpreter from the
+labs' sockets. So requests wait for a slot, by `priorities` and then in order of arrival.
+"""
+
+import asyncio
+import heapq
+import itertools
+from typing import Any
+
+from academy.web import arrivals, busy, priorities
+from academy.web.priorities import ANSWER, Priority
+
+PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
+SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
+UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
+
+
+class PageQueue:
+    """An ASGI wrapper."""
+
+    def __init__(self, app: Any, pages_max: int = PAGES_MAX) -> None:
+        self.app = app
+        self.slots = Slots(pages_max)
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        if scope["type"] != "http" or scope["path"] in UNQUEUED:
+            await self.app(scope, receive, send)
+            return
+        # The body comes first, so a slow sender holds no slot and cannot send an answer's end late.
+        body = await read_body(receive)
+        if body is None:
+            return
+        attempt = priorities.find_answered_attempt(scope)
+        if attempt is None:
+            await self.serve(scope, body, asyncio.ensure_future(receive()), send)
+            return
+        async with arrivals.announce(attempt):
+            if not scope["path"].endswith("/draft/"):  # revisions keep drafts in order
+                await arrivals.wait_for_earlier(attempt)
+            # Django cancels a request whose client has left, so it never hears of that here.
+            await self.serve(scope, body, asyncio.Future(), send)
+
+    async def serve(
+        self, scope: Any, body: list[Any], gone: asyncio.Future[Any], send: Any
+    ) -> None:
+        """`gone` resolves to the message that the client has left."""
+        priority = priorities.classify(scope)
+        slot = self.slots.request(priority)
+
+        async def replay() -> Any:
+            return body.pop(0) if body else await asyncio.shield(gone)
+
+        async def reply(message: Any) -> None:
+            if message["type"] == "http.response.start":  # a slow reader holds up nobody
+                self.slots.release(slot)
+            await send(message)
+
+        try:
+            is_read = scope["method"] in ("GET", "HEAD")
+            await asyncio.wait(
+                {slot, gone} if is_read else {slot},
+                timeout=priority.wait_s_max,
+                return_when=asyncio.FIRST_COMPLETED,
+            )
+            if slot.done():
+                await self.app(scope, replay, reply)
+            elif not gone.done():
+                await busy.refuse(scope, reply)
+        finally:
+            self.slots.release(slot)
+            gone.cancel()
+
+
+class Slots:
+    """A semaphore with priorities. A slot is a future that resolves when it is granted."""
+
+    def __init__(self, pages_max: int) -> None:
+        self.pages_max = pages_max
+        self.granted: set[asyncio.Future[None]] = set()
+        self.waiting: list[tuple[int, int, asyncio.Future[None]]] = []  # a heap
+        self.order = itertools.count()
+
+    def request(self, priority: Priority) -> asyncio.Future[None]:
+        slot: asyncio.Future[None] = asyncio.Future()
+        heapq.heappush(self.waiting, (priority.rank, next(self.order), slot))
+        self.grant()
+        return slot
+
+    def release(self, slot: asyncio.Future[None]) -> None:
+        """Gives up a slot, or the wait for it. Doing so twice is harmless."""
+        slot.cancel()
+        self.granted.discard(slot)
+        self.grant()
+
+    def grant(self) -> None:
+        while self.waiting:
+            rank, _, slot = self.waiting[0]
+            if not slot.cancelled():
+                spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
+                if len(self.granted) >= self.pages_max + spare:
+                    return
+                self.granted.add(slot)
+                slot.set_result(None)
+            heapq.heappop(self.waiting)
+
+
+async def read_body(receive: Any) -> list[Any] | None:
+    """All messages of a request's body, or None if the client left before its end."""
+    messages = [await receive()]
+    while messages[-1].get("more_body"):
+        messages.append(await receive())
+    return None if messages[-1]["type"] == "http.disconnect" else messages

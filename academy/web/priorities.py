@@ -1,0 +1,57 @@
+"""Which requests go first when the site is busy, and how long each may wait.
+
+This is decided before Django sees a request, so only its method, path and headers are known.
+"""
+
+import re
+import uuid
+from dataclasses import dataclass
+from typing import Any
+
+
+@dataclass(frozen=True, slots=True)
+class Priority:
+    rank: int  # lower goes first
+    wait_s_max: float  # after that, the site replies that it is busy
+
+
+ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
+EXAM = Priority(1, 60)  # a browser would give up soon after
+ORDINARY = Priority(2, 60)
+RETRIED = Priority(2, 3)  # the browser asks again by itself, so a quick refusal costs nothing
+
+ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
+ANSWERS = re.compile(ATTEMPT + r"(?:submit|\d+/(?:draft|upload|lab/choose|code/save|design/save))/")
+POLLS = re.compile(ATTEMPT + "clock/")
+NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
+# What a student needs to reach an exam and take it, and what staff need to give extra time.
+EXAM_PAGES = re.compile(
+    r"/$|/(?:static|accounts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
+)
+
+
+def classify(scope: Any) -> Priority:
+    path, is_read = scope["path"], scope["method"] in ("GET", "HEAD")
+    if find_answered_attempt(scope):
+        return ANSWER
+    if POLLS.fullmatch(path) or NEW_LABS.fullmatch(path):
+        return RETRIED
+    if EXAM_PAGES.match(path):
+        return EXAM
+    return RETRIED if is_read and not is_part_of_a_page(scope) else ORDINARY
+
+
+def find_answered_attempt(scope: Any) -> uuid.UUID | None:
+    """The attempt that this request saves an answer to, or hands in."""
+    found = ANSWERS.fullmatch(scope["path"]) if scope["method"] == "POST" else None
+    return uuid.UUID(found[1]) if found else None
+
+
+def is_part_of_a_page(scope: Any) -> bool:
+    """A picture or a script's request, which a busy page could not stand in for."""
+    headers = dict(scope["headers"])
+    return (
+        headers.get(b"sec-fetch-mode", b"navigate") != b"navigate"  # sent over HTTPS only
+        or b"hx-request" in headers
+        or headers.get(b"accept", b"").startswith((b"application/json", b"image/"))
+    )

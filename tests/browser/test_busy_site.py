@@ -1,0 +1,109 @@
+"""What a browser does while the site is too busy to reply."""
+
+import uuid
+from urllib.parse import parse_qs
+
+import pytest
+from playwright.sync_api import expect
+
+from academy.accounts.models import User
+from academy.classes import members
+from academy.classes.models import JoinMethod
+from academy.quiz_management import late_views
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.attempts.refusals import AttemptOver
+from academy.quizzes.models import Attempt, AttemptItem
+from academy.web import busy, page_queue, priorities
+from tests.browser.test_exam_day import let_pass
+from tests.browser.test_quizzes import alice as alice
+from tests.browser.test_quizzes import begin, saved
+from tests.browser.test_quizzes import scheduled as scheduled
+from tests.lab_page import log_in
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+@pytest.fixture
+def refuse_once(monkeypatch):
+    """The next request to a path finds no free slot."""
+    paths, serve = set(), page_queue.PageQueue.serve
+
+    async def serve_or_refuse(self, scope, body, gone, send):
+        if scope["path"] not in paths:
+            await serve(self, scope, body, gone, send)
+            return
+        assert priorities.classify(scope) == priorities.RETRIED
+        paths.remove(scope["path"])
+        gone.cancel()
+        await busy.refuse(scope, send)
+
+    monkeypatch.setattr(page_queue.PageQueue, "serve", serve_or_refuse)
+    monkeypatch.setattr(busy, "RETRY_S", (1, 1))
+    return paths
+
+
+def draft():
+    return AttemptItem.objects.get(slot=1).draft
+
+
+def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once):
+    refuse_once.add("/lessons/9.1/")
+    assert alice.goto(f"{live_site}/lessons/9.1/#one").status == 503
+    expect(alice.get_by_role("heading", name="Votes").first).to_be_visible(timeout=20_000)
+
+    refuse_once.add("/labs/raft/runs/")
+    made = alice.evaluate("""async () => {
+      const { sender } = await import("/static/player/api.js");
+      return sender()("/labs/raft/runs/", {});
+    }""")
+    assert uuid.UUID(made["run"]) and not refuse_once
+
+
+def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_site, eventually):
+    unanswered = []
+
+    def swallow_first_reply(route):
+        if unanswered:
+            route.continue_()
+        else:
+            unanswered.append(route)
+            route.fetch()
+
+    alice.clock.install()
+    begin(alice, live_site)
+    alice.route("**/draft/", swallow_first_reply)
+    with alice.expect_request("**/draft/"):
+        alice.get_by_label("Two", exact=True).check()
+    eventually("the first answer", lambda: alice.evaluate("true") and draft() == "a")
+    alice.get_by_label("Three", exact=True).check()
+    with alice.expect_response("**/draft/") as last:
+        alice.clock.fast_forward("01:00:00")
+    assert parse_qs(last.value.request.post_data)["follows"]
+    assert (last.value.status, draft()) == (200, "b")
+    unanswered[0].abort()
+
+
+def test_answers_are_saved_on_a_site_without_tls(alice, live_site):
+    alice.add_init_script("delete Crypto.prototype.randomUUID")  # as outside a secure context
+    begin(alice, live_site)
+    alice.get_by_label("Three", exact=True).check()
+    saved(alice)
+    assert draft() == "b"
+
+
+def test_an_instructor_accepts_late_answers(page, live_site, scheduled, monkeypatch):
+    monkeypatch.setattr(late_views, "STEP_S", 0)
+    school_class = scheduled.school_class
+    members.enrol(school_class, User.objects.create_user("bob"), JoinMethod.CODE)
+    students = User.objects.filter(username__in=["alice", "bob"])
+    attempts = [lifecycle.begin(user, scheduled.quiz, school_class) for user in students]
+    let_pass(scheduled, 3640)
+    for attempt in attempts:
+        with pytest.raises(AttemptOver):
+            lifecycle.save(attempt.pk, attempt.user, 1, lifecycle.Sent(answer="b", base_rev=0))
+    log_in(page, live_site, User.objects.get(username="ines"))
+    page.goto(f"{live_site}/classes/{school_class.pk}/quizzes/{scheduled.pk}/attempts/")
+    page.get_by_role("link", name="Slow periods and late answers").click()
+    page.get_by_role("button", name="Accept these answers").click()
+    expect(page.get_by_text("The late answers of 2 attempts count now")).to_be_visible()
+    assert Attempt.objects.filter(continues__in=attempts, items__draft="b").count() == 2

@@ -1,0 +1,126 @@
+"""A class saves and hands in just before a deadline, on a served site that cannot keep up.
+
+The overload is made with a lock: a few saves wait for a row that the test holds, so they occupy
+every slot, and everybody else's answers wait in the queue while the quiz closes.
+"""
+
+import http.client
+import uuid
+from contextlib import contextmanager
+from urllib.parse import urlencode, urlsplit
+
+import pytest
+from django.db import transaction
+from django.test import Client
+
+from academy.operations.bench.answers import audit
+from academy.quiz_management import slow_periods
+from academy.quizzes.attempts import deadlines, endings
+from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent, State
+from academy.quizzes.schedules import policy
+from academy.web import arrivals, page_queue
+from labs.live import redis_client
+from tests.races.rounds import STUCK_S
+
+pytestmark = pytest.mark.django_db(transaction=True)
+STUDENTS = 24
+SLOTS = page_queue.PAGES_MAX + page_queue.SPARE_FOR_ANSWERS
+TOKEN = "t" * 32
+
+
+class Student:
+    def __init__(self, address, attempt):
+        client = Client()
+        client.force_login(attempt.user)
+        self.cookie = f"sessionid={client.cookies['sessionid'].value}; csrftoken={TOKEN}"
+        self.host, self.attempt, self.event = urlsplit(address).netloc, attempt, str(uuid.uuid4())
+
+    def send(self, method, path, fields=None):
+        """Returns the connection without waiting for the reply."""
+        line = http.client.HTTPConnection(self.host, timeout=STUCK_S)
+        headers = {"Cookie": self.cookie, "X-CSRFToken": TOKEN}
+        headers["Content-Type"] = "application/x-www-form-urlencoded"
+        line.request(method, path, urlencode(fields or {}), headers)
+        return line
+
+    def save(self, choice="b", rev=0, event=None):
+        fields = {"q1-choice": choice, "q1-rev": rev, "event": event or self.event}
+        return self.send("POST", f"/attempts/{self.attempt.pk}/1/draft/", fields)
+
+    def hand_in(self):
+        fields = {"q1-choice": "b", "q1-rev": 0, "q2-rev": 0, "do": "submit", "sure": 1}
+        fields["submit_key"] = self.attempt.submit_key
+        return self.send("POST", f"/attempts/{self.attempt.pk}/submit/", fields)
+
+
+def status(line):
+    try:
+        return line.getresponse().status
+    finally:
+        line.close()
+
+
+@contextmanager
+def holding(attempt):
+    """Holds the attempt's row on another connection."""
+    other = transaction.get_connection().copy()
+    other.set_autocommit(False)
+    with other.cursor() as cursor:
+        cursor.execute("SELECT 1 FROM quizzes_attempt WHERE id = %s FOR UPDATE", [attempt.pk])
+    try:
+        yield
+    finally:
+        other.rollback()
+        other.close()
+
+
+def count_waiting(attempts):
+    return sum(redis_client.connection().zcard(f"waiting-answers:{one.pk}") for one in attempts)
+
+
+def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, eventually):
+    made = course(STUDENTS, grace_s=0)
+    attempts = made.begun(made.users)
+    blocker, idle, tardy, leaver, *others = (Student(served, one) for one in attempts)
+    savers, finishers = others[::2], others[1::2]
+
+    with holding(blocker.attempt):
+        saves = [blocker.save() for _ in range(SLOTS)]
+        eventually("the first saves", lambda: count_waiting(attempts) == SLOTS)
+        saves += [one.save() for one in others]
+        hand_ins = [one.hand_in() for one in finishers]
+        left = leaver.save()
+        sent = len(saves) + len(hand_ins) + 1
+        eventually("all answers", lambda: count_waiting(attempts) == sent)
+        left.close()
+
+        closes_at = policy.now()
+        QuizSchedule.objects.update(closes_at=closes_at)
+        Attempt.objects.exclude(pk=blocker.attempt.pk).update(deadline_at=closes_at)
+        too_late = tardy.save()
+        eventually("the late answer", lambda: count_waiting(attempts) == sent + 1)
+        assert deadlines.end_due(STUCK_S) == 1
+        assert not endings.finalize(savers[0].attempt.pk)
+        assert Attempt.objects.exclude(state=State.IN_PROGRESS).get() == idle.attempt
+        assert status(idle.send("GET", "/lessons/9.1/")) == 503  # after three seconds
+
+    assert {status(line) for line in saves} == {200}
+    assert {status(line) for line in hand_ins} == {302}
+    assert status(too_late) == 410
+    eventually("an empty queue", lambda: not arrivals.find_waiting([one.pk for one in attempts]))
+    deadlines.end_due(STUCK_S)
+    assert endings.finalize(blocker.attempt.pk)
+
+    in_time = [blocker, leaver, *others]
+    finals = ResponseEvent.objects.filter(kind="final", answer="b")
+    assert {one.item.attempt for one in finals} == {one.attempt for one in in_time}
+    by_hand = Attempt.objects.filter(finalize_reason="student", submitted_at__lte=closes_at)
+    assert set(by_hand) == {one.attempt for one in finishers}
+    [period] = slow_periods.find(made.schedule)
+    assert period.start < closes_at < period.end and len(period.attempts) >= len(in_time)
+
+    # A repeated save that has counted is confirmed, and a repeated late answer is logged once.
+    assert status(savers[0].save()) == 200
+    assert status(tardy.hand_in()) == 302
+    found = audit([one.event for one in in_time], {str(one.pk) for one in attempts})
+    assert (found["lost"], found["doubled"]) == (0, 0)

@@ -1,0 +1,241 @@
+"""Pages take turns, so that a class that hands in together takes neither the database nor the
+interpreter from the others. Answers go first.
+"""
+
+import asyncio
+import uuid
+
+import pytest
+from django.urls import resolve
+
+from academy.web import arrivals, page_queue, priorities
+from academy.web.priorities import ANSWER, EXAM, ORDINARY, RETRIED
+
+ATTEMPT = uuid.UUID(int=7)
+
+
+class Site:
+    """An application that answers when it is told to; `begun` names the requests that it was given,
+    in order.
+    """
+
+    def __init__(self, pages_max=2):
+        self.begun, self.ready, self.tasks = [], {}, []
+        self.turns = page_queue.PageQueue(self.answer, pages_max)
+
+    async def answer(self, scope, receive, send):
+        self.begun.append(scope["path"])
+        self.body = (await receive())["body"]
+        await self.ready.setdefault(scope["path"], asyncio.Event()).wait()
+        await send({"type": "http.response.start", "status": 200, "headers": []})
+        await self.ready.setdefault(f"{scope['path']} is read", asyncio.Event()).wait()
+        await send({"type": "http.response.body", "body": b""})
+
+    def ask(self, path, method="GET", body=(b"",), headers=()):
+        visitor = Visitor(body)
+        scope = {"type": "http", "path": path, "method": method, "headers": headers}
+        visitor.task = asyncio.ensure_future(self.turns(scope, visitor.receive, visitor.send))
+        self.tasks.append(visitor.task)
+        return visitor
+
+    async def wait_until_begun(self, path):
+        await until(lambda: path in self.begun)
+
+    async def wait_until_queued(self, count):
+        await until(lambda: len(self.turns.slots.waiting) == count)
+
+    async def close(self):
+        for path in self.begun:
+            self.finish(path)
+            self.finish(f"{path} is read")
+        await asyncio.gather(*self.tasks)
+
+    def finish(self, path):
+        self.ready.setdefault(path, asyncio.Event()).set()
+
+
+class Visitor:
+    def __init__(self, body):
+        self.sent, self.messages = asyncio.Queue(), []
+        for part in body:
+            self.sent.put_nowait(
+                {"type": "http.request", "body": part, "more_body": part != body[-1]}
+            )
+
+    async def receive(self):
+        return await self.sent.get()
+
+    async def send(self, message):
+        self.messages.append(message)
+
+    def leave(self):
+        self.sent.put_nowait({"type": "http.disconnect"})
+
+
+async def until(condition):
+    async with asyncio.timeout(20):
+        while not condition():
+            await asyncio.sleep(0)
+
+
+async def settle():
+    for _ in range(20):
+        await asyncio.sleep(0)
+
+
+async def test_so_many_pages_are_made_at_once_and_the_others_come_in_their_order():
+    site = Site()
+    for path in ("a", "b", "c", "d"):
+        site.ask(path)
+    await settle()
+    assert site.begun == ["a", "b"]
+    site.finish("b")  # it begins to answer; nobody has read it yet
+    await settle()
+    assert site.begun == ["a", "b", "c"]
+    site.finish("a")
+    await settle()
+    assert site.begun == ["a", "b", "c", "d"]
+
+
+async def test_who_sends_slowly_holds_up_nobody():
+    site = Site(pages_max=1)
+    slow = site.ask("slow", "POST", body=())
+    slow.sent.put_nowait({"type": "http.request", "body": b"half", "more_body": True})
+    site.ask("quick")
+    await settle()
+    assert site.begun == ["quick"]
+    site.finish("quick")
+    slow.sent.put_nowait({"type": "http.request", "body": b"whole", "more_body": False})
+    await settle()
+    assert site.begun == ["quick", "slow"]
+
+
+@pytest.mark.parametrize(("method", "served"), [("GET", False), ("POST", True)])
+async def test_who_left_while_waiting_is_served_only_where_they_sent_something(method, served):
+    site = Site(pages_max=1)
+    site.ask("first")
+    await settle()
+    site.ask("gone", method).leave()
+    site.ask("next")
+    await settle()
+    site.finish("first")
+    site.finish("gone")
+    await settle()
+    assert site.begun == (["first", "gone", "next"] if served else ["first", "next"])
+
+
+@pytest.mark.parametrize(
+    ("method", "accept", "kind", "refreshes"),
+    [
+        ("GET", b"text/html", b"text/html; charset=utf-8", True),
+        ("POST", b"text/html", b"text/html; charset=utf-8", False),
+        ("POST", b"application/json", b"application/json", False),
+    ],
+)
+async def test_who_waits_too_long_is_told_to_come_back(
+    monkeypatch, method, accept, kind, refreshes
+):
+    site = Site(pages_max=1)
+    site.ask("first")
+    await settle()
+    with monkeypatch.context() as patch:
+        patch.setattr(priorities, "classify", lambda scope: priorities.Priority(2, 0.01))
+        late = site.ask("late", method, headers=[(b"accept", accept)])
+        await late.task
+    start, body = late.messages
+    headers = dict(start["headers"])
+    assert (start["status"], headers[b"content-type"]) == (503, kind)
+    assert 4 <= int(headers[b"retry-after"]) <= 10
+    assert (b"refresh" in headers) == (b"tries again by itself" in body["body"]) == refreshes
+    site.finish("first")
+    await settle()
+    site.ask("after")
+    await settle()
+    assert site.begun == ["first", "after"]
+
+
+async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_before_lessons():
+    site, exam = Site(pages_max=1), f"/attempts/{ATTEMPT}/"
+    first, second = (f"{exam}{slot}/draft/" for slot in (1, 2))
+    for path in ("/lessons/8.1/", "/lessons/8.2/", exam):
+        site.ask(path)
+    site.ask(first, "POST")
+    await site.wait_until_begun(first)
+    site.ask(second, "POST")
+    await site.wait_until_queued(3)
+    for path in ("/lessons/8.1/", first, second, exam):
+        site.finish(path)
+    await site.wait_until_begun("/lessons/8.2/")
+    assert site.begun == ["/lessons/8.1/", first, second, exam, "/lessons/8.2/"]
+    await site.close()
+
+
+async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
+    one, other = Site(), Site()
+    upload, submit = f"/attempts/{ATTEMPT}/1/upload/", f"/attempts/{ATTEMPT}/submit/"
+    one.ask(upload, "POST")
+    await one.wait_until_begun(upload)
+    other.ask(submit, "POST")
+    other.ask(f"/attempts/{ATTEMPT}/2/draft/", "POST")
+    await other.wait_until_begun(f"/attempts/{ATTEMPT}/2/draft/")
+    assert submit not in other.begun
+    await one.close()
+    await other.wait_until_begun(submit)
+    assert arrivals.find_waiting([ATTEMPT]) == {ATTEMPT}
+    await other.close()
+    assert arrivals.find_waiting([ATTEMPT]) == set()
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "headers", "expected"),
+    [
+        ("POST", "{attempt}submit/", {}, ANSWER),
+        ("POST", "{attempt}12/draft/", {}, ANSWER),
+        ("POST", "{attempt}1/upload/", {}, ANSWER),
+        ("POST", "{attempt}1/code/save/", {}, ANSWER),
+        ("POST", "{attempt}1/design/save/", {}, ANSWER),
+        ("POST", "{attempt}1/lab/choose/", {}, ANSWER),
+        ("GET", "{attempt}1/upload/", {}, EXAM),
+        ("GET", "{attempt}", {}, EXAM),
+        ("POST", "{attempt}1/lab/runs/", {}, EXAM),
+        ("POST", "/quizzes/check-8-5/begin/", {}, EXAM),
+        ("POST", "/accounts/login/", {}, EXAM),
+        ("GET", "/", {}, EXAM),
+        ("GET", "/classes/1/quizzes/2/attempts/", {}, EXAM),
+        ("GET", "{attempt}status/", {b"hx-request": b"true"}, ORDINARY),
+        ("GET", "/labs/raft/source/", {b"sec-fetch-mode": b"cors"}, ORDINARY),
+        ("GET", "/labs/raft/beginning/", {b"accept": b"application/json"}, ORDINARY),
+        ("POST", "/progress/read/", {}, ORDINARY),
+        ("GET", "{attempt}clock/", {b"accept": b"application/json"}, RETRIED),
+        ("GET", "/lessons/8.3/", {b"sec-fetch-mode": b"navigate"}, RETRIED),
+        ("GET", "/classes/1/gradebook/", {}, RETRIED),
+        ("POST", "/labs/raft/runs/", {}, RETRIED),
+    ],
+)
+def test_the_priority_of_a_request(method, path, headers, expected):
+    path = path.format(attempt=f"/attempts/{ATTEMPT}/")
+    resolve(path)  # the site has such an address
+    scope = {"method": method, "path": path, "headers": headers.items()}
+    assert priorities.classify(scope) == expected
+
+
+async def test_a_page_that_fails_gives_its_turn_back():
+    async def fails(scope, receive, send):
+        raise ValueError
+
+    turns = page_queue.PageQueue(fails, 1)
+    scope = {"type": "http", "path": "x", "method": "GET", "headers": []}
+    for _ in range(2):
+        visitor = Visitor((b"",))
+        with pytest.raises(ValueError):
+            await asyncio.wait_for(
+                turns(scope, visitor.receive, visitor.send),
+                5,
+            )
+
+
+async def test_whether_the_site_lives_is_answered_at_once():
+    site = Site(pages_max=0)
+    site.ask("/readyz")
+    await settle()
+    assert site.begun == ["/readyz"]
