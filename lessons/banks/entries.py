@@ -2,12 +2,18 @@
 
 import base64
 import re
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from decimal import DecimalException
+from functools import cached_property
 from html import escape
 from pathlib import PurePosixPath
+from unicodedata import normalize
 from urllib.parse import unquote
+
+from markdown_it import MarkdownIt
 
 from lessons.media.refusal import Refused
 from lessons.pasting.html import to_markdown, visible
@@ -18,11 +24,20 @@ QUESTIONS_MAX = 2_000
 ALL_TEXTS_MAX = 4_000_000  # characters; the time to convert them is what this limits
 TEXT_MIN = 100  # what a shorter text counts as
 NAME_MAX = 200
+REMARKS_MAX = 200
 DATA_URL = re.compile(r"data:[\w/+.-]+;base64,([A-Za-z0-9+/=\s]+)")
 EMBEDDED = re.compile(r"<(audio|video|iframe|object|embed|svg|script)\b", re.IGNORECASE)
 FENCED = re.compile(r"^(`{3,}).*\n((?:.*\n)*?)\1$", re.MULTILINE)
 BLOCKS = re.compile(r"^(```|\||- |\d+\. |#)", re.MULTILINE)
-NOTHING_TO_CONVERT = re.compile(r"[^\W_]+(?:[,?!]? [^\W_]+)*[.?!]?")
+NOTHING_TO_CONVERT = re.compile(r"(?!\d+\.$)[^\W_]+(?:[,?!]? [^\W_]+)*[.?!]?")
+DISPLAYED = re.compile(r"^\$(\$[^$\n]+\$)\$$", re.MULTILINE)
+OWN_LINK = re.compile(r"<a\b[^<>]*href=[\"'](?!https?:|mailto:|#|[\"'])", re.IGNORECASE)
+# Moodle's Markdown may contain HTML and LaTeX, and a lesson's may not.
+BEYOND_MARKDOWN = re.compile(r"</\w+>|<(?:br|img)\b|\\\(|\\\\\[|\$\$")
+LATEX = re.compile(
+    r"\\?(\\\((?:(?!\\\().)+?)\\?(\\\))|\\(\\\[(?:(?!\\\[).)+?)\\(\\\])|(\$\$[^$]+\$\$)"
+)
+WITH_HTML = MarkdownIt("commonmark").enable("table")
 PICTURE = re.compile(r"!\[([^\[\]]*)\]\(([^()\s]+)[^()]*\)")
 
 
@@ -30,7 +45,7 @@ class NotUnderstood(ValueError):
     """Why one question cannot be imported. The others still can."""
 
 
-@dataclass(slots=True, kw_only=True)
+@dataclass(kw_only=True)
 class Bank:
     """`keep` stores a picture under a name like the given one, and returns the name it got."""
 
@@ -40,6 +55,19 @@ class Bank:
     remarks: list[str] = field(default_factory=list)  # about the file as a whole
     format: str = ""
     characters: int = 0  # of the texts that were converted
+    categories: dict[str, str] = field(default_factory=dict)  # the path of each, by its name
+
+    def remark(self, text: str) -> None:
+        if len(self.remarks) < REMARKS_MAX and text not in self.remarks:
+            self.remarks.append(text)
+
+    @cached_property
+    def paths_by_name(self) -> dict[str, list[str]]:
+        """Shortest first, so that a path is not mistaken for the end of a longer one."""
+        paths = defaultdict(list)
+        for path in sorted(self.files, key=len):
+            paths[PurePosixPath(path).name].append(path)
+        return paths
 
     @contextmanager
     def entry(self, *, line: int, category: str, kind: str = "") -> Iterator["Entry"]:
@@ -54,6 +82,8 @@ class Bank:
             yield made
         except NotUnderstood as error:
             made.refuse(str(error))
+        except DecimalException:
+            made.refuse("one of its numbers is too large.")
 
 
 @dataclass(slots=True, kw_only=True)
@@ -74,6 +104,11 @@ class Entry:
         if change not in self.problems:
             self.problems.append(change)
 
+    def mark_missing(self, what: str) -> str:
+        """The words that stand in the place of something that is left out."""
+        self.note(f"Something was left out, and “(Missing {what})” marks its place.")
+        return f"(Missing {what})"
+
     def refuse(self, why: str) -> None:
         self.is_refused, self.problems = True, [f"Not imported: {why}"]
 
@@ -87,7 +122,7 @@ class Entry:
             raise Refused(f"The file has more than {ALL_TEXTS_MAX:,} characters of text. Split it.")
 
     def from_plain(self, text: str) -> str:
-        return self.from_html(re.sub(r"\r\n?|\n", "<br>", escape(text.strip(), quote=False)))
+        return self.from_html(plain_to_html(text))
 
     def from_html(self, html: str) -> str:
         if not html.strip() or (len(html) < 200 and NOTHING_TO_CONVERT.fullmatch(html.strip())):
@@ -95,7 +130,9 @@ class Entry:
         self.admit(html)
         if embedded := EMBEDDED.search(html):
             self.note(f"Its embedded {embedded[1].lower()} element was left out.")
-        if re.search(r"<a\b[^<>]*href=[\"'](\$|@@|%24|/)", html):
+        if re.search(r"class=[\"']multilang|\{mlang ", html):
+            self.note("Its text is in several languages, and students now see all of them.")
+        if OWN_LINK.search(html):
             self.note("A link to a file or a page of the other system became plain text.")
         try:
             converted = to_markdown(f"<div>{html}</div>", self.picture)
@@ -114,6 +151,8 @@ class Entry:
                 return "(Missing picture)"
 
         self.admit(text)
+        if BEYOND_MARKDOWN.search(re.sub(r"(`++)[^`]*+\1", "", text)):
+            return self.from_html(WITH_HTML.render(LATEX.sub(protect, text)))
         return PICTURE.sub(stored, visible(text).strip())
 
     def picture(self, source: str) -> str:
@@ -122,10 +161,14 @@ class Entry:
             return self.bank.keep(decoded(embedded[1]), "picture")
         if re.match("(https?:)?//", source):
             raise Refused(f"It is on another site: {source[:120]}")
-        path = re.sub(r"^[@$][^/]*/", "", unquote(source.partition("?")[0])).lstrip("/")
+        path = re.sub(
+            r"^[@$][^/]*/", "", normalize("NFC", unquote(source.partition("?")[0]))
+        ).lstrip("/")
         name = PurePosixPath(path).name
-        paths = (one for one in self.bank.files if path and f"/{one}".endswith(f"/{path}"))
-        data = self.files.get(name) or self.bank.files.get(next(paths, ""))
+        same_name = self.bank.paths_by_name.get(name, ())
+        paths = (one for one in same_name if f"/{one}".endswith(f"/{path}"))
+        own = self.files.get(path) or self.files.get(name)
+        data = own or self.bank.files.get(next(paths, ""))
         if not data:
             raise Refused(f"The bank does not contain {name[:120] or 'it'}.")
         return self.bank.keep(data, name)
@@ -135,7 +178,18 @@ class Entry:
         if "\n" in markdown and BLOCKS.search(markdown):
             self.note("A list, table or code block in an answer or its feedback became one line.")
         inline = FENCED.sub(lambda found: f"`` {one_line(found[2])} ``", markdown)
+        if "\n" in inline:
+            inline = DISPLAYED.sub(r"\1", inline)
         return one_line(inline.replace("\\\n", "\n"))
+
+
+def plain_to_html(text: str) -> str:
+    return re.sub(r"\r\n?|\n", "<br>", escape(text.strip(), quote=False))
+
+
+def protect(formula: re.Match[str]) -> str:
+    """Writes its signs as entities, in which Markdown finds no markup."""
+    return re.sub(r"[^\w ]|_", lambda sign: f"&#{ord(sign[0])};", "".join(formula.groups("")))
 
 
 def decoded(text: str) -> bytes:

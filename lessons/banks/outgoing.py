@@ -7,7 +7,7 @@ from html import escape
 from typing import Any
 
 from lessons.content import markdown, media
-from lessons.questions import numbers, rendering
+from lessons.questions import numbers, rendering, typed_text
 from lessons.questions.model import Question
 from lessons.questions.written import Written
 
@@ -91,7 +91,10 @@ class Outgoing:
         unit = self.question.spec.get("unit") if with_unit else ""
         if unit:
             self.note("Its unit is now part of the prompt.")
-        return self.html(self.written.prompt + (f"\n\nAnswer in {unit}." if unit else ""))
+        return self.html(
+            self.written.prompt
+            + (f"\n\nAnswer in {typed_text.escape_words(unit)}." if unit else "")
+        )
 
     @property
     def why(self) -> str:
@@ -111,6 +114,15 @@ class Outgoing:
             )
             for item in items
         ]
+
+    @property
+    def pinned(self) -> list[str]:
+        """The ids of the choices that keep their place."""
+        return list(self.question.spec.get("pinned", ()))
+
+    @property
+    def keeps_order(self) -> bool:
+        return 0 < len(self.pinned) == len(self.question.items)
 
     def values(self) -> list[Answer]:
         key = self.question.key

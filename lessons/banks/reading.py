@@ -15,7 +15,7 @@ from lessons import question_bank
 from lessons.banks import outgoing, xml_tree
 from lessons.banks.entries import NAME_MAX, TEXT_MAX, Bank, Entry
 from lessons.banks.readers import gift, moodle_xml, qti
-from lessons.content import charsets
+from lessons.content import charsets, text_limits
 from lessons.media.refusal import Refused
 from lessons.pasting import archives
 from lessons.questions import rendering, written
@@ -40,7 +40,7 @@ def read(data: bytes, keep: Callable[[bytes, str], str]) -> Bank:
         bank.files = {normalize("NFC", path): one for path, one in archives.members(data).items()}
         read_archive(bank)
     elif XML_START.match(text := decode(data, bank)):
-        read_xml(xml_tree.parse(text), bank)
+        read_xml(xml_tree.parse(text), bank, {})
     else:
         read_gift(text, bank)
     if not bank.entries:
@@ -70,7 +70,8 @@ def decode(data: bytes, bank: Bank) -> str:
         text, remark = charsets.decode(data, prose=True)
     except charsets.Undecodable as error:
         raise Refused(f"Line {error.line}: {error} {FORMATS}") from error
-    bank.remarks += [remark] if remark else []
+    if remark:
+        bank.remark(remark)
     return normalize("NFC", text.replace("\ufeff", ""))
 
 
@@ -80,13 +81,13 @@ def read_gift(text: str, bank: Bank) -> None:
         gift.read(text, bank)
 
 
-def read_xml(root: Element, bank: Bank) -> None:
-    if root.tag == "quiz":
+def read_xml(root: Element, bank: Bank, settings: dict[str, Element]) -> None:
+    if root.tag == "quiz" and root.find(".//question") is not None:
         bank.format = "Moodle XML"
         moodle_xml.read(root, bank)
     elif root.tag == "questestinterop":
         bank.format = "QTI"
-        qti.read(root, bank)
+        qti.read(root, bank, settings)
     elif is_qti_2(root):
         raise Refused(QTI_2)
 
@@ -115,17 +116,22 @@ def read_archive(bank: Bank) -> None:
             key = path  # two quizzes that merely have the same name
         if key not in documents or rank > documents[key][0]:
             documents[key] = rank, root
-    for _, root in documents.values():
-        read_xml(root, bank)
-    if not bank.entries:
-        for path in (one for one in paths if one.lower().endswith((".txt", ".gift"))):
+    roots = [root for _, root in documents.values()]
+    settings = {one.get("identifier", ""): one for one in roots if one.tag == "quiz"}
+    for root in roots:
+        read_xml(root, bank, settings)
+    has_xml = bool(bank.entries)  # then a text file is more likely an attachment than a bank
+    for path in paths:
+        if path.lower().endswith((".gift", ".gift.txt") if has_xml else (".gift", ".txt")):
             read_gift(decode(bank.files[path], bank), bank)
 
 
 def verify(entry: Entry) -> None:
     """Reads the question as a lesson would, so that what is imported can be published."""
     entry.name = " ".join(entry.name.split())[:NAME_MAX]
-    entry.words = rendering.words(outgoing.MARKDOWN.render(entry.written.prompt[:TEXT_MAX]))
+    paragraphs = entry.written.prompt[:TEXT_MAX].split("\n\n")
+    prompt = "\n\n".join(one[: text_limits.PARAGRAPH_MAX] for one in paragraphs)
+    entry.words = rendering.words(outgoing.MARKDOWN.render(prompt))
     if entry.is_refused:
         return
     alone = replace(entry.written, uid="q", options=entry.written.options | {"pool": ""})

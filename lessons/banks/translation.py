@@ -1,11 +1,11 @@
 """Makes our questions of those that the formats have in common, and notes each difference."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Sequence, Sized
 from dataclasses import dataclass
 from decimal import Decimal
 
-from lessons.banks.entries import Entry, NotUnderstood
+from lessons.banks.entries import BLOCKS, Entry, NotUnderstood
 from lessons.pasting.html import visible
 from lessons.questions import body_lines, choices, numbers, registry
 from lessons.questions.forms import Row
@@ -13,7 +13,14 @@ from lessons.questions.forms import Row
 ALL, NOTHING = Decimal(1), Decimal(0)
 ROUNDING = Decimal("0.011")  # of shares, so that 33 % three times is all
 GAP = r"\_\_\_\_\_"
-BY_POSITION = re.compile(r"(?i:both )?\(?[A-Fa-f]\)? (and|&|or) \(?[A-Fa-f]\)?\.?")
+LETTER = r"\(?[A-Fa-f]\)?"
+BY_POSITION = re.compile(
+    rf"(?i:both |only |either |neither )?(?i:answers |options |choices )?{LETTER}(?:, {LETTER})*,? "
+    rf"(?:and|&|n?or) {LETTER}(?: only| above| are (?:correct|right|true))?\.?"
+)
+CASE_IGNORED = "Upper and lower case no longer matter."
+ONLY_EXACT = "Only the listed answers are now accepted, and not longer or similar ones."
+LISTED_BELOW = "Its choices are now listed below the sentence."
 
 
 @dataclass(slots=True, kw_only=True)
@@ -24,6 +31,7 @@ class Answer:
     share: Decimal = NOTHING  # of the points
     feedback: str = ""
     span: tuple[Decimal, Decimal] | None = None  # of a number: its ends
+    is_pinned: bool = False  # of a choice: it keeps its place
 
     @property
     def is_right(self) -> bool:
@@ -62,19 +70,33 @@ def explain(entry: Entry, general_feedback: str) -> None:
 
 def add_verdicts(entry: Entry, answers: Sequence[Answer], right: str, wrong: str) -> None:
     """Adds the feedback for any right and any wrong answer to that of each answer."""
+    require_few(answers)
     for is_right, said in ((True, right), (False, wrong)):
         theirs = [one for one in answers if one.is_right == is_right]
         for one in theirs:
-            one.feedback = f"{one.feedback} {said}".strip()
+            one.feedback = f"{one.feedback}\n\n{said}".strip()
         if said and not theirs:
             entry.note(
                 f"Its feedback for any {'right' if is_right else 'wrong'} answer was left out."
             )
 
 
+def require_few(answers: Sized) -> None:
+    """Readers also call this early, before work that grows with the number of answers."""
+    if len(answers) > body_lines.ITEMS_MAX:
+        raise NotUnderstood(
+            f"it has {len(answers)} answers, and the limit is {body_lines.ITEMS_MAX}."
+        )
+
+
 def become(entry: Entry, kind: str, rows: Sequence[Row] = (), **options: str) -> None:
-    if len(rows) > body_lines.ITEMS_MAX:
-        raise NotUnderstood(f"it has {len(rows)} answers, and the limit is {body_lines.ITEMS_MAX}.")
+    require_few(rows)
+    if any(
+        "\n" in row.get(name, "") and not BLOCKS.search(row[name])
+        for row in rows
+        for name in ("text", "answer")
+    ):
+        entry.note("An answer of several lines became one line.")
     entry.written.options |= {"type": kind, **options}
     entry.written.rows = [{name: entry.flat(text) for name, text in row.items()} for row in rows]
 
@@ -87,15 +109,35 @@ def choice_rows(entry: Entry, answers: Sequence[Answer], right: Sequence[bool]) 
     keys = {one.text for one, is_right in zip(answers, right, strict=True) if is_right}
     if any(one.text in keys for one, is_right in zip(answers, right, strict=True) if not is_right):
         entry.note("A right choice and a wrong choice have the same text.")
-    if any(
-        choices.CATCH_ALL.search(one.text) or BY_POSITION.fullmatch(one.text) for one in answers
-    ):
-        entry.note("A choice refers to other choices, but their order is shuffled here.")
+    kept = [(one, is_right) for one, is_right in zip(answers, right, strict=True) if one.text]
+    pinned = pin(entry, [one for one, _ in kept])
+    if all(pinned):
+        entry.written.options["shuffle"], pinned = "false", [False] * len(kept)
     return [
-        {"mark": "x" if is_right else "", "text": one.text, "feedback": one.feedback}
-        for one, is_right in zip(answers, right, strict=True)
-        if one.text
+        {"mark": "x" * is_right, "text": one.text, "feedback": one.feedback}
+        | ({"pinned": "x"} if is_pinned else {})
+        for (one, is_right), is_pinned in zip(kept, pinned, strict=True)
     ]
+
+
+def pin(entry: Entry, answers: Sequence[Answer]) -> list[bool]:
+    """Which choices keep their place: those that the file pins, and those that need it."""
+    given = [one.is_pinned for one in answers]
+    about_others = [bool(choices.CATCH_ALL.search(one.text)) for one in answers]
+    by_letter = any(BY_POSITION.fullmatch(one.text) for one in answers)
+    if by_letter and not any(re.match(rf"{LETTER}(?:$|\\?[.)] )", one.text) for one in answers):
+        entry.note("A choice seems to name others by their letters, but choices have none here.")
+    if all(given):
+        return given
+    if by_letter or about_others != sorted(about_others):  # such a choice is not at the end
+        entry.note("A choice refers to other choices, so they now keep their order.")
+        return [True] * len(answers)
+    pinned = [
+        is_pinned or needs_it for is_pinned, needs_it in zip(given, about_others, strict=True)
+    ]
+    if pinned != given:
+        entry.note("A choice refers to the choices above it, so it is now pinned to its place.")
+    return pinned
 
 
 def single(entry: Entry, answers: Sequence[Answer]) -> None:
@@ -109,7 +151,7 @@ def single(entry: Entry, answers: Sequence[Answer]) -> None:
     become(entry, "multiple" if sum(right) > 1 else "single", choice_rows(entry, answers, right))
 
 
-def multiple(entry: Entry, given: Sequence[Answer]) -> None:
+def multiple(entry: Entry, given: Sequence[Answer], *, all_or_nothing: bool = False) -> None:
     """Each choice keeps its weight, unless the weights are those of our usual rule."""
     rows = choice_rows(entry, given, [one.share > 0 for one in given])
     shares = [one.share for one in given if one.text]
@@ -117,6 +159,9 @@ def multiple(entry: Entry, given: Sequence[Answer]) -> None:
     total = sum(right, NOTHING)
     if not 0 < len(right) < len(shares):
         raise NotUnderstood("it needs at least one right choice and one wrong choice.")
+    if all_or_nothing:
+        become(entry, "multiple", rows, rule="all_or_nothing")
+        return
     if abs(total - ALL) > ROUNDING:
         entry.note(f"The right choices added up to {total:.0%} and were scaled to 100%.")
     weights = [
@@ -135,13 +180,15 @@ def multiple(entry: Entry, given: Sequence[Answer]) -> None:
 def true_or_false(entry: Entry, true: Answer, false: Answer) -> None:
     if true.is_right == false.is_right:
         raise NotUnderstood("it does not say whether the statement is true.")
+    if (false if true.is_right else true).share:
+        entry.note("The wrong answer now neither gives nor costs points.")
     feedback = {"if-true": entry.flat(true.feedback), "if-false": entry.flat(false.feedback)}
     become(entry, "truefalse", [], answer="true" if true.is_right else "false", **feedback)
 
 
 def value_row(entry: Entry, answer: Answer, text: str) -> Row:
     percent = 100 if answer.is_right else round(max(answer.share, NOTHING) * 100)
-    if abs(answer.share * 100 - percent) > Decimal("0.1"):
+    if abs(min(answer.share, ALL) * 100 - percent) > Decimal("0.1"):
         entry.note(f"An answer that gave {answer.share:.1%} of the points now gives {percent}%.")
     mark = {100: "x", 0: ""}.get(percent, f"{percent}%")
     return {"mark": mark, "text": text, "feedback": answer.feedback}
@@ -155,6 +202,7 @@ def without_catch_all(entry: Entry, answers: Sequence[Answer]) -> list[Answer]:
 
 
 def short(entry: Entry, answers: Sequence[Answer], *, wildcards: bool = False) -> None:
+    require_few(answers)
     rows: dict[str, Row] = {}
     for one in without_catch_all(entry, answers) if wildcards else answers:
         text = one.text
@@ -193,6 +241,10 @@ def matching(entry: Entry, pairs: Sequence[tuple[Answer, str]]) -> None:
     """A pair whose item has no text is a distractor."""
     if any(item.text and not match for item, match in pairs):
         raise NotUnderstood("an item has no match.")
+    if len({item.text for item, _ in pairs if item.text}) < sum(
+        bool(item.text) for item, _ in pairs
+    ):
+        entry.note("An item appears more than once, each time with a match of its own.")
     rows = [
         {"text": item.text, "answer": match, "feedback": item.feedback}
         for item, match in pairs
@@ -205,3 +257,27 @@ def ordering(entry: Entry, steps: Sequence[Answer], *, scored_alike: bool = Fals
     if not scored_alike:
         entry.note("A partly right order now earns points for the steps that are in sequence.")
     become(entry, "ordering", [{"text": one.text, "feedback": one.feedback} for one in steps])
+
+
+def essay(entry: Entry, *, words_min: str, words_max: str, guidance: str) -> None:
+    if words_min.strip("0"):
+        entry.note("Its minimum number of words was left out.")
+    become(entry, "essay", rubric(entry, guidance), words=words_max.lstrip("0"))
+
+
+def file_upload(entry: Entry, accepted: Sequence[str], files: str, guidance: str = "") -> None:
+    """`accepted` are extensions with their dot, or names for groups of them."""
+    if not all(re.fullmatch(r"\.\w+", one) for one in accepted):
+        entry.note("It now accepts files of any type.")
+        accepted = []
+    if files not in ("", "1"):
+        entry.note("Students can now hand in one file.")
+    extensions = ", ".join(one[1:] for one in accepted)
+    become(entry, "fileupload", rubric(entry, guidance), accept=extensions)
+
+
+def rubric(entry: Entry, guidance: str) -> list[Row]:
+    if not guidance:
+        return []
+    entry.note("The information for graders is now its rubric, which students see with the key.")
+    return [{"points": entry.written.options["points"], "text": "The answer", "feedback": guidance}]

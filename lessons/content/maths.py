@@ -2,9 +2,13 @@
 without any script.
 """
 
+import re
 from functools import lru_cache
+from html import escape
 from typing import Any
+from xml.etree.ElementTree import Element, ParseError
 
+from defusedxml.ElementTree import fromstring
 from latex2mathml.converter import convert
 from markdown_it.common.utils import escapeHtml
 from markdown_it.rules_inline import StateInline
@@ -48,6 +52,15 @@ ATTRIBUTES = {
     "displaystyle",
     "width",  # of a space
 }
+ON_ONE_LINE = {
+    "mfrac": "{}/{}",
+    "msup": "{}^{}",
+    "msub": "{}_{}",
+    "msubsup": "{}_{}^{}",
+    "mroot": "{}^(1/{})",
+    "msqrt": "√{}",
+}
+RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 EXAMPLE = r"$\lfloor n/2 \rfloor + 1$"
 DOLLARS = math_inline_dollar(allow_space=False, allow_digits=False)
 
@@ -92,3 +105,24 @@ def render_block(self: Any, tokens: Any, at: int, options: Any, env: Any) -> str
 
 def unreadable(source: str) -> bool:
     return mathml(source.strip(), "inline") is None
+
+
+def flatten(html: str) -> str:
+    """Writes each formula as text, for lists that drop markup and would show 2³ as 23."""
+
+    def as_text(found: re.Match[str]) -> str:
+        try:
+            return escape(text_of(fromstring(found[0].replace("&nbsp;", " "))))
+        except ParseError:
+            return found[0]
+
+    return re.sub(r"<math\b.*?</math>", as_text, html, flags=re.DOTALL)
+
+
+def text_of(element: Element) -> str:
+    parts = [text_of(one) for one in element]
+    form = ON_ONE_LINE.get(element.tag.rpartition("}")[2], "")
+    if not form or form.count("{}") != len(parts):
+        return (element.text or "") + "".join(parts)
+    grouped = (one if re.fullmatch(r"[\w.]+|.|\([^()]*\)", one) else f"({one})" for one in parts)
+    return re.sub(r"\^([0-9]+)$", lambda power: power[1].translate(RAISED), form.format(*grouped))

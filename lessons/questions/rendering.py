@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, Any
 from django.utils.html import escape, format_html, strip_tags
 from django.utils.safestring import mark_safe
 
+from lessons.content import maths
+
 if TYPE_CHECKING:
     from lessons.questions.model import Item, Question, QuestionType
 
@@ -36,7 +38,7 @@ def inline(html: str) -> str:
 
 def words(html: str) -> str:
     """Without markup, for places that can hold none, such as an option of a select."""
-    return " ".join(unescape(strip_tags(html)).split())
+    return " ".join(unescape(strip_tags(maths.flatten(html))).split())
 
 
 def html_of(question: Question, parts: Iterable[Mapping[str, str]]) -> dict[str, str]:

@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 from lessons.content import markdown
 from lessons.pasting import plain
 from lessons.pasting.html import to_markdown
+from lessons.questions import rendering
 
 CUBE = "<msup><mn>2</mn><mn>3</mn></msup>"
 SUM = "<mrow><mo>(</mo><mi>a</mi><mo>+</mo><mi>b</mi><mo>)</mo></mrow>"
@@ -100,6 +101,11 @@ def test_a_formula_that_cannot_be_read_leaves_a_mark_and_a_remark(html, mark):
     converted = to_markdown(f"<p>Take {html} here.</p>")
     assert converted.text == f"Take {mark} here."
     assert "formula could not be read" in converted.remarks[0]
+
+
+def test_a_formula_keeps_its_meaning_in_lists_without_markup():
+    html = markdown.inline(r"Is $2^{3} < \frac{n+1}{2}$ at $t_1$?")
+    assert rendering.words(html) == "Is 2³<(n+1)/2 at t_1?"
 
 
 PIECES = [

@@ -58,7 +58,7 @@ def png():
         ("Who?{=A =B ~C}", "multiple: x A; x B; C", "tick all"),
         ("Who?{~%33.33333%A ~%33.33333%B ~%33.33333%C ~%-100%D}", "multiple: x A; x B; x C; D", ""),
         ("Who?{~%75%A ~%25%B ~C}", "multiple: x 0.75 A; x 0.25 B; 0 C", ""),
-        ("Who?{~A ~All of the above =B}", "single: A; All of the above; x B", "shuffled"),
+        ("Who?{~A ~All of the above =B}", "single: A; All of the above; x B", "keep their order"),
         ("Name?{=quorum =%50%ls | wc =%0%*}", "short: x quorum; 50% ls | wc", ""),
         ("Name?{=major*}", "short: x major", "wildcard"),
         ("Pi?{#3,14:0,01}", "numeric: x 3.14", ""),

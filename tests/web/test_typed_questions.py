@@ -16,7 +16,16 @@ from lessons.questions import form_values, typed_text, written
 PLAIN = [
     *("What is 2*3*4 in ms?", "(a*b)*(c*d)", "*.txt or *.md", "__init__ and _x_", "> 5", "- 3"),
     *("1999.", "# of nodes", "*", "---", r"\\host\*.log", "&lt; or &#60;", "<http://a.b>", "`"),
-    *("$HOME/$USER", "$5 or $10", "table[i](x)", "[a]: b", "note[^1]", "a => {b} c", "~~~"),
+    *(
+        "$HOME/$USER",
+        "$5 or $10",
+        "table[i](x)",
+        "[a]: b",
+        "note[^1]",
+        "a => {b} c",
+        "~~~",
+        "a ~~b~~",
+    ),
 ]
 
 

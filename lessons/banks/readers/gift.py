@@ -17,11 +17,11 @@ from lessons.media.refusal import Refused
 
 LINES_MAX = 100_000
 MARKS_MAX = 500  # signs in one question that begin an answer or a gap
-# While a question is taken apart, each escaped character is a private character instead.
+# While a question is taken apart, each escaped character is a noncharacter instead.
 ESCAPED = "\\:#={}~n"
-HIDDEN = "".join(chr(0xE010 + n) for n in range(len(ESCAPED)))
+HIDDEN = "".join(chr(0xFDD0 + n) for n in range(len(ESCAPED)))
 SHOWN = str.maketrans(HIDDEN, ESCAPED.replace("n", "\n"))
-ESCAPE = re.compile(r"\\([\\:#={}~]|n(?!(?:e|eq|eg|u|ot|otin|abla)\b))")
+ESCAPE = re.compile(r"\\([\\:#={}~]|n(?!(?:e|eq|eg|u|ot|otin|abla|i|leq|geq|mid|exists)\b))")
 FORMULA = re.compile(
     r"\$\$[^$\n]{1,500}\$\$|\\\((?:(?!\\\().){1,500}?\\\)|\\\[(?:(?!\\\[).){1,500}?\\\]"
 )
@@ -32,7 +32,10 @@ BRACES = re.compile(r"\{([^{}]*)\}")
 TRUTH = re.compile(r"(T|TRUE|F|FALSE)\s*(?:#([^#]*)(?:#(.*))?)?", re.IGNORECASE | re.DOTALL)
 WEIGHT = re.compile(r"\s*%\s*(-?\d+(?:[.,]\d+)?)\s*%")
 LINE_MARK = re.compile(r"^[ \t]*[=~]", re.MULTILINE)
-MARK_AMONG_LINES = re.compile(r"^[ \t]*([=~])|(?<=\s)([=~])(?![\s=>])", re.MULTILINE)
+MARK = re.compile("~=|[=~]")  # `~=` is another spelling of `=`
+MARK_AMONG_LINES = re.compile(
+    r"^[ \t]*(?:~=(?![=>])|[=~])|(?<=\s)(?:~=|[=~])(?![\s=>])", re.MULTILINE
+)
 
 Convert = Callable[[str], str]
 
@@ -43,7 +46,7 @@ def read(text: str, bank: Bank) -> None:
     category = ""
     for line, source in paragraphs(text):
         if named := CATEGORY.match(source):
-            category = moodle_xml.category_of(named[1].translate(SHOWN))
+            category = moodle_xml.category_of(named[1].translate(SHOWN), bank)
             continue
         with bank.entry(line=line, category=category) as entry:
             question(source, entry)
@@ -72,7 +75,7 @@ def paragraphs(text: str) -> Iterator[tuple[int, str]]:
             yield first, "\n".join(lines)
             lines, depth, has_answers = [], 0, False
         first = first if lines else number
-        lines.append(source)
+        lines.append(source if lines else line)
         depth += line.count("{") - line.count("}")
         after_gap, has_answers = False, has_answers or "}" in line
     if lines:
@@ -173,6 +176,8 @@ def listed(parts: list[tuple[str, str]], entry: Entry, convert: Convert) -> None
     elif all("->" in one.text for one in given):
         entry.original_type = "matching"
         sides = [(one.text.partition("->"), one.feedback) for one in given]
+        if any(not one.is_right for one in given):
+            entry.note("Each pair now earns an equal part of the points.")
         pairs = [
             (Answer(text=convert(left), feedback=said), convert(f"[plain]{right}"))
             for (left, _, right), said in sides
@@ -181,7 +186,7 @@ def listed(parts: list[tuple[str, str]], entry: Entry, convert: Convert) -> None
     else:
         entry.original_type = "shortanswer"
         for one in given:
-            one.text = FORMAT.sub("", one.text).translate(SHOWN).strip()
+            one.text = re.sub(f"^{FORMAT.pattern}", "", one.text).translate(SHOWN).strip()
         translation.short(entry, given, wildcards=True)
 
 
@@ -190,7 +195,7 @@ def marked(body: str) -> list[tuple[str, str]]:
     a line is text, unless it begins a word.
     """
     by_line = len(LINE_MARK.findall(body)) > 1
-    marks = list((MARK_AMONG_LINES if by_line else re.compile("([=~])")).finditer(body))
+    marks = list((MARK_AMONG_LINES if by_line else MARK).finditer(body))
     ends = [*(one.start() for one in marks), len(body)]
     parts = [(one[0][-1], body[one.end() : end]) for one, end in zip(marks, ends[1:], strict=True)]
     if first := body[: ends[0]].strip():
@@ -205,6 +210,8 @@ def weighed(mark: str, text: str, convert: Convert) -> Answer:
     if weight := WEIGHT.match(text):
         share, text = translation.number(weight[1].replace(",", ".")) / 100, text[weight.end() :]
     words, _, feedback = text.partition("#")
+    if "->" in words and not feedback.strip():  # a pair has no feedback, so this is `-> C#`
+        words = text
     return Answer(text=words.strip(), share=share, feedback=convert(feedback))
 
 

@@ -1,7 +1,7 @@
 """Moodle XML, from Moodle 1.9 on."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from decimal import Decimal
 from html import escape
 from pathlib import PurePosixPath
@@ -32,16 +32,20 @@ def read(quiz: Element, bank: Bank) -> None:
     for element in quiz.iter("question"):
         kind = element.get("type", "").strip().lower()
         if kind == "category":
-            category = category_of(plain(element, "category"))
+            category = category_of(plain(element, "category"), bank)
             continue
         with bank.entry(line=line_of(element), category=category, kind=kind) as entry:
             question(element, entry)
 
 
-def category_of(path: str) -> str:
-    """The last part of `$course$/top/Week 1`, in which a slash is written twice."""
-    last = re.split(r"(?<!/)/(?!/)", path.strip())[-1].replace("//", "/").strip()
-    return "" if last == "top" or last.startswith("$") else last
+def category_of(path: str, bank: Bank) -> str:
+    """The last part of `$course$/top/Week 1`, in which a slash is written twice. If another
+    category has that name too, all parts, so that the two stay apart.
+    """
+    parts = [one.replace("//", "/").strip() for one in re.split(r"(?<!/)/(?!/)", path.strip())]
+    names = [one for one in parts if one and one != "top" and not one.startswith("$")] or [""]
+    whole = ": ".join(names)
+    return names[-1] if bank.categories.setdefault(names[-1], whole) == whole else whole
 
 
 def converted(entry: Entry, text: str, form: str) -> str:
@@ -63,15 +67,34 @@ def plain(parent: Element, tag: str = ".") -> str:
 
 
 def text(entry: Entry, parent: Element, tag: str = ".") -> str:
+    """Each text carries its own pictures, so two of them can have the same name."""
     found = parent.find(tag)
-    return "" if found is None else converted(entry, plain(found), found.get("format", "moodle"))
+    if found is None:
+        return ""
+    entry.files |= files_of(found.iterfind("file"))
+    return converted(entry, plain(found), found.get("format", "moodle"))
+
+
+def files_of(elements: Iterable[Element]) -> dict[str, bytes]:
+    return {
+        (one.get("path", "") + one.get("name", "")).lstrip("/"): decoded(one.text or "")
+        for one in elements
+    }
+
+
+def choose(element: Element, entry: Entry, given: list[Answer], *, is_single: bool = True) -> None:
+    keeps_order = plain(element, "shuffleanswers").lower() in NO
+    for one in given:
+        one.is_pinned = keeps_order
+    add_verdicts(element, entry, given if is_single else [])
+    (translation.single if is_single else translation.multiple)(entry, given)
 
 
 def question(element: Element, entry: Entry) -> None:
     entry.name = plain(element, "name")
     if element.find(".//question") is not None:
         raise NotUnderstood("it contains another question.")
-    entry.files = {one.get("name", ""): decoded(one.text or "") for one in element.iter("file")}
+    entry.files = files_of(element.iter("file"))
     entry.written.prompt = text(entry, element, "questiontext")
     if image := plain(element, "image"):  # Moodle 1.9 has it beside the text
         entry.files[PurePosixPath(image).name] = decoded(plain(element, "image_base64"))
@@ -83,10 +106,13 @@ def question(element: Element, entry: Entry) -> None:
     translation.explain(entry, text(entry, element, "generalfeedback"))
     if any(plain(hint) for hint in element.iter("hint")):
         entry.note("Its hints were left out.")
+    if plain(element, "hidden").lower() not in ("", *NO):
+        entry.note("It was hidden in Moodle, so it may be a draft or have been deleted.")
     TYPES[kind](element, entry)
 
 
 def answers(element: Element, entry: Entry, *, typed: bool = False) -> list[Answer]:
+    translation.require_few(element.findall("answer"))
     return [
         Answer(
             text=plain(one) if typed else text(entry, one),
@@ -107,7 +133,7 @@ def add_verdicts(element: Element, entry: Entry, to: list[Answer]) -> None:
     tags = ("correctfeedback", "partiallycorrectfeedback", "incorrectfeedback")
     right, partly, wrong = (USUAL_FEEDBACK.sub("", text(entry, element, tag)) for tag in tags)
     translation.add_verdicts(entry, to, right, wrong)
-    if partly and not to:
+    if partly and (not to or any(one.share > 0 and not one.is_right for one in to)):
         entry.note("Its feedback for a partly right answer was left out.")
 
 
@@ -115,10 +141,7 @@ def multichoice(element: Element, entry: Entry) -> None:
     given, is_single = answers(element, entry), plain(element, "single").lower() not in NO
     if not plain(element, "single") and not any(one.is_right for one in given):
         is_single = False
-    add_verdicts(element, entry, given if is_single else [])
-    if plain(element, "shuffleanswers").lower() in NO:
-        entry.note("Its choices had a fixed order, and are now shuffled.")
-    (translation.single if is_single else translation.multiple)(entry, given)
+    choose(element, entry, given, is_single=is_single)
 
 
 def missing_word(element: Element, entry: Entry) -> None:
@@ -130,28 +153,29 @@ def missing_word(element: Element, entry: Entry) -> None:
     if not 1 <= int(gaps[0]) <= len(listed):
         raise NotUnderstood("its gap names a choice that it does not have.")
     right = listed[int(gaps[0]) - 1]
+    group = plain(right, "group")
     given = [
         Answer(text=text(entry, one), share=Decimal(one is right))
         for one in listed
-        if plain(one, "group") == plain(right, "group")
+        if plain(one, "group") == group
     ]
     entry.written.prompt = GAP.sub(lambda _: translation.GAP, entry.written.prompt)
-    entry.note("Its choices are now listed below the sentence.")
-    add_verdicts(element, entry, given)
-    translation.single(entry, given)
+    entry.note(translation.LISTED_BELOW)
+    choose(element, entry, given)
 
 
 def truefalse(element: Element, entry: Entry) -> None:
     given = answers(element, entry, typed=True)
     if len(given) != 2:
         raise NotUnderstood(f"it has {len(given)} answers instead of true and false.")
-    true, false = given[::-1] if given[0].text.lower() == "false" else given
+    is_reversed = given[0].text.lower() == "false" or given[1].text.lower() == "true"
+    true, false = given[::-1] if is_reversed else given
     translation.true_or_false(entry, true, false)
 
 
 def shortanswer(element: Element, entry: Entry) -> None:
     if plain(element, "usecase").lower() not in ("", *NO):
-        entry.note("Upper and lower case no longer matter.")
+        entry.note(translation.CASE_IGNORED)
     translation.short(entry, answers(element, entry, typed=True), wildcards=True)
 
 
@@ -166,6 +190,10 @@ def numerical(element: Element, entry: Entry) -> None:
     entry.written.options["unit"] = next((plain(one, "unit_name") for one in own), "")
     if len(units) > bool(entry.written.options["unit"]):
         entry.note("Answers in other units are no longer accepted.")
+    if units and plain(element, "unitgradingtype") not in ("", "0"):
+        entry.note("Students now see the unit, and no longer have to give it.")
+    if plain(element, "instructions"):
+        entry.note("Its instructions were left out.")
     translation.numeric(entry, given)
 
 
@@ -188,30 +216,17 @@ def ordering(element: Element, entry: Entry) -> None:
 
 
 def essay(element: Element, entry: Entry) -> None:
-    options = {}
-    if plain(element, "responseformat") == "noinline":
-        kind, accepted = "fileupload", re.findall(r"[^\s,;]+", plain(element, "filetypeslist"))
-        if all(re.fullmatch(r"\.\w+", one) for one in accepted):
-            options["accept"] = ", ".join(one[1:] for one in accepted)
-        else:
-            entry.note("It now accepts files of any type.")
-        if plain(element, "attachments") not in ("", "1"):
-            entry.note("Students can now hand in one file.")
-    else:
-        kind, options["words"] = "essay", plain(element, "maxwordlimit").lstrip("0")
-        if plain(element, "attachments") not in ("", "0"):
-            entry.note("Students can no longer attach files to this essay.")
-    if plain(element, "minwordlimit").strip("0"):
-        entry.note("Its minimum number of words was left out.")
+    guidance, files = text(entry, element, "graderinfo"), plain(element, "attachments")
     if text(entry, element, "responsetemplate"):
         entry.note("Its template for the answer was left out.")
-    guidance, points = text(entry, element, "graderinfo"), entry.written.options["points"]
-    if guidance:
-        entry.note(
-            "The information for graders is now its rubric, which students see with the key."
-        )
-    rubric = [{"points": points, "text": "The answer", "feedback": guidance}] if guidance else []
-    translation.become(entry, kind, rubric, **options)
+    if plain(element, "responseformat") == "noinline":
+        accepted = re.findall(r"[^\s,;]+", plain(element, "filetypeslist"))
+        translation.file_upload(entry, accepted, files, guidance)
+        return
+    if files not in ("", "0"):
+        entry.note("Students can no longer attach files to this essay.")
+    least, most = plain(element, "minwordlimit"), plain(element, "maxwordlimit")
+    translation.essay(entry, words_min=least, words_max=most, guidance=guidance)
 
 
 TYPES: dict[str, Callable[[Element, Entry], None]] = {

@@ -18,6 +18,8 @@ def question(out: Outgoing) -> str:
         raise NoEquivalent
     lines = ANSWERS[out.question.type](out)
     moodle.lose_pool(out)
+    if out.pinned:
+        out.note("GIFT cannot keep the order of choices, so turn off shuffling in Moodle.")
     if out.question.points != 1:
         out.note("GIFT has no points, so it is now worth 1.")
     lines += [f"####{escaped(out.why)}"] if out.why else []

@@ -64,7 +64,11 @@ def typed(parent: Element, answer: Answer, text: str) -> Element:
 
 def multichoice(out: Outgoing, made: Element) -> None:
     is_single = str(out.question.type == "single").lower()
-    settings(made, single=is_single, shuffleanswers="true", answernumbering="none")
+    if out.pinned and not out.keeps_order:
+        out.note("Moodle cannot pin single choices, so all of them now keep their order.")
+    settings(
+        made, single=is_single, shuffleanswers=str(not out.pinned).lower(), answernumbering="none"
+    )
     for one in moodle.checked(out, out.choices()):
         html(html(made, "answer", one.text, fraction=one.percent), "feedback", one.feedback)
 

@@ -76,16 +76,21 @@ def choices(item: Item) -> None:
     many = question.type == "multiple"
     cardinality = "Multiple" if many else "Single"
     response = add(item.presentation, "response_lid", ident=RESPONSE, rcardinality=cardinality)
-    labels = add(response, "render_choice")
+    keeps_order = item.out.keeps_order or question.type == "truefalse"
+    labels = add(response, "render_choice", shuffle="No" if keeps_order else "Yes")
     for n, one in answers.items():
-        kind = "text/plain" if question.type == "truefalse" else "text/html"
-        material(add(labels, "response_label", ident=str(n)), one.text, kind)
+        label = add(labels, "response_label", ident=str(n))
+        material(label, one.text, "text/plain" if question.type == "truefalse" else "text/html")
+        if question.items[n - 1].id in item.out.pinned and not keeps_order:
+            label.set("rshuffle", "No")
         if one.feedback:
             equal(item.condition(feedback=(f"{n}_fb", one.feedback)), str(n))
     tests = add(item.condition("100"), "and") if many else item.condition("100")
     for n, one in answers.items():
         if one.share > 0 or many:
             equal(tests if one.share > 0 else add(tests, "not"), str(n))
+    if item.out.pinned:
+        item.out.note("Canvas shuffles the choices of all questions or of none, so now of none.")
     sizes = {round(abs(one.share), 3) for one in answers.values()}
     if many and (question.rule == "all_or_nothing" or len(sizes) > 1):
         item.out.note(
@@ -182,6 +187,7 @@ def document(
     documents = {
         "imsmanifest.xml": manifest(ident, list(files)),
         f"{ident}/{ident}.xml": assessment(ident, title, questions, picks),
+        f"{ident}/assessment_meta.xml": settings(ident, title, [out for out, _ in questions]),
     }
     archive = io.BytesIO()
     with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as packed:
@@ -211,6 +217,14 @@ def assessment(
     return root
 
 
+def settings(ident: str, title: str, questions: Sequence[Outgoing]) -> Element:
+    """Canvas's classic quizzes take the order of choices from here, and not from each item."""
+    root = Element("quiz", identifier=ident, xmlns="http://canvas.instructure.com/xsd/cccv1p0")
+    add(root, "title", title)
+    add(root, "shuffle_answers", str(not any(out.pinned for out in questions)).lower())
+    return root
+
+
 def manifest(ident: str, pictures: Sequence[str]) -> Element:
     namespace = "http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1"
     root = Element("manifest", identifier=f"m{ident}", xmlns=namespace)
@@ -221,6 +235,16 @@ def manifest(ident: str, pictures: Sequence[str]) -> Element:
     resources = add(root, "resources")
     quiz = add(resources, "resource", identifier=ident, type="imsqti_xmlv1p2")
     add(quiz, "file", href=f"{ident}/{ident}.xml")
+    add(quiz, "dependency", identifierref=f"{ident}-meta")
+    kind, href = (
+        "associatedcontent/imscc_xmlv1p1/learning-application-resource",
+        f"{ident}/assessment_meta.xml",
+    )
+    add(
+        add(resources, "resource", identifier=f"{ident}-meta", type=kind, href=href),
+        "file",
+        href=href,
+    )
     for n, path in enumerate(pictures):
         picture = add(
             resources, "resource", identifier=f"{ident}-{n}", type="webcontent", href=path
