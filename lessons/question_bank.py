@@ -146,10 +146,20 @@ def question_of(version: QuestionVersion) -> model.Question:
     )
 
 
+def prompt_source(version: QuestionVersion) -> str:
+    """The Markdown of the text that students read, without the answers or a design's brief."""
+    raw = raw_of(version.question.uid, version.source)
+    return registry.parsed(raw, registry.type_of(version.question.type)).prompt.strip("\r\n")
+
+
 @lru_cache(maxsize=KEPT)
 def read_back(uid: str, source: str) -> model.Question:
+    return registry.read(raw_of(uid, source))
+
+
+def raw_of(uid: str, source: str) -> model.Raw:
     options, body, used = blocks.options_of(source)
-    raw = model.Raw(
+    return model.Raw(
         uid=uid,
         options=options,
         body=body,
@@ -158,7 +168,6 @@ def read_back(uid: str, source: str) -> model.Question:
         source=source,
         render=lambda words, line: inner(words, line, Text()),
     )
-    return registry.read(raw)
 
 
 def read_block(block: str) -> tuple[model.Question | None, list[Problem]]:

@@ -25,6 +25,7 @@ User = get_user_model()
 LESSONS = ("Lesson", "LessonRevision", "Draft", "Module", "MediaFile")
 RULES = (
     "quizzes.QuizSchedule",
+    "quizzes.Notice",
     "quizzes.PolicyOverride",
     "quizzes.SectionDates",
     "gradebook.Column",

@@ -45,7 +45,7 @@ from academy.quizzes.models import (
     RegradeRun,
     State,
 )
-from academy.quizzes.pages import presentation
+from academy.quizzes.pages import notices, presentation
 from academy.quizzes.schedules import policy
 from academy.studio.models import Judgement
 from labs.models import Run
@@ -257,6 +257,7 @@ def attempt(one: Attempt) -> dict[str, Any]:
     prefetch_related_objects([event for each in graded for event in each.events], "regrade")
     return told | {
         "receipt": row(receipt) if receipt else None,
+        "notices": [] if hidden else [row(each) for each in notices.of(one).shown],
         "questions": [question(each, shows, hidden) for each in graded],
     }
 
@@ -366,6 +367,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "mail_preferences": partial(simple, "mail.Preferences", "user"),
     "mails": partial(simple, "mail.Message", "user"),
     "announcements": partial(simple, "mail.Announcement", "author"),
+    "notices": partial(simple, "quizzes.Notice", "author"),
     "classes": classes,
     "removals": partial(simple, "classes.Removal", "user"),
     "opened_classes": partial(simple, "classes.SchoolClass", "created_by"),

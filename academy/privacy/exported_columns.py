@@ -269,6 +269,10 @@ SHAPES: dict[str, ExportedColumns] = {
             "response": "the final one",
         },
     ),
+    "quizzes.Notice": ExportedColumns(
+        told=("schedule", "question_version", "is_wording", "source", "sent_at", "withdrawn_at"),
+        left={"id": OURS, "html": "told as `source`"},
+    ),
     "quizzes.PolicyOverride": ExportedColumns(
         told=(
             "schedule",

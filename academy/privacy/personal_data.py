@@ -117,6 +117,7 @@ OF_ACCOUNTS = (
         "marks are made of what was handed in; what was not handed in is deleted",
     ),
     Line("quizzes.GradeEvent", "actor", "decisions", EMPTIED, KEPT_BY_OTHERS),
+    Line("quizzes.Notice", "author", "notices", EMPTIED, "it belongs to the class's quiz"),
     Line(
         "quizzes.PolicyOverride",
         "user",
@@ -283,6 +284,8 @@ WORDS = (
     Words("quizzes.LateFile", "data", "stays in work that was handed in, else deleted"),
     Words("quizzes.AttemptItem", "draft", "stays in work that was handed in, else deleted"),
     Words("quizzes.GradeEvent", "reason", "stays: the log is never changed"),
+    Words("quizzes.Notice", "source", "stays: it was written to the class"),
+    Words("quizzes.Notice", "html", "stays: it was written to the class"),
     Words(
         "quizzes.PolicyOverride",
         "reason",

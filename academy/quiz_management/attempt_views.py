@@ -19,12 +19,14 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.staff_views import managed
-from academy.quiz_management import overview, slow_periods
+from academy.quiz_management import extra_time, overview, slow_periods
+from academy.quiz_management.extra_time import ExtraTimeForm
 from academy.quiz_management.forms import MarkForm, ReasonForm, ReopenForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.attempts import endings
 from academy.quizzes.marking import interventions, late_answers, marks, reopening, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
+from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
 
 PER_PAGE = 50
@@ -107,9 +109,10 @@ def attempt_page(
     tried: str = "",
     reason: Any = None,
     reopen: ReopenForm | None = None,
+    extra: ExtraTimeForm | None = None,
 ) -> HttpResponse:
-    """`typed`, `reason` and `reopen` are forms that could not be taken, with what is wrong; `tried`
-    is what the reason was for.
+    """`typed`, `reason`, `reopen` and `extra` are forms that could not be taken, with what is
+    wrong; `tried` is what the reason was for.
     """
     found, may = taught(request, held.school_class_id or 0)
     looked, score = overview.looked_at(held)
@@ -135,11 +138,11 @@ def attempt_page(
         "tried": tried,
         "reason": reason or ReasonForm(),
         "reopen": reopen or ReopenForm(prefix="reopen"),
+        "extra": extra or ExtraTimeForm(prefix="extra"),
         **overview.ended(held),
     }
-    return render(
-        request, "quizzes/staff/attempt.html", page, status=422 if typed or tried or reopen else 200
-    )
+    status = 422 if typed or tried or reopen or extra else 200
+    return render(request, "quizzes/staff/attempt.html", page, status=status)
 
 
 def mark_form(item: AttemptItem, data: Any = None) -> MarkForm:
@@ -232,6 +235,26 @@ def reopen(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> 
             messages.success(request, f"The student can go on, in attempt {made.number}.")
             return redirect_to(found, schedule, made)
     return attempt_page(request, schedule, attempt_of(found, schedule, attempt), reopen=form)
+
+
+@login_required
+@require_POST
+def extend(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
+    """Give an attempt in progress some more minutes, with a reason."""
+    found = managed(request, pk)
+    rules, held = schedule_of(found, schedule), attempt_of(found, schedule, attempt)
+    form = ExtraTimeForm(request.POST, prefix="extra")
+    if form.is_valid():
+        try:
+            extra_time.give(rules, held, actor=request.user, **form.cleaned_data)
+        except Refused as refused:
+            form.add_error(None, str(refused))
+        else:
+            messages.success(request, "The time is added. The student sees it within seconds.")
+            if text := rule_warnings.others_still_answer(rules, policy.now()):
+                messages.warning(request, text)
+            return redirect_to(found, schedule, held)
+    return attempt_page(request, schedule, attempt_of(found, schedule, attempt), extra=form)
 
 
 @login_required

@@ -16,6 +16,7 @@ from academy.quizzes.marking import marks, rubric_versions
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, QuizSchedule, ResponseEvent
 from lessons import question_bank
 from lessons.models import Question as StoredQuestion
+from lessons.models import QuestionVersion
 from lessons.questions import rubrics
 from lessons.questions.model import Mark, Question
 
@@ -60,15 +61,19 @@ def handed_in(schedule: QuizSchedule) -> QuerySet[AttemptItem]:
     )
 
 
-def questions(schedule: QuizSchedule) -> list[Progress]:
-    """Those that the quiz asks, in its order, and then those that it asked the class before."""
+def published_versions(schedule: QuizSchedule) -> dict[str, QuestionVersion]:
+    """By id: the questions that the quiz asks, in its order, and then those that it asked the class
+    before.
+    """
     slots = schedule.quiz.slots
     uids = [uid for slot in slots for uid in slot.get("of", [slot.get("ask")])] + schedule.former
-    stored = StoredQuestion.objects.select_related("current__question").in_bulk(
-        uids, field_name="uid"
-    )
-    versions = [stored[uid].current for uid in dict.fromkeys(uids) if uid in stored]
-    asked = [question_bank.question_of(one) for one in versions if one]
+    rows = StoredQuestion.objects.select_related("current__question")
+    stored = rows.in_bulk(uids, field_name="uid")
+    return {uid: one.current for uid in uids if (one := stored.get(uid)) and one.current}
+
+
+def questions(schedule: QuizSchedule) -> list[Progress]:
+    asked = [question_bank.question_of(one) for one in published_versions(schedule).values()]
     by_hand = {one.uid for one in asked if question_bank.kind_of(one).by_hand}
     given = answers(schedule, by_hand)
     return [Progress(question=one, answers=given.get(one.uid)) for one in asked]

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.quiz_management import attempt_views, late_views, marking_views, views
+from academy.quiz_management import attempt_views, late_views, marking_views, notice_views, views
 
 app_name = "quiz_management"
 
@@ -25,6 +25,22 @@ urlpatterns = [
     ),
     path("<int:pk>/quizzes/<int:schedule>/late/", late_views.show, name="late"),
     path("<int:pk>/quizzes/<int:schedule>/late/accept/", late_views.accept, name="accept_late"),
+    path("<int:pk>/quizzes/<int:schedule>/notices/", notice_views.list_notices, name="notices"),
+    path(
+        "<int:pk>/quizzes/<int:schedule>/notices/<int:notice>/withdraw/",
+        notice_views.withdraw,
+        name="withdraw_notice",
+    ),
+    path(
+        "<int:pk>/quizzes/<int:schedule>/wording/<slug:uid>/",
+        notice_views.correct_wording,
+        name="wording",
+    ),
+    path(
+        "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/extend/",
+        attempt_views.extend,
+        name="extend",
+    ),
     path("<int:pk>/quizzes/<int:schedule>/attempts/", attempt_views.attempts, name="attempts"),
     path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/",

@@ -1,4 +1,6 @@
-"""What happens to an open page during an exam: the time changes, and the session ends."""
+"""What happens to an open page during an exam: the time changes, a correction arrives, and the
+session ends.
+"""
 
 import datetime
 import re
@@ -10,16 +12,19 @@ from django.db.models import F
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
-from academy.quiz_management import scheduling
+from academy.quiz_management import notices, scheduling
 from academy.quizzes.attempts import deadlines
-from academy.quizzes.models import Attempt, State
+from academy.quizzes.models import Attempt, Notice, State
 from lessons import revisions
+from lessons.models import Question
+from tests import studio_cases
+from tests.browser.test_axe import in_the_dark, violations
 from tests.browser.test_exercise_story import write
 from tests.browser.test_quizzes import LESSON, begin, order, saved
 from tests.browser.test_quizzes import alice as alice
 from tests.browser.test_quizzes import scheduled as scheduled
 from tests.exercise_cases import question
-from tests.quiz_source import quiz_of
+from tests.quiz_source import ELECT, quiz_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -68,6 +73,52 @@ def test_the_site_ends_the_attempt_after_the_grace(alice, live_site, scheduled):
     alice.clock.fast_forward("00:05")
     expect(alice.get_by_text("The time was up, and")).to_be_visible(timeout=20_000)
     assert Attempt.objects.get().items.get(slot=1).responses.get(kind="final").answer == "b"
+
+
+def reword(schedule, uid, text):
+    version = Question.objects.get(uid=uid).current
+    notice = Notice(question_version=version, is_wording=True, source=text, html=f"<p>{text}</p>")
+    return notices.send(schedule, notice, author=None)
+
+
+def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, scheduled):
+    alice.clock.install()
+    begin(alice, live_site)
+    field, announced = alice.locator("#q4").get_by_role("textbox"), alice.locator(".new-notices")
+    field.press_sequentially("Major")
+    notice = reword(scheduled, "q-word", "Name more than half.")
+    alice.clock.fast_forward("00:05")
+    expect(announced.locator("[aria-live]")).to_contain_text("Question 4 was corrected")
+    expect(announced).to_be_in_viewport()
+    expect(field).to_have_accessible_name(re.compile("Name more than half"))
+    alice.keyboard.type("ity")
+    expect(field).to_have_value("Majority")
+    assert violations(alice, "attempt") + in_the_dark(alice, "attempt") == []
+    alice.get_by_role("button", name="Got it").click()
+    expect(field).to_be_focused()
+    saved(alice)
+    alice.reload()
+    expect(alice.locator("[data-count]")).to_contain_text("answered")
+    expect(alice.locator("[data-notices]")).to_contain_text("Name more than half.")
+    expect(announced).to_be_hidden()
+    notices.withdraw(notice)
+    alice.clock.fast_forward("00:05")
+    expect(alice.get_by_text("Name more than half.")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_correction_reaches_the_lab_the_code_editor_and_the_board(alice, live_site, scheduled):
+    revisions.take_file(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
+    alice.clock.install()
+    begin(alice, live_site)
+    address, items = alice.url, Attempt.objects.get().items.all()
+    for item, place in zip(items, ("lab", "code", "design"), strict=True):
+        alice.goto(f"{address}{item.slot}/{place}/")
+        reword(scheduled, item.question_version.question.uid, f"New words for the {place}.")
+        alice.clock.fast_forward("00:05")
+        expect(alice.locator(".new-notices")).to_contain_text(f"New words for the {place}.")
+        if place != "code":  # which shows the exercise's handbook instead of the question
+            expect(alice.locator("[data-prompt]")).to_contain_text("New words")
 
 
 def log_in_again(page):

@@ -215,6 +215,9 @@ def plant_connections(user):
     column = Column.objects.get(title="Essay")
     SchoolClass.objects.create(name="planted-removal").removals.create(user=user)
     Announcement.objects.create(school_class=column.school_class, author=user, text="planted-news")
+    QuizSchedule.objects.first().notices.create(
+        author=user, source="planted-notice", sent_at=timezone.now()
+    )
     course = Platform.objects.create().courses.create(title="planted-course")
     identity = Identity.objects.create(user=user, subject=f"lms-{NAME}")
     item = course.line_items.create(column=column)
@@ -550,6 +553,7 @@ MARKERS = {
     "mail_preferences": ["receipts"],
     "mails": ["planted-mail"],
     "announcements": ["planted-news"],
+    "notices": ["planted-notice"],
     "classes": [
         "First",
         "Second",

@@ -15,6 +15,7 @@ from academy.quizzes.models.attempts import (
     ResponseEvent,
     State,
 )
+from academy.quizzes.models.notices import Notice
 from academy.quizzes.models.regrades import RegradeDelta, RegradeRun
 from academy.quizzes.models.schedules import PolicyOverride, QuizSchedule
 from academy.quizzes.models.sections import SectionDates
@@ -30,6 +31,7 @@ __all__ = [
     "GradeEvent",
     "LateFile",
     "Log",
+    "Notice",
     "PolicyOverride",
     "QuizSchedule",
     "Receipt",

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_safe
 from academy.classes.templatetags.class_dates import class_time
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.models import Attempt, State
+from academy.quizzes.pages import notices
 from academy.quizzes.pages.attempts import own
 from academy.quizzes.schedules import policy
 
@@ -24,7 +25,9 @@ from academy.quizzes.schedules import policy
 @require_safe
 @never_cache
 def clock(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
-    """{over, left_ms, ends, csrf}. A login in another tab changes the token of the page's forms."""
+    """{over, left_ms, ends, csrf}. A login in another tab changes the token of the page's forms.
+    `notices` is added if they differ from those that the page says it shows.
+    """
     found = own(request, pk)
     left = time_left(found)
     if found.state == State.IN_PROGRESS and left["left_ms"] == 0:
@@ -32,7 +35,10 @@ def clock(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
         found.refresh_from_db(fields=["state", "deadline_at"])
         left = time_left(found)
     over = found.state != State.IN_PROGRESS
-    return JsonResponse({"over": over, **left, "csrf": get_token(request)})
+    reply = {"over": over, **left, "csrf": get_token(request)}
+    if not over and (current := notices.of(found)).ids != request.GET.get("notices", ""):
+        reply["notices"] = current.render_update()
+    return JsonResponse(reply)
 
 
 def time_left(attempt: Attempt) -> dict[str, Any]:

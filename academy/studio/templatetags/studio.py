@@ -9,6 +9,7 @@ from django.utils.html import format_html
 
 from academy.judging.models import State
 from academy.quizzes.models import Attempt, RegradeRun
+from academy.quizzes.pages.notices import Notices
 from academy.studio.briefs import Task
 from academy.studio.models import Design, Judgement
 from labs.catalog.studio import LAB, board
@@ -19,12 +20,15 @@ register = template.Library()
 
 
 @register.inclusion_tag("studio/parts/brief.html")
-def show_brief(task: Task) -> dict[str, Any]:
-    """The template gets only the number of the hidden days."""
+def show_brief(task: Task, notices: Notices | None = None, slot: int = 0) -> dict[str, Any]:
+    """The template gets only the number of the hidden days. In an attempt, `slot` is the question
+    that `notices` may correct.
+    """
     brief, each = task.brief.public(), task.brief.requests_each()
     return {
         "brief": brief,
-        "prompt_html": task.prompt_html,
+        "slot": slot,
+        "prompt_html": (notices or Notices()).render_prompt(slot, task.prompt_html),
         "hidden_days": len(task.brief.days) - len(brief.days),
         "facts": board.facts(brief),
         "scaling": board.scaling(brief),

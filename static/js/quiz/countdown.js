@@ -1,7 +1,9 @@
 // How long an attempt has left. Display only: the page asks the site every few seconds, because
-// staff can change the deadline, and only the site says that the time is up.
+// staff can change the deadline, and only the site says that the time is up. The same replies
+// bring the instructor's notices.
 
 import { askForLogin, loggedIn } from "./login.js";
+import { Notices } from "./notices.js";
 
 const TOLD_AT_S = [600, 300, 60, 30];
 const COUNTED_S = 24 * 3600; // while more is left, the page shows the moment of the end
@@ -29,6 +31,8 @@ class Countdown {
     this.end = performance.now() + Number(element.dataset.clock || Infinity);
     this.tick();
     if (!("follows" in element.dataset)) return; // practice has no deadline that could change
+    const list = document.querySelector("[data-notices]");
+    this.notices = list && new Notices(list, element.dataset.url);
     const follow = () => document.hidden || this.state === "over" || this.ask();
     setInterval(follow, ASK_MS);
     document.addEventListener("visibilitychange", follow);
@@ -66,7 +70,8 @@ class Countdown {
   }
 
   async fetch() {
-    const reply = await fetch(this.element.dataset.url, {
+    const shown = this.notices?.ids ? `?notices=${this.notices.ids}` : "";
+    const reply = await fetch(this.element.dataset.url + shown, {
       headers: { Accept: "application/json" },
       signal: AbortSignal.timeout(ANSWER_MS),
     });
@@ -75,8 +80,9 @@ class Countdown {
     else if (reply.ok) this.follow(await reply.json());
   }
 
-  follow({ over, left_ms, ends, csrf }) {
+  follow({ over, left_ms, ends, csrf, notices }) {
     loggedIn(csrf);
+    if (notices) this.notices?.update(notices);
     const end = performance.now() + (over ? 0 : (left_ms ?? Infinity));
     const changed = !over && left_ms !== 0 && Math.abs(end - this.end) > CHANGED_MS;
     const before = this.state;

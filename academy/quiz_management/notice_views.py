@@ -1,0 +1,85 @@
+"""The instructor's pages for notices and corrected wordings during a quiz."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from academy.classes.staff_views import managed
+from academy.quiz_management import marking, notices, scheduling
+from academy.quiz_management.notices import NoticeForm, WordingForm
+from academy.quiz_management.views import schedule_of
+from academy.quizzes.models import QuizSchedule
+from academy.site.refusals import Refused
+from lessons import question_bank
+from lessons.models import QuestionVersion
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """What has been sent, and the form for another notice."""
+    held = schedule_of(managed(request, pk), schedule)
+    versions = marking.published_versions(held)
+    form = NoticeForm(versions, request.POST if request.method == "POST" else None)
+    if form.is_valid() and send(request, held, form):
+        return redirect("quiz_management:notices", pk, schedule)
+    sent = held.notices.select_related("author", "question_version__question")
+    page = {
+        "class": held.school_class,
+        "schedule": held,
+        "form": form,
+        "running": scheduling.running(held),
+        "questions": [(uid, words_of(one)) for uid, one in versions.items()],
+        "sent": [(one, one.question_version and words_of(one.question_version)) for one in sent],
+    }
+    return render(request, "quizzes/staff/notices.html", page, status=422 if form.errors else 200)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def correct_wording(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
+    held = schedule_of(managed(request, pk), schedule)
+    version = marking.published_versions(held).get(uid)
+    if version is None:
+        raise Http404("This quiz has no such question.")
+    form = WordingForm(held, version, request.POST if request.method == "POST" else None)
+    if form.is_valid() and request.POST.get("do") == "send" and send(request, held, form):
+        return redirect("quiz_management:notices", pk, schedule)
+    page = {
+        "class": held.school_class,
+        "schedule": held,
+        "form": form,
+        "question": question_bank.question_of(version),
+        "has_other_wordings": len(notices.prompts_in_use(held, version)) > 1,
+    }
+    return render(request, "quizzes/staff/wording.html", page, status=422 if form.errors else 200)
+
+
+@login_required
+@require_POST
+def withdraw(request: HttpRequest, pk: int, schedule: int, notice: int) -> HttpResponse:
+    held = schedule_of(managed(request, pk), schedule)
+    notices.withdraw(get_object_or_404(held.notices, pk=notice))
+    messages.success(request, "It is withdrawn, and disappears from open pages within seconds.")
+    return redirect("quiz_management:notices", pk, schedule)
+
+
+def send(request: HttpRequest, schedule: QuizSchedule, form: NoticeForm | WordingForm) -> bool:
+    try:
+        notices.send(schedule, form.notice(), author=request.user)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+        return False
+    messages.success(request, "It is sent. Open pages show it within seconds.")
+    return True
+
+
+def words_of(version: QuestionVersion) -> str:
+    return question_bank.words_of(question_bank.question_of(version))

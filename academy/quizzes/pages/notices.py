@@ -1,0 +1,108 @@
+"""The notices and corrected wordings that one attempt shows.
+
+Nothing is copied into attempts, so a notice also reaches those that begin later. An attempt that
+has ended keeps the notices that stood at its end, which are the ones its student worked with.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString, mark_safe
+
+from academy.classes.models import SchoolClass
+from academy.quizzes.models import Attempt, Notice
+from lessons import question_bank
+
+# One statement, written in SQL, because every open page of an exam asks for it every few seconds.
+OF_ATTEMPT = """
+SELECT n.*, i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
+       about.source AS about_source
+FROM quizzes_notice n
+JOIN quizzes_quizschedule s ON s.id = n.schedule_id
+LEFT JOIN lessons_questionversion about ON about.id = n.question_version_id
+LEFT JOIN lessons_question q ON q.id = about.question_id
+LEFT JOIN (
+    quizzes_attemptitem i JOIN lessons_questionversion asked ON asked.id = i.question_version_id
+) ON i.attempt_id = %s AND asked.question_id = q.id
+WHERE s.quiz_id = %s AND s.school_class_id = %s AND (q.id IS NULL OR i.id IS NOT NULL)
+ORDER BY n.id
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Notices:
+    """`shown`: oldest first, each with the `slot` of its question or None. `asked`: by slot, the
+    original prompt of each question that has had a notice, even one that was withdrawn.
+    """
+
+    school_class: SchoolClass | None = None
+    shown: list[Any] = field(default_factory=list)
+    asked: dict[int, str] = field(default_factory=dict)
+
+    @property
+    def ids(self) -> str:
+        """A page sends this back, so the site can tell whether it is up to date."""
+        return "-".join(str(one.pk) for one in self.shown)
+
+    def render_prompt(self, slot: int, asked_html: str) -> SafeString:
+        """A question's text, with its correction and its notices."""
+        own = [one for one in self.shown if one.slot == slot]
+        if not own:
+            return mark_safe(asked_html)  # noqa: S308 - sanitised when it was read
+        page = {
+            "school_class": self.school_class,
+            "asked_html": asked_html,
+            "wording": next((one for one in own if one.is_wording), None),
+            "notes": [one for one in own if not one.is_wording],
+        }
+        return render_to_string("quizzes/parts/corrected_prompt.html", page)
+
+    def render_update(self) -> dict[str, Any]:
+        """What an open page needs to show them: `{html, prompts}`, with prompts by slot."""
+        return {
+            "html": render_to_string("quizzes/parts/notices.html", {"notices": self}),
+            "prompts": {slot: self.render_prompt(slot, html) for slot, html in self.asked.items()},
+        }
+
+
+def of(attempt: Attempt) -> Notices:
+    """From one query, and from none for practice."""
+    if attempt.practice:
+        return Notices()
+    values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
+    found: list[Any] = list(Notice.objects.raw(OF_ATTEMPT, values))
+    standing = [one for one in found if stands(one, attempt.submitted_at)]
+    newest = {one.slot: one for one in standing if one.is_wording}
+    return Notices(
+        school_class=attempt.school_class,
+        shown=[
+            one
+            for one in standing
+            if not one.is_wording or (one is newest[one.slot] and corrects(one))
+        ],
+        asked={one.slot: prompt_of(one.uid, one.asked_source) for one in found if one.slot},
+    )
+
+
+def stands(notice: Notice, ended_at: datetime | None) -> bool:
+    if ended_at is None:
+        return notice.withdrawn_at is None
+    return notice.sent_at <= ended_at and not (
+        notice.withdrawn_at and notice.withdrawn_at <= ended_at
+    )
+
+
+def corrects(wording: Any) -> bool:
+    """False if the attempt already has these words, or others that were published afterwards."""
+    asked = prompt_of(wording.uid, wording.asked_source)
+    is_newer = wording.published_at > wording.sent_at
+    was_rewritten = is_newer and asked != prompt_of(wording.uid, wording.about_source)
+    return asked != wording.html and not was_rewritten
+
+
+def prompt_of(uid: str, source: str) -> str:
+    return question_bank.read_back(uid, source).prompt_html

@@ -1,0 +1,22 @@
+"""Notices and corrected wordings on the pages of an attempt."""
+
+from django import template
+from django.utils.safestring import SafeString
+
+from academy.quizzes.models import Attempt
+from academy.quizzes.pages import notices
+from academy.quizzes.pages.notices import Notices
+from academy.quizzes.pages.presentation import Row
+
+register = template.Library()
+
+
+@register.simple_tag
+def notices_of(attempt: Attempt | None) -> Notices:
+    return notices.of(attempt) if attempt else Notices()
+
+
+@register.filter
+def corrected(row: Row, found: Notices) -> SafeString:
+    """The row's prompt as this attempt shows it."""
+    return found.render_prompt(row.item.slot, row.question.prompt_html)
