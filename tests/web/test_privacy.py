@@ -46,6 +46,7 @@ from academy.quizzes.models import (
     AttemptItem,
     ChallengeAttempt,
     GradeEvent,
+    LateFile,
     PolicyOverride,
     QuizSchedule,
     Receipt,
@@ -318,6 +319,7 @@ def note(user, attempt):
     Judgement.objects.create(user=user, item=item, kind="mark", brief={})
     Job.objects.create(user=user, kind="planted-job", key=user.pk)
     AnswerFile.objects.create(item=item, data=b"planted file")
+    LateFile.objects.create(item=item, data=b"planted late file")
     ChallengeAttempt.objects.create(
         item=item,
         run=run,
