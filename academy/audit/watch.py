@@ -76,7 +76,7 @@ def watch(model: type[Model]) -> None:
     names = {field.name for field in model._meta.concrete_fields if is_told(field)}
     auditlog.register(
         model,
-        include_fields=sorted(names),
+        include_fields=sorted(names) or ["id"],  # an empty list would mean all fields
         mask_fields=sorted(names & (SECRETS | PERSONAL)),
         mask_callable=HIDDEN,
     )

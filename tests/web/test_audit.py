@@ -15,6 +15,7 @@ from academy.audit import actor, watch
 from academy.audit.admin import said
 from academy.audit.models import Entry
 from academy.classes.models import Invitation, Membership, Role
+from academy.lti.protocol import keys
 from labs import runs
 from labs.models import Run
 from lessons import revisions
@@ -109,6 +110,13 @@ def test_roles_and_groups_of_users_are_told(as_user, administrator, alice):
     changes = {name: change for entry in entries for name, change in entry.changes.items()}
     assert changes["is_staff"] == ["False", "True"]
     assert changes["groups"] == {"type": "m2m", "operation": "add", "objects": ["Authors"]}
+
+
+def test_a_new_signing_key_is_recorded_without_its_value():
+    keys.new_key()
+    keys.replace_key()
+    assert Entry.objects.filter(content_type__model="signingkey").count() == 3
+    assert "PRIVATE KEY" not in everything()
 
 
 def test_a_new_password_is_told_and_the_hash_is_not(as_user, alice):
