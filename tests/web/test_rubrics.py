@@ -21,7 +21,8 @@ from academy.quizzes.regrades import requests
 from lessons import revisions
 from lessons.content.text import parse
 from lessons.models import Question, Quiz
-from tests.quiz_source import ESSAY, TRUTH, UPLOAD, quiz_of
+from tests import exercise_cases
+from tests.quiz_source import ELECT, ESSAY, PREDICT, TRUTH, UPLOAD, quiz_of
 
 SCRIPT = {"X-Requested-With": "fetch"}
 PDF = b"%PDF-1.7 my design"
@@ -399,12 +400,14 @@ def test_a_reopened_attempt_keeps_the_markers_points_after_a_correction(
     assert [one.answers for one in requests.offered(schedule.school_class)] == [1]
 
 
-@pytest.mark.parametrize(
-    ("uid", "shown"), [("q-essay", "Two candidates split"), ("q-upload", "has no rubric")]
-)
-def test_the_regrade_page_shows_the_rubric_and_speaks_of_no_run(
-    schedule, as_user, instructor, uid, shown
+def test_the_regrade_page_speaks_of_a_run_only_for_a_prediction(
+    schedule, lesson_source, as_user, instructor
 ):
-    address = reverse("class_regrades:question", args=[schedule.school_class_id, uid])
-    page = as_user(instructor).get(address).text
-    assert shown in page and "a run decides" not in page
+    questions = (ESSAY, UPLOAD, ELECT, exercise_cases.question(), PREDICT)
+    revisions.take_file(lesson_source(extra=quiz_of(*questions)))
+    said = ("Two candidates split", "has no rubric", "its challenge", "is judged", "a run decides")
+    staff = as_user(instructor)
+    for source, words in zip(questions, said, strict=True):
+        place = [schedule.school_class_id, source.split()[1]]
+        page = staff.get(reverse("class_regrades:question", args=place)).text
+        assert words in page and ("a run decides" in page) == (source == PREDICT)
