@@ -3,8 +3,8 @@
 
 import { el } from "../../player/dom.js";
 import { Autosave, post } from "../autosave.js";
-import { isBackFromLogin, needsLogin } from "../quiz/login.js";
-import { UnsavedAnswer } from "../quiz/unsaved_answers.js";
+import { LocalCopy } from "../local_copy.js";
+import { isBackFromLogin, needsLogin } from "../login.js";
 
 const TIMING = { delay_ms: 1000, retry_ms: [4000] };
 const ANSWER_MS = 20000;
@@ -33,7 +33,7 @@ export class CodeDraft extends Autosave {
   }
 
   get copy() {
-    return new UnsavedAnswer(this.form.elements.user.value, location.pathname, "code");
+    return new LocalCopy(this.form.elements.user.value, location.pathname, "code");
   }
 
   changed() {

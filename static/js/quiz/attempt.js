@@ -9,9 +9,9 @@
 
 import { uuid } from "../../player/api.js";
 import { Autosave, post, Unconfirmed } from "../autosave.js";
+import { LocalCopy } from "../local_copy.js";
+import { isBackFromLogin, needsLogin } from "../login.js";
 import { startCountdown } from "./countdown.js";
-import { isBackFromLogin, needsLogin } from "./login.js";
-import { UnsavedAnswer, unsavedAnswers } from "./unsaved_answers.js";
 
 const TIMING = { delay_ms: 700, retry_ms: [1000, 2000, 4000, 8000, 15000] };
 const OFFLINE =
@@ -39,7 +39,7 @@ class Question extends Autosave {
     this.rev = article.querySelector("[data-rev]");
     this.checked = article.querySelector(".checked"); // in practice
     this.said = article.querySelector("[data-question-said]");
-    this.unsaved = new UnsavedAnswer(form.dataset.user, form.dataset.attempt, this.slot);
+    this.unsaved = new LocalCopy(form.dataset.user, form.dataset.attempt, this.slot);
     this.sent = this.fields(asServed); // what the site has, as far as this page knows
     this.event = null;
     this.unconfirmed = new Unconfirmed();
@@ -296,4 +296,4 @@ const clock = startCountdown(document.querySelector("[data-clock]"), async (stat
   if (state === "over") over();
 });
 
-unsavedAnswers.sweep();
+LocalCopy.sweep();

@@ -2,7 +2,7 @@
 // staff can change the deadline, and only the site says that the time is up. The same replies
 // bring the instructor's notices.
 
-import { askForLogin, loggedIn } from "./login.js";
+import { askForLogin, loggedIn } from "../login.js";
 import { Notices } from "./notices.js";
 
 const TOLD_AT_S = [600, 300, 60, 30];

@@ -1,5 +1,5 @@
-// The session can end during an attempt. The page then asks for the login, and the page that comes
-// back in this tab may send the answers that the browser kept.
+// The session can end while somebody is writing. The page then asks for the login, and the page that
+// comes back in this tab may send the work that the browser kept.
 
 const KEY = "left for the login";
 
@@ -19,17 +19,23 @@ let notice = null;
 
 export const needsLogin = () => notice !== null;
 
-export function askForLogin(url) {
-  if (notice) return;
+export function askForLogin(url, work = "your answers") {
   withStorage((kept) => kept.setItem(KEY, location.pathname));
+  notice ??= makeNotice(url, work);
+  // a modal dialog makes the rest of the page inert
+  const place = [...document.querySelectorAll("dialog:modal")].at(-1) ?? document.body;
+  if (notice.parentNode !== place) place.append(notice);
+}
+
+function makeNotice(url, work) {
   const link = document.createElement("a");
   link.href = `${url}?${new URLSearchParams({ next: location.pathname + location.search })}`;
   link.textContent = "Log in again";
-  notice = document.createElement("p");
-  notice.className = "message error request-failed ui";
-  notice.setAttribute("role", "alert");
-  notice.append("Your session has ended. This browser keeps your answers. ", link);
-  document.body.append(notice);
+  const made = document.createElement("p");
+  made.className = "message error request-failed ui";
+  made.setAttribute("role", "alert");
+  made.append(`Your session has ended. This browser keeps ${work}. `, link);
+  return made;
 }
 
 /** The session works. A login in another tab has changed the token that forms need. */
