@@ -59,6 +59,7 @@ INSTALLED_APPS = [
     "academy.classes",
     "academy.jobs",
     "academy.quizzes",
+    "academy.form_drafts",
     "academy.quiz_management",
     "academy.exercises",
     "academy.studio",
@@ -204,6 +205,10 @@ CELERY_BEAT_SCHEDULE = {
     "expire-guests": {
         "task": "academy.accounts.tasks.expire_guests",
         "schedule": crontab(hour=3, minute=10),
+    },
+    "expire-form-drafts": {
+        "task": "academy.form_drafts.tasks.expire_form_drafts",
+        "schedule": crontab(hour=3, minute=25),
     },
     "expire-runs": {"task": "labs.tasks.expire_runs", "schedule": crontab(hour=3, minute=40)},
     "end-attempts": {

@@ -1,7 +1,7 @@
 from django.urls import include, path, re_path
 
 from lessons import concept_views, progress_views, search_views, views
-from lessons.authoring import previews, recorder, uploads, vocabulary
+from lessons.authoring import autosave, previews, recorder, uploads, vocabulary
 from lessons.content.front_matter import NUMBER
 from lessons.media import views as media
 
@@ -14,6 +14,9 @@ urlpatterns = [
         rf"^lessons/(?P<number>{NUMBER.pattern})/draft/(?P<pk>[0-9]{{1,12}})/$",
         previews.draft,
         name="lesson_draft",
+    ),
+    re_path(
+        rf"^lessons/(?P<number>{NUMBER.pattern})/autosave/$", autosave.save, name="lesson_autosave"
     ),
     re_path(
         rf"^lessons/(?P<number>{NUMBER.pattern})/read/$", progress_views.whole, name="read_lesson"

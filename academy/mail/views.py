@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from academy.audit.models import record
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
+from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
 from academy.mail import mailings, outbox
 from academy.mail.forms import AnnouncementForm, PreferencesForm
@@ -95,6 +96,7 @@ def announcements(request: HttpRequest, pk: int) -> HttpResponse:
     """Every member reads them here. Instructors write them, and see what became of the mails."""
     require_server()
     found, may = seen(request, pk)
+    draft_key = f"announcement:{found.pk}"
     form = AnnouncementForm(request.POST if request.method == "POST" else None)
     if form.is_bound and managed(request, pk) and form.is_valid():
         try:
@@ -102,6 +104,7 @@ def announcements(request: HttpRequest, pk: int) -> HttpResponse:
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
+            form_drafts.finish(request, draft_key)
             messages.success(request, f"It is being mailed to {counted(count, 'member')}.")
             return redirect("mail:announcements", pk)
     everything = Announcement.objects.filter(school_class=found).select_related("author")
@@ -126,4 +129,4 @@ def announcements(request: HttpRequest, pk: int) -> HttpResponse:
         for one in shown
     ]
     page = {"class": found, "may": may, "form": form, "rows": rows, "shown": shown}
-    return render(request, "mail/announcements.html", page)
+    return render(request, "mail/announcements.html", page | {"draft_key": draft_key})

@@ -388,6 +388,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "arrangements": arrangements,
     "marks": cell_log,
     "drafts": partial(simple, "lessons.Draft", "author"),
+    "form_drafts": partial(simple, "form_drafts.FormDraft", "author"),
     "revisions": partial(simple, "lessons.LessonRevision", "author"),
     "open_editors": partial(simple, "lessons.OpenEditor", "user"),
     "decisions": decisions,

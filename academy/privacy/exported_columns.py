@@ -172,6 +172,10 @@ SHAPES: dict[str, ExportedColumns] = {
     "labs.RunCommand": ExportedColumns(
         told=("seq", "at_us", "action", "args", "created_at"), left={"id": OURS, "client_id": OURS}
     ),
+    "form_drafts.FormDraft": ExportedColumns(
+        told=("content", "saved_at"),
+        left={"id": OURS, "version": OURS, "key": f"may name the answer of {OTHERS}"},
+    ),
     "lessons.Draft": ExportedColumns(
         told=("lesson", "source", "base", "settles", "note", "saves", "saved_at"), left={"id": OURS}
     ),

@@ -75,6 +75,7 @@ OF_ACCOUNTS = (
     Line("exercises.Achievement", "user", "achievements", DELETED),
     Line("exercises.Submission", "user", "submissions", DELETED, "a mark keeps its own verdict"),
     Line("exercises.Version", "user", "code_versions", DELETED),
+    Line("form_drafts.FormDraft", "author", "form_drafts", DELETED),
     Line(
         "gradebook.GradebookEvent",
         "user",
@@ -273,6 +274,7 @@ WORDS = (
     ),
     Words("exercises.Submission", "source", "deleted"),
     Words("exercises.Version", "source", "deleted"),
+    Words("form_drafts.FormDraft", "content", "deleted"),
     Words("labs.Run", "name", "deleted with the run; copies that others made never had it"),
     Words("lessons.Draft", "source", "deleted"),
     Words("lessons.LessonRevision", "note", "stays with the text it is about"),

@@ -11,6 +11,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from academy.form_drafts import store as form_drafts
 from academy.quiz_management import marking
 from academy.quiz_management.attempt_views import markable
 from academy.quiz_management.marking import Answer, Progress, RubricForm
@@ -80,6 +81,7 @@ def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) ->
     row, standing = looked_at(item)
     form = RubricForm(row.item, standing, request.POST if request.method == "POST" else None)
     if form.is_bound and markable(request, pk) and saved(form, row.item, request.user):
+        form_drafts.finish(request, draft_key(item))
         messages.success(request, f"The mark for answer {here.number} is saved.")
         if following is None:
             return redirect("quiz_management:questions", pk, schedule)
@@ -94,10 +96,22 @@ def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) ->
         "row": row,
         "standing": standing,
         "form": form,
+        "draft_key": draft_key(item),
+        "drafted": drafted(request.user, answers),
         "anonymous": request.session.get(ANONYMOUS, False),
         "closed": why_closed(found.archived, here.user == request.user.pk, standing),
     }
     return render(request, "quizzes/staff/answer.html", page, status=422 if form.errors else 200)
+
+
+def draft_key(item: int) -> str:
+    return f"mark:{item}"
+
+
+def drafted(marker: Any, answers: list[Answer]) -> list[Answer]:
+    """The answers whose mark this marker has begun and not saved."""
+    keys = set(form_drafts.drafts_of(marker).values_list("key", flat=True))
+    return [one for one in answers if draft_key(one.item) in keys]
 
 
 def looked_at(pk: int) -> tuple[presentation.Row, GradeEvent | None]:

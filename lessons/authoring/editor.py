@@ -1,5 +1,5 @@
 """The source beside its preview: save as a draft, check, publish, merge. Whatever is refused, the
-text stays in the form.
+text is kept as the author's draft, and no action replaces a draft that its form has not seen.
 """
 
 from typing import Any
@@ -8,7 +8,6 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
-from django.utils import timezone
 
 from lessons import quiz_changes, revisions
 from lessons.authoring import checklist, drafts, presence, rights
@@ -74,7 +73,7 @@ def of_draft(draft: Draft, own: bool) -> dict[str, Any]:
         "settles": draft.settles,
         "note": draft.note,
     }
-    return begin | {"saves": draft.saves if own else 0}
+    return begin | drafts.version_of(draft if own else None)
 
 
 def revision(lesson: Lesson, n: str) -> LessonRevision | None:
@@ -92,48 +91,62 @@ def posted(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
         )
     if not form.is_valid() or action is None:
         return shown(admin, request, lesson, form)
-    return action(admin, request, lesson, form)
+    try:
+        return action(admin, request, lesson, form)
+    except drafts.Moved as moved:
+        return shown(admin, request, lesson, *dispute(form, moved.draft))
 
 
 def save(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
-    data = form.cleaned_data
-    try:
-        keep(request, lesson, data, saves=data["saves"])
-    except drafts.Moved as moved:
-        said = (
-            "Your text was not saved, because you saved another draft of this lesson at "
-            f"{clock(moved.draft)}. The differences are shown below."
-        )
-        form.add_error(None, f"{said} Save again to replace that draft with this text.")
-        fresh = again(form, saves=moved.draft.saves)
-        return shown(
-            admin,
-            request,
-            lesson,
-            fresh,
-            {
-                "lines": difference(moved.draft.source, data["source"]),
-                "said": form.non_field_errors(),
-            },
-        )
+    drafts.save(lesson, request.user, **form.cleaned_data)
     messages.success(request, "The draft is saved. Readers see no difference.")
     return redirect("admin:lessons_lesson_change", lesson.pk)
 
 
-def keep(request: HttpRequest, lesson: Lesson, data: dict[str, Any], saves: int | None) -> Draft:
-    return drafts.save(
-        lesson,
-        request.user,
-        data["source"],
-        base=data["base"],
-        saves=saves,
-        settles=data["settles"],
-        note=data["note"],
-    )
+def replace_draft(
+    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+) -> HttpResponse:
+    """Settles a dispute in favour of this text. The count says which draft the author was shown."""
+    form.cleaned_data["draft_id"] = None
+    return save(admin, request, lesson, form)
+
+
+def dispute(form: SourceForm, other: Draft, **changed: Any) -> tuple[SourceForm, dict[str, Any]]:
+    """The form beside a draft that it has not seen. Only `replace_draft` overwrites that draft."""
+    fresh = again(form, **changed, saves=other.saves, draft_id=0)
+    return fresh, {"disputed": other, "lines": difference(other.source, fresh.initial["source"])}
+
+
+def keep_and_show(
+    admin: Any,
+    request: HttpRequest,
+    lesson: Lesson,
+    form: SourceForm,
+    more: dict[str, Any],
+    **changed: Any,
+) -> HttpResponse:
+    """Shows the editor again, and keeps its text as the draft, so that leaving loses nothing."""
+    data = form.cleaned_data | changed
+    if not data["saves"] and is_stored(lesson, request.user, data["source"]):
+        return shown(admin, request, lesson, again(form, **changed), more)
+    try:
+        version = drafts.version_of(drafts.keep(lesson, request.user, data))
+    except drafts.Moved as moved:
+        fresh, disputed = dispute(form, moved.draft, **changed)
+        return shown(admin, request, lesson, fresh, more | disputed)
+    return shown(admin, request, lesson, again(form, **changed, **version), more)
+
+
+def is_stored(lesson: Lesson, author: Any, source: str) -> bool:
+    """Whether the author has only looked at a revision or at a colleague's draft."""
+    others = lesson.drafts.exclude(author=author)
+    return lesson.revisions.filter(source=source).exists() or others.filter(source=source).exists()
 
 
 def discard(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
-    lesson.drafts.filter(author=request.user.pk).delete()
+    if "saves" not in request.POST:
+        form.cleaned_data["saves"] = None  # a script that names no version means any
+    drafts.discard(lesson, request.user, form.cleaned_data)
     if not lesson.revisions.exists() and not lesson.drafts.exists():
         lesson.delete()
         messages.success(request, f"Lesson {lesson.number} is thrown away. It was never published.")
@@ -141,11 +154,12 @@ def discard(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) 
     messages.success(
         request, "The draft is thrown away. Its text stands here until you leave the page."
     )
-    return shown(admin, request, lesson, again(form, saves=0))
+    return shown(admin, request, lesson, again(form, **drafts.version_of(None)))
 
 
 def look(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
-    return shown(admin, request, lesson, form, checks(request, lesson, form.cleaned_data["source"]))
+    found = checks(request, lesson, form.cleaned_data["source"])
+    return keep_and_show(admin, request, lesson, form, found)
 
 
 def checks(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, Any]:
@@ -159,7 +173,7 @@ def publish(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) 
     data = form.cleaned_data
     found = checks(request, lesson, data["source"])
     if found["checked"].errors:
-        return shown(admin, request, lesson, form, found | {"refused": True})
+        return keep_and_show(admin, request, lesson, form, found | {"refused": True})
     try:
         made = revisions.edit(
             lesson,
@@ -171,7 +185,7 @@ def publish(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) 
         )
     except revisions.Stale:
         return overtaken(admin, request, lesson, form)
-    drafts.done(lesson, request.user, data["source"])
+    drafts.done(lesson, request.user, data)
     tell_published(request, f"Revision {made.n} is published.", found["affected"])
     return redirect("admin:lessons_lesson_change", lesson.pk)
 
@@ -182,26 +196,20 @@ def overtaken(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
     """
     lesson.refresh_from_db()
     data = form.cleaned_data
-    kept = keep(request, lesson, data, saves=None)
     newer = lesson.standing
     if newer is None or newer.n == data["base"]:
         form.add_error(
             None,
             "Your text was not published, because the course file that you merged has changed "
-            "again. The text is kept as a draft. Merge it again.",
+            "again. Merge it again.",
         )
-        return shown(
-            admin,
-            request,
-            lesson,
-            again(form, saves=kept.saves, settles=""),
-            {"said": form.non_field_errors()},
-        )
+        said = {"said": form.non_field_errors()}
+        return keep_and_show(admin, request, lesson, form, said, settles=None)
     who = f" by {newer.author}" if newer.author else ""
     form.add_error(
         None,
         f"Your text was not published, because revision {newer.n} was published{who} while you "
-        "were writing. The text is below and is kept as a draft.",
+        "were writing. The text is below.",
     )
     found = merge.hunks(*three(lesson, data["base"], data["source"]))
     more = {
@@ -210,7 +218,7 @@ def overtaken(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
         "newer": newer,
         "said": form.non_field_errors(),
     }
-    return shown(admin, request, lesson, again(form, saves=kept.saves), more)
+    return keep_and_show(admin, request, lesson, form, more)
 
 
 def three(lesson: Lesson, base: int, source: str) -> tuple[str, str, str]:
@@ -231,7 +239,7 @@ def merge_in_editor(
             "There is nothing to merge, because your text is based on the revision that "
             "readers see.",
         )
-        return shown(admin, request, lesson, form)
+        return keep_and_show(admin, request, lesson, form, {})
     found = merge.hunks(*three(lesson, form.cleaned_data["base"], form.cleaned_data["source"]))
     text = merge.marked(
         found,
@@ -239,22 +247,13 @@ def merge_in_editor(
         theirs=f"revision {newer.n}",
         base=f"revision {form.cleaned_data['base']}",
     )
-    return shown(
-        admin,
-        request,
-        lesson,
-        again(form, source=text, base=newer.n),
-        {"notice": "merged", "conflicts": merge.conflicts(found)},
-    )
+    more = {"notice": "merged", "conflicts": merge.conflicts(found)}
+    return keep_and_show(admin, request, lesson, form, more, source=text, base=newer.n)
 
 
 def again(form: SourceForm, **changed: Any) -> SourceForm:
     """The same form with other values; what is said about the old ones is passed on its own."""
     return SourceForm(form.lesson, initial=form.cleaned_data | changed)
-
-
-def clock(draft: Draft) -> str:
-    return timezone.localtime(draft.saved_at).strftime("%H:%M")
 
 
 def shown(
@@ -283,6 +282,7 @@ def shown(
 
 ACTIONS: dict[str, Any] = {
     "save": save,
+    "replace": replace_draft,
     "check": look,
     "publish": publish,
     "merge": merge_in_editor,

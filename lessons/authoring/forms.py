@@ -24,6 +24,7 @@ class SourceForm(forms.Form):
         # Browsers send two characters for the end of a line; the bytes are counted below.
         max_length=SOURCE_BYTES_MAX + LINES_MAX,
         strip=False,
+        error_messages={"required": "The text is empty, so it was not saved."},
         widget=forms.Textarea(attrs={"rows": 34, "spellcheck": "true", "wrap": "soft"}),
     )
     note = forms.CharField(
@@ -31,6 +32,7 @@ class SourceForm(forms.Form):
     )
     base = whole()  # the revision the text was begun with
     saves = whole(required=False)  # how often the draft had been saved when the form was made
+    draft_id = whole(required=False)  # which draft that was; 0 if the text is from none
     settles = whole(required=False)  # the course file that was merged into it
 
     def __init__(

@@ -1,4 +1,4 @@
-// Saves what a student edits: a quiz answer, the code of an exercise, a design or an estimate.
+// Saves what somebody edits: a quiz answer, the code of an exercise, a design or a draft.
 //
 // A change is sent after a short delay. Until a deadline, only one request runs at a time, and
 // whatever changes meanwhile goes with the next one. A request that gets no answer is retried later,
@@ -85,10 +85,10 @@ export class Unconfirmed {
 }
 
 /** Posts form fields. Resolves to the reply, or to null if the request is worth a retry. */
-export async function post(url, body, { headers, signal }) {
+export async function post(url, body, { headers, ...options }) {
   try {
     const all = { ...headers, "X-Requested-With": "fetch" };
-    const reply = await fetch(url, { method: "POST", body, headers: all, signal });
+    const reply = await fetch(url, { method: "POST", body, headers: all, ...options });
     return reply.status >= 500 || reply.status === 429 ? null : reply;
   } catch {
     return null;

@@ -112,7 +112,7 @@ def test_a_text_that_is_too_large_stays_in_the_editor(editor):
         f"'.repeat(60000))"
     )
     editor.get_by_role("button", name="Save draft").click()
-    expect(editor.locator(".editor-notice")).to_contain_text("and the limit is 262,144")
+    expect(editor.get_by_text("Nothing was submitted.")).to_contain_text("the limit is 262,144")
     assert editor.evaluate(f"{ACE}.getValue().length") > 300_000
 
 

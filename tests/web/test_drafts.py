@@ -1,9 +1,12 @@
 """Drafts: kept for their author, seen by those who may write, never by readers."""
 
+import json
+
 import pytest
 from django.contrib.auth.models import Permission
 from django.test import Client
 
+from academy.audit.models import Entry
 from lessons import revisions
 from lessons.models import Draft
 
@@ -190,3 +193,83 @@ def test_a_text_keeps_the_line_ends_it_had(as_user, instructor, lesson, edit, le
     as_user(instructor).post(edit, sent(sent_by_browser, "publish", base=2))
     lesson.refresh_from_db()
     assert lesson.published.source == source.replace("See [above]", "Look [above]")
+
+
+def version(page):
+    return {name: page.context["form"][name].value() for name in ("draft_id", "saves")}
+
+
+def autosave(browser, user, source, **more):
+    fields = {"user": user.pk, "source": source, "base": 1, "draft_id": 0, "saves": 0}
+    return browser.post("/lessons/9.1/autosave/", fields | more)
+
+
+@pytest.mark.parametrize("action", ["check", "publish", "merge"])
+def test_a_text_that_is_checked_or_refused_becomes_the_draft(
+    as_user, instructor, edit, lesson_source, action
+):
+    browser, source = as_user(instructor), lesson_source() + "[not yet](lesson:9.8)\n"
+    page = browser.post(edit, sent(source, action))
+    browser.post(edit, sent(source + "More.\n", action, **version(page)))
+    assert browser.get(edit).context["form"]["source"].value() == source + "More.\n"
+
+
+@pytest.mark.parametrize("action", ["save", "check", "publish", "merge", "discard"])
+@pytest.mark.parametrize("base", [0, 1])
+def test_no_button_loses_the_draft_of_another_window(
+    as_user, instructor, edit, lesson_source, action, base
+):
+    browser = as_user(instructor)
+    browser.post(edit, sent(lesson_source(title="First window")))
+    browser.post(edit, sent(lesson_source(title="Second window"), action, base=base, saves=0))
+    assert Draft.objects.get().source == lesson_source(title="First window")
+
+
+def test_only_an_explicit_choice_settles_a_dispute(as_user, instructor, edit, lesson_source):
+    browser, second = as_user(instructor), lesson_source(title="Second window")
+    browser.post(edit, sent(lesson_source(title="First window")))
+    page = browser.post(edit, sent(second, "check", saves=0))
+    page = browser.post(edit, sent(second, "check", **version(page)))
+    assert "First window" in Draft.objects.get().source
+    browser.post(edit, sent(second, "replace", **version(page)))
+    assert Draft.objects.get().source == second
+
+
+def test_checking_a_colleagues_draft_makes_no_draft(as_user, instructor, draft, edit):
+    as_user(instructor).post(edit, sent(draft.source, "check"))
+    assert list(Draft.objects.all()) == [draft]
+
+
+def test_the_autosave_leaves_no_draft_of_undone_changes_and_no_trail_of_keys(
+    as_user, instructor, lesson, lesson_source
+):
+    browser = as_user(instructor)
+    first = autosave(browser, instructor, "A", note="T").json()["version"]
+    entries = Entry.objects.count()
+    second = autosave(browser, instructor, "AB", note="Ty", **first).json()["version"]
+    assert (Draft.objects.get().source, Entry.objects.count()) == ("AB", entries)
+    assert autosave(browser, instructor, lesson_source(), **second).status_code == 200
+    assert not Draft.objects.exists()
+
+
+def test_a_new_draft_with_the_same_count_is_not_taken_for_the_old_one(as_user, instructor, lesson):
+    browser = as_user(instructor)
+    old = autosave(browser, instructor, "Old").json()["version"]
+    Draft.objects.all().delete()
+    assert autosave(browser, instructor, "New").json()["version"]["saves"] == old["saves"]
+    refused = autosave(browser, instructor, "Old, continued", **old)
+    assert (refused.status_code, Draft.objects.get().source) == (409, "New")
+    assert json.loads(refused.json()["content"])["source"] == "New"
+
+
+def test_the_autosave_refuses_strangers_and_what_cannot_be_stored(
+    as_user, client, instructor, administrator, alice, lesson
+):
+    assert autosave(client, instructor, "Text").status_code == 403
+    assert autosave(as_user(alice), alice, "Text").status_code == 403
+    assert autosave(as_user(administrator), instructor, "Text").status_code == 403
+    browser = as_user(instructor)
+    for source in ("", "a\0b", "é" * 200_000):
+        refused = autosave(browser, instructor, source)
+        assert refused.status_code == 422 and refused.json()["text"]
+    assert not Draft.objects.exists()

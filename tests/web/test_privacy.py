@@ -28,6 +28,7 @@ from academy.calendars.models import Feed
 from academy.classes import members
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
 from academy.exercises.models import Achievement, Submission, Version
+from academy.form_drafts.models import FormDraft
 from academy.gradebook import cell_values, columns, consistency, grid
 from academy.gradebook.models import Column, GradebookEvent
 from academy.jobs.models import Job
@@ -379,6 +380,7 @@ def plant_deeds(user, lesson, alice, administrator):
         note="planted-revision",
     )
     Draft.objects.create(lesson=lesson, author=user, source=f"planted-draft by {NAME}", base=1)
+    FormDraft.objects.create(author=user, key="mark:1", content=f"planted-form by {NAME}")
     OpenEditor.objects.create(lesson=lesson, user=user, seen_at=timezone.now())
     theirs = Attempt.objects.filter(user=alice, state=State.GRADED).get()
     marks.decide(
@@ -591,6 +593,7 @@ MARKERS = {
     "arrangements": ["planted-arrangement"],
     "marks": ["planted-essay"],
     "drafts": ["planted-draft"],
+    "form_drafts": ["planted-form"],
     "revisions": ["planted-revision"],
     "open_editors": ["9.1"],
     "decisions": ["q-word", "Essay", "check-9-1", "best_of"],

@@ -6,6 +6,7 @@ let ids = 0;
 /**
  * `submit(form, signal)` does the work, and the signal tells it of Cancel. The dialog closes
  * afterwards, unless `submit` gives false or throws an Error, whose message is then shown.
+ * Before it closes in this way, its element gets the event "accepted".
  */
 export function openDialog({ title, body, action = "Insert", wide = false, submit }) {
   const cancelled = new AbortController();
@@ -33,7 +34,10 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
     confirm.disabled = true;
     form.setAttribute("aria-busy", "true");
     try {
-      if ((await submit(form, cancelled.signal)) !== false) element.close();
+      if ((await submit(form, cancelled.signal)) !== false) {
+        element.dispatchEvent(new Event("accepted"));
+        element.close();
+      }
     } catch (error) {
       say(error.message);
     }
@@ -46,7 +50,7 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
   });
   document.body.append(element);
   element.showModal();
-  return { element, form, say, close: () => element.close() };
+  return { element, form, cancel, say, signal: cancelled.signal, close: () => element.close() };
 }
 
 /** An input with its label, and perhaps a line of help. */

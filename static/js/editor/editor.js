@@ -1,9 +1,9 @@
-// The page of the editor: the source with its tools, the preview, who else is here, and not leaving
-// with something unsaved.
+// The editor: the source with its tools, the preview, the drafts, and who else is here.
 import { TabStorage } from "../../player/tab_storage.js";
 import { addCompletion } from "./completion.js";
 import { addHelp } from "./help.js";
 import { addLabTools } from "./lab_tools.js";
+import { LessonDraft } from "./lesson_draft.js";
 import { LessonEditor } from "./lesson_editor.js";
 import { lessonMode } from "./lesson_mode.js";
 import { addMediaTools } from "./media_tools.js";
@@ -14,6 +14,7 @@ import { addQuestionTools } from "./questions.js";
 import { sourceOf } from "./source.js";
 import { addTextTools } from "./text_tools.js";
 import { addToolbar } from "./toolbar.js";
+import { UnfinishedForms } from "./unfinished_forms.js";
 
 // Each adds its entries to the insert menu, and its forms for blocks.
 const TOOLS = [addMediaTools, addPasting, addLabTools, addQuestionTools, addTextTools];
@@ -22,8 +23,7 @@ const form = document.querySelector(".academy-editor");
 const source = sourceOf(form.querySelector("textarea[name=source]"), (ace) => ({
   mode: lessonMode(ace),
 }));
-const began = source.value;
-let leaving = false;
+const draft = new LessonDraft(form, source);
 
 // Saving and checking load the page anew: one goes on where one was.
 const place = new TabStorage(`editor ${location.pathname}`);
@@ -31,33 +31,10 @@ const left = place.read();
 place.forget();
 if ("top" in left) source.place = left;
 
-const bytesMax = Number(form.dataset.bytesMax);
-
-/** The server reads no more than that; what is too large stays here and is not lost. */
-function tooLarge() {
-  const bytes = new TextEncoder().encode(source.value).length;
-  if (bytes <= bytesMax) return "";
-  return (
-    `The text has ${bytes.toLocaleString("en")} bytes, and the limit is ` +
-    `${bytesMax.toLocaleString("en")}. Nothing was sent. Split the text into two lessons, ` +
-    "or remove what you pasted by mistake."
-  );
-}
-
 form.addEventListener("submit", (event) => {
   source.sync();
-  const words = tooLarge();
-  if (words) {
-    event.preventDefault();
-    editor.tell(words);
-    editor.notice.scrollIntoView({ block: "nearest" });
-    return;
-  }
-  leaving = !event.submitter?.hasAttribute("data-preview");
-  if (leaving) place.write(source.place);
-});
-addEventListener("beforeunload", (event) => {
-  if (!leaving && source.value !== began) event.preventDefault();
+  if (event.submitter?.hasAttribute("data-preview")) return;
+  if (!event.defaultPrevented) place.write(source.place);
 });
 document.addEventListener("click", (event) => {
   const link = event.target.closest?.("a[data-line]");
@@ -67,6 +44,8 @@ document.addEventListener("click", (event) => {
 });
 
 const editor = new LessonEditor(form, source);
+editor.draft = draft;
+editor.unfinished = new UnfinishedForms(editor);
 editor.preview = new Preview(editor);
 for (const add of [...TOOLS, addCompletion, addHelp, addToolbar]) add(editor);
 keepTelling(form);

@@ -82,7 +82,7 @@ function wordsDialog(editor, block) {
   const task = textInput({ value: block.options.task });
   const body = el("textarea", { rows: 4 }, block.body);
   const usual = "Optional. It replaces the figure's own task, and a guide replaces both.";
-  openDialog({
+  const dialog = openDialog({
     title: "Edit the lab",
     action: "Save",
     body: [
@@ -96,4 +96,5 @@ function wordsDialog(editor, block) {
       editor.replace(block, blockText("lab", block.argument, options, body.value.trim()));
     },
   });
+  editor.unfinished.keep(dialog, { form: "lab", block });
 }

@@ -113,7 +113,7 @@ function tableDialog(editor, table = null) {
     draw();
   });
   draw();
-  openDialog({
+  const dialog = openDialog({
     title: table ? "Edit the table" : "Insert a table",
     action: table ? "Save" : "Insert",
     wide: true,
@@ -136,16 +136,27 @@ function tableDialog(editor, table = null) {
       return table ? editor.replace(table, text) : editor.insertBlock(text);
     },
   });
+  if (table) return; // it has no name by which a draft could find it again
+  editor.unfinished.keep(
+    dialog,
+    { entry: "Table…" },
+    {
+      read: () => rows,
+      write: (kept) => draw(rows.splice(0, Infinity, ...kept)),
+      describe: () => rows.map((row) => row.join("\t")).join("\n"),
+    },
+  );
 }
 
-function ask(title, label, help, write) {
+function ask(editor, entry, { title, label, help }, write) {
   const input = el("textarea", { rows: 5, required: true });
-  openDialog({ title, body: [field(label, input, help)], submit: () => write(input.value) });
+  const body = [field(label, input, help)];
+  editor.unfinished.keep(openDialog({ title, body, submit: () => write(input.value) }), { entry });
 }
 
 function noteDialog(editor) {
   const help = "It appears beside the paragraph that follows it.";
-  ask("Insert a side note", "Note", help, (words) =>
+  ask(editor, "Side note…", { title: "Insert a side note", label: "Note", help }, (words) =>
     editor.insertBlock(blockText("note", "", {}, escaped(words))),
   );
 }
@@ -153,7 +164,9 @@ function noteDialog(editor) {
 function footnoteDialog(editor) {
   if (editor.inMatter || editor.blockAt())
     return editor.tell("Put the cursor into a paragraph, where the footnote's number belongs.");
-  return ask("Insert a footnote", "Footnote", "Its number appears at the cursor.", (words) => {
+  const help = "Its number appears at the cursor.";
+  const labels = { title: "Insert a footnote", label: "Footnote", help };
+  return ask(editor, "Footnote…", labels, (words) => {
     const label = `[^${editor.freeName("note")}]`;
     const { to } = editor.source.selection;
     editor.write(label, { from: to, to });
@@ -163,7 +176,8 @@ function footnoteDialog(editor) {
 }
 
 function codeDialog(editor) {
-  ask("Insert code", "Code", "It is shown exactly as you enter it.", (code) => {
+  const help = "It is shown exactly as you enter it.";
+  ask(editor, "Code…", { title: "Insert code", label: "Code", help }, (code) => {
     const fence = "`".repeat(
       Math.max(2, ...(code.match(/`+/g) ?? []).map((run) => run.length)) + 1,
     );
@@ -217,7 +231,7 @@ async function titleDialog(editor) {
   const was = editor.preview.main?.dataset ?? {};
   const title = textInput({ value: was.title, required: true, maxlength: 200 });
   const lead = el("textarea", { rows: 3, maxlength: 400 }, was.lead ?? "");
-  openDialog({
+  const dialog = openDialog({
     title: "Title and summary",
     action: "Save",
     body: [
@@ -239,4 +253,5 @@ async function titleDialog(editor) {
       editor.replace({ first: 0, last: end - 1 }, matter);
     },
   });
+  editor.unfinished.keep(dialog, { form: "matter" });
 }

@@ -88,8 +88,7 @@ function insertMenu(editor) {
 }
 
 function listenToKeys(editor, tools) {
-  const save = () => editor.form.requestSubmit(editor.form.querySelector("[value=save]"));
-  const shortcuts = [...tools, { key: "s", run: save }];
+  const shortcuts = [...tools, { key: "s", run: () => editor.draft.flush() }];
   const taken = (event) => {
     if (event.altKey || event.shiftKey || event.isComposing) return false;
     if (!event.ctrlKey && !event.metaKey)

@@ -29,7 +29,7 @@ function conceptDialog(known, done, block) {
   const definition = el("textarea", { rows: 3, required: true, maxlength: 600 });
   name.value = block?.options.name ?? "";
   definition.value = block?.body.trim() ?? "";
-  openDialog({
+  return openDialog({
     title: block ? "Edit the concept" : "New concept",
     action: block ? "Save" : "Add the concept",
     body: [
@@ -50,11 +50,14 @@ function conceptDialog(known, done, block) {
 
 export async function insertConcept(editor) {
   const { concepts } = await ask(editor, "open");
-  conceptDialog(knownConcepts(editor, concepts), ({ text }) => editor.insertBlock(text));
+  const known = knownConcepts(editor, concepts);
+  const dialog = conceptDialog(known, ({ text }) => editor.insertBlock(text));
+  editor.unfinished.keep(dialog, { entry: "Concept…" });
 }
 
 export function editConcept(editor, block) {
-  conceptDialog([], ({ text }) => editor.replace(block, text), block);
+  const dialog = conceptDialog([], ({ text }) => editor.replace(block, text), block);
+  editor.unfinished.keep(dialog, { form: "concept", block });
 }
 
 /** Edits `options.concepts`, and adds new concepts to `defined`. */

@@ -17,7 +17,7 @@ class QuestionDialog {
     Object.assign(this, { editor, opened, block, quiz, question: opened.question, defined: [] });
     this.question.uid ||= opened.free_uid;
     this.question.options = { type: "single", ...this.question.options };
-    this.before = JSON.stringify(this.question);
+    this.before = JSON.stringify(this.read());
     this.first = { uid: this.question.uid, type: this.question.options.type };
     this.about = el("p", { class: "question-help" });
     this.own = el("div", { class: "question-own" });
@@ -34,7 +34,42 @@ class QuestionDialog {
     });
     this.dialog.element.classList.add("question-dialog");
     this.dialog.element.addEventListener("close", () => clearTimeout(this.timer));
+    editor.unfinished.keep(this.dialog, this.origin(), {
+      read: () => this.read(),
+      write: (value) => this.write(value),
+      describe: () => this.describe(),
+    });
     this.refresh();
+  }
+
+  /** How to open this form again. A question that was begun for an exam returns to that exam. */
+  origin() {
+    if (this.block) return { form: "question", block: this.block };
+    if (this.quiz) return { entry: this.quiz.exam ? "Exam…" : "Quiz…" };
+    return { entry: "Question…", block: this.editor.blockAt("quiz") };
+  }
+
+  /** Without the id, which another question may take meanwhile, and without blank new answers. */
+  read() {
+    const { uid: _, ...question } = this.question;
+    if (!this.block && !question.rows.some((row) => row.text || row.answer)) question.rows = [];
+    return { question, quiz: this.quiz, defined: this.defined };
+  }
+
+  write({ question, quiz, defined }) {
+    Object.assign(this, { question, quiz, defined, form: undefined });
+    question.uid = this.uidFor(question.options.type);
+    this.own.replaceChildren();
+    this.dialog.form.querySelector(".question-fields").replaceWith(this.fields());
+    this.dialog.form.querySelector("[autofocus]").focus({ preventScroll: true });
+    this.changed(0);
+  }
+
+  describe() {
+    const { prompt, rows, options } = this.question;
+    const words = ({ id: _id, pair: _pair, ...cells }) => Object.values(cells).join(" ").trim();
+    const settings = Object.entries(options).map(([name, value]) => value && `${name}: ${value}`);
+    return [prompt, ...rows.map(words), ...settings].filter(Boolean).join("\n");
   }
 
   setter(name, pause_ms) {
@@ -74,8 +109,12 @@ class QuestionDialog {
   }
 
   /** Answers are stored under a question's id, so a question of another type needs a new one. */
+  uidFor(type) {
+    return type === this.first.type ? this.first.uid : this.opened.free_uid;
+  }
+
   changeType(name) {
-    this.question.uid = name === this.first.type ? this.first.uid : this.opened.free_uid;
+    this.question.uid = this.uidFor(name);
     this.setter("type", 0)(name);
   }
 
@@ -183,7 +222,7 @@ class QuestionDialog {
       editor.insertBlock(lines.join("\n"));
     } else if (!block) {
       editor.insertQuestions(question);
-    } else if (JSON.stringify(this.question) !== this.before) {
+    } else if (JSON.stringify(this.read()) !== this.before) {
       editor.replace(block, question);
     }
     placeConcepts(editor, this.question.uid, concepts);

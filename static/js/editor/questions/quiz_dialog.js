@@ -39,7 +39,7 @@ export function editQuiz(editor, block) {
     const label = `Questions to draw from the pool “${pool}”`;
     return { pool, input, row: field(label, input, `It has ${size}, and must keep one back.`) };
   });
-  openDialog({
+  const dialog = openDialog({
     title: "Edit the quiz",
     action: "Save",
     body: [...quizFields(options), ...picks.map(({ row }) => row)],
@@ -50,4 +50,5 @@ export function editQuiz(editor, block) {
       editor.replace(block, [fence, ...optionLines(options), ...body].join("\n"));
     },
   });
+  editor.unfinished.keep(dialog, { form: "quiz", block });
 }

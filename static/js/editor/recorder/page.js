@@ -42,6 +42,13 @@ function showSteps() {
     : "Use the figure's controls, and pause when there is something to explain.";
 }
 
+// A recording belongs to a live run, so it cannot be kept as a draft.
+let insertedSteps = "[]";
+const writtenSteps = () => JSON.stringify(recording.steps.map((one) => [one.words, one.result]));
+addEventListener("beforeunload", (event) => {
+  if (writtenSteps() !== insertedSteps || stepForm.elements.result.value) event.preventDefault();
+});
+
 // Setting up
 
 byId("set-up").addEventListener("change", ({ target }) => {
@@ -126,6 +133,7 @@ useForm.onsubmit = async (event) => {
     if (!problems.length) {
       if (isQuestion) editor.insertQuestions(text);
       else editor.insertBlock(text);
+      insertedSteps = writtenSteps();
       inserted();
     }
   } catch (error) {

@@ -1,0 +1,45 @@
+"""The editor saves the author's draft here while they type."""
+
+import json
+
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, JsonResponse
+from django.shortcuts import get_object_or_404
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_POST
+
+from lessons.authoring import drafts, rights
+from lessons.authoring.forms import SourceForm
+from lessons.content import line_ends
+from lessons.models import Draft, Lesson
+
+
+@require_POST
+@never_cache
+def save(request: HttpRequest, number: str) -> JsonResponse:
+    """200 {version}, 409 {version, content} with the draft of another page, or 422 {text}."""
+    rights.require_writer(request)
+    if request.POST.get("user") != str(request.user.pk):
+        raise PermissionDenied  # somebody else has logged in since the page was opened
+    lesson = get_object_or_404(Lesson, number=number)
+    form = SourceForm(lesson, request.POST, mine=drafts.of(lesson, request.user))
+    if not form.is_valid():
+        text = " ".join(str(error) for errors in form.errors.values() for error in errors)
+        return JsonResponse({"text": text}, status=422)
+    try:
+        draft = drafts.keep(lesson, request.user, form.cleaned_data)
+    except drafts.Moved as moved:
+        theirs = {"version": drafts.version_of(moved.draft), "content": content_of(moved.draft)}
+        return JsonResponse(theirs, status=409)
+    return JsonResponse({"version": drafts.version_of(draft)})
+
+
+def content_of(draft: Draft) -> str:
+    """The very string that `lesson_draft.js` makes of the same form."""
+    fields = {
+        "source": line_ends.plain(draft.source),
+        "note": draft.note,
+        "base": str(draft.base),
+        "settles": str(draft.settles or ""),
+    }
+    return json.dumps(fields, ensure_ascii=False, separators=(",", ":"))

@@ -1,0 +1,89 @@
+// Shows whether a draft is saved, why not, and the choice between two versions of it.
+import { button, el, setText } from "../../player/dom.js";
+
+const KEPT = "This browser keeps your text, and saves it as soon as it can.";
+const NOT_KEPT = "This browser cannot keep your text, so do not close the page.";
+const RESTORED = "This browser had text that was not saved yet. It is restored.";
+const CONFLICT =
+  "You have saved a different draft, perhaps in another tab. Choose which version to keep.";
+const BLOCKED = {
+  offline: "Nothing was submitted, because the site does not answer. Try again in a moment.",
+  login: "Nothing was submitted, because your session has ended.",
+  conflict: "Nothing was submitted.",
+  refused: "Nothing was submitted.",
+};
+
+/**
+ * Returns the elements {status, notice}. `savedWords()` is the status while nothing is unsaved, and
+ * `textOf(content)` is a version as plain text. They follow the draft until `signal` aborts.
+ */
+export function draftStatus(draft, { savedWords, textOf, signal }) {
+  const status = el("span", { class: "draft-status" });
+  const message = el("p", { role: "alert" });
+  const versions = el("div", { class: "draft-versions" });
+  const notice = el("div", { class: "draft-notice" }, message, versions);
+  let blocked = "";
+  let compared = [];
+
+  function draw() {
+    const unsaved = draft.failure ? "Not saved" : "Saving…";
+    setText(status, draft.dirty || draft.failure ? unsaved : savedWords());
+    status.toggleAttribute("data-failed", Boolean(draft.failure));
+    setText(message, `${blocked} ${explain(draft)}`.trim());
+    notice.hidden = !message.textContent;
+    // Redrawing takes the focus from the buttons, so it waits for a change.
+    const now = [draft.content, draft.theirs, draft.offers[0]];
+    if (now.some((one, n) => one !== compared[n]))
+      versions.replaceChildren(...sides(draft, textOf));
+    compared = now;
+  }
+
+  const onState = () => {
+    if (!draft.failure) blocked = "";
+    draw();
+  };
+  const onBlocked = ({ detail }) => {
+    blocked = BLOCKED[detail];
+    draw();
+    notice.scrollIntoView({ block: "center" });
+  };
+  draft.addEventListener("state", onState, { signal });
+  draft.addEventListener("blocked", onBlocked, { signal });
+  draw();
+  return { status, notice };
+}
+
+function explain({ failure, refusal, offers: [held], isCopied, isRestored }) {
+  if (failure === "conflict") return CONFLICT;
+  if (failure === "refused") return refusal;
+  if (held) {
+    const when = new Date(held.at).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
+    return `This browser has text from ${when} that was not saved. Choose which version to keep.`;
+  }
+  if (failure === "offline") return `The site does not answer. ${isCopied ? KEPT : NOT_KEPT}`;
+  if (failure === "login") return isCopied ? "" : `${NOT_KEPT} Log in in another tab.`;
+  return isRestored ? RESTORED : "";
+}
+
+/** The two versions to choose from, if there are two. Each shows the lines that the other lacks. */
+function sides(draft, textOf) {
+  const other = draft.theirs?.content ?? draft.offers[0]?.fields;
+  if (other === undefined) return [];
+  const choose = (keepMine) => () =>
+    draft.theirs ? draft.resolveConflict(keepMine) : draft.resolveOffer(!keepMine);
+  const [heading, action] = draft.theirs
+    ? ["Only in the saved draft", "Take the saved draft"]
+    : ["Only in that text", "Restore that text"];
+  const side = (title, [text, without], words, act) => {
+    const shared = new Set(["", ...textOf(without).split("\n")]);
+    const own = textOf(text)
+      .split("\n")
+      .filter((line) => !shared.has(line));
+    const lines = el("pre", { tabindex: 0 }, own.join("\n") || "(nothing)");
+    return el("div", {}, el("b", {}, title), lines, button(words, act, "draft-choice"));
+  };
+  return [
+    side("Only on this page", [draft.content, other], "Keep this version", choose(true)),
+    side(heading, [other, draft.content], action, choose(false)),
+  ];
+}
