@@ -20,6 +20,7 @@ from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.runtime import open_files  # noqa: E402
+from academy.web.conversions import WatchConversions  # noqa: E402
 from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
@@ -28,7 +29,7 @@ from labs.urls import websocket_urlpatterns  # noqa: E402
 
 application = ProtocolTypeRouter(
     {
-        "http": BodyLimit(PageQueue(http), may_upload=may_upload),
+        "http": BodyLimit(PageQueue(WatchConversions(http)), may_upload=may_upload),
         "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures]))),
     }
 )

@@ -11,7 +11,8 @@ OFFICE = f"{MAIN}/officeDocument/2006"
 NAMESPACES = (
     f'xmlns:w="{MAIN}/wordprocessingml/2006/main" xmlns:r="{OFFICE}/relationships" '
     f'xmlns:wp="{MAIN}/drawingml/2006/wordprocessingDrawing" xmlns:m="{OFFICE}/math" '
-    f'xmlns:a="{MAIN}/drawingml/2006/main" xmlns:pic="{MAIN}/drawingml/2006/picture"'
+    f'xmlns:a="{MAIN}/drawingml/2006/main" xmlns:pic="{MAIN}/drawingml/2006/picture" '
+    f'xmlns:mc="{MAIN}/markup-compatibility/2006" xmlns:v="urn:schemas-microsoft-com:vml"'
 )
 
 
@@ -34,10 +35,10 @@ def run(words, *formats):
     return f'<w:r><w:rPr>{marks}</w:rPr><w:t xml:space="preserve">{words}</w:t></w:r>'
 
 
-def paragraph(content, style="", level=None):
+def paragraph(content, style="", level=None, list_id=1):
     looks = f'<w:pStyle w:val="{style}"/>' if style else ""
     if level is not None:
-        looks += f'<w:numPr><w:ilvl w:val="{level}"/><w:numId w:val="1"/></w:numPr>'
+        looks += f'<w:numPr><w:ilvl w:val="{level}"/><w:numId w:val="{list_id}"/></w:numPr>'
     return f"<w:p><w:pPr>{looks}</w:pPr>{content if '<' in content else run(content)}</w:p>"
 
 
@@ -73,7 +74,7 @@ BODY = "".join(
 )
 
 
-def docx(body=BODY, image=None):
+def docx(body=BODY, image=None, more_styles="", more_lists=""):
     """As a German Word saves it, whose styles have translated ids."""
 
     def part(root, content):
@@ -90,13 +91,14 @@ def docx(body=BODY, image=None):
                     f'<w:style w:type="paragraph" w:styleId="{id}"><w:name w:val="{name}"/>'
                     "</w:style>"
                     for id, name in styles.items()
-                ),
+                )
+                + more_styles,
             ),
             "word/numbering.xml": part(
                 "numbering",
                 '<w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:numFmt w:val="decimal"/>'
                 '</w:lvl><w:lvl w:ilvl="1"><w:numFmt w:val="bullet"/></w:lvl></w:abstractNum>'
-                '<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>',
+                '<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>' + more_lists,
             ),
             "word/footnotes.xml": part(
                 "footnotes", f'<w:footnote w:id="2">{paragraph("Ongaro, 2014.")}</w:footnote>'

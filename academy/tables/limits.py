@@ -24,6 +24,3 @@ UPLOAD = Limits(size_bytes=1024 * 1024, rows=2_000)
 # A small workbook can hold far more than its size tells.
 UNPACKED_FACTOR = 24
 WORKBOOK_OPEN_BYTES = 256 * 1024 * 1024
-WORKBOOK_MEMORY_BYTES = 1024 * 1024 * 1024
-WORKBOOK_CPU_S = 10
-WORKBOOK_WAIT_S = 30

@@ -66,6 +66,8 @@ class PageQueue:
                 return_when=asyncio.FIRST_COMPLETED,
             )
             if slot.done():
+                # A view that waits for a conversion gives its slot up early.
+                scope = {**scope, "release_slot": lambda: self.slots.release(slot)}
                 await self.app(scope, replay, reply)
             elif not gone.done():
                 await busy.refuse(scope, reply)

@@ -16,14 +16,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from lessons import modules
-from lessons.authoring import drafts, first_texts, rights
+from lessons.authoring import drafts, first_texts, rights, uploads
 from lessons.authoring.admin_pages import of_site
 from lessons.content import encoding
 from lessons.content.front_matter import NOTHING, NUMBER
 from lessons.content.text import parse
 from lessons.media import bundles, store
 from lessons.models import Lesson
-from lessons.pasting import documents
 
 PICTURE_STARTS = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
 IS_A_PICTURE = "This is a picture. Open its lesson in the editor, and drop it on the text."
@@ -96,7 +95,7 @@ class UploadForm(forms.Form):
         return sent
 
     def read_document(self, data: bytes, path: PurePath) -> None:
-        converted = documents.convert(data, path.name, titled=True)
+        converted = uploads.import_document(data, path.name, titled=True)
         title = (converted.title or path.stem)[:200]
         self.source = first_texts.source(self.number, title, f"{converted.text}\n")
         self.remarks = converted.remarks

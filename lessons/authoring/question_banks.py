@@ -11,7 +11,10 @@ from lessons.authoring.question_forms import for_the_editor, free_names
 from lessons.banks import composing, reading, writing
 from lessons.content import line_ends, text_limits
 from lessons.content.text import parse
+from lessons.conversion import process
 from lessons.media import store
+from lessons.media.album import Album
+from lessons.media.pictures import Picture
 from lessons.media.refusal import Refused
 from lessons.questions import registry
 
@@ -21,7 +24,16 @@ def read(request: HttpRequest) -> dict[str, Any]:
     """Every question of the `file` with its problems. Only its pictures are stored."""
     if not (sent := request.FILES.getlist("file")):
         raise Refused("Choose a file.")
-    bank = reading.read(sent[0].read(reading.BYTES_MAX + 1), store.picture)
+    data = sent[0].read(reading.BYTES_MAX + 1)
+    described, pictures = process.run(describe, data, needs_django=True)
+    store.put_pictures(pictures)
+    return described
+
+
+def describe(data: bytes) -> tuple[dict[str, Any], dict[str, Picture]]:
+    """Runs in a conversion's child process."""
+    album = Album(reading.PICTURES_MAX)
+    bank = reading.read(data, album.add)
     questions = []
     for entry in bank.entries:
         chosen = composing.Chosen(question=entry.written, category=entry.category, pick=entry.pick)
@@ -36,7 +48,7 @@ def read(request: HttpRequest) -> dict[str, Any]:
                 "chosen": None if entry.is_refused else msgspec.to_builtins(chosen),
             }
         )
-    return {"format": bank.format, "remarks": bank.remarks, "questions": questions}
+    return {"format": bank.format, "remarks": bank.remarks, "questions": questions}, album.pictures
 
 
 @for_the_editor

@@ -3,13 +3,13 @@ Nothing here changes a lesson; the editor puts the answer into its text.
 """
 
 from collections.abc import Callable
-from dataclasses import asdict
 from typing import Any
 
 from django.http import HttpRequest, JsonResponse
 from django.views.decorators.http import require_POST
 
 from lessons.authoring import rights
+from lessons.conversion import process
 from lessons.media import store
 from lessons.pasting import documents
 
@@ -24,7 +24,18 @@ def media(request: HttpRequest) -> JsonResponse:
 
 @require_POST
 def document(request: HttpRequest) -> JsonResponse:
-    return answer(request, lambda data, name: asdict(documents.convert(data, name)))
+    def read(data: bytes, name: str) -> dict[str, Any]:
+        made = import_document(data, name)
+        return {"text": made.text, "remarks": made.remarks, "title": made.title}
+
+    return answer(request, read)
+
+
+def import_document(data: bytes, filename: str, *, titled: bool = False) -> documents.Document:
+    """Converts it and stores its pictures. Raises Refused."""
+    converted = process.run(documents.convert, data, filename, titled)
+    store.put_pictures(converted.pictures)
+    return converted
 
 
 def answer(request: HttpRequest, read: Reader) -> JsonResponse:

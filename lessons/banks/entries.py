@@ -15,6 +15,7 @@ from urllib.parse import unquote
 
 from markdown_it import MarkdownIt
 
+from lessons.conversion import progress
 from lessons.media.refusal import Refused
 from lessons.pasting.html import to_markdown, visible
 from lessons.questions.written import Written, one_line
@@ -26,7 +27,6 @@ TEXT_MIN = 100  # what a shorter text counts as
 NAME_MAX = 200
 REMARKS_MAX = 200
 DATA_URL = re.compile(r"data:[\w/+.-]+;base64,([A-Za-z0-9+/=\s]+)")
-EMBEDDED = re.compile(r"<(audio|video|iframe|object|embed|svg|script)\b", re.IGNORECASE)
 FENCED = re.compile(r"^(`{3,}).*\n((?:.*\n)*?)\1$", re.MULTILINE)
 BLOCKS = re.compile(r"^(```|\||- |\d+\. |#)", re.MULTILINE)
 NOTHING_TO_CONVERT = re.compile(r"(?!\d+\.$)[^\W_]+(?:[,?!]? [^\W_]+)*[.?!]?")
@@ -74,6 +74,7 @@ class Bank:
         """The next question. What its reader does not understand becomes its problem."""
         if len(self.entries) >= QUESTIONS_MAX:
             raise Refused(f"The file has more than {QUESTIONS_MAX:,} questions. Split it.")
+        progress.report(f"Reading question {len(self.entries) + 1:,}")
         made = Entry(
             bank=self, line=line, category=category[:NAME_MAX], original_type=kind[:NAME_MAX]
         )
@@ -128,8 +129,8 @@ class Entry:
         if not html.strip() or (len(html) < 200 and NOTHING_TO_CONVERT.fullmatch(html.strip())):
             return html.strip()
         self.admit(html)
-        if embedded := EMBEDDED.search(html):
-            self.note(f"Its embedded {embedded[1].lower()} element was left out.")
+        if re.search(r"(?i)<script\b", html):
+            self.note("Its embedded script element was left out.")
         if re.search(r"class=[\"']multilang|\{mlang ", html):
             self.note("Its text is in several languages, and students now see all of them.")
         if OWN_LINK.search(html):
@@ -137,7 +138,7 @@ class Entry:
         try:
             converted = to_markdown(f"<div>{html}</div>", self.picture)
         except Refused as error:
-            raise NotUnderstood("its text is too long or too deeply nested.") from error
+            raise NotUnderstood("its text is too long or too complex for a lesson.") from error
         for remark in converted.remarks:
             self.note(remark)
         return converted.text

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable
 from contextlib import suppress
-from functools import cache
 from pathlib import PurePosixPath
 from typing import Any
 from unicodedata import normalize
@@ -16,6 +15,7 @@ from lessons.banks import outgoing, xml_tree
 from lessons.banks.entries import NAME_MAX, TEXT_MAX, Bank, Entry
 from lessons.banks.readers import gift, moodle_xml, qti
 from lessons.content import charsets, text_limits
+from lessons.conversion import progress
 from lessons.media.refusal import Refused
 from lessons.pasting import archives
 from lessons.questions import rendering, written
@@ -35,7 +35,7 @@ def read(data: bytes, keep: Callable[[bytes, str], str]) -> Bank:
         raise Refused(f"The file has more than {MEGABYTES_MAX} MB. Export fewer questions at once.")
     if data.startswith((b"%PDF", b"\x1f\x8b", b"\xd0\xcf\x11\xe0", b"{\\rtf")):
         raise Refused(f"This is a document or a backup, and not a question bank. {FORMATS}")
-    bank = Bank(keep=limited(keep))
+    bank = Bank(keep=keep)
     if data.startswith(b"PK\x03\x04"):
         bank.files = {normalize("NFC", path): one for path, one in archives.members(data).items()}
         read_archive(bank)
@@ -45,19 +45,10 @@ def read(data: bytes, keep: Callable[[bytes, str], str]) -> Bank:
         read_gift(text, bank)
     if not bank.entries:
         raise Refused(" ".join(["The file has no questions.", *bank.remarks, FORMATS]))
-    for entry in bank.entries:
+    for number, entry in enumerate(bank.entries, 1):
+        progress.report(f"Checking question {number:,} of {len(bank.entries):,}")
         verify(entry)
     return bank
-
-
-def limited(keep: Callable[[bytes, str], str]) -> Callable[[bytes, str], str]:
-    @cache
-    def once(data: bytes, name: str) -> str:
-        if once.cache_info().misses > PICTURES_MAX:
-            raise Refused(f"One import takes at most {PICTURES_MAX} pictures.")
-        return keep(data, name)
-
-    return once
 
 
 def decode(data: bytes, bank: Bank) -> str:

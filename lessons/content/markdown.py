@@ -75,7 +75,7 @@ ALIGN = re.compile(r"text-align:(left|right|center)")
 
 def reader() -> MarkdownIt:
     md = MarkdownIt("commonmark", {"html": False, "typographer": True}).enable(
-        ["table", "smartquotes"]
+        ["table", "smartquotes", "strikethrough"]
     )
     md.use(front_matter_plugin).use(colon_fence_plugin).use(footnote_plugin, inline=False)
     md.use(

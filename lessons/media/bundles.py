@@ -5,6 +5,7 @@ import zipfile
 from pathlib import PurePosixPath
 
 from lessons.content.media import names_in
+from lessons.conversion import process
 from lessons.media import folders, store
 from lessons.pasting import archives
 
@@ -25,7 +26,7 @@ def unpacked(data: bytes) -> tuple[bytes, dict[str, bytes]]:
     """
     paths = {
         PurePosixPath(name.replace("\\", "/")): content
-        for name, content in archives.members(data).items()
+        for name, content in process.run(archives.members, data).items()
     }
     paths = {path: content for path, content in paths.items() if not path.name.startswith(".")}
     lessons = [
@@ -38,8 +39,4 @@ def unpacked(data: bytes) -> tuple[bytes, dict[str, bytes]]:
 
 def keep(source: str, files: dict[str, bytes]) -> None:
     """Stores those that the source names. Raises Refused."""
-    for name in sorted(names_in(source) & set(files)):
-        try:
-            store.keep(name, files[name])
-        except store.Refused as error:
-            raise store.Refused(f"{name}: {error}") from None
+    store.keep({name: files[name] for name in sorted(names_in(source) & set(files))})

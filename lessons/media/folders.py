@@ -34,12 +34,11 @@ def problems(text: Text, folder: Path | None = None) -> Iterator[Problem]:
 
 
 def unusable(link: MediaLink, data: bytes) -> Iterator[Problem]:
-    stored = store.read(link.name)
     try:
-        if stored != data:
-            store.inspect(link.name, data, stored)
+        store.inspect({link.name: data})
     except store.Refused as error:
-        what = f"The file {FOLDER}/{link.name} cannot be used. {error}"
+        why = str(error).removeprefix(f"{link.name}: ")
+        what = f"The file {FOLDER}/{link.name} cannot be used. {why}"
         yield Problem(line=link.line, what=what, expected="another file.", example=EXAMPLE)
 
 
@@ -47,7 +46,7 @@ def take(text: Text, folder: Path) -> None:
     """Of a text without `problems`."""
     for link in links_of(text):
         if (data := beside(folder, link.name)) is not None:
-            store.keep(link.name, data)
+            store.keep({link.name: data})
 
 
 def beside(folder: Path, name: str) -> bytes | None:

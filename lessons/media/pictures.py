@@ -1,21 +1,24 @@
 """Decodes a picture and encodes it again, so that only its pixels remain: no location from a
-camera, and no other file hidden behind it.
+camera, and no other file hidden behind it. Only a conversion's child process should do so.
 """
 
 import io
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
 from defusedxml.ElementTree import fromstring
-from PIL import Image, ImageCms, ImageOps, ImageSequence
+from PIL import AvifImagePlugin, ExifTags, Image, ImageCms, ImageOps, ImageSequence
 
+from lessons.conversion import progress
 from lessons.media.refusal import Refused
 
 FORMATS = ("PNG", "JPEG", "GIF", "WEBP", "AVIF", "BMP", "TIFF")
 PIXELS_MAX = 64_000_000  # of all frames together
 FRAMES_MAX = 500
 SIZE_MAX = (2000, 4000)  # a larger picture is scaled down
+STRIP_PIXELS = 2_000_000  # converted at a time
 SVG_BYTES_MAX = 2 * 1024 * 1024
 SVG = "{http://www.w3.org/2000/svg}svg"
 SVG_START = re.compile(rb"<(?:\w+:)?svg[\s>]")
@@ -25,6 +28,13 @@ TOO_LARGE = (
     f"The picture has more than {PIXELS_MAX // 1_000_000} million pixels or {FRAMES_MAX} frames. "
     "Save a smaller copy."
 )
+NO_MEMORY = "The picture needs too much memory to decode. Save a smaller copy."
+
+Size = tuple[int | None, int | None]
+Crop = tuple[float, float, float, float]  # the shares cut off at the left, top, right and bottom
+WHOLE: Crop = (0, 0, 0, 0)
+
+AvifImagePlugin.DEFAULT_MAX_THREADS = 1  # a thread for each core would use up the address space
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,11 +45,11 @@ class Picture:
     height: int | None = None
 
 
-def encoded(data: bytes) -> Picture:
+def encoded(data: bytes, crop: Crop = WHOLE) -> Picture:
     """The content decides what it is, whatever the file was called. Raises Refused."""
     try:
         with Image.open(io.BytesIO(data), formats=FORMATS) as image:
-            return raster(image)
+            return raster(image, crop)
     except Refused:
         raise
     except Image.UnidentifiedImageError:
@@ -48,8 +58,25 @@ def encoded(data: bytes) -> Picture:
         raise Refused(why_not(data)) from None
     except Image.DecompressionBombError:
         raise Refused(TOO_LARGE) from None
+    except MemoryError:
+        raise Refused(NO_MEMORY) from None
     except Exception as error:  # each decoder has errors of its own
         raise Refused("The picture is damaged or incomplete. Save it again.") from error
+
+
+def measure(files: Mapping[str, bytes]) -> dict[str, Size]:
+    """Checks pictures that are stored unchanged. Raises Refused, starting with a file's name."""
+    sizes = {}
+    for number, (name, data) in enumerate(files.items(), 1):
+        progress.report(f"Checking picture {number} of {len(files)}")
+        try:
+            made = encoded(data)
+        except Refused as error:
+            raise Refused(f"{name}: {error}") from None
+        if (made.extension == "svg") != name.endswith(".svg"):
+            raise Refused(f"{name}: The picture is not of the kind that its name says.")
+        sizes[name] = made.width, made.height
+    return sizes
 
 
 def why_not(data: bytes) -> str:
@@ -60,25 +87,26 @@ def why_not(data: bytes) -> str:
     return f"This file is not a picture. {EXPECTED}" if data else "The file is empty."
 
 
-def raster(image: Image.Image) -> Picture:
+def raster(image: Image.Image, crop: Crop) -> Picture:
     frames = getattr(image, "n_frames", 1) if image.format in ("GIF", "WEBP", "PNG") else 1
     if image.width * image.height * frames > PIXELS_MAX or frames > FRAMES_MAX:
         raise Refused(TOO_LARGE)
     out = io.BytesIO()
     if frames > 1:
-        return animation(image, out)
+        return animation(image, crop, out)
     is_photo = image.format in ("JPEG", "MPO", "WEBP", "AVIF")
-    image.draft(None, (SIZE_MAX[0], SIZE_MAX[0]))  # JPEG decodes much faster at a smaller scale
-    flat = plain(ImageOps.exif_transpose(image))
+    if crop == WHOLE:  # JPEG decodes much faster at a smaller scale
+        image.draft(None, (SIZE_MAX[0], SIZE_MAX[0]))
+    flat = plain(image, crop)
     extension = "jpg" if is_photo and flat.mode == "RGB" else "png"
     flat.save(out, "JPEG" if extension == "jpg" else "PNG", quality=88)
     return Picture(data=out.getvalue(), extension=extension, width=flat.width, height=flat.height)
 
 
-def animation(image: Image.Image, out: io.BytesIO) -> Picture:
+def animation(image: Image.Image, crop: Crop, out: io.BytesIO) -> Picture:
     loop, frames, durations = image.info.get("loop", 1), [], []
     for frame in ImageSequence.Iterator(image):
-        frames.append(plain(frame))
+        frames.append(plain(frame, crop))
         durations.append(int(frame.info.get("duration", 100)))
     first, *rest = frames
     options = {"duration": durations, "loop": loop, "lossless": True, "method": 0}
@@ -86,14 +114,35 @@ def animation(image: Image.Image, out: io.BytesIO) -> Picture:
     return Picture(data=out.getvalue(), extension="webp", width=first.width, height=first.height)
 
 
-def plain(image: Image.Image) -> Image.Image:
-    """A copy in sRGB, within the size limit and without metadata."""
-    if image.mode.startswith("I;16"):  # converting would clip all but the darkest shades to white
-        image = image.convert("I").point(lambda value: value / 257)
-    copy = in_srgb(image).convert("RGBA" if image.has_transparency_data else "RGB")
-    copy.thumbnail(SIZE_MAX, Image.Resampling.LANCZOS)
-    copy.info = {}
+def plain(image: Image.Image, crop: Crop) -> Image.Image:
+    """An upright copy in sRGB, within the size limit and without metadata. It is converted and
+    narrowed strip by strip, so that only the original is ever in memory at its full size.
+    """
+    image.load()
+    orientation = image.getexif().get(ExifTags.Base.Orientation, 1)
+    left, right = kept_range(image.width, crop[0], crop[2])
+    top, bottom = kept_range(image.height, crop[1], crop[3])
+    width_max, height_max = SIZE_MAX[::-1] if orientation in (5, 6, 7, 8) else SIZE_MAX
+    scale = min(1, width_max / (right - left), height_max / (bottom - top))
+    width, height = (max(1, round(side * scale)) for side in (right - left, bottom - top))
+    copy = Image.new("RGBA" if image.has_transparency_data else "RGB", (width, bottom - top))
+    rows = max(1, STRIP_PIXELS // (right - left))
+    for y in range(top, bottom, rows):
+        strip = image.crop((left, y, right, min(y + rows, bottom)))
+        if strip.mode.startswith("I;16"):  # converting would clip all but the darkest to white
+            strip = strip.convert("I").point(lambda value: value / 257)
+        strip = in_srgb(strip).convert(copy.mode)
+        copy.paste(strip.resize((width, strip.height), Image.Resampling.LANCZOS), (0, y - top))
+    copy = copy.resize((width, height), Image.Resampling.LANCZOS)
+    copy.getexif()[ExifTags.Base.Orientation] = orientation
+    ImageOps.exif_transpose(copy, in_place=True)
     return copy
+
+
+def kept_range(length: int, before: float, after: float) -> tuple[int, int]:
+    """At least one pixel remains."""
+    start = min(length - 1, round(length * before))
+    return start, max(start + 1, round(length * (1 - after)))
 
 
 def in_srgb(image: Image.Image) -> Image.Image:

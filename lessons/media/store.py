@@ -1,21 +1,18 @@
-"""Puts files into the site and reads them. An upload is named after its content, so the same
-file is stored once. `access` says who may fetch it.
+"""Puts files into the site and reads them. `access` says who may fetch them. Pictures are decoded
+only in a conversion's child process.
 """
 
-import hashlib
-from collections.abc import Iterable
-from pathlib import PurePath
-
-from django.utils.text import slugify
+from collections.abc import Iterable, Mapping
 
 from lessons.content.media import NAME, PICTURE_TYPES, extension_of
+from lessons.conversion import limits, process
 from lessons.media import pictures
+from lessons.media.names import name_for
 from lessons.media.refusal import Refused as Refused
 from lessons.models import MediaFile
 
-MEGABYTES_MAX = 20
+MEGABYTES_MAX = limits.FILE_MEGABYTES_MAX
 BYTES_MAX = MEGABYTES_MAX * 1024 * 1024
-DIGEST_LENGTH = 16
 ZIP = b"PK"
 # By extension, what the first kilobyte must contain. Text has no such mark.
 ATTACHMENTS = {
@@ -29,9 +26,15 @@ ATTACHMENTS = {
 def picture(data: bytes, filename: str = "picture") -> str:
     """Stores it and returns its name. Raises Refused."""
     require_size(data)
-    made = pictures.encoded(data)
+    made = process.run(pictures.encoded, data)
     name = name_for(filename, made.data, made.extension)
     return put(name, made.data, made.width, made.height)
+
+
+def put_pictures(converted: Mapping[str, pictures.Picture]) -> None:
+    """Those of an `Album`, by name."""
+    for name, made in converted.items():
+        put(name, made.data, made.width, made.height)
 
 
 def attachment(data: bytes, filename: str) -> str:
@@ -43,32 +46,40 @@ def attachment(data: bytes, filename: str) -> str:
     return put(name_for(filename, data, extension), data)
 
 
-def keep(name: str, data: bytes) -> None:
-    """Stores a file that came with a lesson's source, unchanged and under the name that the source
-    uses, so that it is exported byte for byte. Raises Refused.
+def keep(files: Mapping[str, bytes]) -> None:
+    """Stores the files that came with a lesson's source, unchanged and under the names that the
+    source uses, so that they are exported byte for byte. Raises Refused, and then stores none.
     """
-    stored = read(name)
-    if stored != data:
-        put(name, data, *inspect(name, data, stored))
+    for name, size in inspect(files).items():
+        put(name, files[name], *size)
 
 
-def inspect(name: str, data: bytes, stored: bytes | None) -> tuple[int | None, int | None]:
-    """The width and height under which `keep` would store it. Raises Refused."""
-    if stored is not None and stored != data:
+def inspect(files: Mapping[str, bytes]) -> dict[str, pictures.Size]:
+    """The sizes of those that `keep` would store. Raises Refused, starting with a file's name."""
+    new = {}
+    for name, data in files.items():
+        if (stored := read(name)) != data:
+            try:
+                require_keepable(name, data, stored)
+            except Refused as error:
+                raise Refused(f"{name}: {error}") from None
+            new[name] = data
+    shown = {name: data for name, data in new.items() if extension_of(name) in PICTURE_TYPES}
+    measured = process.run(pictures.measure, shown) if shown else {}
+    return {name: measured.get(name, (None, None)) for name in new}
+
+
+def require_keepable(name: str, data: bytes, stored: bytes | None) -> None:
+    if stored is not None:
         raise Refused(
             "The site has another file of this name, which earlier revisions may show. Give the "
             "new file another name."
         )
     if not NAME.fullmatch(name):
         raise Refused("A name consists of small letters, digits and hyphens.")
+    require_size(data)
     if extension_of(name) not in PICTURE_TYPES:
         require_attachment(data, extension_of(name))
-        return None, None
-    require_size(data)
-    made = pictures.encoded(data)
-    if (made.extension == "svg") != (extension_of(name) == "svg"):
-        raise Refused("The picture is not of the kind that its name says.")
-    return made.width, made.height
 
 
 def read(name: str) -> bytes | None:
@@ -100,11 +111,6 @@ def require_attachment(data: bytes, extension: str) -> None:
         raise Refused(
             f"The file is called .{extension} but is something else, or it has a password."
         )
-
-
-def name_for(filename: str, data: bytes, extension: str) -> str:
-    stem = slugify(PurePath(filename).stem)[:40].strip("-_") or "file"
-    return f"{stem}-{hashlib.sha256(data).hexdigest()[:DIGEST_LENGTH]}.{extension}"
 
 
 def put(name: str, data: bytes, width: int | None = None, height: int | None = None) -> str:

@@ -6,9 +6,9 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
 from lessons.content.media import PICTURE_TYPES, extension_of
-from lessons.media import access, store
+from lessons.media import access, names, store
 
-DIGEST = re.compile(rf"-[0-9a-f]{{{store.DIGEST_LENGTH}}}(?=\.)")
+DIGEST = re.compile(rf"-[0-9a-f]{{{names.DIGEST_LENGTH}}}(?=\.)")
 # A drawing that is opened on its own can neither run scripts nor load anything.
 POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox"
 # Only browsers keep a file, because a proxy would still serve it after its lesson is withdrawn.

@@ -1,5 +1,6 @@
 """Turns what people paste or import into a lesson's Markdown.
 
 Every source first becomes HTML: `docx` reads Word files, and `plain` finds the structure in text
-without formatting. `office` undoes what word processors do to HTML, and `html` writes the Markdown.
+without formatting. `tree` parses the HTML, `hidden` removes what it does not show, `office` undoes
+what word processors do to it, and `html` writes the Markdown.
 """

@@ -1,16 +1,26 @@
-"""A file or the clipboard's content as Markdown, with its pictures stored."""
+"""A file or the clipboard's content as Markdown with its pictures. This runs in a conversion's
+child process, and stores nothing.
+"""
+
+from __future__ import annotations
 
 import base64
 from collections.abc import Callable
-from dataclasses import replace
-from itertools import count
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
 from urllib.parse import unquote_to_bytes
 
 from lessons.content import charsets, text_limits
-from lessons.content.media import extension_of
-from lessons.media import store
-from lessons.pasting import docx, html, plain
+from lessons.conversion import limits, progress
+from lessons.media.album import Album
+from lessons.media.refusal import Refused
+from lessons.pasting import html, plain, tree
+from lessons.pasting.word import omml
 
+if TYPE_CHECKING:
+    from lessons.media.pictures import Crop, Picture
+
+BYTES_MAX = limits.FILE_MEGABYTES_MAX * limits.MEGABYTE
 PICTURES_MAX = 60
 SAVE_AS = "Save it as .docx, or copy and paste its text."
 OTHER_FORMATS = {
@@ -20,46 +30,73 @@ OTHER_FORMATS = {
 }
 
 
-def convert(data: bytes, filename: str, *, titled: bool = False) -> html.Converted:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Document:
+    text: str
+    remarks: list[str]
+    title: str  # if it was asked for and the document has one
+    pictures: dict[str, Picture]  # by the names that the text uses
+
+
+def convert(data: bytes, filename: str, titled: bool = False) -> Document:
     """Raises Refused."""
-    store.require_size(data)
+    if len(data) > BYTES_MAX:
+        raise Refused(f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB. Save a smaller copy.")
     for mark, why in OTHER_FORMATS.items():
         if data.startswith(mark):
-            raise store.Refused(why)
+            raise Refused(why)
+    content_of: Callable[[str], bytes | None] = embedded
     if data.startswith(b"PK\3\4"):
-        source, pictures, remarks = docx.to_html(data)
-        converted = html.to_markdown(source, storing(pictures.get), titled=titled)
+        from lessons.pasting import docx  # a paste should not wait for Mammoth to load
+
+        source, files, remarks = docx.to_html(data)
+        content_of = files.get
     else:
         source, remarks = text_of(data)
-        is_html = extension_of(filename) in ("html", "htm")
-        source = source if is_html else plain.to_html(source)
-        converted = html.to_markdown(source, storing(embedded), titled=titled)
+        source = html_of(source, filename)
+    album = Album(PICTURES_MAX)
+
+    def add_picture(src: str) -> str | None:
+        address, _, cut = src.partition(html.CROP)
+        content = content_of(address)
+        return None if content is None else album.add(content, crop=read_crop(cut))
+
+    progress.report("Converting the text")
+    converted = html.to_markdown(source, add_picture, titled=titled)
+    remarks += converted.remarks
     if not converted.text:
-        raise store.Refused("There is no text in it.")
+        raise Refused(" ".join(["There is no text in it.", *remarks]))
     if len(converted.text.encode()) > text_limits.SOURCE_BYTES_MAX:
-        raise store.Refused(html.TOO_LONG)
-    return replace(converted, remarks=[*remarks, *converted.remarks])
+        raise Refused(html.TOO_LONG)
+    return Document(
+        text=converted.text, remarks=remarks, title=converted.title, pictures=album.pictures
+    )
 
 
 def text_of(data: bytes) -> tuple[str, list[str]]:
     try:
         text, remark = charsets.decode(data, prose=True)
     except charsets.Undecodable as error:
-        raise store.Refused(f"{error} Use a .docx, .html or .txt file.") from None
+        raise Refused(f"{error} Use a .docx, .html or .txt file.") from None
     return text, [remark] if remark else []
 
 
-def storing(content_of: Callable[[str], bytes | None]) -> html.StorePicture:
-    numbers = count(1)
+def html_of(text: str, filename: str) -> str:
+    if not filename.lower().endswith((".html", ".htm")):
+        if len(text) > 2 * text_limits.SOURCE_BYTES_MAX:
+            raise Refused(html.TOO_LONG)
+        return plain.to_html(text)
+    tree.require_short(text)
+    return omml.replace_in_clipboard(text)
 
-    def picture(source: str) -> str | None:
-        if (data := content_of(source)) is None:
-            return None
-        if next(numbers) > PICTURES_MAX:
-            raise store.Refused(f"Up to {PICTURES_MAX} pictures are imported at a time.")
-        return store.picture(data)
 
-    return picture
+def read_crop(written: str) -> Crop:
+    """A negative share adds a margin in Word, which is not worth keeping."""
+    try:
+        left, top, right, bottom = (min(1, max(0, float(one))) for one in written.split(","))
+    except ValueError:
+        return 0, 0, 0, 0
+    return left, top, right, bottom
 
 
 def embedded(source: str) -> bytes | None:

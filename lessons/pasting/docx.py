@@ -1,14 +1,21 @@
-"""Word files, read by Mammoth."""
+"""Word files, read by Mammoth after `word` has prepared them."""
 
 import io
-from typing import Any
+import re
+import zipfile
+from xml.etree.ElementTree import Element
 
 import mammoth
 
+from lessons.content import text_limits
+from lessons.conversion import progress
 from lessons.media.refusal import Refused
-from lessons.pasting import archives
+from lessons.pasting import html
+from lessons.pasting.word import package
+from lessons.pasting.word.body import Rewriter
+from lessons.pasting.word.styles import Styles
 
-XML_MEGABYTES_MAX = 8
+ELEMENTS_MAX = 120_000  # of a part, without the formatting that a lesson cannot show
 STYLES = """
 p[style-name='Title'] => p.MsoTitle:fresh
 p[style-name='Caption'] => p.MsoCaption:fresh
@@ -19,50 +26,63 @@ p[style-name='Source Code'] => pre:separator('\\n')
 r[style-name='Emphasis'] => em
 r[style-name='HTML Code'] => code
 r[style-name='Verbatim Char'] => code
+u => u
 """
-LEFT_OUT = {  # by what the document's XML contains
-    b":oMath": "The document has equations, which were left out. Add them with Insert, Formula.",
-    b'drawingml/2006/chart"': "Charts were left out. Save them as pictures and add those.",
-    b'drawingml/2006/diagram"': "SmartArt was left out. Save it as a picture and add that.",
-    b"<wps:wsp": "Shapes were left out, except for their text. Add a screenshot of them.",
-    b"<w:commentReference": "Comments were left out.",
-    b"<w:del ": "Tracked changes were accepted.",
-}
 
 
 def to_html(data: bytes) -> tuple[str, dict[str, bytes], list[str]]:
     """The HTML, its pictures by their `src`, and what was left out. Raises Refused."""
-    parts = archives.members(data)
-    body = next((parts[name] for name in parts if name.startswith("word/document")), None)
-    if body is None:
-        raise Refused("This is not a Word document. Save it as .docx, or copy and paste its text.")
-    require_plain_xml(parts)
-    pictures: dict[str, bytes] = {}
-
-    def picture(image: Any) -> dict[str, str]:
-        source = f"picture-{len(pictures)}"
-        with image.open() as file:
-            pictures[source] = file.read()
-        return {"src": source}
-
+    source = package.Package(data)
     try:
+        prepared, rewriter = prepare(source)
+        progress.report("Reading the document")
         result = mammoth.convert_to_html(
-            io.BytesIO(data),
-            style_map=STYLES,
-            include_embedded_style_map=False,
-            convert_image=mammoth.images.img_element(picture),
+            prepared, style_map=STYLES, include_embedded_style_map=False
         )
+    except (Refused, MemoryError):
+        raise
+    except RecursionError:
+        raise Refused(html.TOO_LONG) from None
     except Exception as error:  # Mammoth raises whatever a missing part leads to
-        raise Refused("The Word document is damaged. Open it and save it again.") from error
-    remarks = [said for mark, said in LEFT_OUT.items() if mark in body[body.find(b"<w:body") :]]
-    if any("external image" in message.message for message in result.messages):
-        remarks.append("Pictures that the document only links to were left out.")
-    return result.value, pictures, remarks
+        raise Refused(package.DAMAGED) from error
+    margins = [*source.related(source.main, "header"), *source.related(source.main, "footer")]
+    if any(has_words(source.parse(path)) for path in margins):
+        rewriter.remarks.append("The pages' headers and footers were left out.")
+    files = {f"file:{path.encode().hex()}": content for path, content in source.files.items()}
+    return rewriter.put_back(result.value), files, list(dict.fromkeys(rewriter.remarks))
 
 
-def require_plain_xml(parts: dict[str, bytes]) -> None:
-    xml = [data for name, data in parts.items() if name.endswith((".xml", ".rels"))]
-    if sum(map(len, xml)) > XML_MEGABYTES_MAX * 1024 * 1024:
-        raise Refused("The document is too long for one lesson. Split it into several.")
-    if any(b"<!ENTITY" in data.replace(b"\0", b"") for data in parts.values()):
-        raise Refused("The document defines XML entities, which Word never does. Save it again.")
+def prepare(source: package.Package) -> tuple[io.BytesIO, Rewriter]:
+    """A file with only the parts that Mammoth needs, under their usual names."""
+    document = source.parse(source.main)
+    if document.tag != "w:document":
+        raise Refused(package.NOT_WORD)
+    styles = source.parse(source.path_of("styles"))
+    rewriter, prepared = Rewriter(source, Styles(styles)), io.BytesIO()
+    paths = {kind: source.path_of(kind) for kind in ("footnotes", "endnotes")}
+    with zipfile.ZipFile(prepared, "w") as archive:
+        for kind, path in {"document": source.main, **paths}.items():
+            root = document if kind == "document" else source.parse(path)
+            rewriter.rewrite_part(path, root)
+            require_short(root)
+            archive.writestr(f"word/{kind}.xml", package.serialise(root))
+            if source.relationships(path):
+                listed = source.files[package.relationships_path(path)]
+                archive.writestr(f"word/_rels/{kind}.xml.rels", listed)
+        styles[:] = [one for one in styles if one.tag == "w:style"]
+        for style in styles:
+            style[:] = [one for one in style if one.tag == "w:name"]
+        archive.writestr("word/styles.xml", package.serialise(styles))
+    return prepared, rewriter
+
+
+def require_short(root: Element) -> None:
+    """Refuses what would be too long afterwards, before Mammoth spends its time on it."""
+    characters = sum(len((one.text or "").strip()) for one in root.iter("w:t"))
+    elements = sum(1 for _ in root.iter())
+    if characters > text_limits.SOURCE_BYTES_MAX or elements > ELEMENTS_MAX:
+        raise Refused(package.TOO_LONG)
+
+
+def has_words(root: Element) -> bool:
+    return any(re.search(r"[^\W\d]", one.text or "") for one in root.iter("w:t"))

@@ -6,40 +6,36 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import parse_qs, quote, urlsplit
 
-import nh3
 from bs4 import BeautifulSoup, Tag
 from markdownify import ATX, BACKSLASH, MarkdownConverter
 
 from lessons.content import text_limits
 from lessons.media.refusal import Refused
-from lessons.pasting import formulas, office
+from lessons.pasting import formulas, hidden, office, tree
+from lessons.pasting.tree import TOO_LONG as TOO_LONG
 
-TAGS_MAX = 80_000
 COLUMNS_MAX = 40
 CHUNK_MAX = text_limits.PARAGRAPH_MAX - 500  # characters without an empty line
-TAGS = {
-    *office.BLOCKS,
-    *office.INLINE,
-    *("a", "br", "img", "li", "sub", "sup", "s", "del", "strike", "dl", "dt", "dd"),
-    *("caption", "thead", "tbody", "tr", "td", "th", "section", "article"),
-}
-ATTRIBUTES = {
-    "*": {"style", "class", "id", "role", "aria-level", "data-aria-level"},
-    "a": {"href"},
-    "img": {"src", "alt"},
-    "ol": {"start"},
-    "hr": {"width"},
-    **{cell: {"colspan", "rowspan"} for cell in ("td", "th")},
-}
-SPECIAL = re.compile(r"[\\*`\[\]<$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)|\{(?=#|see:)")
-LINE_START = re.compile(r"^ *(\d+(?=[.)](?: |$))|(?=[#>+=|~:-]))", re.MULTILINE)
-ITEM = r" *(?:-|\d+\.) "
+SPECIAL = re.compile(
+    r"[\\*`\[\]<$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)|\{(?=#|see:)|(?<!\w )~|~(?=~| ?$)"
+)
+LINE_START = re.compile(r"^ *(\d+(?=[.)](?: |$))|(?=[#>+=|:-]))", re.MULTILINE)
+ITEM = r" *(?:-|\d+[.)]) "
 LINK = "\x02"  # marks the start of a link for a moment, because after "!" it would be a picture
+BLANK = "\x03"  # stands on an empty line that a list must keep
 INVISIBLE = re.compile(
     "[\x00-\x08\x0e-\x1f\x7f-\x9f\u00ad\u200b\u2060\ufeff\u202a-\u202e\u2066-\u2069]"
 )
 SPACES = re.compile("[\x0b\x0c\xa0\u2028\u2029]")
-TOO_LONG = "The text is too long or too deeply nested for one lesson. Paste it in parts."
+CROP = "#crop="  # after a picture's `src`, the shares to cut off: left, top, right, bottom
+TOO_SPARSE = "A table has far more merged or missing cells than filled ones. Simplify it."
+EMBEDDED = {
+    "audio": "recording",
+    "video": "video",
+    "svg": "drawing",
+    "canvas": "drawing",
+    **dict.fromkeys(("iframe", "object", "embed"), "embedded content"),
+}
 
 StorePicture = Callable[[str], str | None]  # from a `src` to the name of the stored picture
 Parents = set[str]
@@ -58,28 +54,39 @@ def to_markdown(
     """With `titled`, the document's title is taken out of the text. `picture` may raise Refused to
     say why it has no picture. Raises Refused.
     """
-    if html.count("<") > TAGS_MAX:
-        raise Refused(TOO_LONG)
+    tree.require_short(html)
     writer = Writer(picture)
-    clean = nh3.clean(
-        writer.formulas.take_out(html),
-        tags=TAGS,
-        attributes=ATTRIBUTES,
-        clean_content_tags={"script", "style", "title"},
-        url_schemes={"http", "https", "mailto", "data", "file", "blob"},
-        link_rel=None,
-    )
     try:
-        soup = BeautifulSoup(clean, "html.parser")
+        soup = tree.parse(writer.formulas.take_out(html), writer.remarks)
         formulas.drop_typeset_copies(soup)
-        office.tidy(soup, titled)
+        writer.remarks += hidden.remove(soup)
+        writer.remarks += mark_embedded(soup)
+        writer.remarks += office.tidy(soup, titled)
         heading = soup.find("h1") if titled else None
         title = " ".join(visible(heading.extract().get_text()).split()) if heading else ""
         text = writer.convert_soup(soup).replace(f"!{LINK}", "\\!").replace(LINK, "")
     except RecursionError:
         raise Refused(TOO_LONG) from None
+    text = text.replace(BLANK, "")
     text, title = writer.formulas.put_back(text), writer.formulas.as_text(title)
     return Converted(text=text.strip(), remarks=list(dict.fromkeys(writer.remarks)), title=title)
+
+
+def mark_embedded(soup: BeautifulSoup) -> list[str]:
+    """Puts words in the place of elements that a lesson cannot have."""
+    for box in soup.find_all("input", type=["checkbox", "radio"]):
+        box.name, box.string = "span", "☑ " if box.has_attr("checked") else "☐ "
+    remarks = []
+    for element in soup.find_all(EMBEDDED):
+        kind = EMBEDDED[element.name]
+        if not element.find_parent(["a", "button"]) or kind != "drawing":  # not just an icon
+            element.name, element.string = "span", f" (Missing {kind}) "
+            remarks.append(describe_missing(kind))
+    return remarks
+
+
+def describe_missing(kind: str) -> str:
+    return f"Something was left out, and “(Missing {kind})” marks its place."
 
 
 def visible(text: str) -> str:
@@ -104,18 +111,23 @@ class Writer(MarkdownConverter):
 
     def convert_run(self, el: Tag, text: str, parent_tags: Parents) -> str:
         mark, words = str(el["mark"]), text.strip()
-        if not words or (mark != "`" and parent_tags & {"h1", "h2", "h3", "minor"}):
+        if not words or ("*" in mark and parent_tags & {"h1", "h2", "h3", "minor"}):
             return text
         before, after = text[: text.index(words)], text[text.index(words) + len(words) :]
-        if mark == "`":
+        if mark.endswith("`"):
             code = " ".join(visible(el.get_text()).split())
-            return before + (f"`` {code} ``" if "`" in code else f"`{code}`") + after
+            words, mark = f"`` {code} ``" if "`" in code else f"`{code}`", mark[:-1]
+            is_enclosed = touches_word(el.previous_sibling, -1) or touches_word(el.next_sibling, 0)
+            if mark and is_enclosed:
+                before, after = before or " ", after or " "
+            return f"{before}{mark}{words}{mark}{after}"
         # Markdown ends no emphasis between a punctuation mark and a letter
-        if not after and neighbour(el.next_sibling)[:1].isalnum():
-            words, after = re.split(r"(?=\W*$)", words, maxsplit=1)
-        if not before and neighbour(el.previous_sibling)[-1:].isalnum():
-            rest = re.sub(r"^\W*", "", words)
-            before, words = words[: len(words) - len(rest)], rest
+        if not after and touches_word(el.next_sibling, 0):
+            end = len(words) - count_signs(words[::-1])
+            words, after = words[:end], words[end:]
+        if not before and touches_word(el.previous_sibling, -1):
+            start = count_signs(words)
+            before, words = words[:start], words[start:]
         return f"{before}{mark}{words}{mark}{after}" if words else text
 
     def convert_p(self, el: Tag, text: str, parent_tags: Parents) -> str:
@@ -138,6 +150,7 @@ class Writer(MarkdownConverter):
         words = " ".join(text.split())
         if "_inline" in parent_tags or not words:
             return text.strip()
+        words = re.sub(r"(?<!\S)#+$", r"\\\g<0>", words)  # or they would only close the heading
         return f"\n\n{'###' if el.name == 'h3' else '##'} {words}\n\n"
 
     convert_h3 = convert_h4 = convert_h5 = convert_h6 = convert_h2
@@ -149,15 +162,21 @@ class Writer(MarkdownConverter):
     def convert_li(self, el: Tag, text: str, parent_tags: Parents) -> str:
         if "_inline" in parent_tags:
             return f" • {text.strip()} "
-        tight = re.sub(rf"\n\n(?={ITEM})", "\n", text)
-        return str(super().convert_li(el, tight, parent_tags))  # type: ignore[misc]
+        tight = re.sub(rf"\n\n(?={ITEM})", "\n", text.strip())
+        bullet = f"{el.get('data-bullet', '-')} "
+        indented = re.sub(r"\n(?=.)", "\n" + " " * len(bullet), tight)
+        return f"{bullet}{indented}\n" if tight else "\n"
 
     def convert_ul(self, el: Tag, text: str, parent_tags: Parents) -> str:
         if not text.strip():
             return ""
         if len(text) > CHUNK_MAX:
             text = re.sub(rf"\n(?={ITEM})", "\n\n", text)
-        return f"\n{text.rstrip()}" if "li" in parent_tags else f"\n\n{text}\n\n"
+        if "li" not in parent_tags:
+            return f"\n\n{text}\n\n"
+        # Only a list that starts with 1 can follow its item's text without an empty line.
+        needs_gap = "_inline" not in parent_tags and re.match(r"\s*(?!1[.)])\d", text)
+        return (f"\n{BLANK}\n" if needs_gap else "\n") + text.rstrip()
 
     convert_ol = convert_ul
 
@@ -193,12 +212,6 @@ class Writer(MarkdownConverter):
 
     convert_sub = convert_sup
 
-    def convert_s(self, el: Tag, text: str, parent_tags: Parents) -> str:
-        self.remarks.append("Text that was struck through is now ordinary text.")
-        return text
-
-    convert_del = convert_strike = convert_s
-
     def convert_call(self, el: Tag, text: str, parent_tags: Parents) -> str:
         return f"[^{el['label']}]"
 
@@ -224,30 +237,46 @@ class Writer(MarkdownConverter):
         width = max(map(len, rows))
         rows[0] = [re.sub(r"^\*\*([^*]+)\*\*$", r"\1", cell) for cell in rows[0]]
         head, *body = (f"| {' | '.join(row + [''] * (width - len(row)))} |" for row in rows)
-        tables = ["\n".join([head, "|---" * width + "|", *part]) for part in chunks(body)]
+        parts = chunks(body) if len(head) < CHUNK_MAX else [body]  # each repeats the header
+        tables = ["\n".join([head, "|---" * width + "|", *part]) for part in parts]
         caption = self.cells.get(id(el.find("caption")), "")
         return "\n\n" + "\n\n".join(filter(None, [caption, *tables])) + "\n\n"
 
     def grid(self, rows: list[Tag]) -> list[list[str]]:
-        """A merged cell keeps its text in the first of the cells that it covered."""
-        grid: list[dict[int, str]] = [{} for _ in rows]
-        for y, row in enumerate(rows):
-            x = 0
-            for cell in row.find_all(["td", "th"], recursive=False):
-                while x in grid[y]:
-                    x += 1
-                wide = range(x, x + min(COLUMNS_MAX, office.number(cell, "colspan")))
-                covered = grid[y : y + office.number(cell, "rowspan")]
-                if len(wide) * len(covered) > 1:
+        """A merged cell keeps its text in the first of the cells that it covered. The grid may
+        have only `COLUMNS_MAX` places for each cell, so its size follows that of the HTML.
+        """
+        lines = [row.find_all(["td", "th"], recursive=False) for row in rows]
+        places_max = COLUMNS_MAX * sum(map(len, lines))
+        lines_used = sum(map(bool, lines))
+        free_from: list[int] = []  # for each column, the first row that no cell covers
+        grid = []
+        for y, cells in enumerate(lines):
+            texts: list[str] = []
+            for cell in cells:
+                while len(texts) < len(free_from) and free_from[len(texts)] > y:
+                    texts.append("")
+                wide = max(1, min(COLUMNS_MAX, office.number(cell, "colspan")))
+                high = min(office.number(cell, "rowspan") or len(rows), len(rows) - y)
+                if wide * high > 1:
                     self.remarks.append("Merged cells of a table were split.")
-                for below in covered:
-                    below |= dict.fromkeys(wide, "")
-                grid[y][x] = self.cells.get(id(cell), "").replace("|", r"\|")
-        return [[row.get(x, "") for x in range(max(row) + 1)] for row in grid if any(row.values())]
+                free_from[len(texts) : len(texts) + wide] = [y + high] * wide
+                texts += [self.cells.get(id(cell), "").replace("|", r"\|"), *[""] * (wide - 1)]
+                if len(free_from) * lines_used > places_max:
+                    raise Refused(TOO_SPARSE)
+            grid += [texts] if any(texts) else []
+        return grid
 
 
-def neighbour(node: Any) -> str:
-    return "" if node is None else str(node.get_text())
+def touches_word(node: Any, side: int) -> bool:
+    """Whether this neighbour of a run has a letter or digit at its start (0) or its end (-1)."""
+    text = "" if node is None else visible(node.get_text())
+    return bool(text) and text[side].isalnum()
+
+
+def count_signs(text: str) -> int:
+    """How many characters come before its first letter or digit."""
+    return next((at for at, sign in enumerate(text) if sign.isalnum()), len(text))
 
 
 def chunks(pieces: list[str]) -> list[list[str]]:

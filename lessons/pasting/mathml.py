@@ -17,6 +17,56 @@ from lessons.content import maths
 SOURCE_MAX = 20_000  # characters; anything longer would exceed the limit of a formula anyway
 TOKENS = ["mi", "mn", "mo", "mtext", "ms"]
 ATTRIBUTES = {"mathvariant", "bevelled", "notation"}
+# As plain characters, these would be typeset like letters, without the spacing of an operator.
+OPERATORS = {
+    "∑": "sum",
+    "∏": "prod",
+    "∫": "int",
+    "∬": "iint",
+    "∮": "oint",
+    "⋃": "bigcup",
+    "⋂": "bigcap",
+    "≤": "leq",
+    "≥": "geq",
+    "≠": "neq",
+    "≈": "approx",
+    "≡": "equiv",
+    "≪": "ll",
+    "≫": "gg",
+    "×": "times",
+    "⋅": "cdot",
+    "·": "cdot",
+    "÷": "div",
+    "±": "pm",
+    "∧": "land",
+    "∨": "lor",
+    "∈": "in",
+    "∉": "notin",
+    "⊂": "subset",
+    "⊆": "subseteq",
+    "∪": "cup",
+    "∩": "cap",
+    "→": "to",
+    "←": "leftarrow",
+    "⇒": "Rightarrow",
+    "⇔": "Leftrightarrow",
+    "~": "sim",
+}
+ACCENTS = {  # by element and sign, which may be a combining character
+    (name, sign): command
+    for name, signs, command in [
+        ("mover", "^ˆ\u0302", "hat"),
+        ("mover", "~˜\u0303", "tilde"),
+        ("mover", "¯‾―\u0304\u0305", "overline"),
+        ("mover", "˙\u0307", "dot"),
+        ("mover", "¨\u0308", "ddot"),
+        ("mover", "→\u20d7", "vec"),
+        ("mover", "⏞", "overbrace"),
+        ("munder", "_―\u0332", "underline"),
+        ("munder", "⏟", "underbrace"),
+    ]
+    for sign in signs
+}
 INVISIBLE_OPERATORS = re.compile("[\u2061-\u2064\u200b]")
 
 
@@ -46,7 +96,7 @@ def to_latex(source: str) -> str | None:
 
 
 def letters_and_digits(text: str) -> Counter[str]:
-    return Counter(filter(str.isalnum, normalize("NFKC", text)))
+    return Counter(filter(str.isalnum, normalize("NFKD", text.replace("ˆ", "^"))))
 
 
 def rewrite(tag: Tag, soup: BeautifulSoup) -> None:
@@ -65,6 +115,12 @@ def rewrite(tag: Tag, soup: BeautifulSoup) -> None:
         command = "mathrm" if tag.name == "mi" else "text"
         words = re.sub(r"\s+", " ", tag.text) if tag.name == "mtext" else text
         tag.name, tag.string = "mn", f"\\{command}{{{escape(words)}}}" if text else r"\;"
+    elif tag.name == "mo" and (text in OPERATORS or text == "−"):
+        tag.name, tag.string = "mn", f"\\{OPERATORS[text]} " if text in OPERATORS else "-"
+    elif len(children) == 2 and (accent := ACCENTS.get((tag.name, children[1].text.strip()))):
+        tag.name = "mrow"
+        children[1].extract()
+        enclose(f"\\{accent}{{", "}")
     elif text and (tag.name == "mn" or not text.isalpha()) and not text.startswith("\\"):
         tag.name, tag.string = "mn", escape(text) if text in "{}%#&_$" or tag.name == "mn" else text
     elif tag.name in ("msub", "msup", "msubsup") and children and children[0].find(True):

@@ -3,37 +3,69 @@ look of a text, with styled spans and paragraphs that only resemble lists, but n
 """
 
 import re
+from dataclasses import dataclass
 from hashlib import blake2b
 from itertools import groupby
 
 from bs4 import BeautifulSoup, NavigableString, Tag
 
+from lessons.pasting import numerals
+from lessons.pasting.tree import style_of
+
 HEADINGS = ["h1", "h2", "h3", "h4", "h5", "h6"]
 LISTS = ["ul", "ol"]
 BLOCKS = ["p", "div", "table", "blockquote", "pre", "hr", "figure", "figcaption", *LISTS, *HEADINGS]
-INLINE = ["span", "font", "b", "strong", "i", "em", "code", "tt", "kbd"]
-LIST_LEVEL = re.compile(r"mso-list:l\d+level(\d)")
-NUMBERED = re.compile(r"\(?(\d+|\w{1,4}(?=[.)]))")
-MONOSPACE = re.compile(r"font-family:[\"']?(courier|consolas|menlo|monaco|[\w]*mono)")
+BOXES = {"address", "aside", "center", "details", "fieldset", "footer", "form", "header", "legend"}
+BOXES |= {"main", "nav", "summary", "section", "article"}
+# Any other element only formats its text.
+STRUCTURE = {*BLOCKS, "a", "br", "img", "li", "sub", "sup", "dl", "dt", "dd", "caption"}
+STRUCTURE |= {"thead", "tbody", "tfoot", "tr", "td", "th", "call", "footnote"}
+LIST_LEVEL = re.compile(r"l\d+level(\d)")
+MONOSPACE = re.compile(r"[\"']?(courier|consolas|menlo|monaco|\w{0,40}mono)")
+UNDERLINED = "A lesson has no underlining, so underlined text is now in italics."
+LETTERED = "A list that was counted with letters or Roman numerals now has numbers."
 NOTE_ID = re.compile(r"_?((?:ftn|edn|footnote-|endnote-)\d+)")
 NOTE_BACK = re.compile(r"#_?(?:ftn|edn|footnote-|endnote-)ref")
 
 
-def tidy(soup: BeautifulSoup, titled: bool) -> None:
-    """`titled`: whether a first heading that is above all others counts as the title."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Look:
+    bold: bool = False
+    italic: bool = False
+    underlined: bool = False
+    struck: bool = False
+    code: bool = False
+    in_link_or_heading: bool = False  # where a line under the text means nothing
+    in_pre: bool = False
+
+    @property
+    def mark(self) -> str:
+        if self.in_pre:
+            return ""
+        if self.code:
+            return "~~`" if self.struck else "`"
+        return "~~" if self.struck else "**" * self.bold + "*" * (self.italic or self.underlined)
+
+
+def tidy(soup: BeautifulSoup, titled: bool) -> list[str]:
+    """`titled`: whether a first heading that is above all others counts as the title. Returns
+    remarks on what it changed.
+    """
+    remarks: list[str] = []
+    for box in soup.find_all(BOXES):
+        box.name = "div"
     footnotes(soup)
-    emphasis(soup)
+    take_markers(soup)
+    emphasis(soup, soup, Look(), remarks)
     paragraphs(soup)
     headings(soup, titled)
-    lists(soup)
-    captions(soup)
     for box in [soup, *soup.find_all([*LISTS, "li", "blockquote"])]:
-        for space in box.find_all(string=re.compile(r"^\s*$"), recursive=False):
+        for space in [one for one in box.children if isinstance(one, str) and not one.strip()]:
             space.extract()
-
-
-def style_of(tag: Tag) -> str:
-    return re.sub(r"\s", "", str(tag.get("style", ""))).lower()
+    lists(soup, remarks)
+    captions(soup)
+    number_items(soup)
+    return remarks
 
 
 def has_class(tag: Tag, name: str) -> bool:
@@ -43,63 +75,93 @@ def has_class(tag: Tag, name: str) -> bool:
 def footnotes(soup: BeautifulSoup) -> None:
     """A label comes from the note's text, so that two pasted documents do not share one."""
     for back in soup.find_all("a", href=NOTE_BACK):
-        back.decompose()
+        back.extract()
+    notes = {str(one["id"]): one for one in reversed(soup.find_all(["div", "li"], id=True))}
     for call in soup.find_all("a", href=re.compile(f"^#{NOTE_ID.pattern}$")):
-        note = soup.find(["div", "li"], id=str(call["href"]).lstrip("#_"))
+        note = notes.get(str(call["href"]).lstrip("#_"))
         if note is None:
             continue
-        digest = blake2b(note.get_text().encode(), digest_size=3).hexdigest()
-        label = {"label": f"note-{digest}"}
         outer = call.parent if call.parent and call.parent.name == "sup" else call
-        outer.replace_with(soup.new_tag("call", attrs=label))
-        note.name, note.attrs = "footnote", dict(label)
-        soup.append(note)
+        if note.name != "footnote":
+            digest = blake2b(note.get_text().encode(), digest_size=3).hexdigest()
+            note.name, note.attrs = "footnote", {"label": f"note-{digest}"}
+            soup.append(note)
+        outer.name, outer.attrs = "call", dict(note.attrs)
+        outer.clear()
     for rule in soup.find_all("hr", width="33%"):  # Word's line above the footnotes
         rule.decompose()
 
 
-def emphasis(soup: BeautifulSoup) -> None:
-    """Wraps each run of equally formatted text in one `<run mark="**">`. Spans go."""
+def take_markers(soup: BeautifulSoup) -> None:
+    """Moves the bullet or number that Word writes before an item into the attributes of its
+    paragraph. A heading keeps its number as text, because other text may refer to it.
+    """
     for marker in soup.find_all("span"):
-        if "mso-list:ignore" in style_of(marker) and (line := marker.find_parent(BLOCKS)):
-            line["data-marker"] = marker.get_text().strip()
-            marker.clear()
-    for text in soup.find_all(string=True):
-        if mark := mark_of(text):
-            text.wrap(soup.new_tag("run", attrs={"mark": mark}))
-    for tag in soup.find_all(INLINE):
-        if raised := re.search(r"vertical-align:(sup|sub)", style_of(tag)):
-            tag.name = raised[1]
-        else:
-            tag.unwrap()
-    for run in soup.find_all("run"):
-        before = run.previous_sibling
-        if isinstance(before, Tag) and before.name == "run" and before["mark"] == run["mark"]:
-            before.extend(list(run.contents))
-            run.decompose()
-    soup.smooth()
+        is_marker = style_of(marker).get("mso-list") == "ignore"
+        if not is_marker or not (line := marker.find_parent([*BLOCKS, "li"])):
+            continue
+        label = marker.get_text().strip()
+        marker.clear()
+        if line.name != "p":
+            marker.append(f"{label} " if re.search(r"\w", label) and line.name != "li" else "")
+            continue
+        level = LIST_LEVEL.match(style_of(line).get("mso-list", ""))
+        line["data-marker"] = label
+        line["data-level"] = level[1] if level else str(number(marker, "aria-level"))
+        line["data-number"] = str(marker.get("data-number", ""))
 
 
-def mark_of(text: NavigableString) -> str:
+def emphasis(soup: BeautifulSoup, block: Tag, look: Look, remarks: list[str]) -> None:
+    """Wraps each run of equally formatted text in one `<run mark="**">`. Spans go."""
+    pieces: list[tuple[str | None, NavigableString | Tag]] = []
+
+    def gather(parent: Tag, around: Look) -> None:
+        for node in parent.children:
+            if isinstance(node, Tag):
+                if raised := re.match("sup|sub", style_of(node).get("vertical-align", "")):
+                    node.name = node.name if node.name in STRUCTURE else raised[0]
+                if node.name in STRUCTURE:
+                    emphasis(soup, node, look_of(node, around), remarks)
+                    pieces.append((None, node))
+                else:
+                    gather(node, look_of(node, around))
+            elif isinstance(node, NavigableString):
+                is_gap = parent is block and block.name in BLOCKS and not node.strip()
+                pieces.append(("" if is_gap else around.mark, node))
+                if around.underlined and around.mark.endswith("*") and node.strip():
+                    remarks.append(UNDERLINED)
+
+    gather(block, look)
+    rebuilt: list[str | Tag] = []
+    for mark, group in groupby(pieces, key=lambda piece: piece[0]):
+        nodes = [node for _, node in group]
+        if mark is None:
+            rebuilt += (node.extract() for node in nodes)
+        elif text := "".join(map(str, nodes)):
+            rebuilt.append(soup.new_tag("run", attrs={"mark": mark}, string=text) if mark else text)
+    block.clear()
+    block.extend(rebuilt)
+
+
+def look_of(tag: Tag, around: Look) -> Look:
     """The innermost word on each property counts: Google Docs wraps all in a `<b>` that is not
     bold.
     """
-    bold = italic = None
-    for tag in text.parents:
-        style = style_of(tag)
-        if tag.name == "pre" or (tag.name in BLOCKS and not text.strip() and tag is text.parent):
-            return ""
-        if tag.name in ("code", "tt", "kbd") or MONOSPACE.search(style):
-            return "" if text.find_parent("pre") else "`"
-        if bold is None and (weight := re.search(r"(?<![\w-])font-weight:(\w+)", style)):
-            bold = weight[1] in ("bold", "bolder", "600", "700", "800", "900")
-        elif bold is None and tag.name in ("b", "strong"):
-            bold = True
-        if italic is None and (slant := re.search(r"(?<![\w-])font-style:(\w+)", style)):
-            italic = slant[1] != "normal"
-        elif italic is None and tag.name in ("i", "em"):
-            italic = True
-    return "**" * bool(bold) + "*" * bool(italic)
+    style, name = style_of(tag), tag.name
+    weight = style.get("font-weight", "bold" if name in ("b", "strong") else "")
+    slant = style.get("font-style", "italic" if name in ("i", "em") else "")
+    lines = style.get("text-decoration", "") + style.get("text-decoration-line", "")
+    is_plain = around.in_link_or_heading or name == "a" or name in HEADINGS
+    is_monospace = MONOSPACE.match(style.get("font-family", "")) is not None
+    return Look(
+        bold=weight in ("bold", "bolder", "600", "700", "800", "900") if weight else around.bold,
+        italic=slant != "normal" if slant else around.italic,
+        underlined=not is_plain and (around.underlined or name == "u" or "underline" in lines),
+        struck=around.struck or name in ("s", "del", "strike") or "line-through" in lines,
+        code=around.code or name in ("code", "tt", "kbd") or is_monospace,
+        in_link_or_heading=is_plain,
+        in_pre=around.in_pre or name == "pre",
+    )
 
 
 def paragraphs(soup: BeautifulSoup) -> None:
@@ -107,13 +169,19 @@ def paragraphs(soup: BeautifulSoup) -> None:
     for run in soup.find_all("run"):
         if run.parent and run.parent.name in (*LISTS, "table", "tbody", "thead", "tr"):
             run.unwrap()
-    for box in [soup, *soup.find_all(["div", "li", "blockquote", "footnote", "figure", "td"])]:
+    for box in [
+        soup,
+        *soup.find_all(["div", "li", "blockquote", "footnote", "figure", "td", "th"]),
+    ]:
         for is_block, group in groupby(list(box.children), key=is_or_has_block):
             loose = [] if is_block else list(group)
-            if any(str(one).strip() for one in loose):
+            if any(isinstance(one, Tag) or str(one).strip() for one in loose):
                 loose[0].wrap(soup.new_tag("p")).extend(loose[1:])
     for table in soup.find_all("table"):
         if len(cells := table.find_all(["td", "th"], limit=2)) == 1:  # only a frame
+            for caption in table.find_all("caption", recursive=False):
+                caption.name = "p"
+                table.insert_before(caption)
             table.replace_with(cells[0])
             cells[0].name = "div"
     for box in soup.find_all("div"):
@@ -151,19 +219,21 @@ def number(tag: Tag, attribute: str, default: int = 1) -> int:
     return int(written) if re.fullmatch(r"[0-9]{1,6}", written) else default
 
 
-def lists(soup: BeautifulSoup) -> None:
+def lists(soup: BeautifulSoup, remarks: list[str]) -> None:
+    if soup.find("ol", type=re.compile("^[aAiI]$")):
+        remarks.append(LETTERED)
     for entry in soup.find_all("li", attrs={"data-aria-level": True}):
         flatten(entry)
     open_lists: list[Tag] = []
-    for line in soup.find_all(["p", "li"]):
-        level = LIST_LEVEL.search(style_of(line))
-        if level and line.has_attr("data-marker"):
-            if not open_lists or previous_block(line) is not open_lists[0]:
-                open_lists = []
-            nest(soup, line, int(level[1]) or 1, open_lists)
+    for line in soup.find_all(["p", "li"], attrs={"data-marker": True}):
+        if not open_lists or previous_block(line) is not open_lists[0]:
+            open_lists = []
+        nest(soup, line, open_lists)
+        if open_lists[-1].name == "ol" and not re.search("[0-9]", str(line["data-marker"])):
+            remarks.append(LETTERED)
     for inner in soup.find_all(LISTS):  # Google Docs puts it beside its item
         if inner.parent and inner.parent.name in LISTS:
-            if item := inner.find_previous_sibling("li"):
+            if (item := previous_block(inner)) and item.name == "li":
                 item.append(inner)
             else:
                 inner.unwrap()
@@ -174,34 +244,65 @@ def flatten(entry: Tag) -> None:
     around = entry.parent
     if around is None or around.name not in LISTS:
         return
-    entry["style"] = f"mso-list:l0 level{min(9, number(entry, 'data-aria-level'))}"
-    entry["data-marker"] = f"{number(around, 'start')}." if around.name == "ol" else "•"
+    start = number(around, "start")
+    entry["data-level"] = str(entry["data-aria-level"])
+    entry["data-marker"] = f"{start}." if around.name == "ol" else "•"
+    around["start"] = str(start + 1)
     around.insert_before(entry)
     if not around.find("li"):
-        around.decompose()
+        around.extract()
 
 
 def previous_block(tag: Tag) -> Tag | None:
     return next((one for one in tag.previous_siblings if isinstance(one, Tag)), None)
 
 
-def nest(soup: BeautifulSoup, line: Tag, level: int, open_lists: list[Tag]) -> None:
+def nest(soup: BeautifulSoup, line: Tag, open_lists: list[Tag]) -> None:
     """Makes the line an item of the list at its level. `open_lists` has one for each level."""
-    counted = NUMBERED.match(str(line["data-marker"]))
-    kind = "ol" if counted else "ul"
-    level = min(level, len(open_lists) + 1)
-    del open_lists[level:]
-    if len(open_lists) == level and open_lists[-1].name != kind:
+    depth = max(1, min(9, number(line, "data-level")))
+    while len(open_lists) > 1 and number(open_lists[-2], "data-level") >= depth:
         open_lists.pop()
-    if len(open_lists) < level:
-        start = counted[1] if counted and counted[1].isdecimal() and level == 1 else "1"
-        new = soup.new_tag(kind, attrs={"start": start})
+    beside = (
+        open_lists[-1] if open_lists and number(open_lists[-1], "data-level") >= depth else None
+    )
+    written = str(line.get("data-number") or line["data-marker"])
+    counted = numerals.read(written, number(beside, "data-next") if beside else 1)
+    kind = "ul" if counted is None else "ol"
+    if beside is None or beside.name != kind:
+        new = soup.new_tag(kind)
+        del open_lists[len(open_lists) - bool(beside) :]
         if open_lists:
-            open_lists[-1].find_all("li", recursive=False)[-1].append(new)
+            last_item = open_lists[-1].contents[-1]
+            assert isinstance(last_item, Tag)
+            last_item.append(new)
         else:
             line.insert_before(new)
         open_lists.append(new)
-    open_lists[-1].append(line if line.name == "li" else line.wrap(soup.new_tag("li")))
+    item = line if line.name == "li" else line.wrap(soup.new_tag("li"))
+    open_lists[-1]["data-level"] = str(depth)
+    if counted is not None:
+        item["value"], open_lists[-1]["data-next"] = str(counted), str(counted + 1)
+    open_lists[-1].append(item)
+
+
+def number_items(soup: BeautifulSoup) -> None:
+    """Gives each item of a numbered list its `data-bullet`. Markdown counts on from the first item
+    whatever the others say, so where the numbers jump, another delimiter starts a new list.
+    """
+    for numbered in soup.find_all("ol"):
+        items = numbered.find_all("li", recursive=False)
+        above, step = previous_block(numbered), -1 if numbered.has_attr("reversed") else 1
+        expected = str(above.get("data-expected", "")) if above else ""
+        count = number(numbered, "start", len(items) if step < 0 else 1)
+        for item in items:
+            count = number(item, "value", max(0, count))
+            if item.find(string=re.compile(r"\S")) or item.find("img"):
+                delimiter = expected[-1:] or "."
+                if expected and expected[:-1] != str(count):
+                    delimiter = ")" if delimiter == "." else "."
+                item["data-bullet"], expected = f"{count}{delimiter}", f"{count + 1}{delimiter}"
+            count += step
+        numbered["data-expected"] = expected
 
 
 def captions(soup: BeautifulSoup) -> None:

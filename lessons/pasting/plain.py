@@ -36,15 +36,16 @@ def to_html(text: str) -> str:
 
 def unwrapped(lines: list[str]) -> list[str]:
     """Joins the lines that a PDF or a mail broke in the middle of a sentence."""
-    joined = lines[:1]
-    for line in lines[1:]:
-        before = joined[-1]
-        goes_on = line[:1].islower() and len(before) > 40 and not before.endswith((".", "!", "?"))
-        if goes_on and "\t" not in line and not ITEM.match(line):
-            joined[-1] = f"{before} {line}"
+    joined: list[list[str]] = []
+    length = 0  # of the first part of the last line
+    for line in lines:
+        is_open = length > 40 and not joined[-1][-1].endswith((".", "!", "?"))
+        if is_open and line[:1].islower() and "\t" not in line and not ITEM.match(line):
+            joined[-1].append(line)
         else:
-            joined.append(line)
-    return joined
+            joined.append([line])
+            length = len(line)
+    return [" ".join(parts) for parts in joined]
 
 
 def kind_of(lines: list[str], at: int) -> str:

@@ -221,7 +221,9 @@ def test_two_tabs_never_overwrite_each_other_unasked(place, page):
     place.type(other, "From the second tab.")
     expect_saved(place, other, "From the second tab.")
     place.type(page, "From the first tab.")
-    expect(page.locator(".draft-versions:visible")).to_contain_text("From the second tab.", timeout=WAIT_MS)
+    expect(page.locator(".draft-versions:visible")).to_contain_text(
+        "From the second tab.", timeout=WAIT_MS
+    )
     assert "first tab" not in place.stored()
     page.get_by_role("button", name="Keep this version").click()
     expect_saved(place, page, "From the first tab.")

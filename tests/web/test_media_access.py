@@ -30,7 +30,7 @@ EXAM = PRACTICE.replace(":title:", ":exam: true\n:title:")
 @pytest.fixture
 def publish(db, lesson_source):
     for name in EVERY:
-        store.keep(f"{name}.png", picture())
+        store.keep({f"{name}.png": picture()})
 
     def made(quiz):
         revisions.take_file(lesson_source(extra=f"{quiz}![a](media:prose.png)\n"))

@@ -20,7 +20,7 @@ ROW = "<mtr><mtd><mn>1</mn></mtd><mtd><mn>2</mn></mtd></mtr>"
         (CUBE, "2^{3}"),
         ("<mfrac><mn>300</mn><mn>2</mn></mfrac>", r"\frac{300}{2}"),
         (f"<msup>{SUM}<mn>2</mn></msup>", "{ ( a + b ) }^{2}"),
-        ("<mi>&lambda;</mi><mo>&le;</mo><mn>5</mn><mo>%</mo>", r"\lambda ≤ 5 \%"),
+        ("<mi>&lambda;</mi><mo>&le;</mo><mn>5</mn><mo>%</mo>", r"\lambda \leq 5 \%"),
         ("<mi>log</mi><mo>&ApplyFunction;</mo><mi>n</mi><mo>&lt;</mo>", r"\mathrm{log} n <"),
         ("<mn>5</mn><mtext> per node</mtext>", r"5 \text{ per node}"),
         ('<mfenced open="{" close="}"><mi>a</mi><mi>b</mi></mfenced>', r"\left\{ a , b \right\}"),

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from lessons.content.text import parse
 from lessons.models import MediaFile
-from lessons.pasting import archives, plain
+from lessons.pasting import plain
 from lessons.pasting.html import to_markdown
 from tests import documents
 
@@ -102,10 +102,9 @@ def test_a_word_file_brings_its_pictures_captions_and_footnotes(convert):
 
 
 def test_what_a_lesson_cannot_show_is_named(convert):
-    body = documents.BODY + documents.paragraph("<m:oMath><m:r><m:t>x</m:t></m:r></m:oMath>")
-    answer = convert(documents.docx(body, image=b"\1\0\0\0 EMF"), "a.docx")
+    answer = convert(documents.docx(image=b"\1\0\0\0 EMF"), "a.docx")
     assert "(Missing picture: Three servers The first design)" in answer["text"]
-    assert "equations" in answer["remarks"][0] and "not a picture" in answer["remarks"][1]
+    assert "not a picture" in answer["remarks"][0]
 
 
 @pytest.mark.parametrize(
@@ -127,9 +126,8 @@ def test_a_file_that_cannot_be_read_is_refused_with_the_cause(convert, data, sai
     assert said in convert(data, "a.docx")["text"]
 
 
-def test_an_archive_is_not_unpacked_beyond_the_limit(convert, monkeypatch):
-    monkeypatch.setattr(archives, "UNPACKED_MEGABYTES_MAX", 1)
-    assert "more than 1 MB" in convert(documents.docx(image=bytes(2**20)), "a.docx")["text"]
+def test_an_archive_is_not_unpacked_beyond_the_limit(convert):
+    assert "more than 60 MB" in convert(documents.docx(image=bytes(60 * 2**20)), "a.docx")["text"]
 
 
 @pytest.mark.parametrize(

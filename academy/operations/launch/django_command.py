@@ -42,7 +42,7 @@ def run(argv: list[str]) -> int:
     if data.locked():
         return join(data, argv)
     data.path.mkdir(parents=True, exist_ok=True)
-    if name in WITHOUT_SERVERS:
+    if name in WITHOUT_SERVERS or argv[1:3] == ["content", "read"]:
         os.environ.setdefault("SECRET_KEY", data.secret_key())
         return django(argv)
     with data.lock(name) as lock, processes(lock) as children:

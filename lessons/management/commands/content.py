@@ -1,5 +1,8 @@
-"""`manage.py content validate | import | export | diff`: the course's files and the site."""
+"""`manage.py content validate | import | export | diff`: the course's files and the site.
+`content read FILE`: what the editor's import would make of a document. It needs no database.
+"""
 
+import json
 import sys
 from pathlib import Path
 from typing import Any
@@ -8,7 +11,10 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from lessons import exporting, importing, quiz_changes, search_index
 from lessons.content import course_files
+from lessons.conversion import process
+from lessons.media.refusal import Refused
 from lessons.models import Lesson
+from lessons.pasting import documents
 
 
 class Command(BaseCommand):
@@ -64,9 +70,37 @@ class Command(BaseCommand):
                     action="store_true",
                     help="overwrite files with texts that the site does not have",
                 )
+        reader = actions.add_parser(
+            "read", help="print a document as the editor would import it; store nothing"
+        )
+        reader.add_argument("file", type=Path, help="a .docx, .html or .txt file")
+        reader.add_argument(
+            "--json", action="store_true", help="print one object with `text` and `remarks`"
+        )
+
+    def execute(self, *args: Any, **options: Any) -> Any:
+        if options["action"] == "read":
+            options["skip_checks"] = True  # they load the whole site, which takes a second or two
+        return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
         getattr(self, f"do_{options['action']}")(options)
+
+    def do_read(self, options: dict[str, Any]) -> None:
+        file = options["file"]
+        try:
+            with file.open("rb") as opened:
+                data = opened.read(documents.BYTES_MAX + 1)
+            document = process.run(documents.convert, data, file.name)
+        except OSError as error:
+            raise CommandError(f"{file} cannot be read: {error.strerror}.") from error
+        except Refused as refused:
+            raise CommandError(f"{file}: {refused}") from refused
+        if options["json"]:
+            self.stdout.write(json.dumps({"text": document.text, "remarks": document.remarks}))
+            return
+        remarks = "".join(f"\n- {remark}" for remark in document.remarks)
+        self.stdout.write(document.text + (f"\n\nRemarks:{remarks}" if remarks else ""))
 
     def do_validate(self, options: dict[str, Any]) -> None:
         files = self.read(options["folder"])

@@ -7,7 +7,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from lessons.banks import reading
-from lessons.media import pictures, store
+from lessons.conversion import process
+from lessons.media.album import Album
 from lessons.media.refusal import Refused
 
 
@@ -25,25 +26,25 @@ class Command(BaseCommand):
     def handle(self, *args: Any, file: Path, **options: Any) -> None:
         try:
             with file.open("rb") as opened:
-                bank = reading.read(opened.read(reading.BYTES_MAX + 1), name_only)
+                data = opened.read(reading.BYTES_MAX + 1)
+            kind, remarks, questions = process.run(summarise, data, needs_django=True)
         except OSError as error:
             raise CommandError(f"{file} cannot be read: {error.strerror}.") from error
         except Refused as refused:
             raise CommandError(f"{file}: {refused}") from refused
-        for remark in bank.remarks:
+        for remark in remarks:
             self.stderr.write(remark)
-        for number, entry in enumerate(bank.entries, 1):
-            told = reading.summary(entry)
+        for number, told in enumerate(questions, 1):
             self.stdout.write(json.dumps(told) if options["json"] else in_words(number, told))
         if not options["json"]:
-            usable = sum(not entry.is_refused for entry in bank.entries)
-            self.stdout.write(f"{bank.format}: {usable} of {len(bank.entries)} can be imported.")
+            usable = sum(told["type"] is not None for told in questions)
+            self.stdout.write(f"{kind}: {usable} of {len(questions)} can be imported.")
 
 
-def name_only(data: bytes, filename: str) -> str:
-    """Checks a picture as an import would."""
-    made = pictures.encoded(data)
-    return store.name_for(filename, made.data, made.extension)
+def summarise(data: bytes) -> tuple[str, list[str], list[dict[str, Any]]]:
+    """The format, the remarks and the questions. Runs in a conversion's child process."""
+    bank = reading.read(data, Album(reading.PICTURES_MAX).add)
+    return bank.format, bank.remarks, [reading.summary(entry) for entry in bank.entries]
 
 
 def in_words(number: int, told: dict[str, Any]) -> str:

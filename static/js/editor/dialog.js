@@ -4,13 +4,14 @@ import { button, el } from "../../player/dom.js";
 let ids = 0;
 
 /**
- * `submit(form, signal)` does the work, and the signal tells it of Cancel. The dialog closes
- * afterwards, unless `submit` gives false or throws an Error, whose message is then shown.
- * Before it closes in this way, its element gets the event "accepted".
+ * `submit(form, signal, onProgress)` does the work. The signal tells it of Cancel, and it may call
+ * `onProgress(step)`. The dialog closes afterwards, unless `submit` gives false or throws an Error,
+ * whose message is then shown. Before it closes in this way, its element gets the event "accepted".
  */
 export function openDialog({ title, body, action = "Insert", wide = false, submit }) {
   const cancelled = new AbortController();
   const said = el("p", { class: "editor-said", role: "alert" });
+  const progress = progressLine();
   const heading = el("h2", { id: `editor-${++ids}` }, title);
   const confirm = el("button", { class: "academy-button academy-primary" }, action);
   const cancel = button(submit ? "Cancel" : "Close", () => element.close(), "academy-button");
@@ -20,7 +21,7 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
     {},
     heading,
     el("div", { class: "editor-fields" }, ...body),
-    el("div", { class: "editor-foot" }, said, buttons),
+    el("div", { class: "editor-foot" }, said, progress.element, buttons),
   );
   const kind = `editor-dialog${wide ? " editor-wide" : ""}`;
   const element = el("dialog", { class: kind, "aria-labelledby": heading.id }, form);
@@ -34,13 +35,14 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
     confirm.disabled = true;
     form.setAttribute("aria-busy", "true");
     try {
-      if ((await submit(form, cancelled.signal)) !== false) {
+      if ((await submit(form, cancelled.signal, progress.show)) !== false) {
         element.dispatchEvent(new Event("accepted"));
         element.close();
       }
     } catch (error) {
       say(error.message);
     }
+    progress.element.replaceChildren();
     confirm.disabled = false;
     form.removeAttribute("aria-busy");
   });
@@ -51,6 +53,17 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
   document.body.append(element);
   element.showModal();
   return { element, form, cancel, say, signal: cancelled.signal, close: () => element.close() };
+}
+
+/** A bar with the step that a conversion has reached. It is empty until the first `show`. */
+export function progressLine() {
+  const element = el("span", { class: "editor-progress", role: "status" });
+  const [bar, words] = [el("progress", { "aria-hidden": "true" }), el("span")];
+  const show = (step) => {
+    words.textContent = `${step}…`;
+    if (!element.firstChild) element.append(bar, words);
+  };
+  return { element, show };
 }
 
 /** An input with its label, and perhaps a line of help. */

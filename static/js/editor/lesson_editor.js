@@ -133,19 +133,20 @@ export class LessonEditor {
 
   // The site
 
-  post(url, fields, signal) {
-    return post(url, fields, this.form.elements.csrfmiddlewaretoken.value, signal);
+  post(url, fields, signal, onProgress) {
+    return post(url, fields, this.form.elements.csrfmiddlewaretoken.value, signal, onProgress);
   }
 
-  upload(url, file, more, signal) {
+  upload(url, file, more, signal, onProgress) {
     const most = Number(this.page.uploadMegabytesMax);
-    if (file.size <= most * 1024 * 1024) return this.post(url, { file, ...more }, signal);
+    if (file.size <= most * 1024 * 1024)
+      return this.post(url, { file, ...more }, signal, onProgress);
     return Promise.reject(new Error(`A file may have up to ${most} MB. Save a smaller copy.`));
   }
 
   /** Gives {name}. */
-  storePicture(file, signal) {
-    return this.upload(this.page.mediaUrl, file, { kind: "picture" }, signal);
+  storePicture(file, signal, onProgress) {
+    return this.upload(this.page.mediaUrl, file, { kind: "picture" }, signal, onProgress);
   }
 
   /** The site's labs, lessons, concepts, drawings and question types (vocabulary.py). */

@@ -5,7 +5,7 @@ export function escaped(words) {
   return words
     .replace(/\s+/g, " ")
     .trim()
-    .replace(/[\\*_`[\]<${|]/g, "\\$&")
+    .replace(/[\\*_`[\]<${|]|~(?=~)|(?<=~)~/g, "\\$&")
     .replace(/^(\d+(?=[.)])|(?=[#>+:~=-]))/, "$1\\");
 }
 

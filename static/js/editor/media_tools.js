@@ -53,8 +53,9 @@ export function pictureDialog(editor, file = null, old = null) {
       field("Alternative text", alt, "What the picture shows, for readers who cannot see it."),
       field("Caption", caption, "Optional. With a caption, the picture is a numbered figure."),
     ],
-    async submit(_, signal) {
-      const { name } = input.files[0] ? await editor.storePicture(input.files[0], signal) : old;
+    async submit(_, signal, onProgress) {
+      const [chosen] = input.files;
+      const { name } = chosen ? await editor.storePicture(chosen, signal, onProgress) : old;
       const text = picture({ name, alt: alt.value, caption: caption.value });
       if (old) editor.replace(old, text);
       else if (holdsProse(editor.blockAt(), editor.row)) editor.writeParagraphs(text);
@@ -79,9 +80,9 @@ export function attachmentDialog(editor, file = null) {
       field("File", input, `Up to ${most} MB. Everybody who can read the lesson can download it.`),
       field("Words of the link", words, "Optional. The file's name is used otherwise."),
     ],
-    async submit(_, signal) {
+    async submit(_, signal, onProgress) {
       const [chosen] = input.files;
-      const { name } = await editor.upload(editor.page.mediaUrl, chosen, {}, signal);
+      const { name } = await editor.upload(editor.page.mediaUrl, chosen, {}, signal, onProgress);
       insertWords(editor, link(words.value.trim() || chosen.name, `media:${name}`));
     },
   });

@@ -1,11 +1,12 @@
 // Pasting, dropping and importing. The site converts a document (lessons/pasting); this module
 // decides whether what arrived is one, and puts the result into the text.
 import { button, el } from "../../player/dom.js";
-import { field, openDialog } from "./dialog.js";
+import { field, openDialog, progressLine } from "./dialog.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
-const STRUCTURE = "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, img, math, sub, sup";
+const STRUCTURE =
+  "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, u, s, del, img, math, sub, sup";
 const FORMULA = /\\\(.+\\\)|\\\[[^\]]+\\\]/;
 const DOCUMENTS = ".docx,.html,.htm,.txt";
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\\w+-?\d* ?|\{[^{}]*\}|\s)*([\da-f\s]{64,})\}/gi;
@@ -48,7 +49,7 @@ function pasted(editor, clipboard) {
   const isFormatted = page.querySelector(STRUCTURE) && !/^(#{1,6} |:{3,})/m.test(plain);
   if (isFormatted) {
     embedPictures(page, clipboard.getData("text/rtf"));
-    return convert(editor, new File([page.body.innerHTML], "clipboard.html"), plain);
+    return convert(editor, new File([page.documentElement.outerHTML], "clipboard.html"), plain);
   }
   const needsConverting = plain.trim().includes("\n") || FORMULA.test(plain);
   const isDocument = needsConverting && !MARKUP.test(plain) && !/^ {2}/m.test(plain);
@@ -67,23 +68,34 @@ function embedPictures(page, rtf) {
   const pictures = [...page.querySelectorAll("img[src^='file:']")];
   const found = [...rtf.matchAll(RTF_PICTURE)];
   if (pictures.length !== found.length) return;
-  for (const [at, [, type, digits]] of found.entries()) {
+  for (const [at, { 1: type, 2: digits, index }] of found.entries()) {
     const pairs = digits.replace(/\s/g, "").match(/../g);
     const bytes = pairs.map((pair) => String.fromCharCode(Number.parseInt(pair, 16))).join("");
-    pictures[at].src = `data:image/${type};base64,${btoa(bytes)}`;
+    pictures[at].src = `data:image/${type};base64,${btoa(bytes)}${cropOf(rtf, index)}`;
   }
+}
+
+/** The RTF has the whole picture, and says before it how much of each side Word hides. */
+function cropOf(rtf, index) {
+  const settings = rtf.slice(rtf.lastIndexOf("\\pict", index), index);
+  const read = (name) => Number(new RegExp(`\\\\pic${name}(-?\\d+)`).exec(settings)?.[1] ?? 0);
+  const sides = { l: "wgoal", t: "hgoal", r: "wgoal", b: "hgoal" };
+  const shares = Object.entries(sides).map(([side, size]) => read(`crop${side}`) / read(size) || 0);
+  return shares.some(Boolean) ? `#crop=${shares}` : "";
 }
 
 async function convert(editor, file, plain) {
   const working = new AbortController();
   const stop = button("Cancel", () => working.abort());
-  editor.tell("Converting what you pasted… ", stop);
+  const progress = progressLine();
+  editor.tell(progress.element, stop);
   try {
     const { text, remarks } = await editor.upload(
       editor.page.documentUrl,
       file,
       {},
       working.signal,
+      progress.show,
     );
     const isWords = !/\n|^(#|!\[|- |\d+\. |> )/.test(text);
     const from = isWords ? editor.source.selection.from : editor.writeParagraphs(text);
@@ -129,9 +141,10 @@ function documentDialog(editor, file = null) {
     title: "Import a document",
     action: "Import",
     body: [field("File", input, help)],
-    async submit(_, signal) {
+    async submit(_, signal, onProgress) {
       const [chosen] = input.files;
-      const { text, remarks } = await editor.upload(editor.page.documentUrl, chosen, {}, signal);
+      const url = editor.page.documentUrl;
+      const { text, remarks } = await editor.upload(url, chosen, {}, signal, onProgress);
       editor.insertBlock(text);
       editor.tell(`${chosen.name} is imported.`, listOf(remarks));
     },

@@ -5,16 +5,48 @@ const WHY = {
   413: "This is too large to upload.",
 };
 
-/** Gives the answer's JSON or text. Throws an Error whose message is for the user. */
-export async function post(url, fields, csrf, signal) {
+const LINES = "application/x-ndjson";
+
+/**
+ * Gives the answer's JSON or text. Throws an Error whose message is for the user. If the site has
+ * to convert a file, `onProgress(step)` hears how far it is, and aborting stops the conversion.
+ */
+export async function post(url, fields, csrf, signal, onProgress) {
   const body = fields instanceof FormData ? fields : new FormData();
   if (body !== fields) for (const [name, value] of Object.entries(fields)) body.set(name, value);
   const headers = { "X-CSRFToken": csrf, Accept: "application/json" };
-  const response = await fetch(url, { method: "POST", body, headers, signal }).catch((error) => {
-    throw signal?.aborted ? error : new Error("The site cannot be reached. Try again.");
-  });
-  const isJson = response.headers.get("Content-Type")?.includes("json");
-  const answer = await (isJson ? response.json() : response.text());
-  if (response.ok) return answer;
-  throw new Error(answer.text ?? WHY[response.status] ?? `The site answered ${response.status}.`);
+  if (onProgress) headers.Accept += `, ${LINES}`;
+  onProgress?.("Sending the file");
+  const { status, answer } = await fetch(url, { method: "POST", body, headers, signal })
+    .then((response) => read(response, onProgress))
+    .catch((error) => {
+      throw signal?.aborted ? error : new Error("The site cannot be reached. Try again.");
+    });
+  if (status < 300) return answer;
+  throw new Error(answer.text ?? WHY[status] ?? `The site answered ${status}.`);
+}
+
+async function read(response, onProgress) {
+  const type = response.headers.get("Content-Type");
+  if (type === LINES) return follow(response, onProgress);
+  const answer = await (type?.includes("json") ? response.json() : response.text());
+  return { status: response.status, answer };
+}
+
+/** Reads the lines that academy/web/conversions.py sends. */
+async function follow(response, onProgress) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let unfinished = "";
+  let last;
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    const lines = piece.value.split("\n");
+    lines[0] = unfinished + lines[0];
+    unfinished = lines.pop();
+    for (const line of lines) {
+      last = JSON.parse(line);
+      if (last.progress) onProgress(last.progress);
+    }
+  }
+  const { status, body } = last;
+  return { status, answer: body.startsWith("{") ? JSON.parse(body) : body };
 }

@@ -1,6 +1,6 @@
 // Importing and exporting question banks. Both dialogs first list what happens to each question.
 import { el } from "../../../player/dom.js";
-import { field, openDialog } from "../dialog.js";
+import { field, openDialog, progressLine } from "../dialog.js";
 import { select } from "./controls.js";
 import { USES } from "./quiz_dialog.js";
 import { ask } from "./site.js";
@@ -51,14 +51,22 @@ function choices(questions, ticks) {
   });
 }
 
-/** Shows `waiting` in the report, and then what `draw` makes of the newest answer. */
-function reporter(report, waiting) {
+/**
+ * Shows the progress of `request(signal, onProgress)` in the report, and then what `draw` makes of
+ * its answer. A newer request cancels the one before, and so does closing the dialog.
+ */
+function reporter(report, firstStep) {
   let newest;
   return async (request, draw) => {
-    newest = request;
-    report.replaceChildren(el("p", { role: "status" }, el("progress"), ` ${waiting}`));
-    const [{ value, reason }] = await Promise.allSettled([request]);
-    if (newest !== request) return;
+    newest?.abort();
+    const working = new AbortController();
+    newest = working;
+    report.closest("dialog").addEventListener("close", () => working.abort());
+    const progress = progressLine();
+    progress.show(firstStep);
+    report.replaceChildren(progress.element);
+    const [{ value, reason }] = await Promise.allSettled([request(working.signal, progress.show)]);
+    if (working.signal.aborted) return;
     const failure = reason && el("p", { class: "academy-error", role: "alert" }, reason.message);
     report.replaceChildren(...(failure ? [failure] : draw(value)));
   };
@@ -68,18 +76,19 @@ export function importBank(editor) {
   const file = el("input", { type: "file" });
   file.hasChangeListener = true; // or the admin's skin adds one that expects its own widget
   const report = el("div", { class: "bank-report" });
-  const show = reporter(report, "Reading the file…");
+  const show = reporter(report, "Sending the file");
   const use = select(USES, "true", () => {});
   const onlyProblems = el("input", { type: "checkbox", class: "bank-filter" });
   const ticks = new Map();
-  const read = async (chosen) => {
+  const read = async (signal, onProgress) => {
+    const [chosen] = file.files;
     if (chosen.size > BYTES_MAX) throw new Error("The file has more than 20 MB.");
-    return ask(editor, "read", { file: chosen });
+    return ask(editor, "read", { file: chosen }, signal, onProgress);
   };
   file.addEventListener("change", () => {
     ticks.clear();
     if (!file.files.length) return;
-    show(read(file.files[0]), ({ questions, remarks }) => [
+    show(read, ({ questions, remarks }) => [
       totals(questions, (one) => !one.chosen, remarks),
       el("label", {}, onlyProblems, "Show only questions that are changed or left out"),
       ...choices(questions, ticks),
@@ -115,12 +124,13 @@ export function exportBank(editor) {
   const quizzes = editor.blocks().filter(({ kind }) => kind === "quiz");
   if (!quizzes.length) throw new Error("This lesson has no quiz to export.");
   const report = el("div", { class: "bank-report" });
-  const show = reporter(report, "Writing the file…");
+  const show = reporter(report, "Writing the file");
   let exported;
   const write = () => {
     const request = { source: editor.value, quiz: quiz.value, format: format.value };
     exported = ask(editor, "export", request);
-    show(exported, ({ questions, remarks }) => [
+    const pending = () => exported;
+    show(pending, ({ questions, remarks }) => [
       totals(questions, (one) => one.left_out, remarks),
       el("ul", { class: "bank-list" }, ...questions.map((one) => line(one, one.left_out))),
     ]);

@@ -1,18 +1,13 @@
-"""A program that `worksheets` starts: a workbook comes in, its cells go out as people read them.
+"""The cells of an .xlsx or .ods workbook as people read them, for `academy.tables`.
 
-Arguments: bytes of memory, seconds of the processor, and how many rows and columns are of interest.
-Printed is JSON: `[[sheet, [[row, [cell, ...]], ...]], ...]`, without empty rows.
+It is not in that package because importing anything from `academy` loads Celery.
 """
 
 from __future__ import annotations
 
-import contextlib
 import datetime
 import io
-import json
 import re
-import resource
-import sys
 import zipfile
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
@@ -20,7 +15,9 @@ from xml.etree import ElementTree
 
 import python_calamine
 
-CHARACTERS_MAX = 64 * 1024 * 1024
+from lessons.media.refusal import Refused
+
+HAS_PASSWORD = "This is a workbook with a password."  # noqa: S105
 DECIMALS_MAX = 6  # beyond them stands what calculating left: 37.50000001
 # A student number is often stored as 12345 with a format that shows it as 0012345.
 PADDING = re.compile(r"(0{2,})(;.*)?")
@@ -28,19 +25,22 @@ PADDED = re.compile(r"0[0-9]+")
 CELL = re.compile(r"([A-Z]+)([0-9]+)")
 
 Widths = dict[tuple[int, int], int]  # the digits that a cell shows, by row and column from 1
+Sheets = list[tuple[str, list[tuple[int, list[str]]]]]  # each name, with its numbered rows
 
 
-def main() -> None:
-    memory_bytes, cpu_s, rows_max, columns_max = map(int, sys.argv[1:])
-    bounds = {
-        resource.RLIMIT_AS: memory_bytes,
-        resource.RLIMIT_CPU: cpu_s,
-        resource.RLIMIT_CORE: 0,
-    }
-    for what, most in bounds.items():
-        with contextlib.suppress(ValueError, OSError):  # a system that does not bound this
-            resource.setrlimit(what, (most, most))
-    data = sys.stdin.buffer.read()
+def read(data: bytes, rows_max: int, columns_max: int) -> Sheets:
+    """Leaves out empty rows and sheets. Raises Refused."""
+    try:
+        return sheets_of(data, rows_max, columns_max)
+    except python_calamine.PasswordError:
+        raise Refused(HAS_PASSWORD) from None
+    except MemoryError:
+        raise
+    except BaseException:  # a panic in calamine is no Exception
+        raise Refused("This workbook is damaged.") from None
+
+
+def sheets_of(data: bytes, rows_max: int, columns_max: int) -> Sheets:
     workbook, widths = python_calamine.load_workbook(io.BytesIO(data)), padded_cells(data)
     sheets = []
     for sheet in workbook.sheets_metadata:
@@ -48,10 +48,7 @@ def main() -> None:
             cells = workbook.get_sheet_by_name(sheet.name)
             rows = list(rows_of(cells, widths.get(sheet.name, {}), rows_max, columns_max))
             sheets += [(sheet.name, rows)] if rows else []
-    written = json.dumps(sheets)
-    if len(written) > CHARACTERS_MAX:
-        raise MemoryError
-    sys.stdout.write(written)
+    return sheets
 
 
 def rows_of(
@@ -153,7 +150,3 @@ def padded_in_ods(table: ElementTree.Element) -> Iterator[tuple[tuple[int, int],
                 yield from (((line, at), len(shown)) for at in range(column, column + repeats))
             column += repeats
         line += int(attribute(row, "number-rows-repeated") or 1)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,0 +1,40 @@
+"""The pictures of one import. They are stored only when the whole import has succeeded."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from lessons.conversion import progress
+from lessons.media.refusal import Refused
+
+if TYPE_CHECKING:
+    from lessons.media.pictures import Crop, Picture
+
+
+class Album:
+    def __init__(self, pictures_max: int) -> None:
+        self.pictures_max = pictures_max
+        self.pictures: dict[str, Picture] = {}  # by name
+        self.outcomes: dict[tuple[bytes, Crop], Picture | str] = {}  # or why it was refused
+
+    def add(self, data: bytes, filename: str = "picture", crop: Crop = (0, 0, 0, 0)) -> str:
+        """Returns the picture's name. One that occurs again is not decoded or counted again.
+        Raises Refused.
+        """
+        # Most pastes have no picture, and these imports take as long as converting one of them.
+        from lessons.media import names, pictures
+
+        if (data, crop) not in self.outcomes:
+            if len(self.outcomes) >= self.pictures_max:
+                raise Refused(f"Up to {self.pictures_max} pictures are imported at a time.")
+            progress.report(f"Converting picture {len(self.outcomes) + 1}")
+            try:
+                self.outcomes[data, crop] = pictures.encoded(data, crop)
+            except Refused as error:
+                self.outcomes[data, crop] = str(error)
+        made = self.outcomes[data, crop]
+        if isinstance(made, str):
+            raise Refused(made)
+        name = names.name_for(filename, made.data, made.extension)
+        self.pictures[name] = made
+        return name
