@@ -68,7 +68,9 @@ async def announce(attempt: uuid.UUID) -> AsyncIterator[None]:
     before = _current.set(arrival)
     try:
         async with _tolerating_redis(), hub().redis.pipeline(transaction=False) as pipeline:
-            await pipeline.zadd(key, {name: arrival.unix_s}).expire(key, WAIT_MAX).execute()
+            pipeline.zadd(key, {name: arrival.unix_s})
+            pipeline.expire(key, WAIT_MAX)
+            await pipeline.execute()
         yield
     finally:
         _current.reset(before)

@@ -120,8 +120,8 @@ def has_its_file(event: ResponseEvent) -> bool:
     """Of several late uploads, only the last is kept."""
     if not files.takes_file(event.item):
         return True
-    data = files.read_late(event.item)
-    return data is not None and hashlib.sha256(data).hexdigest() == event.answer["sha256"]
+    data, named = files.read_late(event.item), event.answer or {}
+    return data is not None and hashlib.sha256(data).hexdigest() == named.get("sha256")
 
 
 @transaction.atomic
