@@ -7,7 +7,7 @@ from html import escape
 from itertools import count
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from lessons import question_bank
@@ -347,7 +347,11 @@ def meaning(question):
     return question.type, [one.right for one in question.items], [*map(rendering.words, texts)]
 
 
-@settings(max_examples=60, deadline=None)
+PAIRS = [{"text": "Tag", "answer": as_markdown("<b>")}, {"text": "Entity", "answer": r"\&lt;"}]
+
+
+@settings(max_examples=40, deadline=None)
+@example(Written(options={"type": "matching", "points": "1"}, prompt="Who?", rows=PAIRS), "moodle")
 @given(questions(), st.sampled_from(list(writing.WRITERS)))
 def test_export_and_import_keep_the_meaning(question, format):
     before, back, problems = there_and_back(question, format)

@@ -3,6 +3,7 @@
 import base64
 import re
 from collections.abc import Callable, Sequence
+from html import escape
 from xml.etree.ElementTree import Element, indent, tostring
 
 from lessons.banks.outgoing import Answer, NoEquivalent, Outgoing
@@ -97,7 +98,7 @@ def matching(out: Outgoing, made: Element) -> None:
     out.lose_feedback()
     settings(made, shuffleanswers="true")
     for item, match, _ in out.pairs():
-        add(add(html(made, "subquestion", item), "answer"), "text", match)
+        add(add(html(made, "subquestion", item), "answer"), "text", escape(match, quote=False))
 
 
 def ordering(out: Outgoing, made: Element) -> None:
