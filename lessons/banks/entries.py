@@ -17,7 +17,7 @@ from markdown_it import MarkdownIt
 
 from lessons.conversion import progress
 from lessons.media.refusal import Refused
-from lessons.pasting.html import to_markdown, visible
+from lessons.pasting.html import describe_missing, to_markdown, visible
 from lessons.questions.written import Written, one_line
 
 TEXT_MAX = 20_000  # characters of one text, without its embedded pictures
@@ -107,7 +107,7 @@ class Entry:
 
     def mark_missing(self, what: str) -> str:
         """The words that stand in the place of something that is left out."""
-        self.note(f"Something was left out, and “(Missing {what})” marks its place.")
+        self.note(describe_missing(what))
         return f"(Missing {what})"
 
     def refuse(self, why: str) -> None:

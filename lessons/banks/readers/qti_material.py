@@ -59,7 +59,7 @@ def text(entry: Entry, element: Element) -> str:
     written = content(element)
     if not written.strip():
         return entry.mark_missing("text") if element.get("uri") else ""
-    kind = element.get("texttype") or element.get("type", "")
+    kind = element.get("texttype") or element.get("type") or ""
     is_html = len(element) or re.search("html|smart_text", kind, re.IGNORECASE)
     html = written.strip() if is_html else plain_to_html(written)
     html = f"<em>{html}</em>" if element.tag == "matemtext" else html
