@@ -26,8 +26,8 @@ def ready(page):
 
 
 def press(page, name):
-    """A button that loads the editor again."""
-    with page.expect_navigation():
+    """A button that loads the editor again. Saving a draft can change the address before that."""
+    with page.expect_event("load"):
         page.get_by_role("button", name=name, exact=True).click()
     ready(page)
 

@@ -10,6 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from academy.classes.staff_views import managed
+from academy.form_drafts import store as form_drafts
 from academy.quiz_management import marking, notices, scheduling
 from academy.quiz_management.notices import NoticeForm, WordingForm
 from academy.quiz_management.views import schedule_of
@@ -27,13 +28,16 @@ def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     held = schedule_of(managed(request, pk), schedule)
     versions = marking.published_versions(held)
     form = NoticeForm(versions, request.POST if request.method == "POST" else None)
+    draft_key = f"notice:{held.pk}"
     if form.is_valid() and send(request, held, form):
+        form_drafts.finish(request, draft_key)
         return redirect("quiz_management:notices", pk, schedule)
     sent = held.notices.select_related("author", "question_version__question")
     page = {
         "class": held.school_class,
         "schedule": held,
         "form": form,
+        "draft_key": draft_key,
         "running": scheduling.running(held),
         "questions": [(uid, words_of(one)) for uid, one in versions.items()],
         "sent": [(one, one.question_version and words_of(one.question_version)) for one in sent],
@@ -50,12 +54,15 @@ def correct_wording(request: HttpRequest, pk: int, schedule: int, uid: str) -> H
     if version is None:
         raise Http404("This quiz has no such question.")
     form = WordingForm(held, version, request.POST if request.method == "POST" else None)
+    draft_key = f"wording:{held.pk}:{version.pk}"
     if form.is_valid() and request.POST.get("do") == "send" and send(request, held, form):
+        form_drafts.finish(request, draft_key)
         return redirect("quiz_management:notices", pk, schedule)
     page = {
         "class": held.school_class,
         "schedule": held,
         "form": form,
+        "draft_key": draft_key,
         "question": question_bank.question_of(version),
         "has_other_wordings": len(notices.prompts_in_use(held, version)) > 1,
     }

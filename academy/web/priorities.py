@@ -26,7 +26,7 @@ POLLS = re.compile(ATTEMPT + "clock/")
 NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
 # What a student needs to reach an exam and take it, and what staff need to give extra time.
 EXAM_PAGES = re.compile(
-    r"/$|/(?:static|accounts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
+    r"/$|/(?:static|accounts|form-drafts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
 )
 
 

@@ -17,7 +17,7 @@ from academy.mail.models import Announcement
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
-from academy.quizzes.models import GradeEvent
+from academy.quizzes.models import GradeEvent, Notice
 from lessons import revisions
 from lessons.models import Draft, Lesson, Quiz
 from tests.editor_page import confirm, go_to_end, insert, press, ready, select, text_of
@@ -119,8 +119,8 @@ class EssayComment(QuestionForm):
         answer["submit_key"] = self.attempt.submit_key
         client.post(f"/attempts/{self.attempt.pk}/submit/", answer)
         marks.grade_together([self.attempt.pk])
-        questions = f"{site}/classes/{school.pk}/quizzes/{schedule.pk}/questions"
-        self.address = f"{questions}/q-essay/{self.attempt.items.get().pk}/"
+        self.quiz = f"{site}/classes/{school.pk}/quizzes/{schedule.pk}"
+        self.address = f"{self.quiz}/questions/q-essay/{self.attempt.items.get().pk}/"
 
     def begin(self, page):
         page.goto(self.address)
@@ -174,7 +174,7 @@ def come_back(place, page):
 def log_in_by_form(page, name="ines"):
     page.locator("[name=login]").fill(name)
     page.locator("[name=password]").fill(PASSWORD)
-    with page.expect_navigation():
+    with page.expect_event("load"):
         page.get_by_role("button", name="Log in").click()
 
 
@@ -333,6 +333,28 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
     assert not FormDraft.objects.exists()
 
 
+def test_a_form_outlives_changes_to_its_question(lesson, page):
+    select(lesson.open(page), "Why can an election fail?")
+    page.get_by_role("button", name="Edit this question…").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Question", exact=True).fill("Worth keeping?")
+    page.keyboard.press("Escape")
+    select(page, "an election")
+    page.keyboard.insert_text("a vote")
+    page.get_by_role("button", name="Continue").click()
+    expect(dialog).to_contain_text("has changed since you began", timeout=WAIT_MS)
+    page.keyboard.press("Escape")
+    page.get_by_role("button", name="Delete this question").click()
+    page.get_by_role("button", name="Continue").click()
+    assert "Worth keeping?" in dialog.get_by_label("Your text").input_value()
+    confirm(dialog, "Discard")
+    expect(page.get_by_role("button", name="Continue")).to_have_count(0)
+
+    insert(page, "Table…").get_by_label("Heading 2").fill("Votes")
+    page.keyboard.press("Escape")
+    expect(insert(page, "Table…").get_by_label("Heading 2")).to_have_value("Votes")
+
+
 def test_a_mark_in_progress_is_no_mark_until_it_is_saved(essay, page, served, ines):
     essay.begin(page)
     page.get_by_label("Names the cause").fill("9")
@@ -340,7 +362,7 @@ def test_a_mark_in_progress_is_no_mark_until_it_is_saved(essay, page, served, in
     page.get_by_role("button", name="Discard the draft").click()
     expect(essay.field(page)).to_have_value("")
     page.get_by_role("button", name="Bring the draft back").click()
-    with page.expect_navigation():
+    with page.expect_event("load"):
         page.get_by_role("button", name="Save and go to the next").click()
     expect(page.locator(".errorlist").first).to_be_visible()
     expect_saved(essay, page, "Half a tho")
@@ -389,4 +411,26 @@ def test_an_announcement_is_kept_until_it_is_sent(page, served, ines, settings):
     assert not Announcement.objects.exists()
     page.get_by_role("button", name="Send to the class").click()
     expect(page.get_by_role("heading", name="The exam")).to_be_visible(timeout=WAIT_MS)
+    assert not FormDraft.objects.exists()
+
+
+def test_a_notice_and_a_corrected_wording_are_kept_until_they_are_sent(essay, page):
+    page.goto(f"{essay.quiz}/notices/")
+    page.get_by_label("About").select_option("q-essay")
+    page.get_by_label("Notice", exact=True).fill("Assume five servers.")
+    expect_status(essay, page, "Draft saved")
+    page.get_by_role("link", name="Correct the wording").click()
+    essay.resume(page)
+    page.get_by_label("Corrected wording").fill("Why can a vote fail?")
+    with page.expect_event("load"):
+        page.get_by_role("button", name="Preview").click()
+    expect_status(essay, page, "Draft saved")
+    page.get_by_role("button", name="Send the correction").click()
+    expect(page.get_by_label("About")).to_have_value("q-essay", timeout=WAIT_MS)
+    with page.expect_event("load"):
+        page.get_by_role("button", name="Send the notice").click()
+    assert {one.source for one in Notice.objects.all()} == {
+        "Assume five servers.",
+        "Why can a vote fail?",
+    }
     assert not FormDraft.objects.exists()

@@ -293,7 +293,10 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     write_step(frame, "Its queue overflows.", outcome="errors > 1")
     frame.get_by_role("button", name="Add the step").click()
     frame.get_by_role("button", name="Finish").click()
+    warns_on_leaving = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
+    assert frame.evaluate(warns_on_leaving)
     insert_recording(page, frame)
+    assert not frame.evaluate(warns_on_leaving)
     use_again(page, frame, "A challenge")
     frame.get_by_label("The goal").fill("Make requests fail.")
     insert_recording(page, frame)

@@ -38,6 +38,6 @@ def form_draft(context: template.Context, key: str, saved: str) -> dict[str, Any
         "request": request,
         "key": key,
         "saved": saved,
-        "was_refused": request.method == "POST",
+        "was_posted": request.method == "POST",
         "version": request.POST.get(store.VERSION_FIELD, ""),
     }

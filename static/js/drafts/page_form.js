@@ -1,5 +1,5 @@
-// The draft of the form that contains the template tag `form_draft`. The form has text fields and
-// hidden ones. Those are restored too, because they say what the user saw when they began.
+// The draft of the form that contains the template tag `form_draft`. It can have text fields and
+// selects. Hidden fields are restored too, because they say what the user saw when they began.
 import { button, el } from "../../player/dom.js";
 import { Draft } from "./draft.js";
 import { page } from "./session.js";
@@ -8,18 +8,18 @@ import { draftStatus } from "./status.js";
 const place = document.querySelector(".form-draft");
 const form = place.closest("form");
 const versionField = form.elements.draft_version;
-const wasRefused = "wasRefused" in place.dataset;
-const fields = [...form.querySelectorAll("input[name], textarea[name]")].filter(
+const wasPosted = "wasPosted" in place.dataset;
+const fields = [...form.querySelectorAll("input[name], textarea[name], select[name]")].filter(
   (field) => field !== versionField && field.name !== "csrfmiddlewaretoken",
 );
 const visible = fields.filter(({ type }) => type !== "hidden");
 
 const serialize = (read) =>
   JSON.stringify(Object.fromEntries(fields.map((field) => [field.name, read(field)])));
-// A refused form comes back filled with what was sent, so its untouched state is the empty one.
-const untouched = serialize((field) =>
-  wasRefused && field.type !== "hidden" ? "" : field.defaultValue,
-);
+const served = (field) =>
+  field.defaultValue ?? (field.querySelector("[selected]") ?? field.options[0]).value;
+// A refused or previewed form comes back filled in, so its untouched state is the empty one.
+const untouched = serialize((field) => (wasPosted && field.type !== "hidden" ? "" : served(field)));
 
 function readForm() {
   const content = serialize(({ value }) => value);
@@ -39,7 +39,7 @@ function textOf(content) {
 
 const stored = page.drafts.find(({ key }) => key === page.key);
 const draft = new Draft(
-  wasRefused ? { key: page.key, version: versionField.value } : { key: page.key, ...stored },
+  wasPosted ? { key: page.key, version: versionField.value } : { key: page.key, ...stored },
 );
 
 let discarded = "";
@@ -65,7 +65,7 @@ draft.addEventListener("state", () => {
 form.addEventListener("input", () => draft.update(readForm()));
 draft.guard(form);
 
-if (wasRefused) {
+if (wasPosted) {
   history.replaceState(null, ""); // a reload then opens the draft instead of submitting again
   draft.update(readForm());
 } else if (readForm()) {

@@ -88,6 +88,7 @@ export class LessonDraft extends Draft {
       if (one.href) one.href = one.href.replace(/(?<=draft[=/])\d+/, this.version.draft_id);
     }
     for (const one of document.querySelectorAll("[data-until-saved]")) one.remove();
-    history.replaceState(null, "", location.pathname); // a reload opens the draft, not a revision
+    // From now on a reload opens the draft, and not the revision that it began with.
+    if (location.search) history.replaceState(null, "", location.pathname);
   }
 }
