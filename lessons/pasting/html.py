@@ -116,7 +116,9 @@ class Writer(MarkdownConverter):
         before, after = text[: text.index(words)], text[text.index(words) + len(words) :]
         if mark.endswith("`"):
             code = " ".join(visible(el.get_text()).split())
-            words, mark = f"`` {code} ``" if "`" in code else f"`{code}`", mark[:-1]
+            ticks = fence_for(code, 1)
+            words = f"{ticks} {code} {ticks}" if "`" in code else f"`{code}`"
+            mark = mark[:-1]
             is_enclosed = touches_word(el.previous_sibling, -1) or touches_word(el.next_sibling, 0)
             if mark and is_enclosed:
                 before, after = before or " ", after or " "
@@ -184,7 +186,7 @@ class Writer(MarkdownConverter):
         for line_break in el.find_all("br"):
             line_break.replace_with("\n")
         code = visible(el.get_text()).strip("\n")
-        fence = "`" * max([3, *(len(run) + 1 for run in re.findall(r"`+", code))])
+        fence = fence_for(code, 3)
         return escaped(code) if "_inline" in parent_tags else f"\n\n{fence}\n{code}\n{fence}\n\n"
 
     def convert_a(self, el: Tag, text: str, parent_tags: Parents) -> str:
@@ -272,6 +274,11 @@ def touches_word(node: Any, side: int) -> bool:
     """Whether this neighbour of a run has a letter or digit at its start (0) or its end (-1)."""
     text = "" if node is None else visible(node.get_text())
     return bool(text) and text[side].isalnum()
+
+
+def fence_for(code: str, length_min: int) -> str:
+    """More backticks than the code has in a row."""
+    return "`" * max([length_min, *(len(run) + 1 for run in re.findall(r"`+", code))])
 
 
 def count_signs(text: str) -> int:

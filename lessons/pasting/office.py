@@ -228,6 +228,11 @@ def lists(soup: BeautifulSoup, remarks: list[str]) -> None:
     for line in soup.find_all(["p", "li"], attrs={"data-marker": True}):
         if not open_lists or previous_block(line) is not open_lists[0]:
             open_lists = []
+        if not line["data-marker"]:  # a further paragraph of an item
+            del open_lists[max(1, number(line, "data-level")) :]
+            if open_lists:
+                last_item(open_lists[-1]).append(line)
+            continue
         nest(soup, line, open_lists)
         if open_lists[-1].name == "ol" and not re.search("[0-9]", str(line["data-marker"])):
             remarks.append(LETTERED)
@@ -272,9 +277,7 @@ def nest(soup: BeautifulSoup, line: Tag, open_lists: list[Tag]) -> None:
         new = soup.new_tag(kind)
         del open_lists[len(open_lists) - bool(beside) :]
         if open_lists:
-            last_item = open_lists[-1].contents[-1]
-            assert isinstance(last_item, Tag)
-            last_item.append(new)
+            last_item(open_lists[-1]).append(new)
         else:
             line.insert_before(new)
         open_lists.append(new)
@@ -283,6 +286,12 @@ def nest(soup: BeautifulSoup, line: Tag, open_lists: list[Tag]) -> None:
     if counted is not None:
         item["value"], open_lists[-1]["data-next"] = str(counted), str(counted + 1)
     open_lists[-1].append(item)
+
+
+def last_item(open_list: Tag) -> Tag:
+    item = open_list.contents[-1]
+    assert isinstance(item, Tag)
+    return item
 
 
 def number_items(soup: BeautifulSoup) -> None:

@@ -4,7 +4,10 @@ import base64
 import io
 import json
 import re
+import subprocess
+import sys
 import zipfile
+from pathlib import Path
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -173,6 +176,10 @@ def test_letters_become_the_numbers_that_they_stand_for():
     assert "now has numbers" in made.remarks[0]
     pasted = read_html(documents.word_item(1, "h.", "a") + documents.word_item(1, "i.", "b"))
     assert (pasted.text, pasted.remarks) == ("8. a\n9. b", made.remarks)
+    unmarked = "".join(
+        documents.word_item(1, *one) for one in [("1.", "a"), ("", "b"), ("2.", "c")]
+    )
+    assert read_html(unmarked).text == "1. a\n\n   b\n2. c"
     assert read_html("<ol start=3><li>a<li value=7>b<li>c</ol>").text == "3. a\n7) b\n8) c"
 
 
@@ -361,3 +368,12 @@ def test_the_command_prints_the_text_and_the_remarks_without_a_database(tmp_path
         read(str(file))
     with pytest.raises(CommandError, match="cannot be read"):
         read(str(tmp_path / "missing.txt"))
+
+
+def test_the_command_starts_no_servers_and_prints_in_any_locale(tmp_path):
+    (tmp_path / "a.txt").write_text("Café “Raft”.", encoding="utf-8")
+    environment = {"ACADEMY_LOCAL": str(tmp_path / "local"), "LC_ALL": "C", "PYTHONUTF8": "0"}
+    command = [sys.executable, "-m", "academy.operations", "content", "read", tmp_path / "a.txt"]
+    printed = subprocess.check_output(command, env=environment, cwd=Path(__file__).parents[2])
+    assert printed.decode() == "Café “Raft”.\n"
+    assert not list(tmp_path.rglob("PG_VERSION"))

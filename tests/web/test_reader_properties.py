@@ -29,7 +29,7 @@ SECRET = "secret"
 def shown(text):
     """As the lesson's page has it."""
     assert parse(HEAD + text).problems == []
-    return BeautifulSoup(MARKDOWN.render(text), "html.parser")
+    return BeautifulSoup(MARKDOWN.render(f"\n{text}"), "html.parser")
 
 
 def squeezed(text):

@@ -2,7 +2,9 @@
 otherwise starts the private servers for as long as the command takes.
 """
 
+import io
 import os
+import sys
 from pathlib import Path
 
 import psycopg
@@ -76,6 +78,8 @@ def django(argv: list[str]) -> int:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
     from django.core.management import execute_from_command_line
 
+    if isinstance(sys.stdout, io.TextIOWrapper) and sys.stdout.encoding == "ascii":
+        sys.stdout.reconfigure(encoding="utf-8")  # commands print people's text in any locale
     collect_seldom()  # imports and migrations make many objects that stay
     execute_from_command_line(argv)
     return 0

@@ -120,7 +120,7 @@ class Rewriter:
             SubElement(new, "w:pStyle", {"w:val": style})
         if is_deleted:  # only its end is, so Mammoth joins the rest to the next paragraph
             SubElement(SubElement(new, "w:rPr"), "w:del")
-        label = [self.hold_as_run(write_label(item))] if item and item.label.strip() else []
+        label = [self.hold_as_run(write_label(item))] if item else []
         paragraph[:] = [new, *label, *content]
         return [paragraph, *boxed]
 

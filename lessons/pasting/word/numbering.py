@@ -74,7 +74,7 @@ class Numbering:
                 found.counters.pop(other, None)
         found.counters[depth] = number
         if level.format == "bullet":
-            return Item(level=depth, number=None, label="•")
+            return Item(level=depth, number=None, label="•" if level.pattern.strip() else "")
         label = re.sub(r"%([1-9])", lambda n: spell(found, int(n[1]) - 1), level.pattern)
         is_counted = level.format != "none" and "%" in level.pattern
         return Item(level=depth, number=number if is_counted else None, label=label)
