@@ -18,6 +18,7 @@ import redis
 import uvicorn
 
 from academy.operations.launch.processes import Program, last_lines, processes
+from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.runtime.paths import ROOT
 from labs.engine.garbage import collect_seldom
 
@@ -35,19 +36,14 @@ def pytest_configure(config):
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
     """Files with a browser test come last: from the first such test on, Playwright's loop runs
-    in this thread, and no test can start its own. Whole files move, since CI hands out whole files.
+    in this thread, and no test can start its own. In both groups the longest files come first, so
+    that no process is left with one at the end. Whole files move, since CI hands out whole files.
     """
     with_browser = {item.path for item in items if "playwright" in item.fixturenames}
-
-    def turn(item):
-        if item.path not in with_browser:
-            return 0
-        # the longest file begins early, or one process would play it alone at the end
-        return 1 if item.path.name == "test_lesson_guides.py" else 2
-
-    items.sort(key=turn)
+    seconds = recorded_seconds(config.rootpath)
+    items.sort(key=lambda item: (item.path in with_browser, -seconds[item.nodeid.split("::")[0]]))
 
 
 def pytest_collection_finish():

@@ -59,3 +59,13 @@ def by_playwright() -> str:
         "from Debian's packages (as root) or by Playwright. Install it (Debian: apt-get "
         "install chromium) or name its path: CHROMIUM=/path/to/chromium"
     )
+
+
+def get_headless_shell() -> None:
+    """For CI, which should not settle for a whole Chromium that the machine happens to have."""
+    if not os.environ.get("CHROMIUM") and not shutil.which(SHELL):
+        debian_packages.install(SHELL, "fonts-dejavu-core", SHELL)
+
+
+if __name__ == "__main__":
+    get_headless_shell()

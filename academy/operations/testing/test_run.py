@@ -25,6 +25,8 @@ PLUG_INS = [
     "academy.operations.testing.pytest_databases",
     "-p",
     "academy.operations.testing.pytest_tiers",
+    "-p",
+    "academy.operations.testing.pytest_durations",
 ]
 # Whole files go to a process, in the order that tests/conftest.py gives them.
 ALL_CORES = [
