@@ -1,5 +1,6 @@
 """Every figure of every real lab draws its shipped recording tidily at three widths.
 
+CI draws one figure for each picture, and the soak tier draws all.
 With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 """
 
@@ -10,9 +11,15 @@ import pytest
 from labs.real import registry
 from tests.lab_page import player, scrub, until
 from tests.player.figure_page import overlaps
+from tests.tiers import covering
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-FIGURES = [(slug, one.name) for slug, lab in registry.labs().items() for one in lab.figures]
+FIGURES = [
+    pytest.param(slug, one, id=f"{slug}-{one.name}")
+    for slug, lab in registry.labs().items()
+    for one in lab.figures
+]
+FOR_EACH_PICTURE = covering(FIGURES, lambda slug, figure: {figure.picture})
 WIDTHS = {1440: "light", 768: "dark", 390: "light"}
 
 
@@ -24,11 +31,11 @@ def open_recording(page, site, slug, figure):
     return player(page, "p.session.store.until_us") / 1e6
 
 
-@pytest.mark.parametrize(("slug", "figure"), FIGURES)
+@pytest.mark.parametrize(("slug", "figure"), FOR_EACH_PICTURE)
 def test_a_figure_draws_its_recording(page, served, slug, figure):
     errors = []
     page.on("pageerror", lambda error: errors.append(str(error)))
-    length_s = open_recording(page, served, slug, figure)
+    length_s = open_recording(page, served, slug, figure.name)
     for width, theme in WIDTHS.items():
         page.set_viewport_size({"width": width, "height": 1400})
         page.emulate_media(color_scheme=theme)
@@ -38,5 +45,5 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
             assert overlaps(page) == [], f"at {width} px and {part} of the recording"
         assert page.evaluate("() => document.documentElement.scrollWidth") <= width
         if shots := os.environ.get("FIGURE_SHOTS"):
-            page.screenshot(path=f"{shots}/{slug}-{figure}-{width}.png")
+            page.screenshot(path=f"{shots}/{slug}-{figure.name}-{width}.png")
     assert errors == []

@@ -364,6 +364,8 @@ class Stage:
             return as_json(source(self.lab))
         if found := re.fullmatch(r"/runs/([0-9a-f-]{36})/family/", path):
             return as_json(self.family(found[1])) if found[1] in self.runs else NOT_FOUND
+        if path == "/reader.js":
+            return 200, TYPES[".js"], Path(__file__).with_name("reader.js").read_bytes()
         if path == EMPTY:
             return 200, "text/html", b""
         if path == "/favicon.ico":
@@ -607,16 +609,20 @@ def origin(server: Server) -> str:
     return server.origin
 
 
-@pytest.fixture(scope="session")
-def tab(browser: Any, browser_context_args: dict[str, Any], server: Server) -> Iterator[Any]:
-    """One tab serves all stages: a lab opens in it twice as fast as in a new one."""
+def open_tab(browser: Any, browser_context_args: dict[str, Any], server: Server) -> Any:
     tab = browser.new_page(**browser_context_args)
     tab.on("pageerror", lambda error: server.stage.errors.append(str(error)))
     tab.on("console", lambda message: server.stage.complained(message))
     tab.on("request", lambda request: server.stage.requested.append(request.url))
     tab.route_web_socket(re.compile(r"/ws/runs/"), lambda socket: server.stage.connected(socket))
-    yield tab
-    tab.close()
+    return tab
+
+
+@pytest.fixture(scope="session")
+def tab(browser: Any, browser_context_args: dict[str, Any], server: Server) -> Iterator[Any]:
+    """One tab serves all stages: a lab opens in it twice as fast as in a new one."""
+    with open_tab(browser, browser_context_args, server) as tab:
+        yield tab
 
 
 @pytest.fixture
@@ -637,6 +643,27 @@ def stage(tab: Any, server: Server, settings: Any) -> Iterator[Stage]:
     tab.set_viewport_size(size)
     tab.mouse.move(0, 0)
     assert errors == []
+
+
+@pytest.fixture(scope="module")
+def lasting_tab(
+    browser: Any, browser_context_args: dict[str, Any], server: Server
+) -> Iterator[Any]:
+    """A tab whose page stays loaded from one test to the next."""
+    with open_tab(browser, browser_context_args, server) as tab:
+        server.stage = Stage(tab, server.origin)
+        server.stage.open(around="")
+        yield tab
+
+
+@pytest.fixture
+def engine_reader(lasting_tab: Any, server: Server) -> Iterator[Any]:
+    from tests.player.readers import EngineReader  # which imports this module
+
+    server.stage = stage = Stage(lasting_tab, server.origin)
+    yield EngineReader(stage)
+    lasting_tab.evaluate("() => document.querySelector('figure').replaceChildren()")
+    assert stage.errors == []
 
 
 @pytest.fixture

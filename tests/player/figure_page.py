@@ -1,25 +1,20 @@
-"""Opens a figure on the stage, plays its guide as a reader would, and looks for overlaps."""
+"""Opens a figure on the stage, operates its controls, and looks for overlaps."""
 
 from __future__ import annotations
 
-import operator
 import os
 from typing import Any
 
 from django.template import Context, Engine
 
 from labs.catalog import find
-from lessons.content import guides
-from lessons.content.blocks import GuideBlock, GuideStep, LabBlock
+from lessons.content.blocks import GuideBlock, LabBlock
 from lessons.content.references import values_of
 from tests.lab_page import FIND, player, until
 from tests.player.conftest import template
 
 GUIDE_SCRIPT = '<script type="module" src="/static/js/guide.js"></script>'
-COMPARE = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
-STEP_US_MAX = 45_000_000  # of watching: no reader waits longer for one term
 PHONE_HEIGHT = 720  # what a browser leaves of a screen of 390 by 844 px
-READS_US = 1_500_000  # of watching, before the reader does the next thing
 
 # Moves the playhead in steps of a twentieth of a watched second, without waiting for frames, until
 # the condition holds, the guide pauses, or a chunk is missing. While its own clock stands still,
@@ -79,13 +74,17 @@ OVERLAPS = """() => {
 }"""
 
 
-def open_figure(stage: Any, slug: str, figure: Any, guide: GuideBlock | None = None, **given: Any):
+def figure_html(stage: Any, slug: str, figure: Any, guide: GuideBlock | None, **given: Any) -> str:
     stage.lab = slug
     html = stage.partial(figure["scenario"], figure=figure, **given)
     if guide:
         steps = Engine().from_string(template("lessons/blocks/guide.html"))
         html += steps.render(Context({"part": guide})) + GUIDE_SCRIPT
-    stage.open(figure["scenario"], around=html)
+    return html
+
+
+def open_figure(stage: Any, slug: str, figure: Any, guide: GuideBlock | None = None, **given: Any):
+    stage.open(figure["scenario"], around=figure_html(stage, slug, figure, guide, **given))
     until(stage.page, "p.view.isDrawn")
     return stage.page
 
@@ -140,42 +139,3 @@ def operate(page: Any, control: dict[str, Any], index: int) -> None:
 
 def settle(page: Any) -> None:
     until(page, "!p.view.controls.sending && !p.clock.held && p.playback.here")
-
-
-def do(page: Any, figure: dict[str, Any], term: str, links: list[Any]) -> None:
-    """Does what a term asks of the reader, with a link of the step if one is left."""
-    if guides.COMPARISON.fullmatch(term):
-        name, sign, wanted = term.split(" ", 2)
-        for control in (one for one in figure["controls"] if one["name"] == name):
-            fits = [
-                str(one["value"]).lower() == wanted.lower()
-                if sign == "="
-                else COMPARE[sign](one["value"], float(wanted))
-                for one in control["options"]
-            ]
-            at = [i for i, fit in enumerate(fits) if fit]
-            operate(page, control, at[-1] if "<" in sign else at[0])
-        return
-    if not player(page, f"p.lab.actions.some((a) => {term.split(' or ')}.includes(a.name))"):
-        return
-    if links:
-        page.locator(f'.guide-strip a[data-step="{links.pop(0)}"]').first.click()
-    else:
-        page.locator(f'.figure [data-action="{term.split(" or ")[0]}"]').first.click()
-    settle(page)
-
-
-def play_step(page: Any, figure: dict[str, Any], step: GuideStep) -> None:
-    """Up to the pause on its result."""
-    strip = page.locator(".guide-strip")
-    advance(page, READS_US)
-    assert overlaps(page) == []
-    assert strip.get_attribute("data-phase") != "result", "The step passed without the reader."
-    if strip.get_attribute("data-phase") in ("predict", "ready"):
-        strip.get_by_role("button").first.click()
-    links = strip.locator("a[data-step]").evaluate_all("(all) => all.map((a) => a.dataset.step)")
-    terms = guides.terms(step.see)
-    for at, term in enumerate(terms):
-        do(page, figure, term, links)
-        assert advance(page, STEP_US_MAX, len(terms) - at - 1), f"The run never shows {term!r}."
-    assert not player(page, "p.clock.playing")

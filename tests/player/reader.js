@@ -1,0 +1,98 @@
+// A reader for tests that need the engine's run and the player's judgement of it, but no animation.
+// The page is loaded once for all figures. The clock moves as fast as the engine delivers chunks,
+// and the picture is drawn only where the reader stops.
+import "/static/player/figure.js";
+
+const TICK_US = 50_000; // of watching
+const WAIT_MS_MAX = 30_000;
+let opened = 0;
+let lab = null;
+
+export async function open(html, picture, isSeen) {
+  await import(`/static/player/figure/pictures/${picture}.js`);
+  const place = document.querySelector("figure");
+  place.replaceChildren();
+  sessionStorage.clear();
+  place.style.opacity = isSeen ? 1 : 0; // laid out all the same, but never painted
+  place.innerHTML = html;
+  lab = place.querySelector("lab-run");
+  lab.frames.draw = () => false;
+  lab.frames = { visible: true, mayDraw: true, request() {} };
+  // The module connects the page's guides when it runs, and it runs once for each address.
+  await import(`/static/js/guide.js?${++opened}`);
+  draw();
+}
+
+export function draw() {
+  lab.view.width = lab.view.picture.clientWidth;
+  lab.draw(performance.now(), lab.ready_us);
+}
+
+/** Updates the numbers, the status and the guide. */
+function judge() {
+  lab.view.drawPicture = () => {};
+  lab.draw(performance.now(), lab.ready_us);
+  delete lab.view.drawPicture;
+  lab.commands.look();
+}
+
+async function until(what, condition) {
+  const deadline_ms = performance.now() + WAIT_MS_MAX;
+  while (!condition()) {
+    if (performance.now() > deadline_ms) throw new Error(`${what} did not come.`);
+    await new Promise((go) => {
+      lab.viewer.addEventListener("invalidate", go, { once: true });
+      setTimeout(go, 50);
+    });
+  }
+}
+
+async function load(t_us) {
+  const { clock, runs, session } = lab;
+  if (t_us < (lab.ready_us ?? 0)) return;
+  if (!session.run) await runs.make();
+  await until("The run", () => session.greeted);
+  session.requests.last = null; // the player would leave a worker some time before it asks again
+  await until(`The chunk at ${t_us} µs`, () => {
+    session.requests.send(clock.t_us, Math.max(1, runs.scenario.speed));
+    return t_us < (lab.ready_us ?? 0);
+  });
+}
+
+async function settle() {
+  await until("The answer to a command", () => !lab.view.controls.sending && !lab.clock.held);
+  await load(lab.clock.t_us);
+  judge();
+}
+
+/** Plays for so long, or until the guide's step waits for no more than so many terms. */
+export async function advance(watched_us, terms = -1) {
+  const { clock, runs } = lab;
+  const guide = document.querySelector("[data-guide]");
+  const isThere = () => Number(guide?.dataset.waiting) <= terms;
+  const until_us = clock.t_us + watched_us * runs.scenario.speed;
+  await settle();
+  while (!isThere() && clock.playing && clock.t_us < until_us) {
+    const next_us = clock.t_us + TICK_US * runs.scenario.speed;
+    await load(next_us);
+    clock.seek(next_us);
+    judge();
+    if (clock.held) await settle(); // a link's command has waited for this moment
+  }
+  draw();
+  return isThere();
+}
+
+/** Clicks one of the elements with this selector, or moves a slider to this position. */
+export async function operate(selector, index) {
+  const all = lab.querySelectorAll(selector);
+  const [first] = all;
+  if (!first) throw new Error(`The figure has no ${selector}.`);
+  if (first.type === "range") {
+    first.value = index;
+    for (const type of ["input", "change"]) first.dispatchEvent(new Event(type));
+  } else if (first.type !== "checkbox") all[index].click();
+  else if (first.checked !== (index === 1)) first.click();
+  await settle();
+  draw();
+}

@@ -1,0 +1,44 @@
+"""What CI keeps of the figures and guides still has every picture, control and kind of step."""
+
+from typing import get_args, get_type_hints
+
+import pytest
+
+from labs.engine.figures import Control
+from tests.browser import test_every_real_figure as real_figures
+from tests.player import test_every_figure as figures
+from tests.player import test_lesson_guides as guides
+from tests.player.conftest import ROOT
+from tests.tiers import covering
+
+
+def in_ci(cases):
+    return [one.values for one in cases if "soak" not in {mark.name for mark in one.marks}]
+
+
+def test_a_case_with_a_feature_of_its_own_stays_in_ci():
+    cases = [pytest.param(letters, id=letters) for letters in ("a", "ab", "b", "abc", "bd", "c")]
+    chosen = covering(cases, set)
+    assert in_ci(chosen) == [("abc",), ("bd",)]
+    assert [(one.id, one.values) for one in chosen] == [(one.id, one.values) for one in cases]
+
+
+def test_ci_draws_every_picture_once():
+    modules = {file.stem for file in (ROOT / "static/player/figure/pictures").glob("*.js")}
+    drawn = [figure["picture"] for _, figure in in_ci(figures.FOR_EACH_PICTURE)]
+    real = [figure.picture for _, figure in in_ci(real_figures.FOR_EACH_PICTURE)]
+    assert sorted(drawn + real) == sorted(modules)
+
+
+def test_ci_uses_the_mouse_on_every_kind_of_control():
+    kept = in_ci(figures.FOR_EACH_CONTROL)
+    used = {control["kind"] for _, figure in kept for control in figure["controls"]}
+    assert used == set(get_args(get_type_hints(Control)["kind"]))
+
+
+def test_a_few_guides_in_ci_have_every_kind_of_step():
+    kept = in_ci(guides.FOR_EACH_KIND_OF_STEP)
+    played = set().union(*(guides.kinds_of_steps(*one) for one in kept))
+    assert played == set().union(*(guides.kinds_of_steps(*one.values) for one in guides.GUIDES))
+    assert played >= {"time", "status", "note", "link in the text", "click on node", "prediction"}
+    assert len(kept) <= len(guides.GUIDES) // 10
