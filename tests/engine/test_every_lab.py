@@ -106,7 +106,7 @@ def chunks_of(run, log, until_us=SECONDS * S):
 
 
 @pytest.mark.parametrize("slug", LABS)
-@settings(max_examples=25 if SOAK else 6, deadline=None)
+@settings(max_examples=25 if SOAK else 4, deadline=None)
 @given(data=st.data(), seed=st.integers(0, 2**31 - 1), at=st.integers(0, 3))
 def test_a_run_with_dumps_and_rewinds_has_the_bytes_of_its_log_replayed_at_once(
     slug, data, seed, at
@@ -343,6 +343,11 @@ def solve(slug, name, seed=None):
 solved = cache(solve)
 
 
+def sampled(challenges):
+    """For checks that repeat another one with a variation. CI makes them once for each lab."""
+    return challenges if SOAK else challenges[:1]
+
+
 def met_us(slug, name):
     """What must not meet a goal gets at least the time that the solution needs."""
     return solved(slug, name)[1]
@@ -354,13 +359,14 @@ def test_a_challenge_has_a_solution_that_meets_it_under_more_seeds_than_its_own(
     moments = [at_us for at_us, _, _ in challenge.solution]
     assert moments == sorted(moments)
     solved(slug, challenge.name)
-    for seed in (5, 6) if SOAK else (5,):
-        solve(slug, challenge.name, seed)
+    if challenge in sampled(find(slug).challenges):
+        for seed in (5, 6) if SOAK else (5,):
+            solve(slug, challenge.name, seed)
 
 
 @each(
     "challenge",
-    lambda slug: [one for one in find(slug).challenges if issubclass(one.goal, WindowGoal)],
+    lambda slug: sampled([c for c in find(slug).challenges if issubclass(c.goal, WindowGoal)]),
 )
 def test_progress_does_not_depend_on_the_order_of_metric_names(slug, challenge, monkeypatch):
     expected, close_window = solved(slug, challenge.name), Metrics.close_window
@@ -378,6 +384,8 @@ def test_a_challenge_is_not_met_by_nothing_or_by_half_of_its_solution(slug, chal
     lab, until_us = find(slug), max(SECONDS * S, met_us(slug, challenge.name))
     idle = left_alone(slug, lab.scenario(challenge.scenario), until_us, challenge.parameters)
     assert idle.goal(challenge.name) < 1, "It is met by doing nothing."
+    if challenge.near_miss and challenge not in sampled(lab.challenges):
+        return  # the near miss, which has a test of its own, comes closer than half a solution
     half = challenge.solution[: len(challenge.solution) // 2]
     # votes that nearly split can do so at the first crash
     if half and challenge.name != "three-split-votes":

@@ -6,18 +6,23 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from tests.lab_page import player, show_panel, until
 from tests.player.figure_page import advance
+from tests.tiers import covering, repeats
 
 S = 1_000_000
 WAIT_S = 60  # for the verdict, after the last command
 # Their challenges need no single message or timer, and no moment more exact than a hand can hit.
 LABS = ("access", "crypto", "failover", "geo", "identity", "protocols", "recovery", "storage")
 CHALLENGES = [
-    pytest.param(
-        slug, one, id=f"{slug}-{one.name}", marks=pytest.mark.soak if i else pytest.mark.slow
-    )
+    pytest.param(slug, one, id=f"{slug}-{one.name}")
     for slug in LABS
-    for i, one in enumerate(find(slug).challenges)
+    for one in find(slug).challenges
 ]
+
+
+def kinds_of_fields(slug, challenge):
+    """What the solution fills in. That it meets the goal is tested in the engine."""
+    actions = [find(slug).action(name) for _, name, _ in challenge.solution]
+    return {kind for one in actions for kind in [arg.type for arg in one.args] or ["no form"]}
 
 
 def play_to(page, t_us):
@@ -26,6 +31,13 @@ def play_to(page, t_us):
         player(page, "void p.transport.play()")
         advance(page, round(left_us))
     player(page, "void p.transport.pause()")
+
+
+def play_to_goal(page, name, from_us):
+    for second in range(1, WAIT_S):
+        play_to(page, from_us + second * S)
+        if player(page, f"p.viewer.now.state.goals['{name}']?.progress") == 1:
+            break
 
 
 def enter(page, action, args):
@@ -48,7 +60,8 @@ def enter(page, action, args):
     until(page, "!p.clock.held && p.playback.here")
 
 
-@pytest.mark.parametrize(("slug", "challenge"), CHALLENGES)
+@pytest.mark.slow
+@pytest.mark.parametrize(("slug", "challenge"), covering(CHALLENGES, kinds_of_fields))
 def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
     lab, page = find(slug), stage.page
     stage.lab = slug
@@ -64,10 +77,7 @@ def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
     for at_us, name, args in challenge.solution:
         play_to(page, at_us)
         enter(page, lab.action(name), args)
-    for second in range(1, WAIT_S):
-        play_to(page, at_us + second * S)
-        if player(page, f"p.viewer.now.state.goals['{challenge.name}']?.progress") == 1:
-            break
+    play_to_goal(page, challenge.name, at_us)
 
     expect(page.locator(".figure-panel .figure-picture > svg")).to_be_visible()
     show_panel(page, "Challenges")
@@ -79,7 +89,7 @@ def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
 @pytest.mark.parametrize("slug", LABS)
 def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug):
     stage.lab, panel = slug, stage.page.locator(".figure-panel")
-    for scenario in sorted({one.scenario for one in find(slug).challenges}):
+    for scenario in sorted({one.scenario for one in find(slug).challenges})[: repeats(1, None)]:
         stage.open(scenario)
         until(stage.page, "true")
         show_panel(stage.page, "Figure")
@@ -110,6 +120,6 @@ def test_a_challenge_is_met_with_the_controls_of_its_figure(stage):
     page.locator('.figure-panel [data-control="drop"]').get_by_role("switch").check()
     page.locator(".figure-panel").get_by_role("radio", name="HTTP/3").check()
     until(page, "p.session.marks().filter((one) => one.action).length === 2")
-    play_to(page, 30 * S)
+    play_to_goal(page, "unblock", 0)
 
     assert player(page, "p.viewer.now.state.goals.unblock.progress") == 1

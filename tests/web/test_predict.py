@@ -20,6 +20,7 @@ from lessons.embeds import lab_info
 from lessons.questions import labs as of_labs
 from lessons.questions.model import Feedback, Unreadable
 from lessons.questions.types.predict import RUNS_DEALT, TYPE, one_of_few
+from tests.tiers import repeats
 
 TEXTS = Path(__file__).resolve().parents[2] / "lessons" / "text"
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
@@ -313,10 +314,16 @@ def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(f
     """A small replay each: the questions of an attempt are dealt while the student waits."""
     monkeypatch.setattr(measures, "STEPS_MAX", 60_000)
     assert TYPE.problems(found, lab_info) == []
-    dealt = [TYPE.deal(found, str(n)) for n in range(14)]
-    facts = [TYPE.facts(one) for one in dealt]
-    assert len({one["measured"] for one in facts}) > 1
-    assert len({json.dumps([one["tables"], one["told"]]) for one in dealt}) >= 6
+    dealt, facts = [], []
+    for student in range(14):
+        dealt.append(TYPE.deal(found, str(student)))
+        facts.append(TYPE.facts(dealt[-1]))
+        answers = {one["measured"] for one in facts}
+        shown = {json.dumps([one["tables"], one["told"]]) for one in dealt}
+        if len(answers) > 1 and len(shown) >= repeats(6, 14):
+            break
+    assert len(answers) > 1
+    assert len(shown) >= 6
     assert all(one["why"] for one in facts)
     assert all(
         one["measured"] in given["options"]
