@@ -39,11 +39,12 @@ from tests.quiz_source import VOTES, quiz_of
 from tests.quiz_source import WHICH as WHICH_HOLD
 from tests.tiers import repeats
 
-ROUNDS = repeats(80, 200)
-FEWER = 80  # where a round marks more than one attempt, or where every round is a race
 # how many harmless statements a thread may make before it acts: each round has another pair, so
 # that no thread is always first
 PHASES = 4
+ROUNDS = repeats(PHASES**3, 200)  # in CI, each combination of the phases of three threads once
+# where a round marks more than one attempt, or where every round is a race
+FEWER = repeats(PHASES**3, 80)
 STUCK_S = 60
 SWITCH_S = 0.0002  # threads take turns often: what one does is cut into small pieces
 LEADER, WHICH = 1, 2  # slots
