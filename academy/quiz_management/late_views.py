@@ -28,7 +28,7 @@ from academy.quizzes.schedules import policy
 
 WINDOWS = {1: "1 minute", 5: "5 minutes", 15: "15 minutes", 60: "1 hour", 1440: "1 day"}
 USUAL_MINUTES = 5
-USUAL_REASON = "The site was slow at the deadline."
+USUAL_REASON = "Answers that arrived after the deadline were accepted."
 STEP_S = 2  # of work in one request; the page then shows the progress and goes on
 
 

@@ -229,6 +229,10 @@ class ItemDetails:
         return [one for one in self.log if one.kind == ResponseEvent.Kind.DRAFT][-DRAFTS_SHOWN:]
 
     @property
+    def has_late_answer(self) -> bool:
+        return any(one.kind == ResponseEvent.Kind.LATE for one in self.log)
+
+    @property
     def drafts_more(self) -> int:
         return sum(one.kind == ResponseEvent.Kind.DRAFT for one in self.log) - len(self.drafts)
 

@@ -91,6 +91,20 @@ def test_answers_are_saved_on_a_site_without_tls(alice, live_site):
     assert draft() == "b"
 
 
+def test_an_answer_that_stayed_in_the_browser_is_sent_as_a_late_one(alice, live_site, scheduled):
+    begin(alice, live_site)
+    address = alice.url
+    alice.route("**/draft/", lambda route: route.abort())
+    alice.get_by_label("Three", exact=True).check()
+    alice.on("dialog", lambda dialog: dialog.accept())
+    alice.goto(f"{live_site}/healthz")
+    alice.unroute("**/draft/")
+    let_pass(scheduled, 3700)
+    alice.goto(address)
+    expect(alice.get_by_text("question 1 arrived after the time was up")).to_be_visible()
+    assert [one.answer for one in lifecycle.select_late()] == ["b"] and draft() is None
+
+
 def test_an_instructor_accepts_late_answers(page, live_site, scheduled, monkeypatch):
     monkeypatch.setattr(late_views, "STEP_S", 0)
     school_class = scheduled.school_class

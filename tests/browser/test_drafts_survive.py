@@ -333,6 +333,16 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
     assert not FormDraft.objects.exists()
 
 
+def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, eventually):
+    select(lesson.open(page), "Text.")
+    dialog = insert(page, "Quiz…")
+    dialog.get_by_label("Question", exact=True).fill("Half")
+    eventually("the draft", lambda: page.title() and FormDraft.objects.exists())
+    lesson.open(page).get_by_role("button", name="Continue").click()
+    expect(dialog.get_by_label("Question", exact=True)).to_have_value("Half", timeout=WAIT_MS)
+    expect(dialog.get_by_label("Use", exact=True)).to_have_value("")
+
+
 def test_a_form_outlives_changes_to_its_question(lesson, page):
     select(lesson.open(page), "Why can an election fail?")
     page.get_by_role("button", name="Edit this question…").click()

@@ -12,6 +12,7 @@ from redis.exceptions import RedisError
 from academy.classes import members
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import cell_values, consistency
+from academy.gradebook.models import GradebookEvent
 from academy.quiz_management import late_views, scheduling
 from academy.quizzes.attempts import endings, files, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
@@ -152,8 +153,12 @@ def test_an_instructor_accepts_the_late_answers_of_the_class(
     assert "2 attempts have answers that came late" in staff.get(address[:-5] + "attempts/").text
     assert {one.attempt for one in staff.get(address).context["late"]} == {attempt, his}
 
+    assert (
+        "question 1 arrived after the time" in as_user(alice).get(f"/attempts/{attempt.pk}/").text
+    )
     assert accept().status_code == 302
     assert points(held) == [1, 2]
+    assert not GradebookEvent.objects.filter(user=alice, points=0).exists()
     made = Attempt.objects.get(continues=attempt)
     assert (made.state, made.counts_as_of, made.finalize_reason) == ("graded", deadline, "time")
     assert lifecycle.counted(alice, held.quiz, held.school_class) == 1

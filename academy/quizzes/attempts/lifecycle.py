@@ -16,7 +16,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.db import IntegrityError, connection, transaction
-from django.db.models import Max, QuerySet
+from django.db.models import F, Max, Q, QuerySet
 
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import question_selection
@@ -164,10 +164,8 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
         )
     made = counted(user, quiz, school_class)
     if rules.attempts_max is not None and made >= rules.attempts_max:
-        raise Refused(
-            f"You have made {made} of {rules.attempts_max} attempts. You can still practise "
-            f"without a grade."
-        )
+        practice = "" if quiz.is_exam else " You can still practise without a grade."
+        raise Refused(f"You have made {made} of {rules.attempts_max} attempts.{practice}")
     return rules
 
 
@@ -404,6 +402,12 @@ def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
     newest = late.order_by("received_at").last()
     if (newest is None or newest.answer != sent.answer) and late.count() < logged_max(sent.answer):
         log(item, Kind.LATE, sent.answer, at)
+
+
+def select_late() -> QuerySet[ResponseEvent]:
+    """Late answers that are newer than the one that counts."""
+    is_newer = Q(item__drafted_at=None) | Q(received_at__gt=F("item__drafted_at"))
+    return ResponseEvent.objects.filter(is_newer, kind=Kind.LATE)
 
 
 @transaction.atomic

@@ -22,13 +22,13 @@ from academy.quizzes.models import (
     AnswerFile,
     Attempt,
     AttemptItem,
-    EndReason,
     GradeEvent,
     LateFile,
     QuizSchedule,
     ResponseEvent,
     State,
 )
+from academy.quizzes.models.attempts import TIMED_OUT
 from academy.quizzes.models.schedules import Aggregate
 from academy.quizzes.schedules import policy
 
@@ -63,11 +63,9 @@ def select_events(schedule: QuizSchedule) -> QuerySet[ResponseEvent]:
     """Late answers that are newer than what was marked. After a student's own hand-in or an
     instructor's decision, only those that had arrived before it.
     """
-    events = ResponseEvent.objects.filter(
-        Q(item__drafted_at=None) | Q(received_at__gt=F("item__drafted_at")),
-        Q(item__attempt__finalize_reason__in=(EndReason.TIME, EndReason.CLOSED))
+    events = lifecycle.select_late().filter(
+        Q(item__attempt__finalize_reason__in=TIMED_OUT)
         | Q(received_at__lte=F("item__attempt__submitted_at")),
-        kind=Kind.LATE,
         item__attempt__in=select_attempts(schedule).filter(state__in=OVER),
     )
     if schedule.aggregate != Aggregate.LAST:

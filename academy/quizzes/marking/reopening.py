@@ -63,8 +63,8 @@ def continue_attempt(
     interventions.tell(made, did, reason)
     what = "has late answers that were accepted" if time is None else "was reopened"
     because = interventions.because(ended, what, actor, reason)
+    carried = {one.pk: carry(one, made) for one in items}  # without them it would be worth 0
     signals.marked.send(sender=Attempt, attempts=[ended], **because)
-    carried = {one.pk: carry(one, made) for one in items}
     signals.reopened.send(sender=Attempt, items={was: now.pk for was, now in carried.items()})
     return made, list(carried.values())
 

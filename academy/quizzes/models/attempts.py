@@ -50,6 +50,7 @@ class EndReason(models.TextChoices):
 
 
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
+TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
 
 
 class Attempt(models.Model):
@@ -141,6 +142,10 @@ class Attempt(models.Model):
     @property
     def practice(self) -> bool:
         return self.school_class_id is None
+
+    @property
+    def has_timed_out(self) -> bool:
+        return self.is_over and self.finalize_reason in TIMED_OUT
 
     @property
     def has_late_answers(self) -> bool:

@@ -137,9 +137,15 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
         "credit": None if credit == 1 else credit,
         "waits": presentation.waits(found),
         "rules": rules,
+        "late": find_late_slots(found) if found.has_timed_out else [],
         "answered": sum(row.answered for row in rows),
     }
     return render(request, "quizzes/over.html", page)
+
+
+def find_late_slots(found: Attempt) -> list[int]:
+    late = lifecycle.select_late().filter(item__attempt=found)
+    return sorted(set(late.values_list("item__slot", flat=True)))
 
 
 @require_safe

@@ -84,7 +84,8 @@ export class Preview extends EventTarget {
       Object.assign(this.main.dataset, fresh.dataset);
       this.shown(value);
     } catch (error) {
-      if (error.name !== "AbortError") this.state.textContent = `Not up to date: ${error.message}.`;
+      const why = error instanceof TypeError ? "the site does not answer" : error.message;
+      if (error.name !== "AbortError") this.state.textContent = `Not up to date: ${why}.`;
     }
     return undefined;
   }
@@ -167,6 +168,6 @@ export class Preview extends EventTarget {
 
 const WHY = {
   400: "the text is too long",
-  403: "you can no longer edit this lesson",
+  403: "you are logged out, or can no longer edit this lesson",
   413: "the text is too long",
 };

@@ -115,7 +115,7 @@ export class UnfinishedForms {
     const line = (draft) => {
       const content = draft.content || draft.offers[0].fields;
       const { title, text } = JSON.parse(content);
-      const words = text.trim().replace(/\s+/g, " ");
+      const words = text.trim().split("\n")[0];
       const excerpt = words.length > EXCERPT_MAX ? `${words.slice(0, EXCERPT_MAX)}…` : words;
       return el(
         "p",

@@ -12,13 +12,17 @@ export const USES = [
 export function quizFields(options) {
   const set = (name) => (value) => Object.assign(options, { [name]: value });
   const isExam = "exam" in options && !/^(false|no)$/i.test(options.exam);
-  options.exam = isExam ? "true" : "";
+  const setUse = (value) => {
+    if (value) options.exam = value;
+    else delete options.exam; // an empty `:exam:` means an exam
+  };
+  setUse(isExam ? "true" : "");
   return [
     field(
       "Title of the quiz",
       text(unescapeProducts(options.title ?? ""), (typed) => set("title")(escapeProducts(typed))),
     ),
-    field("Use", select(USES, options.exam, set("exam"))),
+    field("Use", select(USES, options.exam ?? "", setUse)),
   ];
 }
 
