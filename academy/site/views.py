@@ -127,14 +127,15 @@ def wait(request: HttpRequest) -> HttpResponse:
     if "application/json" in request.headers.get("Accept", ""):
         response: HttpResponse = JsonResponse({"code": "unavailable", "text": WAIT}, status=503)
     else:
-        response = HttpResponse(static_page("503.html", text=WAIT), status=503)
+        page = static_page("503.html", text=WAIT, retries=request.method == "GET")
+        response = HttpResponse(page, status=503)
     response["Retry-After"] = str(AGAIN_S)
     if request.method == "GET":
         response["Refresh"] = str(AGAIN_S)
     return response
 
 
-def static_page(template: str, **words: str) -> str:
+def static_page(template: str, **words: object) -> str:
     try:
         return str(loader.render_to_string(template, words))
     except Exception:  # the page that tells of failures must not fail

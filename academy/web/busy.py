@@ -33,4 +33,5 @@ async def refuse(scope: Any, send: Any) -> None:
 
 @cache
 def render_page(retries: bool) -> bytes:
-    return render_to_string("503.html", {"text": RETRIES if retries else NOT_DONE}).encode()
+    page = {"text": RETRIES if retries else NOT_DONE, "retries": retries}
+    return render_to_string("503.html", page).encode()

@@ -47,9 +47,11 @@ def draft():
 
 
 def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once):
+    alice.clock.install()
     refuse_once.add("/lessons/9.1/")
     assert alice.goto(f"{live_site}/lessons/9.1/#one").status == 503
-    expect(alice.get_by_role("heading", name="Votes").first).to_be_visible(timeout=20_000)
+    alice.clock.fast_forward("00:10")
+    expect(alice.get_by_role("heading", name="Votes").first).to_be_visible()
 
     refuse_once.add("/labs/raft/runs/")
     made = alice.evaluate("""async () => {
