@@ -97,12 +97,13 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
         closes_at = policy.now()
         QuizSchedule.objects.update(closes_at=closes_at)
         Attempt.objects.exclude(pk=blocker.attempt.pk).update(deadline_at=closes_at)
+        # This takes three seconds, so the next save is late by more than the clocks' precision.
+        assert status(idle.send("GET", "/lessons/9.1/")) == 503
         too_late = tardy.save()
         eventually("the late answer", lambda: count_waiting(attempts) == sent + 1)
         assert deadlines.end_due(STUCK_S) == 1
         assert not endings.finalize(savers[0].attempt.pk)
         assert Attempt.objects.exclude(state=State.IN_PROGRESS).get() == idle.attempt
-        assert status(idle.send("GET", "/lessons/9.1/")) == 503  # after three seconds
 
     assert {status(line) for line in saves} == {200}
     assert {status(line) for line in hand_ins} == {302}

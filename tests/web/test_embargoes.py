@@ -153,6 +153,7 @@ def values(own):
         "course": [1],
         "section": [1],
         "category": [1],
+        "notice": [1],
         "enrolment": [Membership.objects.latest("pk").pk],
         "run": [1],
         "item": [own[-1].items.first().pk],

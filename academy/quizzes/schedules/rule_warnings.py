@@ -264,10 +264,11 @@ def key_in_one_place(schedule: QuizSchedule, at: datetime) -> str:
     if schedule.shuffle or schedule.shuffle_choices:
         return ""
     own = schedule.quiz.uids - course_files.built_in_questions()
-    versions = Question.objects.filter(uid__in=own, type="single", current__isnull=False)
+    versions = Question.objects.filter(uid__in=own, current__spec__has_key="choices")
     places = [
         [choice["id"] for choice in spec["choices"]].index(key["right"][0])
         for spec, key in versions.values_list("current__spec", "current__key")
+        if len(key.get("right", ())) == 1
     ]
     if len(places) < PATTERN_MIN or len(set(places)) > 1:
         return ""
