@@ -105,7 +105,7 @@ class Section(models.Model):
 
 
 class RosterDetails(models.Model):
-    """What a class knows about a student. An invitation keeps it until the student joins."""
+    """A student's details in a class. An invitation keeps them until the student joins."""
 
     # text, because leading zeros are part of it
     student_number = models.CharField(max_length=150, blank=True, default="", db_default="")

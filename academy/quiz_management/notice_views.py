@@ -24,7 +24,7 @@ from lessons.models import QuestionVersion
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    """What has been sent, and the form for another notice."""
+    """The sent notices, and the form for another notice."""
     held = schedule_of(managed(request, pk), schedule)
     versions = marking.published_versions(held)
     form = NoticeForm(versions, request.POST if request.method == "POST" else None)

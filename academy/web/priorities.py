@@ -24,7 +24,7 @@ ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
 ANSWERS = re.compile(ATTEMPT + r"(?:submit|\d+/(?:draft|upload|lab/choose|code/save|design/save))/")
 POLLS = re.compile(ATTEMPT + "clock/")
 NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
-# What a student needs to reach an exam and take it, and what staff need to give extra time.
+# The pages on which students reach and take an exam, and on which staff give extra time.
 EXAM_PAGES = re.compile(
     r"/$|/(?:static|accounts|form-drafts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
 )

@@ -1,4 +1,4 @@
-"""What one conversion may cost. A web process and its child together must fit into the memory of
+"""The limits of a conversion. A web process and its child together must fit into the memory of
 the pod in `deploy/kubernetes/web.yaml`.
 """
 

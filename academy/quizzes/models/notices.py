@@ -1,4 +1,4 @@
-"""What instructors tell a class while it takes a quiz."""
+"""Notices and corrected wordings for a class that is taking a quiz."""
 
 from __future__ import annotations
 
