@@ -87,7 +87,11 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
     with holding(blocker.attempt):
         saves = [blocker.save() for _ in range(SLOTS)]
         eventually("the first saves", lambda: count_waiting(attempts) == SLOTS)
-        saves += [one.save() for one in others]
+        # Connections are not served in the order of sending, and a save after its hand-in is late.
+        saves += [one.save() for one in finishers]
+        eventually("the finishers' saves", lambda: count_waiting(attempts) == len(saves))
+        saves += [one.save() for one in savers]
+        eventually("the other saves", lambda: count_waiting(attempts) == len(saves))
         hand_ins = [one.hand_in() for one in finishers]
         left = leaver.save()
         sent = len(saves) + len(hand_ins) + 1
