@@ -16,8 +16,8 @@ class Priority:
 
 
 ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
-EXAM = Priority(1, 60)  # a browser would give up soon after
-ORDINARY = Priority(2, 60)
+EXAM = Priority(1, 50)  # many proxies give up after 60 s, and their error page does not retry
+ORDINARY = Priority(2, 50)
 RETRIED = Priority(2, 3)  # the browser asks again by itself, so a quick refusal costs nothing
 
 ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
