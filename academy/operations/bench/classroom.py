@@ -97,7 +97,7 @@ class Classroom:
         watching.cancel()
         result |= await self.close_labs(players)
         return result | {
-            "marked_after_last_receipt_s": await self.marking(),
+            "marked_after_last_receipt_s": await self.marked,
             "cores": os.cpu_count(),
             "load_average": round(os.getloadavg()[0], 2),
         }
@@ -123,8 +123,7 @@ class Classroom:
         if not await self.do(student.log_in, f"student-{n}", PASSWORD):
             return
         self.logged_in = time.monotonic()
-        if not self.rush:
-            await self.do(student.read, LESSON)
+        await self.read(student)
         student.lab = await self.do(student.begin_lab, self.options["lab"])
         if student.lab:
             await self.look_at_lab(student)
@@ -188,7 +187,9 @@ class Classroom:
         usage, self.seen.counting = Usage(self.options["processes"]), True
         began = self.last_receipt = time.monotonic()
         finishing = (self.finish(one) for one in students if one.page and one.page.questions)
-        await asyncio.gather(asyncio.sleep(MEASURED_S), *finishing)
+        readings = await asyncio.gather(*finishing)
+        self.marked = asyncio.create_task(self.marking())
+        await asyncio.gather(asyncio.sleep(began + MEASURED_S - time.monotonic()), *readings)
         self.seen.counting = False
         return {
             "handing_in": len(students),
@@ -198,7 +199,8 @@ class Classroom:
             "cores_used_handing_in": usage.report()["cores_used"],
         }
 
-    async def finish(self, student: Student) -> None:
+    async def finish(self, student: Student) -> asyncio.Task[None]:
+        """Returns after the hand-in, while the student goes on to read."""
         if self.rush:
             await asyncio.sleep(student.rng.uniform(0, RUSH_S))
         else:
@@ -208,6 +210,9 @@ class Classroom:
         if await self.do(student.hand_in):
             self.handed_in.append(student.attempt.split("/")[-2])
             self.last_receipt = time.monotonic()
+        return asyncio.create_task(self.read(student))
+
+    async def read(self, student: Student) -> None:
         if not self.rush:
             await self.do(student.read, LESSON)
 

@@ -135,7 +135,7 @@ class Student(Browser):
                 path = self.location
                 status, body = self.ask("GET", path, b"", {})
         except (OSError, http.client.HTTPException) as error:
-            body = f"{type(error).__name__}: {error}".encode()
+            status, body = NO_ANSWER, f"{type(error).__name__}: {error}".encode()
         ms = (time.monotonic() - began) * 1000
         seen = Visit(what=what, at=began, ms=ms, status=status)
         self.visits.append(
