@@ -7,7 +7,7 @@ KEY_MAX = 200
 
 
 class FormDraft(models.Model):
-    """What somebody has typed into a form so far. The site never reads the content and returns it
+    """The unsaved content of a form. The site never reads the content and returns it
     only to its author, so a draft cannot change a mark or reach a student.
     """
 

@@ -58,12 +58,12 @@ def give(
         running.save(update_fields=["reopened_until"])
         deadlines.redate(held, running.user)
     else:
-        own = extended(held, running, deadline, until)
+        own = plan_extension(held, running, deadline, until)
         scheduling.override(held, running.user, actor=actor, reason=reason, **own)
     interventions.tell(running, f"gave {counted(minutes, 'minute')} of extra time", reason)
 
 
-def extended(
+def plan_extension(
     schedule: QuizSchedule, attempt: Attempt, deadline: datetime, until: datetime
 ) -> dict[str, Any]:
     """The student's own rules, with every limit moved that would end the attempt before `until`. A

@@ -97,7 +97,7 @@ def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) ->
         "standing": standing,
         "form": form,
         "draft_key": draft_key(item),
-        "drafted": drafted(request.user, answers),
+        "drafted": find_drafted(request.user, answers),
         "anonymous": request.session.get(ANONYMOUS, False),
         "closed": why_closed(found.archived, here.user == request.user.pk, standing),
     }
@@ -108,7 +108,7 @@ def draft_key(item: int) -> str:
     return f"mark:{item}"
 
 
-def drafted(marker: Any, answers: list[Answer]) -> list[Answer]:
+def find_drafted(marker: Any, answers: list[Answer]) -> list[Answer]:
     """The answers whose mark this marker has begun and not saved."""
     keys = set(form_drafts.drafts_of(marker).values_list("key", flat=True))
     return [one for one in answers if draft_key(one.item) in keys]

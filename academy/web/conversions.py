@@ -1,4 +1,4 @@
-"""What a request does while its view waits for a conversion (`lessons.conversion`).
+"""Lets a view wait for a conversion (`lessons.conversion`).
 
 It gives up its page slot and its database connection, and a client that leaves cancels the
 conversion. A client that accepts `application/x-ndjson` also gets the progress. Its reply then has

@@ -45,7 +45,10 @@ def to_html(data: bytes) -> tuple[str, dict[str, bytes], list[str]]:
         raise Refused(html.TOO_LONG) from None
     except Exception as error:  # Mammoth raises whatever a missing part leads to
         raise Refused(package.DAMAGED) from error
-    margins = [*source.related(source.main, "header"), *source.related(source.main, "footer")]
+    margins = [
+        *source.find_related(source.main, "header"),
+        *source.find_related(source.main, "footer"),
+    ]
     if any(has_words(source.parse(path)) for path in margins):
         rewriter.remarks.append("The pages' headers and footers were left out.")
     files = {f"file:{path.encode().hex()}": content for path, content in source.files.items()}

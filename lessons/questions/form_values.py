@@ -62,12 +62,12 @@ def with_texts(question: Written, convert: Callable[[str], str]) -> FormValues:
     options = {"why", *(one.name for one in form.fields if one.is_markdown)}
     columns = {one.name for one in form.rows.columns if one.is_markdown} if form.rows else set()
 
-    def converted(fields: dict[str, str], names: set[str]) -> dict[str, str]:
+    def convert_fields(fields: dict[str, str], names: set[str]) -> dict[str, str]:
         return {name: convert(text) if name in names else text for name, text in fields.items()}
 
     return FormValues(
         uid=question.uid,
-        options=converted(question.options, options),
+        options=convert_fields(question.options, options),
         prompt=convert(question.prompt),
-        rows=[converted(row, columns) for row in question.rows],
+        rows=[convert_fields(row, columns) for row in question.rows],
     )

@@ -12,7 +12,7 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def draft_data(context: template.Context, *prefix: object) -> str:
-    """What the scripts of drafts need, with the user's drafts whose keys begin with these parts."""
+    """The scripts' settings, with the user's drafts whose keys begin with these parts."""
     request: HttpRequest = context["request"]
     key = ":".join(map(str, prefix))
     mine = store.drafts_of(request.user)

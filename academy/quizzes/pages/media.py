@@ -68,7 +68,7 @@ def shows(item: AttemptItem, name: str) -> bool:
     row = presentation.reviewed(graded, released)
     # after a regrade, the feedback is that of another version
     is_said = any(address in one.html for one in row.said.values())
-    is_in_key = is_named or name in names_in(presentation.keyed(graded).source)
+    is_in_key = is_named or name in names_in(presentation.find_shown_key(graded).source)
     return is_said or (is_in_key and row.show_key) or (row.explains and address in row.why)
 
 

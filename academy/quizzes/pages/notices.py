@@ -62,7 +62,7 @@ class Notices:
         return render_to_string("quizzes/parts/corrected_prompt.html", page)
 
     def render_update(self) -> dict[str, Any]:
-        """What an open page needs to show them: `{html, prompts}`, with prompts by slot."""
+        """The notices for an open page: `{html, prompts}`, with prompts by slot."""
         return {
             "html": render_to_string("quizzes/parts/notices.html", {"notices": self}),
             "prompts": {slot: self.render_prompt(slot, html) for slot, html in self.asked.items()},

@@ -200,7 +200,7 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
         locked=True,
         said=said if told else {},
         show_key=shows["key"],
-        key=kind.key_view(keyed(one), one.item.dealt) if shows["key"] else None,
+        key=kind.key_view(find_shown_key(one), one.item.dealt) if shows["key"] else None,
         grade=grade if shows["score"] else None,
         told=grade if told else None,
         feedback=told,
@@ -208,7 +208,7 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
     )
 
 
-def keyed(one: Graded) -> Question:
+def find_shown_key(one: Graded) -> Question:
     """The question whose key is shown. A rubric may have been corrected since it was asked."""
     if one.grade is not None and "scores" in one.grade.facts and marks.is_for_a_person(one.item):
         return question_bank.question_of(one.grade.question_version)

@@ -76,8 +76,10 @@ def of_rubric(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:
             guided = bool(was and becomes and was.guidance_html != becomes.guidance_html)
             yield Change(
                 what="rubric",
-                was=described(was, guided) if was else "without this criterion",
-                becomes=described(becomes, guided) if becomes else "without this criterion",
+                was=describe_criterion(was, guided) if was else "without this criterion",
+                becomes=describe_criterion(becomes, guided)
+                if becomes
+                else "without this criterion",
             )
 
 
@@ -86,7 +88,7 @@ def criteria_of(version: QuestionVersion) -> dict[str, rubrics.Criterion]:
     return {one.id: one for one in rubrics.criteria(question)} if question.items else {}
 
 
-def described(criterion: rubrics.Criterion, with_guidance: bool) -> str:
+def describe_criterion(criterion: rubrics.Criterion, with_guidance: bool) -> str:
     points = f"{plain(criterion.points)} point{'' if criterion.points == 1 else 's'}"
     guidance = rendering.words(criterion.guidance_html) if with_guidance else ""
     return f"{rendering.quoted([criterion.html])}, {points}{guidance and ': '}{guidance}"

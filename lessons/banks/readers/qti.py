@@ -94,7 +94,7 @@ def outside(parent: Element, skipped: tuple[str, ...]) -> Iterator[Element]:
             yield from outside(child, skipped)
 
 
-def says(element: Element, attribute: str) -> bool | None:
+def read_flag(element: Element, attribute: str) -> bool | None:
     """None if it says neither yes nor no."""
     answers = {"yes": True, "true": True, "no": False, "false": False}
     return answers.get(element.get(attribute, "").lower())
@@ -238,14 +238,14 @@ class Item:
         answers = [self.answer(ident, text) for ident, text in self.labels(response).items()]
         shuffles = self.shuffles(response)
         for answer, label in zip(answers, response.iter("response_label"), strict=True):
-            answer.is_pinned = not shuffles or says(label, "rshuffle") is False
+            answer.is_pinned = not shuffles or read_flag(label, "rshuffle") is False
         return answers
 
     def shuffles(self, response: Element) -> bool:
         """In QTI, choices keep their order unless the item says otherwise. In Canvas, it depends
         on the quiz that asks them, so an item without a quiz follows our own default.
         """
-        own = next((says(one, "shuffle") for one in response.iter("render_choice")), None)
+        own = next((read_flag(one, "shuffle") for one in response.iter("render_choice")), None)
         if own is not None:
             return own
         if self.quiz_shuffles:
@@ -290,7 +290,7 @@ def multiple_answers(item: Item) -> None:
 
 def short_answer(item: Item) -> None:
     tests = [test for one in item.conditions if one.share > 0 for test in one.tests]
-    if any(says(one, "case") for one in tests):
+    if any(read_flag(one, "case") for one in tests):
         item.entry.note(translation.CASE_IGNORED)
     answers = [item.answer(one, one) for one in list(item.by_value)]
     for condition in item.conditions:
@@ -348,7 +348,9 @@ def one_blank(item: Item) -> None:
         raise NotUnderstood("its answer is a regular expression.")
     if rules & {"TextContainsAnswer", "TextCloseEnough"}:
         item.entry.note(translation.ONLY_EXACT)
-    if any(says(one, "ignore_case") is False or says(one, "case_sensitive") for one in labels):
+    if any(
+        read_flag(one, "ignore_case") is False or read_flag(one, "case_sensitive") for one in labels
+    ):
         item.entry.note(translation.CASE_IGNORED)
     accepted = (content(one) for one in response.iterfind("render_choice//mattext"))
     answers = [Answer(text=one, share=ALL) for one in accepted]
@@ -408,7 +410,7 @@ def ordering(item: Item) -> None:
 
 
 def essay(item: Item) -> None:
-    limits = next((one.attrib for one in item.blanks if says(one, "word_limit_enabled")), {})
+    limits = next((one.attrib for one in item.blanks if read_flag(one, "word_limit_enabled")), {})
     translation.essay(
         item.entry,
         words_min=limits.get("word_limit_min", ""),

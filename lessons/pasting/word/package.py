@@ -41,7 +41,7 @@ class Package:
         self.files = archives.members(data)
         self.bytes_left, self.tags_left = XML_MEGABYTES_MAX * 1024 * 1024, TAGS_MAX
         self.known_relationships: dict[str, dict[str, Element]] = {}
-        self.main = next(iter(self.related("", "officeDocument")), "word/document.xml")
+        self.main = next(iter(self.find_related("", "officeDocument")), "word/document.xml")
         if self.main not in self.files:
             raise Refused(NOT_WORD)
 
@@ -81,14 +81,14 @@ class Package:
         name = posixpath.normpath(joined).lstrip("/")
         return next((one for one in (name, unquote(name)) if one in self.files), "")
 
-    def related(self, path: str, kind: str) -> list[str]:
+    def find_related(self, path: str, kind: str) -> list[str]:
         found = self.relationships(path).items()
         ids = [key for key, one in found if one.get("Type", "").endswith(f"/{kind}")]
         return list(dict.fromkeys(filter(None, (self.target(path, one) for one in ids))))
 
     def path_of(self, kind: str) -> str:
         """Of the document's styles, numbering, footnotes or endnotes."""
-        return next(iter(self.related(self.main, kind)), f"word/{kind}.xml")
+        return next(iter(self.find_related(self.main, kind)), f"word/{kind}.xml")
 
 
 @lru_cache(maxsize=1024)
