@@ -17,6 +17,10 @@ export class Mover {
   constructor(board, { drop, cancel, say }) {
     Object.assign(this, { board, drop, cancel, say });
     board.addEventListener("pointerdown", (event) => this.press(event));
+    // Otherwise a quick drag ends as a fling, and the browser spends the next tap on stopping it.
+    board.addEventListener("touchmove", (event) => this.isPressed && event.preventDefault(), {
+      passive: false,
+    });
     board.addEventListener("keydown", (event) => this.readKey(event));
     board.addEventListener("click", (event) => {
       // Space, Enter and screen readers click without a pointer.
