@@ -43,7 +43,7 @@ class ComparingCrowd(Crowd):
     """Also publishes each lane's distribution of latency. A failure counts as a timeout."""
 
     class Memory(Crowd.Memory):
-        first_answers: dict[int, int] = {}  # when a request began -> its latency in the faster lane
+        first_answers: dict[int, int] = {}  # request -> its latency in the faster lane
         pairs: list[tuple[int, int]] = []  # the latencies of one request in ms, lane by lane
         unpublished: int = 0
         published: dict[str, Any] = {}
@@ -55,9 +55,10 @@ class ComparingCrowd(Crowd):
         begun_us = memory.begun[job]
         timeout_us = self.calls()[call].policy.timeout_us
         took_ms = (ctx.monotonic_us - begun_us if status == OK else timeout_us) // 1000
-        other_ms = memory.first_answers.pop(begun_us, None)
+        request = job - call  # the operations of one request are numbered lane by lane
+        other_ms = memory.first_answers.pop(request, None)
         if other_ms is None:
-            memory.first_answers[begun_us] = took_ms
+            memory.first_answers[request] = took_ms
         else:
             self.record((other_ms, took_ms) if call else (took_ms, other_ms))
         super().answered(job, call, status, why, ctx)

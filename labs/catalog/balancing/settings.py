@@ -93,6 +93,7 @@ HEDGE = Setting(
     "as well. The first answer counts, and both servers do the work. 0: never.",
     live=Change("Hedge slow requests", set_hedging, action="set_hedging", arg="ms", suggested=200),
 )
+RATE = Setting("rate_per_s", "Requests", 100, 1, 1000, "/s", "Under each algorithm.")
 SETTINGS = (
     Setting(
         "rows",
@@ -113,7 +114,7 @@ SETTINGS = (
         help=f"For each algorithm: at most {ROOM[ALL]} if all are shown, and {ROOM[RIVALS]} if two "
         "are.",
     ),
-    Setting("rate_per_s", "Requests", 100, 1, 1000, "/s", "Under each algorithm."),
+    RATE,
     Setting(
         "work_ms",
         "Service time",
