@@ -163,6 +163,14 @@ def readout(name: str, label: str, unit: str = "", **fields: Any) -> Number:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Figure:
+    """`status` chooses the subject of the line under the controls.
+
+    | `service`    | the guarantees, the clients' requests and the numbers that have a limit |
+    | `guarantees` | only a violated safety property; until then the line is empty           |
+    | `picture`    | what the function `status` among the picture's `numbers` returns        |
+    | `none`       | there is no line                                                        |
+    """
+
     name: str
     title: str
     task: str  # what to try, without giving the result away
@@ -173,6 +181,8 @@ class Figure:
     controls: tuple[Control, ...] = ()
     numbers: tuple[Number, ...] = ()
     show: dict[str, Any] = field(default_factory=dict)  # options that the picture's module reads
+    status: Literal["service", "guarantees", "picture", "none"] = "service"
+    replaces: tuple[str, ...] = ()  # removed figures, whose names now lead to this one
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "picture", self.picture or self.name)

@@ -20,7 +20,11 @@ def figure_of(
     figures. Raises ParameterError for a name that the lab does not have.
     """
     figures = {one["name"]: one for one in info.get("figures", ())}
-    figure: dict[str, Any] = dict(_named(figures, name, "figure", info))
+    heirs = {old: one for one in figures.values() for old in one.get("replaces", ())}
+    is_replaced = name in heirs and name not in figures
+    figure: dict[str, Any] = dict(
+        heirs[name] if is_replaced else _named(figures, name, "figure", info)
+    )
     for kind, chosen, most in (
         ("controls", controls, CONTROLS_MAX),
         ("numbers", numbers, NUMBERS_MAX),
@@ -30,6 +34,8 @@ def figure_of(
         if len(chosen) > most:
             raise ParameterError(f"A figure has at most {most} {kind}.")
         known = {one["name"]: one for other in (*figures.values(), figure) for one in other[kind]}
+        if is_replaced and not set(chosen) <= set(known):
+            continue  # they were removed with their figure
         figure[kind] = [_named(known, one, kind.removesuffix("s"), info) for one in chosen]
     return figure | {"task": task or figure["task"]}
 

@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from labs.pages.figures import figure_of
+from lessons.content.guide_quotes import mark_quotes
 from lessons.content.problems import Problem, one_of
 from lessons.questions.model import Question
 
@@ -140,6 +141,10 @@ class GuideStep:
     result: str = ""  # html, shown once the run has shown it
     start: tuple[tuple[str, str], ...] | None = None  # the parameters of the run that it begins
     button: str = ""  # the name of one of the lab's steps
+
+    @property
+    def marked_result(self) -> str:
+        return mark_quotes(self.result)
 
     @property
     def start_query(self) -> str:

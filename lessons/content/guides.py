@@ -13,6 +13,7 @@ say what happened:
 
     crash or pause    an action, a note, a violated check or a challenge that was met
     p99 < 500         a number or a control of the figure, compared with <, <=, >, >= or =
+    p99 falls         a number rises or falls, by 10 % or as in `p99 falls by 30%`
     status = green    the figure's status shows no failure and no violation
     3s                so much simulated time
 
@@ -20,6 +21,8 @@ What the reader is to do may also contain these:
 
     {start: nodes=3, fencing=false}    the step begins with a new run that has these parameters
     {button: stop-leader}              the step offers this step of the lab as a button
+
+What happened may quote the figure's numbers, as in `The p99 fell from {p99 before} to {p99}.`
 """
 
 import re
@@ -35,6 +38,7 @@ from lessons.content.problems import Problem
 NAME = r"[a-z][a-z0-9_-]{0,60}"
 SECONDS = re.compile(r"\d{1,3}(\.\d{1,3})?s")
 COMPARISON = re.compile(rf"(?P<name>{NAME}) (?:[<>]=? -?\d+(?:\.\d+)?|= (?P<value>[\w. -]+))")
+CHANGE = re.compile(rf"(?P<name>{NAME}) (?:rises|falls)(?: by \d{{1,4}}%)?")
 ONE_OF = re.compile(rf"{NAME}( or {NAME}){{0,3}}")
 SEE = re.compile(r"\s*\{see: ([^{}]{1,300})\}\s*$")
 START = re.compile(r"\s*\{start: ([^{}]{1,300})\}")
@@ -133,10 +137,10 @@ def take_see(part: Tokens) -> str | None:
     if last is None or found is None:
         return None
     for term in terms(found[1]):
-        if not any(form.fullmatch(term) for form in (SECONDS, COMPARISON, ONE_OF)):
+        if not any(form.fullmatch(term) for form in (SECONDS, COMPARISON, CHANGE, ONE_OF)):
             raise StepError(
                 f"The step waits for {term[:60]!r}, which cannot be read.",
-                "a name, a comparison such as `p99 < 500`, or a time such as `3s`.",
+                "a name, a comparison such as `p99 < 500` or `p99 falls`, or a time such as `3s`.",
             )
     last.content = last.content[: found.start()]
     return found[1]

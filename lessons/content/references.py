@@ -12,6 +12,7 @@ from django.template import TemplateDoesNotExist, engines
 from django.template.loader import get_template
 
 from lessons.content import blocks, cards, concepts, guides, lab_references, links, pages, quizzes
+from lessons.content.guide_quotes import list_quotes
 from lessons.content.lab_references import wrong_lab, wrong_parameters, wrong_view
 from lessons.content.problems import Problem, one_of
 from lessons.content.text import Text
@@ -117,8 +118,19 @@ def wrong_guide(
             example=guides.EXAMPLE,
         )
         for step in block.steps
-        for term, known in unknown_terms(step.see, info, figure)
+        for term, known in (*unknown_terms(step.see, info, figure), *unknown_quotes(step, figure))
     ]
+
+
+def unknown_quotes(
+    step: blocks.GuideStep, figure: Mapping[str, Any]
+) -> Iterator[tuple[str, set[str]]]:
+    """A lone word in braces that names no number is ordinary text."""
+    numbers = {number["name"] for number in figure["numbers"]}
+    for quote in list_quotes(step.result):
+        name, _, before = quote.partition(" ")
+        if before and name not in numbers:
+            yield name, numbers
 
 
 def unknown_terms(
@@ -131,7 +143,8 @@ def unknown_terms(
         if control["start"] is not None
     }
     values["status"] = {"green"}
-    comparable = {*values, *(number["name"] for number in figure["numbers"])}
+    numbers = {number["name"] for number in figure["numbers"]}
+    comparable = {*values, *numbers}
     for term in guides.terms(see):
         if compared := guides.COMPARISON.fullmatch(term):
             name, value = compared["name"], compared["value"]
@@ -139,6 +152,9 @@ def unknown_terms(
                 yield term, comparable
             elif value and value not in values.get(name, {value}):
                 yield term, values[name]
+        elif changed := guides.CHANGE.fullmatch(term):
+            if changed["name"] not in numbers:
+                yield term, numbers
         elif not guides.SECONDS.fullmatch(term) and not set(term.split(" or ")) <= seen_in(info):
             yield term, seen_in(info)
 

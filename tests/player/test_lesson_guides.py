@@ -31,6 +31,11 @@ SERVICES = {
     "autoscale", "balancing", "caching", "capacity", "ratelimit", "request-path", "resilience",
     "sharding",
 }  # fmt: skip
+LESSON = (
+    '---\nid: "9.1"\ntitle: Load\n---\n# Load\n\n'
+    ":::{lab} balancing\n:name: lb\n:figure: slow-server\n:numbers: p99, errors\n:::\n\n"
+    ":::{guide} lb\n"
+)
 GUIDES = [
     pytest.param(guide, lab, id=f"{lab.lab}-{file.number}-{guide.key}")
     for file in course_files.read_all()
@@ -58,6 +63,8 @@ def moves_in(step, lab, figure):
             index = option_for(control, term)
             effect = "command" if control["options"][index]["action"] else "new run"
             yield term, f"{control['kind']} for a {effect}", (control, index)
+        elif guides.CHANGE.fullmatch(term):
+            yield term, "change of a number", None
         elif guides.COMPARISON.fullmatch(term):
             yield term, f"number from {sources[name]}" if name in sources else name, None
         elif not any(action.name in names for action in lab.actions):
@@ -132,14 +139,28 @@ def test_the_engine_reaches_every_step_of_a_guide(engine_reader, guide, block):
     play_guide(engine_reader, guide, block)
 
 
-def test_a_step_that_cannot_be_reached_fails(engine_reader):
-    source = (
-        '---\nid: "9.1"\ntitle: Load\n---\n# Load\n\n'
-        ":::{lab} balancing\n:name: lb\n:figure: slow-server\n"
-        ":numbers: p99, errors\n:::\n\n"
-        ":::{guide} lb\n1. Look. {see: 1s then errors > 100}\n\n   It happened.\n:::\n"
+def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engine_reader):
+    text = parse(
+        f"{LESSON}1. Slow it. {{see: speed >= 4 then p99 rises by 50%}}\n\n"
+        "   It is slow. The p99 rose from {p99 before} to {p99}. Keep `{p99}` and {x}.\n:::\n"
     )
-    text = parse(source)
+    guide, block, page = text.parts[-1], text.labs[0], engine_reader.page
+    figure, number = figure_in(block), page.locator("[data-number=p99] b")
+    engine_reader.open(block.lab, figure, guide, name=block.name)
+    engine_reader.advance(5_000_000)
+    before = number.inner_text()
+    engine_reader.operate(*next(moves_in(guide.steps[0], find(block.lab), figure))[2])
+    assert engine_reader.advance(STEP_US_MAX, 0)
+    engine_reader.advance(0)
+    after = number.inner_text()
+    assert page.locator(".strip-words").inner_text().split() == (
+        f"It is slow. The p99 rose from {before} ms to {after} ms. Keep {{p99}} and {{x}}.".split()
+    )
+    assert int(after.replace(",", "")) >= 1.49 * int(before)
+
+
+def test_a_step_that_cannot_be_reached_fails(engine_reader):
+    text = parse(f"{LESSON}1. Look. {{see: 1s then errors > 100}}\n\n   It happened.\n:::\n")
     with pytest.raises(AssertionError, match="never shows 'errors > 100'"):
         play_guide(engine_reader, text.parts[-1], text.labs[0])
 

@@ -9,6 +9,7 @@ import { select, text } from "./questions/controls.js";
 const STEPS_MAX = 12;
 const SMALL = "academy-button academy-small";
 const COMPARISON = /^(\S+) ([<>]=?|=) (.*)$/;
+const CHANGE = /^(\S+) (rises|falls)( by \d+%)?$/;
 const SECONDS = /^([\d.,]*)s$/;
 const RELATIONS = [
   [">=", "is at least"],
@@ -217,6 +218,9 @@ class GuideDialog {
       ["status = green", "The status is green"],
       ...shown("controls").map((one) => [`${one.name} >= 1`, `Control: ${titled(one)}`]),
       ...shown("numbers").map((one) => [`${one.name} >= 1`, `Number: ${titled(one)}`]),
+      ...shown("numbers").flatMap((one) =>
+        ["rises", "falls"].map((way) => [`${one.name} ${way}`, `Number: ${titled(one)} ${way}`]),
+      ),
       ...(lab?.events ?? []).map((one) => [one.name, `Event: ${titled(one)}`]),
     ];
   }
@@ -228,8 +232,9 @@ class GuideDialog {
     const [, name, relation, value] = (term !== "status = green" && COMPARISON.exec(term)) || [];
     const chosen = name ? `${name} >= 1` : seconds === undefined ? term : "3s";
     const choices = this.awaitable();
+    const kind = CHANGE.test(term) ? "Number" : "Event";
     if (!choices.some(([one]) => one === chosen))
-      choices.push([chosen, name ? spaced(name) : `Event: ${spaced(term)}`]);
+      choices.push([chosen, name ? spaced(name) : `${kind}: ${spaced(term)}`]);
     const what = select(choices, chosen, (one) => this.change(() => set(one)));
     Object.assign(what, { ariaLabel: `Condition ${at + 1}` }).dataset.place = `term-${n}-${at}`;
     const compare = () => set(`${name} ${how.value} ${amount.value.trim()}`);

@@ -1,7 +1,9 @@
 // What a step of a guide waits for: terms that are joined by "then" and must be met in that order.
 // lessons/content/guides.py describes and checks them.
 import { positionOf } from "../../player/figure/controls.js";
-import { numberAt } from "../../player/figure/numbers.js";
+import { formatNumber, numberAt } from "../../player/figure/numbers.js";
+
+const CHANGE_PERCENT = 10; // less is not worth calling a rise or a fall
 
 const COMPARE = {
   "=": (value, wanted) => String(value) === wanted,
@@ -12,26 +14,56 @@ const COMPARE = {
 };
 
 /**
- * Each term is {isReaders, isMet({seen, moment, since_us})}. `isReaders` says that the reader has to
- * do it. `seen` lists the names that the run has shown, and a term takes those up to its own.
+ * Each term is {isReaders, isMet({seen, moment, since_us, before})}. `isReaders` says that the
+ * reader has to do it. `seen` lists the names that the run has shown, and a term takes those up to
+ * its own. `before` has the figure's numbers from before the step changed anything.
  */
 export function termsOf(written, lab, figure) {
   return written.split(" then ").map((term) => {
     const [, seconds] = /^([\d.]+)s$/.exec(term) ?? [];
     if (seconds)
-      return { isMet: ({ moment, since_us }) => moment.t_us >= since_us + seconds * 1e6 };
+      return {
+        isTime: true,
+        isMet: ({ moment, since_us }) => moment.t_us >= since_us + seconds * 1e6,
+      };
     if (term === "status = green")
       return { isMet: ({ moment }) => ["ok", "recovered"].includes(moment.verdict) };
     const [, name, sign, wanted] = /^(\S+) ([<>=]+) (.+)$/.exec(term) ?? [];
     if (name) return comparison(figure, name, (value) => COMPARE[sign](value, wanted));
+    const [, changed, way, percent] = /^(\S+) (rises|falls)(?: by (\d+)%)?$/.exec(term) ?? [];
+    if (changed) return change(figure, changed, way, Number(percent ?? CHANGE_PERCENT));
     return oneOf(term.split(" or "), lab);
   });
+}
+
+/** The rises and falls at the end of a step, which must all still be true when it pauses. */
+export function claimsOf(terms) {
+  const last = terms.slice(terms.findLastIndex((term) => !term.isTime && !term.number) + 1);
+  return last.filter(
+    (term) => term.isChange && term === last.findLast(({ number }) => number === term.number),
+  );
+}
+
+function change(figure, name, way, percent) {
+  const number = figure.numbers.find((one) => one.name === name);
+  return {
+    number,
+    isChange: true,
+    isMet({ moment, before }) {
+      const [from, to] = [before[name] ?? null, numberAt(number, moment, figure)];
+      if (from === null || to === null) return false;
+      const gain = way === "rises" ? to - from : from - to;
+      const isVisible = formatNumber(number, from) !== formatNumber(number, to);
+      return isVisible && gain >= (Math.abs(from) * percent) / 100;
+    },
+  };
 }
 
 function comparison(figure, name, holds) {
   const control = figure.controls.find((one) => one.name === name);
   const number = figure.numbers.find((one) => one.name === name);
   return {
+    number,
     isReaders: Boolean(control),
     isMet({ moment }) {
       const value = control

@@ -7,10 +7,12 @@
 //
 // The guide's block in the text keeps the steps that are done, so that the reader can look back.
 import { el, setText } from "../../player/dom.js";
+import { numberAt } from "../../player/figure/numbers.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { shownBy } from "../../player/state/events.js";
-import { termsOf } from "./conditions.js";
+import { claimsOf, termsOf } from "./conditions.js";
+import { fillQuotes } from "./quotes.js";
 
 const SEEN_MAX = 500;
 
@@ -27,6 +29,13 @@ export class Guide {
     this.words.after(this.follow, this.again);
     this.storage = new TabStorage(`guide ${location.pathname} ${element.dataset.key}`);
     this.seen = [];
+    this.isMeasured = this.steps.some(
+      (step) => / (rises|falls)/.test(step.dataset.see) || step.querySelector(".guide-quote"),
+    );
+    this.latest = {}; // the figure's numbers in the last frame
+    this.quoted = this.storage.read().quoted ?? {}; // step -> {before, now}
+    for (const [at, values] of Object.entries(this.quoted))
+      if (this.steps[at]) fillQuotes(this.steps[at], this.numbers, values);
     const { length } = this.steps;
     const done = this.storage.read().done ?? ("finished" in element.dataset ? length : 0);
     // the steps that were done are worth nothing without the run in which they were done
@@ -40,19 +49,24 @@ export class Guide {
   }
 
   remember() {
-    this.storage.write({ done: this.done, met: this.met, seen: this.seen });
+    const { done, met, seen, before, quoted } = this;
+    this.storage.write({ done, met, seen, before, quoted });
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ met, seen }) {
+  resume({ met, seen, before = {} }) {
     if (!met || this.finished) return;
-    Object.assign(this, { met, seen });
+    Object.assign(this, { met, seen, before, hasActed: true });
     this.terms.splice(0, met);
     this.phase = this.terms.length ? "watch" : "result";
   }
 
   get finished() {
     return this.done === this.steps.length;
+  }
+
+  get numbers() {
+    return this.figure?.numbers ?? [];
   }
 
   get step() {
@@ -80,7 +94,7 @@ export class Guide {
   }
 
   get waitsForReader() {
-    return Boolean(this.button) || this.terms[0].isReaders;
+    return Boolean(this.button) || Boolean(this.terms[0]?.isReaders);
   }
 
   enter(done) {
@@ -88,8 +102,11 @@ export class Guide {
     this.met = 0; // how many of the step's terms
     this.prediction = null;
     this.since_us = null;
+    this.before = { ...this.latest };
+    this.hasActed = false;
     if (this.finished) return;
     this.terms = termsOf(this.step.dataset.see, this.lab, this.figure);
+    this.claims = claimsOf(this.terms);
     this.phase = this.step.querySelector(".guide-choices") ? "predict" : "watch";
   }
 
@@ -110,6 +127,7 @@ export class Guide {
       if (this.done === 0) this.runs.startOver();
       this.transport.play();
     }
+    this.hasActed = false; // a new run that the step itself begins is not the reader's doing
     this.changed();
   }
 
@@ -121,14 +139,15 @@ export class Guide {
 
   /** Begins a step that has a run of its own again. */
   repeat() {
+    this.latest = this.before;
     this.enter(this.done);
-    this.storage.write({ done: this.done });
+    this.remember();
     this.watch();
   }
 
   next() {
     this.enter(this.done + 1);
-    this.storage.write({ done: this.done });
+    this.remember();
     if (!this.finished) return this.phase === "watch" ? this.watch() : this.changed();
     this.changed();
     if (!this.viewer.reduced) this.transport.play();
@@ -146,6 +165,7 @@ export class Guide {
 
   beginAgain() {
     this.storage.write({ done: 0 });
+    this.latest = {};
     this.enter(0);
     this.viewer.engage();
     if (this.start && this.phase === "watch") this.watch();
@@ -160,6 +180,11 @@ export class Guide {
     if (this.viewer.engaged) this.saw(events.slice(start, end).map(shownBy).filter(Boolean));
   }
 
+  acted(name) {
+    this.hasActed = true;
+    this.saw([name]);
+  }
+
   saw(names) {
     this.seen = [...this.seen, ...names].slice(-SEEN_MAX);
   }
@@ -167,22 +192,39 @@ export class Guide {
   restarted() {
     this.seen = [];
     this.since_us = null;
+    this.hasActed = true;
+  }
+
+  /** `before` follows the numbers until the reader acts, or until the watching begins. */
+  measure(moment) {
+    this.latest = Object.fromEntries(
+      this.numbers.map((number) => [number.name, numberAt(number, moment, this.figure)]),
+    );
+    const isUntouched = this.waitsForReader && !this.hasActed && !this.met;
+    for (const [name, value] of Object.entries(this.latest))
+      if (isUntouched || (this.before[name] ?? null) === null) this.before[name] = value;
   }
 
   /** After each frame. */
   look(moment) {
-    if (this.phase !== "watch" || !this.viewer.engaged || !moment.settled) return;
+    if (!moment.settled) return;
+    if (this.isMeasured) this.measure(moment);
+    if (this.phase !== "watch" || !this.viewer.engaged) return;
     this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);
     const { terms } = this;
-    const before = terms.length;
-    while (terms[0]?.isMet({ seen: this.seen, moment, since_us: this.since_us })) {
+    const waiting = terms.length;
+    const isMet = (term) =>
+      term.isMet({ seen: this.seen, moment, since_us: this.since_us, before: this.before });
+    while (terms[0] && (terms[1] || this.claims.every(isMet)) && isMet(terms[0])) {
       terms.shift();
       this.met += 1;
       this.since_us = moment.t_us;
     }
-    if (terms.length === before) return;
+    if (terms.length === waiting) return;
     if (terms.length === 0) {
       this.phase = "result";
+      this.quoted[this.done] = { before: this.before, now: this.latest };
+      fillQuotes(this.step, this.numbers, this.quoted[this.done]);
       this.transport.pause();
     } else if (!terms[0].isReaders) this.transport.play();
     this.changed();

@@ -2,22 +2,34 @@
 // few controls and a few numbers, all named by the figure's data (labs/engine/figures.py).
 
 import { button, el, setAttribute, setText } from "../dom.js";
-import { add } from "../page/registry.js";
+import { add, find } from "../page/registry.js";
 import { Banner } from "../widgets/banner.js";
 import { Verdict } from "../widgets/verdict.js";
 import { hasParameters } from "./controls.js";
 import { Exhibit } from "./exhibit.js";
+import { viewOf } from "./view.js";
 
 const NOTICE_MS = 6000;
 const NEW_RUN = "A violation cannot be undone, so this is a new run.";
+
+/** The {kind, text} of the status line, for each value of `Figure.status`. */
+const STATUS = {
+  service: (verdict) => verdict,
+  guarantees: (verdict) => (verdict.kind === "violated" ? verdict : { kind: "ok", text: "" }),
+  picture: (_, moment, figure) =>
+    find(figure.module).numbers.status(viewOf(moment, figure)) ?? { kind: "ok", text: "" },
+  none: ({ kind }) => ({ kind, text: "" }),
+};
 
 export class Figure extends Exhibit {
   /** `host`: the element. `run`: the parts of run/assemble.js. `signal` ends the view. */
   constructor(host, { lab, clock, viewer, runs, transport, commands, figure }, signal) {
     super(lab, figure, runs.scenario.speed ?? 1);
     Object.assign(this, { clock, viewer, runs, transport, commands });
+    this.subject = figure.status ?? "service"; // archived labs and stored lectures name none
     this.verdict = new Verdict(lab, { brief: true });
-    this.status = el("p", { class: "figure-status", title: checked(lab, runs.scenario) });
+    this.status = el("p", { class: "figure-status", "data-subject": this.subject });
+    if (this.subject === "service") this.status.title = checked(lab, runs.scenario);
     this.announcement = el("p", { class: "visually-hidden", role: "status" });
     this.notice = el("p", { class: "figure-notice", role: "status" });
     this.pause = button("Pause", () => transport.toggle(), "figure-pause");
@@ -67,7 +79,7 @@ export class Figure extends Exhibit {
   async send({ action, args, parameters }) {
     const { viewer, runs, commands } = this;
     viewer.engage();
-    const isSpoiled = this.status.dataset.kind === "violated" && hasParameters({ parameters });
+    const isSpoiled = this.isViolated && hasParameters({ parameters });
     if (!action || isSpoiled) {
       runs.startWith({ ...this.controls.parameters(), ...parameters });
       if (action) this.restarted_ms = performance.now();
@@ -103,7 +115,9 @@ export class Figure extends Exhibit {
 
   drawStatus(moment) {
     const alarm = this.readouts.find((readout) => readout.alarm)?.alarm;
-    const { kind, text } = this.verdict.at(moment, alarm);
+    const verdict = this.verdict.at(moment, alarm);
+    this.isViolated = verdict.kind === "violated";
+    const { kind, text } = STATUS[this.subject](verdict, moment, this.figure);
     moment.verdict = kind; // a guide may be waiting for it
     if (kind !== this.status.dataset.kind && this.viewer.engaged) setText(this.announcement, text);
     setAttribute(this.status, "data-kind", kind);

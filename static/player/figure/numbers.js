@@ -58,6 +58,13 @@ export function numberAt(number, moment, figure) {
   return value === null ? null : value * number.scale;
 }
 
+/** The value as the reader sees it, without the unit that follows it. */
+export function formatNumber({ unit, decimals }, value) {
+  if (value === null) return "–";
+  const digits = { minimumFractionDigits: decimals, maximumFractionDigits: decimals };
+  return (unit === "$" ? "$" : "") + value.toLocaleString("en", digits);
+}
+
 function isOutside({ most, least }, value) {
   return value !== null && (value > (most ?? Infinity) || value < (least ?? -Infinity));
 }
@@ -65,7 +72,7 @@ function isOutside({ most, least }, value) {
 export class Readout {
   constructor(number, figure, pace) {
     Object.assign(this, { number, figure, step_us: STEP_US * pace });
-    [this.currency, this.unit] = number.unit === "$" ? ["$", ""] : ["", number.unit];
+    this.unit = number.unit === "$" ? "" : number.unit;
     this.trend = []; // [step, value]
     this.value = el("b");
     this.line = svg("path", { "vector-effect": "non-scaling-stroke" });
@@ -87,10 +94,9 @@ export class Readout {
     const step = Math.floor(moment.t_us / this.step_us);
     if (step === this.step && moment.playing && !moment.jumped && this.settled) return;
     Object.assign(this, { step, settled: moment.settled });
-    const { label, decimals, most } = this.number;
+    const { label, most } = this.number;
     const value = numberAt(this.number, moment, this.figure);
-    const digits = { minimumFractionDigits: decimals, maximumFractionDigits: decimals };
-    setText(this.value, value === null ? "–" : this.currency + value.toLocaleString("en", digits));
+    setText(this.value, formatNumber(this.number, value));
     const bad = isOutside(this.number, value);
     this.element.classList.toggle("bad", bad);
     this.alarm = bad ? `${label}: ${this.value.textContent} ${this.unit}`.trim() : "";
