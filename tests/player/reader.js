@@ -2,11 +2,14 @@
 // The page is loaded once for all figures. The clock moves as fast as the engine delivers chunks,
 // and the picture is drawn only where the reader stops.
 import "/static/player/figure.js";
+import { termsOf } from "/static/js/guide/conditions.js";
 
 const TICK_US = 50_000; // of watching
+const IDLE_TICK_US = 500_000; // while the reader only pauses
 const WAIT_MS_MAX = 30_000;
 let opened = 0;
 let lab = null;
+let moment = null; // the last that was drawn
 
 export async function open(html, isSeen) {
   const place = document.querySelector("figure");
@@ -18,6 +21,9 @@ export async function open(html, isSeen) {
   lab.frames.draw = () => false;
   lab.frames = { visible: true, mayDraw: true, request() {} };
   await until("The picture", () => lab.view);
+  lab.viewer.on("drawn", (drawn) => {
+    moment = drawn;
+  });
   // The module connects the page's guides when it runs, and it runs once for each address.
   await import(`/static/js/guide.js?${++opened}`);
   draw();
@@ -67,20 +73,55 @@ async function settle() {
 
 /** Plays for so long, or until the guide's step waits for no more than so many terms. */
 export async function advance(watched_us, terms = -1) {
-  const { clock, runs } = lab;
+  const isThere = await play(watched_us, terms, TICK_US);
+  draw();
+  return isThere;
+}
+
+export async function pause(watched_us) {
+  await play(watched_us, -1, IDLE_TICK_US);
+}
+
+async function play(watched_us, terms, tick_us) {
+  const { clock, runs, session } = lab;
   const guide = document.querySelector("[data-guide]");
   const isThere = () => Number(guide?.dataset.waiting) <= terms;
   const until_us = clock.t_us + watched_us * runs.scenario.speed;
   await settle();
   while (!isThere() && clock.playing && clock.t_us < until_us) {
-    const next_us = clock.t_us + TICK_US * runs.scenario.speed;
+    const next_us = Math.min(clock.t_us + tick_us * runs.scenario.speed, until_us);
+    if (next_us >= session.limits.until_us_max) throw new Error("The run has reached its end.");
     await load(next_us);
     clock.seek(next_us);
     judge();
     if (clock.held) await settle(); // a link's command has waited for this moment
   }
-  draw();
   return isThere();
+}
+
+/** Drags a slider to a position, and rests for so long on each stop on the way. */
+export async function drag(selector, index, rest_us) {
+  const slider = lab.querySelector(selector);
+  const way = Math.sign(index - slider.valueAsNumber);
+  for (let at = slider.valueAsNumber + way; at !== index; at += way) {
+    slider.value = at;
+    slider.dispatchEvent(new Event("input"));
+    await play(rest_us, -1, IDLE_TICK_US);
+  }
+  await operate(selector, index);
+}
+
+/** What the reader can read now, and those of these terms that are not true at this moment. */
+export function read(terms) {
+  const words = (one) => one.innerText.replace(/\s+/g, " ").trim();
+  const isMet = (term) => termsOf(term, lab.lab, lab.figure)[0].isMet({ moment });
+  return {
+    t_s: lab.clock.t_us / 1e6,
+    words: words(lab.querySelector(".strip-words")),
+    numbers: [...lab.querySelectorAll(".figure-number")].map(words),
+    status: lab.querySelector(".figure-status").textContent,
+    untrue: terms.filter((term) => !isMet(term)),
+  };
 }
 
 /** Clicks one of the elements with this selector, or moves a slider to this position. */

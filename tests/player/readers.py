@@ -24,6 +24,9 @@ class BrowserReader:
     def advance(self, watched_us, terms=None):
         return figure_page.advance(self.page, watched_us, terms)
 
+    def pause(self, watched_us):
+        self.advance(watched_us)
+
     def operate(self, control, index):
         figure_page.operate(self.page, control, index)
 
@@ -58,6 +61,15 @@ class EngineReader:
 
     def advance(self, watched_us, terms=-1):
         return self.call("advance", watched_us, terms)
+
+    def pause(self, watched_us):
+        self.call("pause", watched_us)
+
+    def drag(self, control, index, rest_us):
+        self.call("drag", f'[data-control="{control["name"]}"] input', index, rest_us)
+
+    def read(self, terms=()):
+        return self.call("read", list(terms))
 
     def operate(self, control, index):
         if tag := INPUTS.get(control["kind"]):

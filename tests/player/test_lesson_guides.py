@@ -1,13 +1,17 @@
-"""Every guide of every lesson can be played to its end, with the controls that its steps name.
+"""Every guide of every lesson can be played to its end, at any reader's pace.
 
-All guides are played against the engine, without animation. A few that together have every kind of
-step are also played with the mouse on a page of their own, and the soak tier does that with all.
+All guides are played against the engine, without animation, by readers who pause for up to a minute
+before they act and who drag sliders. A few guides that together have every kind of step are also
+played with the mouse on a page of their own, and the soak tier does that with all.
 
-With FIGURE_SHOTS=folder, the tests leave a screenshot of every step there.
+READERS=5 plays each guide with the first five readers. With `-s`, the tests print each step's
+sentence and the figure's numbers. With FIGURE_SHOTS=folder, they leave a screenshot of every step.
 """
 
 import operator
+import os
 import re
+from random import Random
 
 import pytest
 
@@ -16,15 +20,17 @@ from labs.real import registry
 from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 from lessons.content.text import parse
+from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.readers import BrowserReader
-from tests.tiers import covering
+from tests.tiers import covering, repeats
 
 pytestmark = pytest.mark.slow
 
 COMPARE = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 STEP_US_MAX = 45_000_000  # of watching: no reader waits longer for one term
-READS_US = 1_500_000  # of watching, before the reader does the next thing
+READS_US = 1_500_000  # of watching: a step that ends sooner cannot even be read
+READERS = int(os.environ.get("READERS", repeats(0, 12)))
 STRIP = ".guide-strip"
 # Labs about traffic, whose guides all end with a repair. Others may end on a lasting violation.
 SERVICES = {
@@ -37,7 +43,7 @@ LESSON = (
     ":::{guide} lb\n"
 )
 GUIDES = [
-    pytest.param(guide, lab, id=f"{lab.lab}-{file.number}-{guide.key}")
+    pytest.param(guide, lab, id=f"{file.number}-{lab.lab}-{lab.name}-{guide.key}")
     for file in course_files.read_all()
     for guide in file.text.parts
     if isinstance(guide, GuideBlock)
@@ -100,32 +106,99 @@ def kinds_of_steps(guide, block):
 FOR_EACH_KIND_OF_STEP = covering(GUIDES, kinds_of_steps)
 
 
-def play_step(reader, lab, figure, step):
-    """Up to the pause on its result."""
+class Pace:
+    """Reader 0 never pauses, and reader 1 always pauses for a minute. The others pause at random,
+    2 and 3 only briefly. Every third reader presses Play if the figure stands still.
+    """
+
+    def __init__(self, number, guide):
+        self.number, self.random = number, Random(f"{guide.key} {number}")
+        self.plays = number % 3 == 0 < number
+
+    def choose_pause_us(self):
+        share = self.number if self.number < 2 else self.random.random() ** 2
+        return round(share * (6_000_000 if self.number in (2, 3) else 60_000_000))
+
+    def choose_rest_us(self):
+        """On each stop of a slider."""
+        return self.random.randrange(50_000, 700_000) if self.number else 0
+
+
+def list_paces():
+    """CI gives each guide one of the three quick readers, because long pauses cost time."""
+    return [
+        pytest.param(*case.values, number, id=f"{case.id}-reader{number}")
+        for case in GUIDES
+        for number in range(READERS) or [Random(case.id).choice([0, 2, 3])]
+    ]
+
+
+def read_phase(page):
+    return page.evaluate(f"document.querySelector('{STRIP}').dataset.phase")
+
+
+def is_playing(page):
+    return page.evaluate("document.querySelector('lab-run').clock.playing")
+
+
+def make_move(reader, move, pace):
+    if isinstance(move, str):
+        reader.click(move)
+    elif pace and move[0]["kind"] == "slider":
+        reader.drag(*move, pace.choose_rest_us())
+    else:
+        reader.operate(*move)
+
+
+def play_step(reader, moves, pace):
+    """Up to the pause on its result. Without a pace, the reader is brisk and says nothing."""
     page = reader.page
-    reader.advance(READS_US)
-    assert overlaps(page) == []
-    phase = page.evaluate(f"document.querySelector('{STRIP}').dataset.phase")
-    assert phase != "result", "The step passed without the reader."
-    if phase in ("predict", "ready"):
+    if read_phase(page) in ("predict", "ready"):
+        reader.pause(pace.choose_pause_us() // 4 if pace else READS_US)
         reader.click(f"{STRIP} button")
-    moves = list(moves_in(step, lab, figure))
+    elif not moves[0][2]:
+        reader.pause(READS_US)
+        assert read_phase(page) != "result", "The step passed before it could be read."
     for done, (term, _, move) in enumerate(moves, 1):
-        if isinstance(move, str):
-            reader.click(move)
-        elif move:
-            reader.operate(*move)
-        assert reader.advance(STEP_US_MAX, len(moves) - done), f"The run never shows {term!r}."
-    assert not page.evaluate("document.querySelector('lab-run').clock.playing")
+        if move:
+            if pace and pace.plays and not is_playing(page) and read_phase(page) == "watch":
+                reader.click(".figure-pause")
+            reader.pause(pace.choose_pause_us() if pace else READS_US)
+            assert read_phase(page) != "result", f"The step passed without {term!r}."
+        if pace and (move or done == 1):
+            print(f"   before {term!r}: {describe(reader.read())}")
+        if move:
+            make_move(reader, move, pace)
+        is_met = reader.advance(STEP_US_MAX, len(moves) - done)
+        assert is_met, f"The run never shows {term!r}. {describe(reader.read()) if pace else ''}"
+    assert not is_playing(page)
 
 
-def play_guide(reader, guide, block):
+def describe(seen):
+    return " | ".join([f"{seen['t_s']:.1f} s", *seen["numbers"], seen["status"]])
+
+
+def check_result(reader, step):
+    """What the step waited for last must still be true, even if some seconds have followed."""
+    terms = [term for term in guides.terms(step.see) if not guides.SECONDS.fullmatch(term)]
+    seen = reader.read(filter(guides.COMPARISON.fullmatch, terms))
+    print(f"   at the result: {describe(seen)}\n   > {seen['words']}")
+    if seen["untrue"]:
+        print(f"   no longer true: {', '.join(seen['untrue'])}")
+    assert not set(terms[-1:]) & set(seen["untrue"]), f"{terms[-1]!r} is no longer true."
+
+
+def play_guide(reader, guide, block, pace=None):
     page, lab, figure = reader.page, find(block.lab), figure_in(block)
     page.set_viewport_size({"width": 390, "height": 800})
     reader.open(block.lab, figure, guide, name=block.name)
+    assert overlaps(page) == []
     for number, step in enumerate(guide.steps, 1):
+        print(f"{number}. {step.see}")
         assert step.result, f"Step {number} does not say what happened."
-        play_step(reader, lab, figure, step)
+        play_step(reader, list(moves_in(step, lab, figure)), pace)
+        if pace:
+            check_result(reader, step)
         look_at(page, f"{block.lab}-guide-{block.name}-{number}")
         status = page.locator(".figure-status").get_attribute("data-kind")
         reader.click(f"{STRIP} .strip-buttons button")
@@ -134,9 +207,20 @@ def play_guide(reader, guide, block):
         assert status in ("ok", "recovered"), "The guide leaves the service broken."
 
 
-@pytest.mark.parametrize(("guide", "block"), GUIDES)
-def test_the_engine_reaches_every_step_of_a_guide(engine_reader, guide, block):
-    play_guide(engine_reader, guide, block)
+@pytest.mark.parametrize(("guide", "block", "number"), list_paces())
+def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
+    print(f"\n{block.name}, {guide.key}, reader {number}")
+    REPLAYS.clear()  # no other reader has the same commands
+    play_guide(engine_reader, guide, block, Pace(number, guide))
+
+
+def test_a_result_that_is_no_longer_true_fails(engine_reader):
+    text = parse(
+        f"{LESSON}1. Slow it. {{see: speed >= 4 then errors < 1 then 20s}}\n\n   Fine.\n:::\n"
+    )
+    guide = text.parts[-1]
+    with pytest.raises(AssertionError, match="'errors < 1' is no longer true"):
+        play_guide(engine_reader, guide, text.labs[0], Pace(2, guide))
 
 
 def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engine_reader):
