@@ -111,13 +111,18 @@ def list_predictions(
         for key, asked in shapes[step.lesson].predictions.items()
         if f"guide-{asked.guide}" in step.page.anchors
     }
-    rows = Prediction.objects.filter(user__in=users, key__in=[key for _, key in planned])
-    chosen = defaultdict(list)
-    for number, key, choice in rows.order_by("pk").values_list("lesson__number", "key", "choice"):
-        chosen[number, key].append(choice)
+    questions = [shapes[number].predictions[key].question for number, key in planned]
+    rows = Prediction.objects.filter(user__in=users, question__in=questions).order_by("pk")
+    chosen: dict[tuple[str, str], dict[int, str]] = defaultdict(dict)
+    fields = ("lesson__number", "user", "key", "question", "choice")
+    for number, user, key, question, choice in rows.values_list(*fields):
+        if number in shapes:
+            present = find_present_key(shapes[number], key, question, choice)
+            chosen[number, present].setdefault(user, choice)
     for (number, key), entry in planned.items():
         asked = shapes[number].predictions[key]
-        if total := add_up([Answer(one not in asked.right, one) for one in chosen[number, key]]):
+        choices = chosen[number, key].values()
+        if total := add_up([Answer(one not in asked.right, one) for one in choices]):
             yield Topic(
                 id=key,
                 words=asked.question,
@@ -126,6 +131,16 @@ def list_predictions(
                 figure=f"{number}#{asked.lab}",
                 outcome="; ".join(asked.right),
             )
+
+
+def find_present_key(shape: Shape, key: str, question: str, choice: str) -> str:
+    """An answer counts for as long as the lesson asks its question and offers its choice."""
+    if key in shape.predictions:
+        return key
+    asked = shape.predictions.items()
+    return next(
+        (new for new, one in asked if one.question == question and choice in one.choices), key
+    )
 
 
 # By the quiz's name and the question's version: whether each answer was wrong, and its JSON.

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
+from functools import cache
+from pathlib import Path
 from typing import Any
 
 from labs.engine.errors import ParameterError
@@ -34,10 +37,29 @@ def figure_of(
         if len(chosen) > most:
             raise ParameterError(f"A figure has at most {most} {kind}.")
         known = {one["name"]: one for other in (*figures.values(), figure) for one in other[kind]}
-        if is_replaced and not set(chosen) <= set(known):
-            continue  # they were removed with their figure
+        removed = set(chosen) - set(known)
+        if removed and removed <= list_released_parts(info["slug"]).keys():
+            continue  # the figure keeps its own
         figure[kind] = [_named(known, one, kind.removesuffix("s"), info) for one in chosen]
     return figure | {"task": task or figure["task"]}
+
+
+def list_released_parts(slug: str, figure: str = "") -> dict[str, set[str]]:
+    """The controls, with their values, and the numbers that a figure had in an earlier release, or
+    that any figure of the lab had. Stored lessons may still name them.
+    """
+    parts: dict[str, set[str]] = {}
+    for key, released in read_released_figures().items():
+        if key == f"{slug} {figure}" or (not figure and key.startswith(f"{slug} ")):
+            for name, values in released.items():
+                parts.setdefault(name, set()).update(values)
+    return parts
+
+
+@cache
+def read_released_figures() -> dict[str, dict[str, list[str]]]:
+    """By the lab's slug and the figure's name, as in "raft election"."""
+    return dict(json.loads(Path(__file__).with_name("released_figures.json").read_text()))
 
 
 def _named(known: Mapping[str, Any], name: str, what: str, info: Mapping[str, Any]) -> Any:

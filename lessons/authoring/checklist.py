@@ -14,7 +14,7 @@ from lessons.content.course_files import anchors_of
 from lessons.content.front_matter import EXAMPLES, NOTHING
 from lessons.content.links import LabLink, LessonLink
 from lessons.content.problems import Problem
-from lessons.content.references import check
+from lessons.content.references import check, list_outdated_terms
 from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
 from lessons.media import folders
@@ -161,6 +161,7 @@ def report_lost_anchor(text: Text, anchor: str, referrer: str) -> Problem:
 def find_warnings(text: Text, source: str) -> Iterator[Problem]:
     yield from check_page_lengths(text)
     yield from check_labs_on_other_pages(text)
+    yield from check_outdated_guides(text)
     yield from check_drawing_titles(text)
     yield from check_alternative_texts(text)
     yield from check_pasted_layout(source)
@@ -236,6 +237,20 @@ def check_labs_on_other_pages(text: Text) -> Iterator[Problem]:
                     what=f"This {kind} drives a lab on another page, so readers see it on both.",
                     expected="a lab, its guides and its links on one page.",
                     example=blocks.KINDS["lab"],
+                )
+
+
+def check_outdated_guides(text: Text) -> Iterator[Problem]:
+    labs = {lab.name: lab for lab in text.labs}
+    for guide in text.parts:
+        if isinstance(guide, blocks.GuideBlock) and (lab := labs.get(guide.name)):
+            for term in list_outdated_terms(guide, lab, embeds.find_lab_info(lab.lab))[:1]:
+                yield Problem(
+                    line=guide.line,
+                    what=f"The figure has been redrawn and no longer shows {term!r}, so readers "
+                    "see it without this guide.",
+                    expected="steps that use the figure's present controls and numbers.",
+                    example=blocks.KINDS["guide"],
                 )
 
 

@@ -147,12 +147,26 @@ class GuideStep:
         return mark_quotes(self.result)
 
     @property
+    def mixed_choices(self) -> list[tuple[int, GuideChoice]]:
+        """The choices with their written positions, in an order that depends only on their words,
+        because authors tend to write the right one last. A scale of numbers is at most reversed.
+        """
+
+        def rank(pair: tuple[int, GuideChoice]) -> bytes:
+            return blake2b(f"{self.question}\n{pair[1].html}".encode()).digest()
+
+        written = list(enumerate(self.choices))
+        if written and all(re.search(r"\d", choice.html) for choice in self.choices):
+            return written if rank(written[0]) < rank(written[-1]) else written[::-1]
+        return sorted(written, key=rank)
+
+    @property
     def start_query(self) -> str:
         return urlencode(self.start or ())
 
     @property
     def key(self) -> str:
-        """Names the prediction. A reworded one gets a new key, so old answers do not count."""
+        """Names the prediction in this version of the text."""
         parts = (self.question, *(choice.html for choice in self.choices), self.see)
         return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from labs import catalog
 from labs.engine.errors import ParameterError
+from labs.pages.figures import list_released_parts
 from labs.real import registry as real
 from lessons.content import blocks
 from lessons.content.problems import Problem, one_of
@@ -65,14 +66,16 @@ def unknown_in_view(
     block: blocks.LabBlock, view: blocks.FigureChoice, info: Mapping[str, Any]
 ) -> Iterator[Problem]:
     figures = info.get("figures", ())
+    replaced = {name for figure in figures for name in figure.get("replaces", ())}
     for option, written, declared in (
         ("figure", [view.name], figures),
         ("controls", view.controls, [one for figure in figures for one in figure["controls"]]),
         ("numbers", view.numbers, [one for figure in figures for one in figure["numbers"]]),
     ):
         known = list(dict.fromkeys(one["name"] for one in declared))
+        former = replaced if option == "figure" else list_released_parts(block.lab)
         for name in written or ():
-            if name not in known:
+            if name not in known and name not in former:
                 yield Problem(
                     line=block.line_of(option),
                     what=f"The lab {block.lab} has no {option.removesuffix('s')} {name[:40]!r}.",

@@ -1,6 +1,7 @@
 """Hold a text against what it points at: labs and their steps, drawings, other lessons."""
 
 import json
+import operator
 from collections.abc import Callable, Iterator, Mapping
 from difflib import get_close_matches
 from functools import cache, partial
@@ -11,6 +12,7 @@ from urllib.parse import parse_qsl
 from django.template import TemplateDoesNotExist, engines
 from django.template.loader import get_template
 
+from labs.pages.figures import list_released_parts
 from lessons.content import blocks, cards, concepts, guides, lab_references, links, pages, quizzes
 from lessons.content.guide_quotes import list_quotes
 from lessons.content.lab_references import wrong_lab, wrong_parameters, wrong_view
@@ -20,6 +22,7 @@ from lessons.content.text import Text
 LabInfo = Callable[[str], Mapping[str, Any] | None]
 # the anchors of each lesson, by number; None where its text cannot be read
 Anchors = Mapping[str, set[str] | None]
+COMPARE = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 
 if not TYPE_CHECKING:  # older question types import the names of `lab_references` from here
     __getattr__ = partial(getattr, lab_references)
@@ -119,7 +122,39 @@ def wrong_guide(
         )
         for step in block.steps
         for term, known in (*unknown_terms(step.see, info, figure), *unknown_quotes(step, figure))
+        if not was_released(term, lab)
     ]
+
+
+def list_outdated_terms(
+    guide: blocks.GuideBlock, lab: blocks.LabBlock, info: Mapping[str, Any] | None
+) -> list[str]:
+    """What the guide waits for, and its figure showed only in an earlier release. That is no
+    mistake of the author's, so the lesson stays valid, but the guide cannot be played.
+    """
+    if info is None or lab.view is None or wrong_view(lab, info):
+        return []
+    figure = lab.view.of(info)
+    unknown = (term for step in guide.steps for term, _ in unknown_terms(step.see, info, figure))
+    return [term for term in unknown if was_released(term, lab)]
+
+
+def was_released(term: str, lab: blocks.LabBlock) -> bool:
+    if lab.view is None:
+        return False
+    name, _, rest = term.partition(" ")
+    is_borrowed = name in (*(lab.view.controls or ()), *(lab.view.numbers or ()))
+    values = list_released_parts(lab.lab, "" if is_borrowed else lab.view.name).get(name)
+    return values is not None and (not values or can_meet(rest, values))
+
+
+def can_meet(comparison: str, values: set[str]) -> bool:
+    """Whether a control with these values can fulfil a comparison such as `>= 4`."""
+    sign, _, wanted = comparison.partition(" ")
+    if sign not in COMPARE:
+        return sign == "=" and wanted in values
+    numbers = [float(one) for one in values if one.lstrip("-").replace(".", "", 1).isdecimal()]
+    return any(COMPARE[sign](number, float(wanted)) for number in numbers)
 
 
 def unknown_quotes(
@@ -147,10 +182,10 @@ def unknown_terms(
     comparable = {*values, *numbers}
     for term in guides.terms(see):
         if compared := guides.COMPARISON.fullmatch(term):
-            name, value = compared["name"], compared["value"]
+            name = compared["name"]
             if name not in comparable:
                 yield term, comparable
-            elif value and value not in values.get(name, {value}):
+            elif name in values and not can_meet(term.partition(" ")[2], values[name]):
                 yield term, values[name]
         elif changed := guides.CHANGE.fullmatch(term):
             if changed["name"] not in numbers:

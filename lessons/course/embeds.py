@@ -4,7 +4,7 @@ loaded gives None, and the page then shows the block's own text.
 
 import logging
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.http import HttpRequest
@@ -15,11 +15,11 @@ from labs import runs
 from labs.engine.errors import LabError
 from labs.pages import bundles
 from labs.pages.player import player_context
-from lessons.content.blocks import Block, FigureBlock, LabBlock, PictureBlock
+from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock
 from lessons.content.lab_references import values_of
 from lessons.content.own_guides import read_own_guide
 from lessons.content.problems import ContentError
-from lessons.content.references import is_drawn
+from lessons.content.references import is_drawn, list_outdated_terms
 from lessons.content.text import Prose
 from lessons.media import store
 
@@ -59,13 +59,22 @@ def embed_parts(
     sizes = store.sizes(part.name for part in parts if isinstance(part, PictureBlock))
     return [
         EmbeddedPart(
-            part=part,
+            part=drop_outdated_steps(part, parts),
             template=choose_template(part),
             size=sizes.get(part.name) if isinstance(part, PictureBlock) else None,
             player=render_player(part, request, place, described),
         )
         for part in parts
     ]
+
+
+def drop_outdated_steps(part: Prose | Block, parts: Sequence[Prose | Block]) -> Prose | Block:
+    """A guide that its figure can no longer play loses its steps, so the figure shows its task."""
+    if not isinstance(part, GuideBlock):
+        return part
+    labs = (one for one in parts if isinstance(one, LabBlock) and one.name == part.name)
+    is_outdated = any(list_outdated_terms(part, lab, find_lab_info(lab.lab)) for lab in labs)
+    return replace(part, steps=()) if is_outdated else part
 
 
 def choose_template(part: Prose | Block) -> str:

@@ -24,6 +24,7 @@ function connect(lab, elements) {
   lab.viewer.on("restart", () => active()?.restarted());
   lab.viewer.on("drawn", (moment) => active()?.look(moment));
   strip.show(active());
+  if (active()?.runsAhead) lab.runs.holdPoster();
 }
 
 await customElements.whenDefined("lab-run");

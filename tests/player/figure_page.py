@@ -14,7 +14,7 @@ from tests.lab_page import FIND, player, until
 from tests.player.conftest import template
 
 GUIDE_SCRIPT = '<script type="module" src="/static/js/guide.js"></script>'
-PHONE_HEIGHT = 720  # what a browser leaves of a screen of 390 by 844 px
+PHONE_HEIGHT = 780  # what a browser leaves of a screen of 390 by 844 px once its bars have shrunk
 
 # Moves the playhead in steps of a twentieth of a watched second, without waiting for frames, until
 # the condition holds, the guide pauses, or a chunk is missing. While its own clock stands still,
@@ -94,7 +94,7 @@ def overlaps(page: Any) -> list[str]:
 
 
 def look_at(page: Any, name: str) -> None:
-    """Nothing overlaps, and the task, the picture and the controls fit on one screen."""
+    """Nothing overlaps, and the whole figure fits on one screen."""
     found = overlaps(page)
     if folder := os.environ.get("FIGURE_SHOTS"):
         theme = "dark" if page.viewport_size["width"] < 400 else "light"
@@ -103,7 +103,7 @@ def look_at(page: Any, name: str) -> None:
     assert found == [], found
     green = ".figure-status:is([data-kind=ok], [data-kind=recovered])"
     assert not page.locator(f".figure:has(.figure-number.bad) {green}").count()
-    height = player(page, "p.offsetHeight - p.querySelector('.figure-foot').offsetHeight")
+    height = player(page, "p.offsetHeight")
     assert height <= PHONE_HEIGHT or page.viewport_size["width"] > 400
 
 

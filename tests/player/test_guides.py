@@ -77,9 +77,11 @@ def test_each_step_pauses_on_its_result_until_the_reader_goes_on(stage: Any) -> 
 
 
 def test_a_step_does_not_pass_without_the_reader(stage: Any) -> None:
-    page = open_with(stage, guide("watch", ELECTED))
-    player(page, "p.viewer.engage()")
-    advance(page, 1_000_000)
+    stage.open(around="{lab}" + guide("watch", ELECTED) + GUIDE_SCRIPT)
+    page = stage.page
+    until(page, "p.view.isDrawn && p.runs.isPosterHeld")
+    player(page, "p.transport.play()")
+    until(page, LEADS)
     expect(strip(page)).to_have_attribute("data-phase", "ready")
     press(page, "Watch")
     expect(strip(page)).to_contain_text("It has a majority.", timeout=20_000)

@@ -8,7 +8,6 @@ READERS=5 plays each guide with the first five readers. With `-s`, the tests pri
 sentence and the figure's numbers. With FIGURE_SHOTS=folder, they leave a screenshot of every step.
 """
 
-import operator
 import os
 import re
 from random import Random
@@ -19,6 +18,7 @@ from labs.catalog import find
 from labs.real import registry
 from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
+from lessons.content.references import COMPARE
 from lessons.content.text import parse
 from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
@@ -27,7 +27,6 @@ from tests.tiers import covering, repeats
 
 pytestmark = pytest.mark.slow
 
-COMPARE = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 STEP_US_MAX = 45_000_000  # of watching: no reader waits longer for one term
 READS_US = 1_500_000  # of watching: a step that ends sooner cannot even be read
 READERS = int(os.environ.get("READERS", repeats(0, 12)))
@@ -241,6 +240,40 @@ def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engin
         f"It is slow. The p99 rose from {before} ms to {after} ms. Keep {{p99}} and {{x}}.".split()
     )
     assert int(after.replace(",", "")) >= 1.49 * int(before)
+
+
+def open_guide(reader, steps):
+    text = parse(f"{LESSON}{steps}\n\n   Done.\n:::\n")
+    block, figure = text.labs[0], figure_in(text.labs[0])
+    reader.open(block.lab, figure, text.parts[-1], name=block.name)
+    return next(one for one in figure["controls"] if one["name"] == "speed")
+
+
+def test_a_figure_stands_still_until_the_reader_asks_to_watch(engine_reader):
+    open_guide(engine_reader, "1. Look. {see: 3s}")
+    engine_reader.pause(5_000_000)
+    assert engine_reader.read()["t_s"] == 0
+    engine_reader.click(f"{STRIP} button")
+    assert engine_reader.advance(4_000_000, 0)
+
+
+def test_a_control_that_was_moved_before_the_prediction_still_makes_its_number_rise(engine_reader):
+    asked = "1. Slower?\n   - [x] Yes\n   - [ ] No\n\n   "
+    speed = open_guide(engine_reader, asked + "Slow it. {see: speed >= 4 then p99 rises by 500%}")
+    engine_reader.pause(5_000_000)
+    engine_reader.operate(speed, option_for(speed, "speed >= 4"))
+    engine_reader.pause(20_000_000)
+    engine_reader.click(f"{STRIP} button")
+    assert engine_reader.advance(5_000_000, 0)
+    assert not re.search(r"\d of the last", engine_reader.read()["status"])
+
+
+def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
+    open_guide(engine_reader, "1. Look. {see: errors > 100}")
+    engine_reader.click(f"{STRIP} button")
+    engine_reader.pause(STEP_US_MAX + READS_US)
+    engine_reader.click(f"{STRIP} button")
+    assert engine_reader.page.locator(STRIP).is_hidden()
 
 
 def test_a_step_that_cannot_be_reached_fails(engine_reader):

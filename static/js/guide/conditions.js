@@ -65,6 +65,7 @@ function comparison(figure, name, holds) {
   return {
     number,
     isReaders: Boolean(control),
+    isControl: Boolean(control),
     isMet({ moment }) {
       const value = control
         ? control.options[positionOf(control, moment)].value

@@ -15,6 +15,7 @@ import { claimsOf, termsOf } from "./conditions.js";
 import { fillQuotes } from "./quotes.js";
 
 const SEEN_MAX = 500;
+const OVERDUE_US = 45_000_000; // of watching, after which the reader may skip the step
 
 export class Guide {
   /** `on.changed()` follows every change, and `on.choose(guide)` the reader's wish to follow it. */
@@ -34,15 +35,18 @@ export class Guide {
     );
     this.latest = {}; // the figure's numbers in the last frame
     this.quoted = this.storage.read().quoted ?? {}; // step -> {before, now}
-    for (const [at, values] of Object.entries(this.quoted))
-      if (this.steps[at]) fillQuotes(this.steps[at], this.numbers, values);
+    for (const [at, step] of this.steps.entries())
+      fillQuotes(step, this.numbers, this.quoted[at] ?? { before: {}, now: {} });
     const { length } = this.steps;
+    // An outdated guide has no steps, and must not keep the reader from finishing the lesson.
+    const reportDone = () => this.report("guide-done", element.dataset.key);
+    if (!length) viewer.addEventListener("drawn", reportDone, { once: true });
     const done = this.storage.read().done ?? ("finished" in element.dataset ? length : 0);
     // the steps that were done are worth nothing without the run in which they were done
     const hasRun = session.run || runs.storage.read().run;
     this.enter(done >= length ? length : hasRun ? done : 0);
-    if (this.phase === "watch" && !(this.waitsForReader && (hasRun || this.fitsRun)))
-      this.phase = "ready";
+    const canBegin = () => this.waitsForReader && (hasRun || (this.fitsRun && !lab.real));
+    if (this.phase === "watch" && !canBegin()) this.phase = "ready";
     if (hasRun) this.resume(this.storage.read());
     addEventListener("pagehide", () => this.met && this.remember());
     this.show();
@@ -97,13 +101,20 @@ export class Guide {
     return Boolean(this.button) || Boolean(this.terms[0]?.isReaders);
   }
 
+  /** Whether the run would show the result of the first step by itself, as a recording does. */
+  get runsAhead() {
+    return this.done === 0 && !this.finished && (Boolean(this.lab.real) || !this.waitsForReader);
+  }
+
   enter(done) {
     this.done = done;
     this.met = 0; // how many of the step's terms
     this.prediction = null;
     this.since_us = null;
-    this.before = { ...this.latest };
+    // the reader may have moved a control since the last result
+    this.before = { ...(this.phase === "result" ? this.quoted[done - 1]?.now : this.latest) };
     this.hasActed = false;
+    this.isOverdue = false;
     if (this.finished) return;
     this.terms = termsOf(this.step.dataset.see, this.lab, this.figure);
     this.claims = claimsOf(this.terms);
@@ -120,14 +131,15 @@ export class Guide {
   /** Where the reader acts first, the run stays as it is until then. */
   watch() {
     this.phase = "watch";
+    const { runs, hasActed } = this;
     this.viewer.engage();
-    if (this.start)
-      this.runs.startAgain({ parameters: { ...this.runs.first.parameters, ...this.start } });
-    else if (!this.waitsForReader) {
-      if (this.done === 0) this.runs.startOver();
+    if (this.start) runs.startAgain({ parameters: { ...runs.first.parameters, ...this.start } });
+    else if (!this.waitsForReader || (this.runsAhead && !runs.session.run)) {
+      if (this.done === 0) runs.startOver();
       this.transport.play();
     }
-    this.hasActed = false; // a new run that the step itself begins is not the reader's doing
+    // a new run that the step itself begins is not the reader's doing
+    this.hasActed = hasActed && !this.start;
     this.changed();
   }
 
@@ -140,6 +152,7 @@ export class Guide {
   /** Begins a step that has a run of its own again. */
   repeat() {
     this.latest = this.before;
+    this.phase = "watch";
     this.enter(this.done);
     this.remember();
     this.watch();
@@ -200,7 +213,8 @@ export class Guide {
     this.latest = Object.fromEntries(
       this.numbers.map((number) => [number.name, numberAt(number, moment, this.figure)]),
     );
-    const isUntouched = this.waitsForReader && !this.hasActed && !this.met;
+    const isSet = this.terms[0]?.isControl && this.terms[0].isMet({ moment });
+    const isUntouched = this.waitsForReader && !this.hasActed && !this.met && !isSet;
     for (const [name, value] of Object.entries(this.latest))
       if (isUntouched || (this.before[name] ?? null) === null) this.before[name] = value;
   }
@@ -220,7 +234,10 @@ export class Guide {
       this.met += 1;
       this.since_us = moment.t_us;
     }
-    if (terms.length === waiting) return;
+    const waited_us = (moment.t_us - this.since_us) / (this.runs.scenario.speed ?? 1);
+    const isOverdue = waited_us > OVERDUE_US && !this.waitsForReader;
+    if (terms.length === waiting && isOverdue === this.isOverdue) return;
+    this.isOverdue = isOverdue;
     if (terms.length === 0) {
       this.phase = "result";
       this.quoted[this.done] = { before: this.before, now: this.latest };

@@ -58,7 +58,10 @@ const PHASES = {
     const words = copyOf(guide.step, ".guide-words");
     if (guide.button) return [words, [button(guide.button.title, () => guide.press(), "primary")]];
     if (guide.waitsForReader) return [words, []];
-    return [words, [el("span", { class: "strip-wait" }, "Watch what happens."), ...retry(guide)]];
+    const wait = guide.isOverdue
+      ? button("This run does not show it. Skip the step", () => guide.next())
+      : el("span", { class: "strip-wait" }, "Watch what happens.");
+    return [words, [wait, ...retry(guide)]];
   },
   result(guide) {
     const { step, prediction, done, steps } = guide;

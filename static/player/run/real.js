@@ -63,7 +63,8 @@ export class RealRuns extends Runs {
     const { t_us, playing } = this.clock;
     this.showPoster();
     this.clock.seek(t_us);
-    if (!playing) this.clock.pause();
+    if (playing) this.clock.play();
+    else this.clock.pause();
     this.viewer.invalidate();
   }
 

@@ -26,6 +26,7 @@ export class Runs {
     this.branching = false;
     this.problem = ""; // why no run could be made
     this.rested_ms = null;
+    this.isPosterHeld = false;
     this.later = null; // the chunks that follow on the poster, once they were asked for
     const on = (type, listener) => session.addEventListener(type, ({ detail }) => listener(detail));
     for (const type of ["chunks", "status", "busy"]) on(type, () => viewer.invalidate());
@@ -114,8 +115,18 @@ export class Runs {
     }
     for (const chunk of [poster, ...(this.later ?? [])]) this.session.store.add(chunk);
     this.session.revision = poster.revision;
-    this.clock.seek(this.opensAt);
-    if (!this.viewer.reduced) this.clock.play();
+    this.clock.seek(this.isPosterHeld ? 0 : this.opensAt);
+    if (!this.viewer.reduced && !this.isPosterHeld) this.clock.play();
+  }
+
+  /** The poster stands at its start until the viewer plays it, so that it gives nothing away. */
+  holdPoster() {
+    if (this.viewer.engaged) return;
+    this.isPosterHeld = true;
+    this.clock.pause();
+    this.clock.seek(0);
+    this.viewer.seen_us = 0;
+    this.viewer.cut();
   }
 
   /** A page leaves a large poster out of its HTML. */

@@ -16,7 +16,10 @@ const STEP_US = 100_000;
 const PATIENCE_MS = 1000; // how long a request may wait in a lab without an objective
 
 export class Verdict {
-  /** `brief`: where there is an objective, it alone says how the service fares. */
+  /**
+   * `brief`: where there is an objective, it alone says how the service fares. The status then
+   * has no measurement of its own, which would differ from those of the figure's numbers.
+   */
   constructor(lab, { brief = false } = {}) {
     Object.assign(this, { lab, brief });
     this.failed_us = null; // the last moment at which the clients were seen to suffer
@@ -56,9 +59,11 @@ export class Verdict {
         kind: "violated",
         text: `Violated${when(violated[0])}: ${violated[0].words}${more}`,
       };
-    const { trouble, served } = clientsAt(moment);
+    const { trouble, served } = clientsAt(moment, this.brief);
     if (trouble || alarm) {
       this.failed_us = t_us;
+      if (this.brief && !alarm && !moment.playing && isServedAgain(moment))
+        return { kind: "earlier", text: "Requests failed a moment ago, but the latest succeeded" };
       return {
         kind: "failing",
         text: trouble ? `Failing now: ${trouble}` : `Failing now. ${alarm}`,
@@ -80,8 +85,16 @@ function ms(value) {
   return `${Math.round(value).toLocaleString("en")} ms`;
 }
 
+/** A paused figure would otherwise say "Failing now" until the failures have left the span. */
+function isServedAgain({ store, t_us, objective }) {
+  const { p99_ms = PATIENCE_MS, of = "" } = objective ?? {};
+  const { ok, failed, p99_us } = outcomesAt(store, t_us, SPAN_US / 4, of);
+  const hasFailed = outcomesAt(store, t_us, 2 * SPAN_US, of).failed > 0;
+  return hasFailed && ok > 0 && !failed && p99_us <= p99_ms * 1000;
+}
+
 /** `trouble`: how the clients suffer, if they do. `served`: whether any got an answer. */
-function clientsAt({ store, state, t_us, objective }) {
+function clientsAt({ store, state, t_us, objective }, brief) {
   const { p99_ms = PATIENCE_MS, failures_percent = 0, of = "" } = objective ?? {};
   let found = outcomesAt(store, t_us, SPAN_US, of);
   if (objective && found.ok + found.failed < SPAN_REQUESTS)
@@ -92,9 +105,13 @@ function clientsAt({ store, state, t_us, objective }) {
   ).length;
   let trouble = "";
   if (failed * 100 > failures_percent * (ok + failed))
-    trouble = `${failed} of the last ${ok + failed} requests failed`;
+    trouble = brief
+      ? "recent requests have failed"
+      : `${failed} of the last ${ok + failed} requests failed`;
   else if (objective && p99_us > p99_ms * 1000)
-    trouble = `the slowest 1 % take ${ms(p99_us / 1000)} (target ${ms(p99_ms)})`;
+    trouble = brief
+      ? `some requests take longer than the target of ${ms(p99_ms)}`
+      : `the slowest 1 % take ${ms(p99_us / 1000)} (target ${ms(p99_ms)})`;
   else if (objective && waiting && !ok) trouble = "no request is being answered";
   if (trouble && failed === 1 && !ok) trouble = "the last request failed";
   return { trouble, served: ok > 0 };

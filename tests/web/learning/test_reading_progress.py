@@ -77,7 +77,7 @@ def test_only_the_first_prediction_is_kept_and_a_reset_forgets_it(as_user, alice
     asking = LAB.replace("1. Stop", "1. Who leads?\n   - [ ] Nobody\n   - [x] Another\n\n   Stop")
     revisions.take_file(lesson_source(extra=asking))
     client = as_user(alice)
-    wrong, right = re.findall(r'data-choice="(.*?)"', client.get("/lessons/9.1/").text)
+    wrong, right = sorted(re.findall(r'data-choice="(.*?)"', client.get("/lessons/9.1/").text))
     for made, kept in (([f"{wrong}7", "x:0", ""], 0), ([wrong, right], 2), ([right], 1)):
         body = {"lessons": {"9.1": {"predictions": made}}}
         answer = client.post("/progress/read/", body, content_type="application/json")

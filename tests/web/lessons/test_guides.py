@@ -10,6 +10,7 @@ from labs.catalog import find
 from labs.engine.definition import Chapter
 from labs.engine.events import CheckEvent, FaultEvent, NoteEvent
 from labs.engine.testing import play
+from lessons.content import course_files
 from lessons.content.blocks import GuideBlock
 from lessons.content.guides import STEPS_MAX
 from lessons.content.lab_references import values_of
@@ -190,3 +191,12 @@ def test_brackets_in_code_are_no_footnotes():
 
 def test_a_formula_on_a_line_of_its_own_can_scroll():
     assert '<p class="formula">' in parse(HEAD + "$$a + b$$\n").parts[0].html
+
+
+def test_the_position_of_the_right_prediction_gives_nothing_away():
+    parts = [part for file in course_files.read_all() for part in file.text.parts]
+    steps = [step for part in parts if isinstance(part, GuideBlock) for step in part.steps]
+    shown = [[one.right for _, one in step.mixed_choices] for step in steps if step.choices]
+    by_chance = sum(sum(rights) / len(rights) for rights in shown)
+    for position in (0, -1):
+        assert sum(rights[position] for rights in shown) == pytest.approx(by_chance, rel=0.3)

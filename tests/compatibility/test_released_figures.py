@@ -1,0 +1,49 @@
+"""Lessons that were written for the figures of an earlier release keep working."""
+
+import pytest
+
+from labs.pages import figures
+from lessons.authoring.checklist import check_outdated_guides
+from lessons.content import course_files
+from lessons.content.references import check
+from lessons.content.text import parse
+from lessons.course import embeds
+
+LESSON = (
+    '---\nid: "9.1"\ntitle: Load\n---\n# Load\n\n'
+    ":::{{lab}} {lab}\n:name: one\n:figure: {figure}\n{option}:::\n\n"
+    ":::{{guide}} one\n1. Try it. {{see: {see}}}\n:::\n"
+)
+
+
+def write_lesson(see, lab="balancing", figure="slow-server", option=""):
+    return parse(LESSON.format(lab=lab, figure=figure, option=option, see=see))
+
+
+def test_every_released_figure_can_be_named_with_all_its_values():
+    released = figures.read_released_figures()
+    assert len(released) > 150
+    for key, parts in released.items():
+        terms = [f"{name} = {values[0]}" for name, values in parts.items() if values]
+        text = write_lesson(" then ".join(["1s", *terms]), *key.split())
+        assert [*text.problems, *check(text, embeds.find_lab_info, {})] == [], key
+
+
+@pytest.mark.parametrize(
+    ("see", "option"),
+    [("knob >= 2", ""), ("speed = 99", ""), ("dial falls", ":numbers: dial\n")],
+)
+def test_a_guide_for_a_removed_part_is_valid_and_left_out(monkeypatch, see, option):
+    text = write_lesson(see, option=option)
+    assert check(text, embeds.find_lab_info, {})
+    parts = {"knob": ["1", "2"], "speed": ["99"], "dial": []}
+    monkeypatch.setitem(figures.read_released_figures(), "balancing slow-server", parts)
+    assert check(text, embeds.find_lab_info, {}) == []
+    assert embeds.drop_outdated_steps(text.parts[-1], text.parts).steps == ()
+    (warning,) = check_outdated_guides(text)
+    assert repr(see) in warning.what
+
+
+def test_no_guide_of_the_course_is_outdated():
+    for file in course_files.read_all():
+        assert list(check_outdated_guides(file.text)) == [], file.number
