@@ -4,6 +4,7 @@
 export { eventsIn, messagesIn, recentNotes, recentOperations } from "./figure/history.js";
 export { definePicture } from "./figure/picture.js";
 export { commandsSoFar, lastArgs } from "./figure/pieces/commands.js";
+export { chooseFont, drawIcon, drawTag } from "./figure/pieces/icons.js";
 export { inFlight } from "./figure/pieces/in-flight.js";
 export { ladder, secondsAxis, timeAxis } from "./figure/pieces/ladder.js";
 export { mesh, ring } from "./figure/pieces/peers.js";
@@ -19,6 +20,14 @@ export {
   VOTE,
   VOTE_REQUEST,
 } from "./figure/pieces/raft.js";
+export {
+  drawGate,
+  drawOutcome,
+  drawRequest,
+  drawRoad,
+  drawStop,
+  slideTag,
+} from "./figure/pieces/road.js";
 export { lifelines, progressOf, sequenceArrow } from "./figure/pieces/sequence.js";
 export { settingsOf } from "./figure/pieces/settings.js";
 export { remaining } from "./figure/pieces/timers.js";

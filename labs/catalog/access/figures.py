@@ -6,13 +6,17 @@ from labs.catalog.access import shop
 from labs.catalog.access.calls import INJECTION, THREATS
 from labs.engine.figures import Figure, button, buttons, click, option, readout
 
-REQUEST_ALT = "A request passes the gateway and the order service on its way to the database."
+REQUEST_ALT = "A request meets the gateway and the order service on its way to the database."
+THREAT_ALT = "Mallory's request meets two gates, the gateway and the service, before the database."
 ORIGIN_ALT = "A page in Alice's browser calls the shop's API, and the browser checks the response."
 NETWORK_ALT = "An intruder in the invoice service tries to reach the database and to upload data."
+SLOW = {"latency_ms": 500}  # so that the eye can follow a request
+QUIET = SLOW | {"habit": "nothing"}
 LEAKS = (
     readout("leaving", "Customer addresses leaking", "every 2 s", most=1),
     readout("stolen", "Stolen so far", source="field", of="addresses"),
 )
+GATEWAY_CHECKS = shop.GATEWAY_CHECKS.control(options=("off", "all"), kind="toggle")
 
 FIGURES = (
     Figure(
@@ -22,6 +26,8 @@ FIGURES = (
         picture="shop-request",
         alt=REQUEST_ALT,
         scenario="careless",
+        status="none",
+        parameters=SLOW,
         controls=(
             buttons(
                 "ask",
@@ -29,7 +35,7 @@ FIGURES = (
                 option("/orders/1042", "read_order", order=1042),
                 option("Old route: /v1/orders/1042", "read_order", order=1042, route="old"),
             ),
-            shop.AUTHORISATION.control(),
+            shop.AUTHORISATION.control(options=("role", "owner")),
             shop.CHECKED_AT.control(),
         ),
         show={"topic": "orders"},
@@ -41,6 +47,8 @@ FIGURES = (
         picture="shop-request",
         alt=REQUEST_ALT,
         scenario="careless",
+        status="none",
+        parameters=QUIET,
         controls=(
             buttons(
                 "search",
@@ -59,6 +67,7 @@ FIGURES = (
         picture="stored-script",
         alt="Mallory's review is stored, written into a page, and parsed by Alice's browser.",
         scenario="careless",
+        status="none",
         parameters={"habit": "reviews"},
         controls=(
             buttons(
@@ -68,7 +77,7 @@ FIGURES = (
                 option("<img>", "post_review", payload="handler"),
             ),
             shop.ENCODING.control(),
-            shop.PAGE_HEADERS.control(),
+            shop.PAGE_HEADERS.control(options=("none", "httponly", "csp")),
         ),
     ),
     Figure(
@@ -78,7 +87,8 @@ FIGURES = (
         picture="server-fetch",
         alt="The order service fetches a URL, from an image host or from an internal service.",
         scenario="careless",
-        parameters={"habit": "picture"},
+        status="none",
+        parameters=QUIET,
         controls=(
             buttons(
                 "url",
@@ -93,19 +103,40 @@ FIGURES = (
     ),
     Figure(
         name="stride",
-        title="STRIDE and defence in depth",
-        task="Each button is an attack by Mallory. Turn checks on, and see which layer stops it.",
+        title="STRIDE",
+        task="Each button is an attack by Mallory. Try one, and then let the gateway check it.",
         picture="threat-model",
-        alt="The shop's data flow and trust boundaries, and each layer's check for six threats.",
+        alt=THREAT_ALT,
         scenario="hardened",
-        parameters={"gateway_checks": "off", "service_checks": "off"},
+        status="none",
+        parameters={"gateway_checks": "off", "service_checks": "off", "latency_ms": 400},
         controls=(
             buttons(
                 "threat",
                 "",
                 *(option(words, "launch", threat=threat) for threat, words in THREATS.items()),
             ),
-            shop.GATEWAY_CHECKS.control(),
+            GATEWAY_CHECKS,
+            shop.SERVICE_CHECKS.control(),
+        ),
+    ),
+    Figure(
+        name="layers",
+        title="Defence in depth",
+        task="Both layers check every request. Turn one off, and attack again.",
+        picture="threat-model",
+        alt=THREAT_ALT,
+        scenario="hardened",
+        status="none",
+        parameters={"gateway_checks": "all", "service_checks": "on", "latency_ms": 400},
+        controls=(
+            buttons(
+                "attack",
+                "",
+                option("Ask for Bob's order", "launch", threat="disclosure"),
+                option("Flood the shop", "launch", threat="flood"),
+            ),
+            GATEWAY_CHECKS,
             shop.SERVICE_CHECKS.control(),
         ),
     ),
@@ -117,6 +148,8 @@ FIGURES = (
         picture="shop-request",
         alt=REQUEST_ALT,
         scenario="careless",
+        status="none",
+        parameters=QUIET,
         controls=(
             buttons(
                 "tamper",
@@ -136,8 +169,9 @@ FIGURES = (
         title="Sessions and tokens",
         task="Steal Alice's cookie, and then revoke it. How long does the thief keep access?",
         picture="session-lookup",
-        alt="Alice and Mallory send a cookie to the gateway, which may look it up in a store.",
+        alt="Mallory sends Alice's cookie to the gateway, which may look it up in a store.",
         scenario="hardened",
+        status="none",
         parameters={"sessions": "store"},
         controls=(
             buttons(
@@ -145,9 +179,8 @@ FIGURES = (
                 "",
                 option("Steal", "steal"),
                 option("Revoke", "revoke"),
-                option("Restart gateway", "reboot", node=shop.GATEWAY),
             ),
-            shop.SESSIONS.control(restarts=True),
+            shop.SESSIONS.control(options=("store", "jwt"), restarts=True),
             shop.TOKEN_LIFETIME.control("lifetime", "Lifetime (JWT only)", (5, 10, 20)),
         ),
         numbers=(
@@ -168,6 +201,7 @@ FIGURES = (
         picture="session-lookup",
         alt="Alice sends a cookie to the gateway, which may look it up in a store.",
         scenario="hardened",
+        status="none",
         parameters={"sessions": "memory"},
         controls=(
             button("restart", "Restart gateway", "reboot", node=shop.GATEWAY),
@@ -183,6 +217,7 @@ FIGURES = (
         picture="cross-origin",
         alt=ORIGIN_ALT,
         scenario="hardened",
+        status="none",
         parameters={"csrf": "none", "cors": "reflect"},
         controls=(
             buttons(
@@ -193,7 +228,6 @@ FIGURES = (
             ),
             shop.CORS.control(),
         ),
-        show={"pages": ["shop", "fans"]},
     ),
     Figure(
         name="csrf",
@@ -201,9 +235,10 @@ FIGURES = (
         task="Mallory hides a form that steals Alice's tickets on a fan page and in a blog post. "
         "Stop both.",
         picture="cross-origin",
-        alt=ORIGIN_ALT,
+        alt="A hidden form leaves a page, gets Alice's cookie, and meets two gates.",
         scenario="hardened",
-        parameters={"csrf": "none"},
+        status="none",
+        parameters={"csrf": "none", "habit": "nothing", "latency_ms": 700},
         controls=(
             buttons(
                 "form",
@@ -213,7 +248,7 @@ FIGURES = (
             ),
             shop.CSRF.control(label="Defence"),
         ),
-        show={"pages": ["shop", "blog", "fans"], "forms": True},
+        show={"forms": True},
     ),
     Figure(
         name="oauth",
@@ -222,6 +257,7 @@ FIGURES = (
         picture="code-flow",
         alt="The six messages of the authorisation code flow, as a sequence diagram.",
         scenario="oauth",
+        status="none",
         parameters={"habit": "login", "pkce": "none"},
         controls=(
             buttons(
@@ -242,6 +278,7 @@ FIGURES = (
         picture="network-zones",
         alt=NETWORK_ALT,
         scenario="wide-open",
+        status="none",
         controls=(
             click(
                 "rules", "link", "Click a connection's circle or a scope to change it.", "set_rule"
@@ -257,6 +294,7 @@ FIGURES = (
         picture="network-zones",
         alt=NETWORK_ALT,
         scenario="break-in",
+        status="none",
         parameters={"intruder_s": 0},
         controls=(
             button("break_in", "Break in", "break_in"),
@@ -270,8 +308,9 @@ FIGURES = (
         title="Incident response",
         task="Watch the audit log. When you see the break-in, get Mallory out and keep her out.",
         picture="audit-log",
-        alt="The database's audit log, above the state of the invoice service and its backups.",
+        alt="The way from the database to the internet, above its reads and backups in time.",
         scenario="break-in",
+        status="none",
         controls=(
             buttons(
                 "respond",
@@ -281,11 +320,11 @@ FIGURES = (
             ),
             buttons(
                 "restore",
-                "Restore the backup",
+                "Restore",
                 option("Latest", "restore", second=600),
-                *(option(f"From {second} s", "restore", second=second) for second in (8, 4, 0)),
+                *(option(f"From {second} s", "restore", second=second) for second in (8, 4)),
             ),
         ),
-        numbers=LEAKS,
+        numbers=(readout("leaving", "Addresses still leaking", "every 2 s", most=1),),
     ),
 )

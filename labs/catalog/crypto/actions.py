@@ -168,4 +168,6 @@ STEPS = (
     step("intercept", "Intercept as Mallory", "set_attack", value="intercept"),
     step("validate", "Validate certificates", "set_validation", value="on"),
     step("steal", "Steal the password table", "steal"),
+    step("wait", f"Let {WAIT_DAYS} days pass", "wait"),
+    step("revoke", "Revoke the certificate", "revoke"),
 )

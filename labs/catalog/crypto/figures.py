@@ -28,6 +28,7 @@ FIGURES = (
         task="You are Mallory, and you run the café's router. Try to read Alice's order.",
         alt="The messages between Alice and the shop pass Mallory, who runs the router.",
         scenario="cafe",
+        status="none",
         parameters={"traffic": "purchases"},
         controls=(
             shop.ATTACK.control(),
@@ -40,8 +41,9 @@ FIGURES = (
         title="Authenticated encryption",
         task="You run the café's router. Try to read and change Alice's order.",
         picture="encrypted-order",
-        alt="Alice's order passes Mallory's router, with what each party can read of it.",
+        alt="Alice's order passes Mallory's router, and meets the shop's check of its tag.",
         scenario="cafe",
+        status="none",
         parameters={"traffic": "purchases"},
         controls=(
             shop.ATTACK.control("router", options=("listen", "tamper")),
@@ -53,9 +55,10 @@ FIGURES = (
         title="Certificate validation",
         task="Mallory has four ways to pose as the shop. Connect to each: which check stops her?",
         picture="certificate-chain",
-        alt="A certificate chain, above the five checks that Alice's browser makes.",
+        alt="A certificate meets the five checks of Alice's browser, one gate after another.",
         scenario="cafe",
-        parameters={"traffic": "once", "validation": "on", "latency_ms": 300},
+        status="none",
+        parameters={"traffic": "once", "validation": "on", "latency_ms": 600},
         controls=(
             PRESENTED,
             buttons(
@@ -68,19 +71,15 @@ FIGURES = (
             ),
             shop.REVOCATION.control(),
         ),
-        numbers=(
-            readout(
-                "turned_away", "Browsers that reject the real shop", "%", of="turnedAway", most=0
-            ),
-        ),
     ),
     Figure(
         name="mutual",
         title="Mutual TLS",
         task="The shop serves Alice. Can it tell when Mallory connects in Alice's name?",
         picture="mutual-tls",
-        alt="The shop between Alice and Mallory, with the certificates of the latest connection.",
+        alt="An order in Alice's name meets a gate that can ask for the client's certificate.",
         scenario="cafe",
+        status="none",
         parameters={"traffic": "once", "validation": "on"},
         controls=(
             button("pose", "Mallory connects", "pose"),
@@ -93,8 +92,9 @@ FIGURES = (
         title="Salt and cost",
         task="Steal the table. Then slow down Mallory's guessing, but keep a login under 500 ms.",
         picture="password-table",
-        alt="A table of password hashes, and how far a thief has got through her dictionary.",
+        alt="Five password hashes as padlocks, on which a thief tries the words of her dictionary.",
         scenario="table",
+        status="none",
         controls=(
             button("steal", "Steal the table", "steal"),
             shop.SALT.control(),
@@ -117,8 +117,9 @@ FIGURES = (
         name="at-rest",
         title="Encryption at rest",
         task="Steal the addresses in three ways. Which encryption stops which theft?",
-        alt="An app with its database and key service, what is on the drive, and what a thief has.",
+        alt="A record between the drive and the app, and what a thief gets at each point.",
         scenario="stored",
+        status="none",
         controls=(
             shop.AT_REST.control(),
             buttons(

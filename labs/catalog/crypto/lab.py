@@ -200,6 +200,7 @@ LAB = Lab(
         "base": toys.GENERATOR,
         "dictionary_size": len(DICTIONARY),
         "customers": len(ADDRESSES),
+        "address": ADDRESSES[shop.ALICE],
     },
     challenges=CHALLENGES,
     measures=MEASURES,

@@ -12,8 +12,9 @@ FIGURES = (
         task="Mallory has Alice's leaked password, a copy of her last login and a phishing page. "
         "Which kind of login stops each?",
         picture="login-factors",
-        alt="The messages of the latest login, between Alice, Mallory's page and the shop.",
+        alt="Credentials travel to the shop, which has a gate for each factor.",
         scenario="login",
+        status="none",
         controls=(
             names.METHOD.control(),
             buttons(
@@ -32,6 +33,7 @@ FIGURES = (
         picture="single-sign-on",
         alt="Dan between an identity provider and three applications, above his sessions in time.",
         scenario="staff",
+        status="none",
         controls=(
             button("leave", "Disable Dan", "disable"),
             names.SSO.control(restarts=True),
@@ -49,8 +51,9 @@ FIGURES = (
         task="Mallory has stolen Dan's token for payroll. Does Mail accept it as it is, or after "
         "she edits its audience?",
         picture="id-token",
-        alt="The claims of an ID token, beside the checks that the mail application makes.",
+        alt="An ID token meets the four checks of the mail application, one gate after another.",
         scenario="staff",
+        status="none",
         parameters={"sso": "on"},
         controls=(
             buttons(
@@ -68,8 +71,9 @@ FIGURES = (
         task="Mallory is not allowed to open Carla's file, so she has sent Carla a game. Can that "
         "help her?",
         picture="file-labels",
-        alt="Carla and the secret customer file, above Mallory and her public notes.",
+        alt="The way from Carla's secret file to Mallory, with a gate between the two labels.",
         scenario="files",
+        status="none",
         controls=(
             buttons(
                 "carla",
@@ -77,7 +81,7 @@ FIGURES = (
                 option("Shares the file", "share"),
                 option("Runs the game", "run_game"),
             ),
-            names.MODEL.control(),
+            names.MODEL.control(label="Rules"),
         ),
     ),
     Figure(
@@ -86,12 +90,15 @@ FIGURES = (
         task="A function stores invoices with this role. Narrow the policy until it allows the "
         "function's calls and none of Mallory's.",
         picture="iam-policy",
-        alt="The statements of a policy, above the decision that they give for each call.",
+        alt="Each call of the function and of Mallory has a door, which the policy opens or shuts.",
         scenario="role",
+        status="none",
         controls=(
-            names.ACTION.control(label="1. Allow"),
-            names.RESOURCE.control(label="on"),
-            names.DENY.control(label="3. Deny"),
+            names.ACTION.control(label="1. Allow", options=("all", "get", "put")),
+            names.RESOURCE.control(label="on", options=("any", "invoices")),
+            names.DENY.control(
+                label="3. Deny the backups", options=("nothing", "backups"), kind="toggle"
+            ),
         ),
         numbers=(readout("stolen", "Mallory's calls allowed", source="field", most=0),),
     ),

@@ -1,75 +1,133 @@
-// What a responder has to go on: the database's audit log, the invoice service and its backups.
+// What a responder has to go on: the database's reads as bars in time, with the backups on the same
+// axis. Finding the break-in is the reader's task, so nothing points to it before the first response.
 import {
-  cells,
+  CAPTION,
+  chooseFont,
+  circle,
+  commandsSoFar,
   definePicture,
-  HEADING,
-  LABEL,
-  NOTE,
+  drawIcon,
+  drawRoad,
+  drawTag,
+  inFlight,
+  messagesIn,
+  path,
   rect,
   SMALL,
-  server,
   text,
 } from "/static/player/drawing.js";
-import { aliceLine, leaving } from "./exchange.js";
+import { aliceLine, leaving, positionOf } from "./exchange.js";
 
-const COLUMNS = { Time: 0.02, "Calling service": 0.18, "For customer": 0.48, "Rows read": 0.78 };
-const [ROWS, ROW, BACKUPS] = [6, 19, 6];
+const HALF_S = 12; // The axis has the first 12 s, which hold the break-in, and the latest 12 s.
+const PLACES = {
+  database: 0,
+  orders: 0.5,
+  invoices: 1,
+  proxy: 2.5,
+  gateway: 2.5,
+  Alice: 3,
+  Mallory: 3,
+};
+const RESPONSES = ["isolate", "patch", "restore"];
 
-function draw(scene, view) {
-  const { state, narrow } = view;
-  const { database, invoices } = state.nodes;
-  const span = Math.min(view.width - 4, 540);
-  const left = (view.width - span) / 2;
-  const row = (y, values, style) => {
-    for (const [i, part] of Object.values(COLUMNS).entries())
-      text(scene, left + part * span, y, values[i], { ...LABEL, ...style });
-  };
-  text(scene, left, 10, "Audit log of the database", HEADING);
-  row(30, Object.keys(COLUMNS), { tone: "muted" });
-  const entries = database.state.audit.slice(-ROWS);
-  for (let i = 0; i < ROWS; i++) {
-    const odd = entries[i]?.customer === "nobody";
-    const area = { x: left, y: 40 + i * ROW, width: span, height: ROW - 2 };
-    rect(scene, area, { tone: odd ? "bad" : "wire", fill: "tint", radius: 3 });
-    if (!entries[i]) continue;
-    const { time, caller, customer, rows } = entries[i];
-    row(
-      area.y + area.height / 2,
-      [time, caller, customer, rows],
-      odd ? { tone: "bad", strong: true } : {},
-    );
+const hasResponded = (view) => commandsSoFar(view).some(({ action }) => RESPONSES.includes(action));
+
+function drawService(scene, view) {
+  const { links, nodes } = view.state;
+  const { intruder, patched } = nodes.invoices.state;
+  const isIsolated = links.some(({ src, how }) => src === "invoices" && how.cut);
+  const isFound = intruder && hasResponded(view);
+  const stops = [
+    { title: "Database", icon: "database" },
+    {
+      title: "Invoices",
+      icon: isFound ? "attacker" : "server",
+      tone: isFound ? "bad" : "plain",
+      lines: [patched ? "patched" : "not patched"],
+    },
+    {
+      title: "Network",
+      lines: [isIsolated ? "isolated" : "connected"],
+      opening: isIsolated ? 0 : 1,
+    },
+    { title: "Internet", icon: "page" },
+  ];
+  const road = drawRoad(scene, view, stops, null, { rows: 0, lines: 1 });
+  for (const hop of inFlight(view)) {
+    const at = positionOf(hop, PLACES);
+    const { addresses } = hop.fields;
+    const isOutbound = PLACES[hop.dst] > PLACES[hop.src];
+    if (!isOutbound || hop.fate === "cut") continue;
+    const tone = addresses && isFound ? "bad" : "info";
+    circle(scene, road.pointAt(at), addresses > 10 ? 10 : 4, {
+      tone,
+      fill: "solid",
+      layer: "marks",
+    });
   }
-  const below = 50 + ROWS * ROW;
-  const first = database.state.totals.find(({ customer }) => customer === "nobody")?.time;
-  const finding = first ? `First read for no customer: ${first}` : "Every read was for a customer";
-  text(scene, left, below, finding, { ...LABEL, strong: true, tone: first ? "bad" : "ok" });
-  const alice = aliceLine(state);
-  text(scene, left + span, below, `Alice ${alice.text}`, {
-    ...SMALL,
-    anchor: "end",
-    tone: alice.tone,
-  });
-  const isolated = state.links.some(({ src, how }) => src === "invoices" && how.cut);
-  const { intruder, patched, backups } = invoices.state;
-  const box = { x: left, y: below + 14, width: narrow ? 138 : 170, height: 60 };
-  server(scene, view, box, {
-    node: invoices,
-    title: "Invoice service",
-    tone: isolated ? "warn" : intruder ? "bad" : "plain",
-    dashed: isolated,
-    lines: [
-      isolated ? "isolated" : intruder ? "intruder inside" : "serving",
-      patched ? "library patched" : "vulnerable library",
-    ],
-  });
-  const x = box.x + box.width + 10;
-  const shown = backups.length > BACKUPS ? [...backups.slice(0, 3), ...backups.slice(-3)] : backups;
-  const places = Array.from({ length: BACKUPS }, (_, i) =>
-    i < shown.length ? { text: `${shown[i]} s`, tone: "info" } : null,
-  );
-  text(scene, x, box.y + 12, "Its backups were made at", NOTE);
-  cells(scene, { x, y: box.y + 26, width: left + span - x, height: 28 }, places);
-  return box.y + box.height + 3;
+  return road.bottom;
 }
 
-export default definePicture(draw, { leaving });
+/** The audit log's totals supply the first read of each kind, whose events may not be loaded. */
+function listReads(view, since_s) {
+  const spans = [
+    [0, HALF_S],
+    [since_s, since_s + HALF_S],
+  ];
+  const reads = spans
+    .flatMap(([from, to]) => messagesIn(view, from * 1e6, Math.min(to * 1e6, view.t_us)))
+    .filter(({ src, t_us }) => src === "database" && t_us <= view.t_us)
+    .map(({ t_us, fields }) => ({ at_s: t_us / 1e6, isBulk: fields.addresses > 0 }));
+  const firsts = view.state.nodes.database.state.totals.map(({ time, customer }) => ({
+    at_s: Number.parseFloat(time),
+    isBulk: customer === "nobody",
+  }));
+  return [...reads, ...firsts];
+}
+
+function drawReads(scene, view, top) {
+  const [left, height] = [view.narrow ? 60 : 80, view.narrow ? 62 : 110];
+  const floor = top + 22 + height;
+  const since_s = Math.max(HALF_S, view.t_us / 1e6 - HALF_S);
+  const scale = (view.width - left - 24) / (2 * HALF_S);
+  const isShown = (at_s) => at_s <= HALF_S || at_s >= since_s;
+  const xOf = (at_s) => left + 10 + scale * (at_s <= HALF_S ? at_s : at_s - since_s + HALF_S);
+  const font = { ...chooseFont(view), anchor: "start" };
+  text(scene, 0, top + 8, "Audit log: one bar per read", { ...font, strong: true });
+  text(scene, 0, floor - height + 6, "500 rows", { ...font, tone: "muted" });
+  text(scene, 0, floor - 8, "1 row", { ...font, tone: "muted" });
+  text(scene, 0, floor + 15, "Backups", font);
+  path(scene, `M${left} ${floor}H${view.width}`, { tone: "wire" });
+  if (since_s > HALF_S)
+    path(scene, `M${xOf(HALF_S)} ${floor + 4}v${-height}`, { tone: "wire", dashed: true });
+  const isMarked = hasResponded(view);
+  for (const { at_s, isBulk } of listReads(view, since_s).filter((read) => isShown(read.at_s))) {
+    const length = isBulk ? height : 8;
+    const bar = { x: xOf(at_s) - scale / 6, y: floor - length, width: scale / 3, height: length };
+    rect(scene, bar, { tone: isBulk && isMarked ? "bad" : "info", fill: "solid", radius: 1 });
+  }
+  for (const second of view.state.nodes.invoices.state.backups) {
+    if (second > HALF_S && second < since_s + 3) continue;
+    drawIcon(scene, { x: xOf(second), y: floor + 15 }, "drive", 20, "token");
+    text(
+      scene,
+      Math.min(xOf(second), view.width - 18),
+      floor + 34,
+      `${second} s`,
+      view.narrow ? CAPTION : SMALL,
+    );
+  }
+  return floor + 44;
+}
+
+function draw(scene, view) {
+  const top = drawService(scene, view) + 8;
+  const alice = aliceLine(view.state);
+  const tag = { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone };
+  drawTag(scene, view, { x: view.width, y: top + 8 }, tag);
+  return drawReads(scene, view, top);
+}
+
+export default definePicture(draw, {
+  leaving: (view) => (hasResponded(view) ? leaving(view) : null),
+});

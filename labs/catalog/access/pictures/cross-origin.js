@@ -1,111 +1,173 @@
-// Pages of several origins in Alice's browser, and what the browser does with one page's request.
-// `show.pages` lists the pages, and `show.forms` puts the story in terms of a forged form.
+// A page in Alice's browser calls the shop. With `show.forms` the picture follows a forged form and
+// the cookie that the browser adds to it. Otherwise it follows a response back to the CORS check.
 import {
+  chooseFont,
   definePicture,
-  HEADING,
-  LABEL,
-  link,
-  rect,
-  SMALL,
-  server,
+  drawOutcome,
+  drawRoad,
+  messagesIn,
   settingsOf,
-  side,
+  slideTag,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
-import { askedExchange, byCaller, shownExchange, VERDICTS } from "./exchange.js";
-import { codeRows } from "./shop-route.js";
+import { askedExchange, exchangeOf, followExchange, positionOf, VERDICTS } from "./exchange.js";
 
-const PAGES = { shop: "Shop", blog: "Blog", fans: "Fan page" };
+const PAGES = { shop: "Shop's page", blog: "Blog", fans: "Fan page" };
 const POLICIES = {
-  none: ["sends no", "Allow-Origin"],
-  wildcard: ["answers * to", "any origin"],
-  reflect: ["echoes back", "any origin"],
+  none: ["names no", "origin"],
+  wildcard: ["allows *"],
+  reflect: ["echoes any", "origin"],
   allowlist: ["allows only", "shop.example"],
 };
-const [TAB, ROW] = [26, 20];
-const FIRST_READ = { page: "shop", request: "GET /orders/1041", verdict: "waiting" };
-const UNSENT_FORM = { page: "fans", request: "POST /delivery to=Mallory", verdict: "waiting" };
+const COOKIE = { icon: "cookie", text: "Alice's cookie", tone: "token" };
+const [JAR, LOGIN, TOKEN, SHOP] = [1, 2, 3, 4];
 
 const hostOf = (origin) => origin.replace("https://", "");
+const describePage = (page, lines) => ({
+  title: PAGES[page],
+  icon: "page",
+  tone: page === "shop" ? "info" : "accent",
+  lines,
+});
 
-function stepsOf(shown, { show, state, constants }) {
-  const request = [show.forms ? "Hidden form" : "Request", shown.request];
-  if (shown === UNSENT_FORM) {
-    const isLax = settingsOf(state.nodes.gateway).csrf === "lax";
-    return [request, ["Cookie", isLax ? "added only on the same site" : "added to every request"]];
-  }
-  if (shown.verdict === "waiting") return [request];
-  const origin = ["Origin", constants.pages[shown.page]];
-  if (shown.preflight === "failed")
-    return [
-      ["Preflight", "OPTIONS /delivery"],
-      origin,
-      ["Allow-Origin", shown.allowed || "(no header)"],
-      ["Request", "never sent"],
-    ];
-  const cookie = ["Cookie", shown.cookie ? "added by the browser" : "left out: another site"];
-  const response = ["Response", `${shown.status}: ${shown.text}`];
-  if (show.forms) return [request, cookie, response];
-  const asked = shown.preflight ? ["Preflight", "OPTIONS passed"] : cookie;
-  return [asked, request, origin, ["Allow-Origin", shown.allowed || "(no header)"], response];
+/** Names the road's zone, and returns its lower edge. */
+function nameBrowser(scene, view, road, page) {
+  const address = hostOf(view.constants.pages[page]);
+  const style = { ...chooseFont(view), anchor: "start", tone: "muted" };
+  text(scene, 6, road.bottom + 7, view.narrow ? address : `Alice's browser: ${address}`, style);
+  return road.bottom + 18;
 }
 
-function resultOf(shown, { show, state, constants }) {
-  if (show.forms) {
-    const to = new Map(state.nodes.database.state.records).get(constants.delivery);
-    return `Alice's tickets go to ${to}`;
-  }
-  if (shown.verdict === "waiting") return "No response yet";
-  if (shown.preflight === "failed") return "The browser stops at the preflight";
-  if (!shown.readable) return "The browser hides the response";
-  return `The ${shown.page === "shop" ? "shop's page" : PAGES[shown.page].toLowerCase()} reads the response`;
+function traceForm(view, exchange) {
+  if (!exchange) return { at: 0 };
+  const { request, hop } = followExchange(view, exchange);
+  const hasCookie = request ? "session" in request.fields.headers : exchange.cookie;
+  const gateway = hasCookie ? TOKEN : LOGIN;
+  const { status } = hop?.type === "Response" ? hop.fields : exchange;
+  if (status)
+    return { hasCookie, at: status >= 400 ? gateway : SHOP, blocked: status >= 400 && "ok" };
+  const places = { Alice: 0, gateway, identity: gateway, orders: SHOP, database: SHOP };
+  return { hasCookie, at: hop ? positionOf(hop, places) : 0 };
 }
 
-function draw(scene, view) {
-  const { state, show, narrow, constants } = view;
-  const span = Math.min(view.width - 4, 540);
-  const left = (view.width - span) / 2;
-  const shown = show.forms
-    ? (askedExchange(state, ["Alice"]) ?? UNSENT_FORM)
-    : (shownExchange(state, ["Alice"]) ?? FIRST_READ);
-  const browser = {
-    x: left,
-    y: 2,
-    width: narrow ? 206 : 250,
-    height: 32 + show.pages.length * TAB,
-  };
-  const width = narrow ? 116 : 150;
-  const policy = show.forms ? [] : POLICIES[settingsOf(state.nodes.gateway).cors];
-  const height = 48 + 16 * policy.length;
-  const api = { x: left + span - width, y: 2 + (browser.height - height) / 2, width, height };
-  link(scene, view, ["Alice", side(browser, "right")], ["gateway", side(api, "left")], {
-    look: byCaller(view),
+function describeFormOutcome(exchange) {
+  if (!exchange) return ["The form has not been posted", VERDICTS.idle];
+  const { verdict, status, cookie } = exchange;
+  if (verdict === "waiting") return ["The form is under way", VERDICTS.idle];
+  if (status === 200) return ["The shop takes it for Alice's", VERDICTS[verdict]];
+  return [cookie ? "The form has no CSRF token" : "The form has no cookie", VERDICTS[verdict]];
+}
+
+function drawForm(scene, view) {
+  const { nodes } = view.state;
+  const { csrf } = settingsOf(nodes.gateway);
+  const exchange = askedExchange(view, ["Alice"]);
+  const page = exchange?.page ?? "fans";
+  const { hasCookie, ...trace } = traceForm(view, exchange);
+  const stops = [
+    describePage(page),
+    {
+      title: "Cookie",
+      icon: "cookie",
+      tone: "token",
+      lines: csrf === "lax" ? ["same site", "only"] : ["added for", "any site"],
+    },
+    { title: "Login", lines: ["needs the", "cookie"] },
+    {
+      title: "Token",
+      lines: csrf === "token" ? ["needs a", "secret"] : ["no check"],
+      isOff: csrf !== "token",
+    },
+    { title: "Shop", icon: "server" },
+  ];
+  const isPastJar = trace.at > JAR;
+  const added = hasCookie ? COOKIE : { text: "no cookie", tone: "muted", dashed: true };
+  const cargo = [
+    [{ text: "Form: “Send my tickets to Mallory”" }],
+    isPastJar ? [added] : [{ text: "hidden in the page" }],
+  ];
+  const request = { ...trace, tone: "accent", cargo, badge: isPastJar && hasCookie && "cookie" };
+  const road = drawRoad(scene, view, stops, request, { zone: { until: 1.5, tone: "wire" } });
+  const bottom = nameBrowser(scene, view, road, page);
+  const owner = new Map(nodes.database.state.records).get(view.constants.delivery);
+  const tone = owner === "Alice" ? "info" : "bad";
+  const tickets = { icon: "ticket", text: `Her tickets go to ${owner}`, tone };
+  slideTag(scene, view, road.bottom + road.row / 2, 0, tickets);
+  return drawOutcome(scene, view, bottom + road.row / 3, ...describeFormOutcome(exchange));
+}
+
+/** What Alice's browser has in flight for the shop's own page, as an exchange. */
+function findRoutine(view) {
+  const last = exchangeOf(view.state, "Alice", "routine");
+  const sent = last || messagesIn(view, -1, view.t_us).some(({ src }) => src === "Alice");
+  return (
+    last ??
+    (sent && {
+      who: "Alice",
+      at_us: 0,
+      page: "shop",
+      request: "GET /orders/1041",
+      verdict: "waiting",
+    })
+  );
+}
+
+function describeResponse(allowed, isPreflight, body) {
+  const header = { text: `Allow-Origin: ${hostOf(allowed || "(missing)")}`, tone: "token" };
+  return [
+    [isPreflight ? { text: "Answer to the preflight" } : { icon: "ticket", text: body }],
+    [header],
+  ];
+}
+
+/** The request leaves unchecked. It is the response that has to pass the browser's gate. */
+function traceScript(view, exchange) {
+  const { request, hop } = followExchange(view, exchange);
+  const tone = exchange.page === "shop" ? "info" : "accent";
+  const body = exchange.request.startsWith("GET") ? "Alice's order" : "“Saved”";
+  const isPreflight = request?.fields.method === "OPTIONS" || exchange.preflight === "failed";
+  if (exchange.verdict !== "waiting") {
+    const blocked = !exchange.readable && (exchange.page === "shop" ? "bad" : "ok");
+    const cargo = describeResponse(exchange.allowed, isPreflight, body);
+    return { tone, from: 2, at: blocked ? 1 : 0, blocked, cargo };
+  }
+  if (hop?.type === "Response" && hop.dst === "Alice") {
+    const allowed = hop.fields.headers["access-control-allow-origin"];
+    return { tone, from: 2, at: 2 - hop.part, cargo: describeResponse(allowed, isPreflight, body) };
+  }
+  const line = { text: isPreflight ? "OPTIONS (preflight)" : exchange.request, mono: true };
+  const origin = { text: `Origin: ${hostOf(view.constants.pages[exchange.page])}`, tone };
+  const at = hop?.src === "Alice" ? 2 * hop.part : 2;
+  return { tone, at, cargo: [[line], [origin]], badge: !isPreflight && "cookie" };
+}
+
+function describeScriptOutcome({ verdict, preflight, readable, page }) {
+  if (verdict === "waiting") return ["The request is under way", VERDICTS.idle];
+  if (preflight === "failed") return ["The browser sends no PUT", VERDICTS[verdict]];
+  const result = readable ? `The ${PAGES[page].toLowerCase()} reads it` : "The browser hides it";
+  return [result, VERDICTS[verdict]];
+}
+
+function drawScript(scene, view) {
+  const exchange = askedExchange(view, ["Alice"]) ?? findRoutine(view);
+  const page = exchange ? exchange.page : "shop";
+  const stops = [
+    describePage(page),
+    { title: "CORS check", lines: ["Is this origin", "allowed?"] },
+    {
+      title: "Shop's API",
+      icon: "server",
+      lines: POLICIES[settingsOf(view.state.nodes.gateway).cors],
+    },
+  ];
+  const road = drawRoad(scene, view, stops, exchange ? traceScript(view, exchange) : null, {
+    zone: { until: 1.4, tone: "wire" },
   });
-  rect(scene, browser, { radius: 8 });
-  text(scene, left + 10, 17, "Alice's browser", HEADING);
-  for (const [i, page] of show.pages.entries()) {
-    const tab = { x: left + 6, y: 30 + i * TAB, width: browser.width - 12, height: TAB - 4 };
-    const [active, y] = [page === shown.page, tab.y + tab.height / 2];
-    const tone = page === "shop" ? "info" : "accent";
-    rect(scene, tab, active ? { tone, thick: true } : { tone: "wire", fill: "tint" });
-    text(scene, tab.x + 6, y, PAGES[page], { ...LABEL, strong: true, tone });
-    text(scene, tab.x + tab.width - 6, y, hostOf(constants.pages[page]), {
-      ...SMALL,
-      anchor: "end",
-    });
-  }
-  server(scene, view, api, {
-    node: state.nodes.gateway,
-    title: "Shop's API",
-    tone: "plain",
-    lines: [hostOf(constants.api), ...policy.map((words) => ({ text: words, strong: true }))],
-  });
-  const top = browser.height + 20;
-  codeRows(scene, { x: left, y: top, indent: 90 }, stepsOf(shown, view));
-  const strip = { x: left, y: top + (show.forms ? 3 : 5) * ROW - 5, width: span, height: 26 };
-  verdictStrip(scene, strip, resultOf(shown, view), VERDICTS[shown.verdict]);
-  return strip.y + strip.height + 2;
+  const bottom = nameBrowser(scene, view, road, page);
+  const outcome = exchange ? describeScriptOutcome(exchange) : ["No request yet", VERDICTS.idle];
+  return drawOutcome(scene, view, bottom + 4, ...outcome);
 }
 
-export default definePicture(draw);
+export default definePicture((scene, view) =>
+  (view.show.forms ? drawForm : drawScript)(scene, view),
+);

@@ -1,9 +1,10 @@
 // A request to the simulated shop with its outcome (see caller.py).
-import { eventsIn, messagesIn } from "/static/player/drawing.js";
+import { commandsSoFar, eventsIn, inFlight, messagesIn } from "/static/player/drawing.js";
 
 const IN_FLIGHT_US = 8_000_000;
 
 export const VERDICTS = {
+  idle: { words: "", tone: "muted" },
   waiting: { words: "waiting", tone: "muted" },
   served: { words: "✓ served", tone: "ok" },
   refused: { words: "✗ refused", tone: "bad" },
@@ -16,15 +17,47 @@ export function exchangeOf(state, who, field) {
   return exchange && { who, ...exchange };
 }
 
-/** The last request that the reader asked for, if there was one. */
-export function askedExchange(state, callers) {
-  const asked = callers.map((who) => exchangeOf(state, who, "exchange")).filter(Boolean);
-  return asked.sort((a, b) => a.at_us - b.at_us).at(-1);
+/** The last request that the reader asked for, unless a defence has changed since it ended. */
+export function askedExchange(view, callers) {
+  const asked = callers.map((who) => exchangeOf(view.state, who, "exchange")).filter(Boolean);
+  const last = asked.sort((a, b) => a.at_us - b.at_us).at(-1);
+  const change = commandsSoFar(view).findLast(
+    ({ action }) => action.startsWith("set_") && action !== "set_picture",
+  );
+  if (!last || !change || change.t_us <= last.at_us || last.verdict === "waiting") return last;
+  const notes = eventsIn(view.store, "note", change.t_us, view.t_us);
+  return notes.some(({ node, fields }) => node === last.who && fields.what === last.request)
+    ? last
+    : undefined;
 }
 
-/** That request, or else Alice's last regular one. */
-export function shownExchange(state, callers) {
-  return askedExchange(state, callers) ?? exchangeOf(state, "Alice", "routine");
+/**
+ * Follows an exchange that is under way. `request` is the message that the caller sent last for it,
+ * and `hop` is the message that now carries the request or its response.
+ */
+export function followExchange(view, { who, at_us, page, request: line, verdict }) {
+  if (verdict !== "waiting") return {};
+  const request = messagesIn(view, at_us - 1, view.t_us).findLast(
+    ({ src, type, fields }) =>
+      src === who &&
+      type === "Request" &&
+      fields.path === line.split(" ")[1] &&
+      (who !== "Alice" || fields.headers.origin === view.constants.pages[page]),
+  );
+  return { request, hop: inFlight(view).find(({ fields }) => fields.id === request?.fields.id) };
+}
+
+/** Where a message is on a road, given the positions of the nodes. */
+export function positionOf({ src, dst, part }, places) {
+  return places[src] + (places[dst] - places[src]) * part;
+}
+
+/** What the strip under a picture says about an exchange. */
+export function describeOutcome(exchange, idle) {
+  if (!exchange) return [idle, VERDICTS.idle];
+  const { status, text, verdict } = exchange;
+  if (verdict === "waiting") return ["The request is under way", VERDICTS.idle];
+  return [`${status || "Timeout"}: ${text}`, VERDICTS[verdict]];
 }
 
 /** How Alice's regular requests fare, as a line for her box. */

@@ -1,89 +1,134 @@
-// The order service fetches the URL that a caller gave it, from the internet or from next door.
+// The order service fetches the URL that Mallory gave it, from an image host or from next door.
 import {
-  around,
-  CAPTION,
+  between,
+  chooseFont,
   definePicture,
-  legend,
-  link,
+  drawOutcome,
+  drawRequest,
+  drawRoad,
+  drawStop,
+  path,
   rect,
-  server,
   settingsOf,
-  side,
+  slideTag,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
-import { aliceLine, byCaller, shownExchange, VERDICTS } from "./exchange.js";
-import { codeRows, join } from "./shop-route.js";
+import { askedExchange, describeOutcome, followExchange, positionOf } from "./exchange.js";
+import { CALLERS, describeGate } from "./shop-route.js";
 
-const ZONES = ["Internet", "Shop's edge", "Internal"];
-const HEIGHT = 172;
-const checksOf = ({ image_host }) => ({
-  none: ["fetches", "any URL"],
-  blocklist: ["never fetches", "*.internal"],
-  allowlist: ["fetches only", image_host],
-});
+const [CHECK, SERVICE, INVOICES] = [1, 2, 3];
+const INWARDS = { Mallory: 0, gateway: 0.5, orders: CHECK };
+const OUTWARDS = { orders: 0, proxy: 0.5, websites: 1 }; // on the second road, to the image host
+const REFUSED_REDIRECT = "redirects are not followed";
 
-function zones(scene, view, left, span, shown) {
-  const { state, narrow, constants } = view;
-  const lane = span / ZONES.length;
-  const box = (zone, y, height = 30) =>
-    around({ x: left + (zone + 0.5) * lane, y }, narrow ? 98 : 120, height);
-  const boxes = {
-    Alice: box(0, 46, 42),
-    Mallory: box(0, 90),
-    websites: box(0, 146),
-    gateway: box(1, 56, 44),
-    proxy: box(1, 146, 44),
-    orders: box(2, 56, 58),
-    invoices: box(2, 144, 44),
-  };
-  for (const [i, name] of ZONES.entries()) {
-    const zone = { x: left + i * lane + 2, y: 0, width: lane - 4, height: HEIGHT };
-    rect(scene, zone, { tone: "wire", fill: "tint", layer: "back" });
-    text(scene, zone.x + zone.width / 2, 13, name, { ...CAPTION, strong: true });
+const shorten = (url) => url.replace(/^https?:\/\//, "");
+const describeUrl = (words, url) => [
+  [{ text: words }],
+  [{ text: shorten(url), mono: true, tone: "accent" }],
+];
+
+/** `at` is a position on the main road, and `out` one on the road to the image host. */
+function traceFetch(view, exchange) {
+  if (!exchange) return { at: 0, cargo: [[{ text: "“My profile picture is at this URL”" }]] };
+  const url = exchange.request.split(" url=")[1];
+  const target = url.split("?to=")[1];
+  const asked = describeUrl("“Fetch my profile picture”", url);
+  const inside = describeUrl(
+    `The name resolves to ${view.constants.internal_address}`,
+    target ?? url,
+  );
+  const redirect = describeUrl("The image host redirects to", target ?? url);
+  const { hop } = followExchange(view, exchange);
+  const response = hop ? hop.type === "Response" && hop.fields : exchange;
+  if (response?.text === REFUSED_REDIRECT) return { out: 0.5, blocked: "ok", cargo: redirect };
+  if (response?.by === "invoices") {
+    const returned = hop
+      ? 1 - positionOf(hop, { ...INWARDS, orders: SERVICE, invoices: INVOICES }) / INVOICES
+      : 1;
+    return { at: INVOICES, cargo: inside, returned, token: response.text };
   }
-  join(scene, view, boxes, [
-    ["Alice", "gateway"],
-    ["Mallory", "gateway"],
-    ["gateway", "orders"],
-    ["websites", "proxy"],
-  ]);
-  const look = byCaller(view);
-  const corner = { x: boxes.orders.x + 6, y: boxes.orders.y + boxes.orders.height - 4 };
-  link(scene, view, ["orders", corner], ["proxy", side(boxes.proxy, "top")], { look });
-  const inner = [side(boxes.orders, "bottom"), side(boxes.invoices, "top")];
-  link(scene, view, ["orders", inner[0]], ["invoices", inner[1]], { look });
-  const leaked = shown?.by === "invoices";
-  for (const [id, title, tone, lines] of [
-    ["Alice", "Alice", "info", [aliceLine(state)]],
-    ["Mallory", "Mallory", "accent"],
-    ["websites", narrow ? "Image host" : constants.image_host, "plain"],
-    ["gateway", "Gateway", "plain", ["the way in"]],
-    ["proxy", "Proxy", "plain", ["the way out"]],
-    ["orders", "Service", "plain", checksOf(constants)[settingsOf(state.nodes.gateway).url_check]],
-    ["invoices", "Invoices", leaked ? "bad" : "plain", [constants.internal_address]],
-  ])
-    server(scene, view, boxes[id], { node: state.nodes[id], title, tone, lines });
+  if (response?.status >= 400) return { at: CHECK, blocked: "ok", cargo: asked };
+  if (!hop) return { at: 0, cargo: asked };
+  if (hop.dst === "invoices")
+    return {
+      at: positionOf(hop, { orders: target ? SERVICE : CHECK, invoices: INVOICES }),
+      cargo: inside,
+    };
+  if (response) return { out: Math.max(0.5, positionOf(hop, OUTWARDS) || 0), cargo: redirect };
+  return hop.dst in INWARDS
+    ? { at: positionOf(hop, INWARDS), cargo: asked }
+    : { out: positionOf(hop, OUTWARDS), cargo: asked };
+}
+
+/** A second road leaves the first behind the service, and leads back out to the image host. */
+function drawWayOut(scene, view, road, { out, ...request }, isFollowing) {
+  const fork = road.pointAt(2.5);
+  const y = road.bottom + (view.narrow ? 30 : 50);
+  const [corner, gate, host] = [fork.x, road.pointAt(CHECK).x, road.pointAt(0).x].map((x) => ({
+    x,
+    y,
+  }));
+  path(scene, [fork, corner, host], { tone: "empty", thick: true });
+  drawStop(scene, view, host, {
+    title: view.narrow ? "Image host" : view.constants.image_host,
+    icon: "server",
+  });
+  const title = isFollowing ? "Redirects pass" : "No redirects";
+  drawStop(scene, view, gate, {
+    title,
+    isOff: isFollowing,
+    blocked: out !== undefined && request.blocked,
+  });
+  const bottom = y + (view.narrow ? 50 : 70);
+  if (out === undefined) return bottom;
+  const before = between(gate, host, view.narrow ? 0.48 : 0.3);
+  const point =
+    out < 0.5 ? between(corner, before, 2 * out) : between(before, host, (out - 0.5) * 0.8);
+  path(scene, [road.pointAt(0), fork, corner, point], { tone: "accent", thick: true });
+  drawRequest(scene, view, point, request);
+  return bottom;
 }
 
 function draw(scene, view) {
-  const span = Math.min(view.width - 4, 560);
-  const left = (view.width - span) / 2;
-  const shown = shownExchange(view.state, ["Mallory"]);
-  zones(scene, view, left, span, shown);
-  const url = shown?.request.split(" url=")[1];
-  const rows = url ? [[shown.who, url], ...shown.steps] : [];
-  const short = rows.map(([label, words]) => [label, words.replace(/^https?:\/\//, "")]);
-  codeRows(scene, { x: left, y: HEIGHT + 14, indent: 54 }, short);
-  const strip = { x: left, y: HEIGHT + 65, width: span, height: 26 };
-  const result = shown?.text ? `${shown.status || "Timeout"}: ${shown.text}` : "No response yet";
-  verdictStrip(scene, strip, result, VERDICTS[shown?.verdict ?? "waiting"]);
-  legend(scene, left, strip.y + 40, [
-    { text: "request", tone: "info" },
-    { text: "response", tone: "info", fill: "soft" },
-    { text: "Mallory's", tone: "accent" },
-  ]);
-  return strip.y + 50;
+  const { url_check, redirects } = settingsOf(view.state.nodes.gateway);
+  const { image_host, internal_address } = view.constants;
+  const asked = askedExchange(view, ["Mallory"]);
+  const exchange = asked?.request.includes(" url=") ? asked : undefined;
+  const { token, returned, ...trace } = traceFetch(view, exchange);
+  const request = { tone: "accent", ...trace };
+  const check = { blocklist: ["not *.internal"], allowlist: [image_host] }[url_check];
+  const isOut = trace.out !== undefined;
+  const stops = [
+    CALLERS.Mallory,
+    { ...describeGate("URL check", check), ...(isOut && { opening: 1 }) },
+    { title: "Service", icon: "server" },
+    { title: "Invoices", icon: "server", tone: token ? "bad" : "plain", lines: [internal_address] },
+  ];
+  const road = drawRoad(scene, view, stops, isOut ? null : request, { lines: 1 });
+  const bottom = drawWayOut(scene, view, road, request, redirects === "on");
+  const x = road.pointAt(1.62).x;
+  const zone = { x, y: road.top - 3, width: view.width - x, height: bottom - road.top + 3 };
+  rect(scene, zone, { tone: "wire", fill: "none", dashed: true, layer: "back", radius: 8 });
+  text(scene, view.width - 8, bottom - 11, "Internal network", {
+    ...chooseFont(view),
+    anchor: "end",
+    tone: "muted",
+  });
+  const secret = {
+    icon: "key",
+    text: "the invoice service's token",
+    tone: token ? "bad" : "plain",
+  };
+  slideTag(scene, view, bottom + road.row / 2 + 3, returned ?? 0, secret);
+  const [result, verdict] = describeOutcome(exchange, "No URL has been given yet");
+  const said = exchange?.verdict === "breached" ? "The token is her “picture”" : result;
+  return drawOutcome(
+    scene,
+    view,
+    bottom + road.row + 2,
+    said.replace(/^400: host is/, "The host is"),
+    verdict,
+  );
 }
 
 export default definePicture(draw);

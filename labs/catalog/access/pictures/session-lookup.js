@@ -1,54 +1,78 @@
-// Who holds which cookie, where the gateway looks it up, and what became of the thief's requests.
-// With `show.alone` there is no thief, and the timeline has Alice's requests.
+// A request with Alice's cookie at the gateway's gate, above a timeline of what became of the thief's
+// requests. With `show.alone` there is no thief, and the picture follows Alice's own requests.
 import {
   CAPTION,
   circle,
   clamp,
   cross,
   definePicture,
+  drawRoad,
+  drawTag,
   eventsIn,
+  inFlight,
   legend,
-  link,
+  messagesIn,
   NOTE,
   path,
   SMALL,
-  server,
   settingsOf,
-  side,
   text,
 } from "/static/player/drawing.js";
-import { aliceLine, byCaller } from "./exchange.js";
+import { aliceLine, positionOf } from "./exchange.js";
+import { CALLERS } from "./shop-route.js";
 
 const [PAST_US, FUTURE_US] = [18_000_000, 7_000_000];
-const AXIS = 172;
+const [GATE, ACCOUNT] = [1, 2];
+const PLACES = {
+  Alice: 0,
+  Mallory: 0,
+  gateway: GATE,
+  identity: GATE,
+  orders: ACCOUNT,
+  database: ACCOUNT,
+};
+const CHECKS = {
+  memory: "looks in its memory",
+  store: "asks the store",
+  jwt: "only verifies the JWT",
+};
 
 function loginOf(node) {
   return node.state.logins.find(({ user }) => user === "Alice");
 }
 
-function sessionsOf(node) {
+/** The caller's newest request with Alice's cookie. */
+function traceRequest(view, who, isToken) {
+  const node = view.state.nodes[who];
+  const login = loginOf(node);
+  const { tone } = CALLERS[who];
+  if (!login) return { at: 0, tone, cargo: [[{ text: "Mallory does not have Alice's cookie" }]] };
+  const words = isToken ? `JWT: Alice, until ${login.expires_s} s` : `session ID ${login.session}`;
+  const request = {
+    tone,
+    badge: "cookie",
+    cargo: [[{ icon: "cookie", text: words, tone: "token" }]],
+  };
+  const sent = messagesIn(view, view.t_us - PAST_US, view.t_us).findLast(
+    ({ src, fields }) => src === who && fields.method === "GET",
+  );
+  const hop = inFlight(view).find(({ fields }) => fields.id === sent?.fields.id);
+  const { status } = (hop ? hop.fields : node.state.routine) ?? {};
+  if (status >= 400) return { ...request, at: GATE, blocked: who === "Mallory" ? "ok" : "bad" };
+  return { ...request, at: status ? ACCOUNT : hop ? positionOf(hop, PLACES) : 0 };
+}
+
+/** What the gateway's memory or the store knows. */
+function describeSessions({ nodes }, sessions) {
+  if (sessions === "jwt")
+    return { text: "Nobody looks the session up", tone: "muted", dashed: true };
+  const [name, node] = sessions === "store" ? ["Store", nodes.identity] : ["Memory", nodes.gateway];
   const hers = node.state.sessions.findLast(({ user }) => user === "Alice");
-  return hers ? `ID ${hers.id}: Alice` : "no session";
-}
-
-function cookie(login, isToken) {
-  return isToken ? `JWT until ${login.expires_s} s` : `cookie ID ${login.session}`;
-}
-
-function thief(scene, view, area, gateway, isToken) {
-  const node = view.state.nodes.Mallory;
-  const stolen = loginOf(node);
-  const accepted = node.state.attempts.at(-1)?.accepted;
-  const fate = accepted
-    ? { text: "⚠ acts as Alice", tone: "bad" }
-    : { text: "locked out", tone: "ok" };
-  const lines = stolen
-    ? [cookie(stolen, isToken), accepted === undefined ? "tries it" : fate]
-    : ["has no cookie", "of Alice's yet"];
-  link(scene, view, ["Mallory", side(area, "right")], ["gateway", gateway], {
-    look: byCaller(view),
-  });
-  server(scene, view, area, { node, title: "Mallory", tone: "accent", lines });
+  return {
+    icon: "database",
+    text: `${name}: ${hers ? `ID ${hers.id} is Alice` : "no session"}`,
+    tone: "info",
+  };
 }
 
 /** What the timeline shows: requests, each with `at_us` and `accepted`, and labelled moments. */
@@ -59,8 +83,8 @@ function theftOf({ state }, isToken) {
     colour: "accent",
     requests: Mallory.state.attempts,
     moments: [
-      [identity.state.revoked_us, "revoked", AXIS - 35, "info"],
-      [isToken && loginOf(Mallory)?.expires_s * 1e6, "JWT expires", AXIS - 20, "warn"],
+      [identity.state.revoked_us, "revoked", 35, "info"],
+      [isToken && loginOf(Mallory)?.expires_s * 1e6, "JWT expires", 20, "warn"],
     ],
   };
 }
@@ -74,82 +98,60 @@ function visitsOf({ store, t_us }) {
     requests: recent("note")
       .filter(({ node, name }) => node === "Alice" && ["served", "refused"].includes(name))
       .map((note) => ({ at_us: note.t_us, accepted: note.name === "served" })),
-    moments: [[restart?.t_us, "restart", AXIS - 35, "info"]],
+    moments: [[restart?.t_us, "restart", 35, "info"]],
   };
 }
 
 function draw(scene, view) {
-  const { state, narrow, show } = view;
-  const settings = settingsOf(state.nodes.gateway);
-  const { Alice, gateway, identity } = state.nodes;
-  const span = Math.min(view.width - 4, 560);
-  const left = (view.width - span) / 2;
-  const width = narrow ? 110 : 130;
-  const box = (place, y, height) => ({ x: left + (place * (span - width)) / 2, y, width, height });
-  const [alice, mallory, middle, store] = [
-    box(0, show.alone ? 34 : 2, 58),
-    box(0, 66, 58),
-    box(1, 32, 62),
-    box(2, 32, 62),
+  const { state, show } = view;
+  const { sessions } = settingsOf(state.nodes.gateway);
+  const isToken = sessions === "jwt";
+  const who = show.alone ? "Alice" : "Mallory";
+  const stops = [
+    { ...CALLERS[who], lines: show.alone ? [aliceLine(state)] : [] },
+    { title: "Gateway", lines: [CHECKS[sessions]] },
+    { title: "Alice's", icon: "ticket", lines: ["account"] },
   ];
-  const look = byCaller(view);
-  const isToken = settings.sessions === "jwt";
-  link(scene, view, ["Alice", side(alice, "right")], ["gateway", side(middle, "left")], { look });
-  link(scene, view, ["gateway", side(middle, "right")], ["identity", side(store, "left")], {
-    look,
-    dashed: settings.sessions !== "store",
+  const road = drawRoad(scene, view, stops, traceRequest(view, who, isToken), {
+    rows: 1,
+    lines: 1,
   });
-  server(scene, view, alice, {
-    node: Alice,
-    title: "Alice",
-    lines: [cookie(loginOf(Alice), isToken), aliceLine(state)],
-  });
-  if (!show.alone) thief(scene, view, mallory, side(middle, "left"), isToken);
-  const lines = {
-    memory: ["in its memory:", sessionsOf(gateway)],
-    store: ["asks the store", "every time"],
-    jwt: ["verifies the JWT", "asks nobody"],
-  }[settings.sessions];
-  server(scene, view, middle, { node: gateway, title: "Gateway", tone: "plain", lines });
-  server(scene, view, store, {
-    node: identity,
-    title: narrow ? "Store" : "Session store",
-    tone: settings.sessions === "store" ? "highlight" : "muted",
-    lines: {
-      memory: ["not asked"],
-      store: [sessionsOf(identity)],
-      jwt: ["asked only to", "renew a JWT"],
-    }[settings.sessions],
-  });
-  timeline(scene, view, left, span, show.alone ? visitsOf(view) : theftOf(view, isToken));
-  text(scene, left, AXIS + 64, "JWT: a signed JSON Web Token, here kept in the cookie", NOTE);
-  return AXIS + 75;
+  drawTag(
+    scene,
+    view,
+    { x: view.width / 2, y: road.bottom + road.row / 2 },
+    describeSessions(state, sessions),
+  );
+  const axis = road.bottom + road.row + 46;
+  drawTimeline(scene, view, axis, show.alone ? visitsOf(view) : theftOf(view, isToken));
+  return axis + 54;
 }
 
-function timeline(scene, { t_us }, left, span, { whose, colour, requests, moments }) {
+function drawTimeline(scene, { t_us, width: span }, axis, { whose, colour, requests, moments }) {
   const from_us = Math.max(0, t_us - PAST_US);
-  const xOf = (at_us) => left + 8 + ((span - 16) * (at_us - from_us)) / (PAST_US + FUTURE_US);
+  const xOf = (at_us) => 8 + ((span - 16) * (at_us - from_us)) / (PAST_US + FUTURE_US);
   const isShown = (at_us) => at_us >= from_us && at_us <= from_us + PAST_US + FUTURE_US;
-  path(scene, `M${left} ${AXIS}h${span}`, { tone: "wire" });
+  path(scene, `M0 ${axis}h${span}`, { tone: "wire" });
   for (let s = Math.ceil(from_us / 5e6) * 5; isShown(s * 1e6); s += 5)
-    text(scene, clamp(xOf(s * 1e6), left + 16, left + span - 16), AXIS + 20, `${s} s`, CAPTION);
-  for (const [at_us, words, y, tone] of moments) {
+    text(scene, clamp(xOf(s * 1e6), 16, span - 16), axis + 20, `${s} s`, CAPTION);
+  for (const [at_us, words, rise, tone] of moments) {
+    const y = axis - rise;
     if (!at_us || !isShown(at_us)) continue;
-    path(scene, `M${xOf(at_us)} ${y + 8}V${AXIS + 8}`, { tone, thick: true });
-    text(scene, clamp(xOf(at_us), left + 38, left + span - 38), y, words, {
+    path(scene, `M${xOf(at_us)} ${y + 8}V${axis + 8}`, { tone, thick: true });
+    text(scene, clamp(xOf(at_us), 38, span - 38), y, words, {
       ...SMALL,
       strong: true,
       tone,
     });
   }
   for (const { at_us, accepted } of requests.filter((request) => isShown(request.at_us))) {
-    const point = { x: xOf(at_us), y: AXIS };
+    const point = { x: xOf(at_us), y: axis };
     if (accepted) circle(scene, point, 5, { tone: colour, fill: "solid" });
     else cross(scene, point, { r: 4, tone: "warn" });
   }
-  const y = AXIS + 45;
-  text(scene, left, y, whose, NOTE);
-  legend(scene, left + 126, y, [
+  const y = axis + 45;
+  text(scene, 0, y, whose, NOTE);
+  legend(scene, 126, y, [
     { text: "accepted", tone: colour },
     { text: "refused", tone: "warn", cross: true },
   ]);

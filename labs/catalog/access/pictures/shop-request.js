@@ -1,127 +1,129 @@
-// One request on its way through the shop: who checks it, what the database is asked, and which rows
-// or records it reaches. `show.topic` is orders, search or records.
+// One request on its way through the shop, and the rows that it brings back or the record that it
+// changes. `show.topic` is orders, search or records.
 import {
-  CODE,
   definePicture,
-  LABEL,
-  NOTE,
-  rect,
-  SMALL,
+  drawOutcome,
+  drawTag,
   settingsOf,
-  text,
-  verdictStrip,
-  widthOf,
+  slideTag,
 } from "/static/player/drawing.js";
-import { askedExchange, shownExchange, VERDICTS } from "./exchange.js";
-import { codeRows, shopRoute } from "./shop-route.js";
+import { aliceLine, askedExchange, describeOutcome, followExchange } from "./exchange.js";
+import { drawShop, traceExchange } from "./shop-route.js";
 
-const [LOGIN, NO_CHECK] = [["logged in?"], ["no check"]];
-const [ROW, ROWS] = [20, 3];
+const LANES = 3;
+const LOGIN = ["checks the", "login"];
+const POLICIES = {
+  role: ["lets in any", "customer"],
+  owner: ["lets in only", "the owner"],
+  deny: ["denies all"],
+};
+const QUERIES = {
+  concatenated: ["pastes text", "into SQL"],
+  filtered: ["rejects", "quotes"],
+  parameterised: ["uses", "parameters"],
+};
 
-/** What the gateway and the service check, in a word or two. */
-function checksOf({ state, show }, shown) {
-  const settings = settingsOf(state.nodes.gateway);
-  if (show.topic === "search") {
-    const words = {
-      concatenated: ["pastes it", "into SQL"],
-      filtered: ["rejects", "quotes"],
-      parameterised: ["uses a", "parameter"],
-    };
-    return { gateway: LOGIN, orders: words[settings.queries] };
-  }
-  if (show.topic === "records") {
-    const checks = [
-      settings.validation === "on" && "schema",
-      settings.webhooks !== "trusted" && "HMAC",
-    ];
-    return { gateway: LOGIN, orders: checks.some(Boolean) ? checks.filter(Boolean) : NO_CHECK };
-  }
-  const rule = {
-    role: ["lets in any", "customer"],
-    owner: ["lets in the", "owner"],
-    deny: ["denies all"],
-  }[settings.authorisation];
-  if (settings.checked_at === "service") return { gateway: LOGIN, orders: rule };
-  const isOldRoute = shown?.request.includes("/v1/");
-  return { gateway: isOldRoute ? ["no rule", "for /v1"] : rule, orders: NO_CHECK };
+const code = (words, tone) => ({ text: words, mono: true, tone });
+
+function describeOrderRequest(_view, settings, exchange) {
+  const policy = POLICIES[settings.authorisation];
+  const isInService = settings.checked_at === "service";
+  return {
+    gateway: isInService ? LOGIN : policy,
+    service: isInService && policy,
+    cargo: [
+      [code(exchange?.request ?? "GET /orders/?")],
+      [{ icon: "cookie", text: "logged in as Mallory", tone: "token" }],
+    ],
+    detour: [0.35, 1.65],
+    takesDetour: exchange?.request.includes("/v1/"),
+  };
 }
 
-/** The condition as the database got it, with the caller's own text marked. */
-function statement(scene, x, y, room, { statement: where, request }) {
-  const typed = request.split(" q=")[1];
-  const [first, ...rest] = where.split(/ (?=AND concert)/);
-  for (const [i, line] of [`WHERE ${first}`, rest.join(" ")].entries()) {
-    const at = i && typed ? line.indexOf(`'${typed}'`) + 1 : 0;
-    const [before, width] = [line.slice(0, at), typed ?? ""].map((part) => widthOf(part, CODE));
-    if (at) {
-      const marked = {
-        x: x + before - 1,
-        y: y + 8,
-        width: Math.min(width, room - before),
-        height: 18,
-      };
-      rect(scene, marked, { tone: "accent", fill: "tint", radius: 2 });
-    }
-    text(scene, x, y + 17 * i, line, { ...CODE, room });
+/** From the service on, the card shows the query, with the caller's own text in a box. */
+function describeSearch(_view, settings, exchange, trace) {
+  const gates = { gateway: LOGIN, service: QUERIES[settings.queries] };
+  const typed = exchange?.request.split(" q=")[1];
+  const query = trace.query ?? trace.response?.statement;
+  const tone = exchange?.who === "Alice" ? "info" : "accent";
+  if (!typed) return { ...gates, cargo: [[{ text: "Search my orders for a concert" }]] };
+  if (!query) return { ...gates, cargo: [[{ text: "Search my orders for" }], [code(typed, tone)]] };
+  if (!query.includes(`'${typed}'`)) {
+    const values = [{ text: "Values:" }, code(exchange.who, "plain"), code(typed, tone)];
+    return { ...gates, cargo: [[code(`WHERE ${query}`)], values] };
+  }
+  const [owner] = query.split(" AND ");
+  const pasted = [code("AND concert = '"), code(typed, tone), code("'")];
+  return { ...gates, cargo: [[code(`WHERE ${owner}`)], pasted] };
+}
+
+function describeTampering(view, { validation, webhooks }, exchange) {
+  const checks = [
+    validation === "on" && "schema",
+    webhooks !== "trusted" && "HMAC",
+    webhooks === "expiring" && "expiry",
+  ];
+  const [first, ...others] = checks.filter(Boolean);
+  const gates = { gateway: LOGIN, service: first && [`checks ${first}`, others.join(", ")] };
+  if (!exchange) return { ...gates, cargo: [[{ text: "Mallory's next request" }]] };
+  const [method, path, ...fields] = exchange.request.split(" ");
+  if (path !== "/webhook") {
+    const marked = fields.map((field, i) => code(field, i ? "accent" : "plain"));
+    return { ...gates, cargo: [[code(`${method} ${path}`)], marked] };
+  }
+  const sent = followExchange(view, exchange).request?.fields.fields;
+  const isOld = sent ? sent.time < 0 : exchange.steps[0]?.[1].endsWith("ago");
+  const signature = isOld ? "a real signature, an hour old" : "a signature that she made up";
+  const cargo = [[code(exchange.request)], [{ icon: "key", text: signature, tone: "accent" }]];
+  return { ...gates, gateway: false, cargo };
+}
+
+const TOPICS = { orders: describeOrderRequest, search: describeSearch, records: describeTampering };
+
+/** The orders lie under the database, and those in the response travel back to the caller. */
+function drawOrders(scene, view, road, who, { response, returned }) {
+  for (const [i, { id, customer, concert }] of view.state.nodes.database.state.orders.entries()) {
+    const isReturned = response?.rows.includes(id);
+    const tone = isReturned ? (customer === who ? "ok" : "bad") : "plain";
+    const words =
+      view.show.topic === "orders" ? `${id}: ${customer}'s order` : `${customer}: ${concert}`;
+    const y = road.bottom + (i + 0.5) * road.row;
+    slideTag(scene, view, y, isReturned ? returned : 0, { icon: "ticket", text: words, tone });
   }
 }
 
-function rowsOf({ state, show, constants }, shown) {
-  const { orders, records } = state.nodes.database.state;
-  if (show.topic === "records")
-    return records.slice(0, ROWS).map(([name, value]) => {
-      const changed = value !== constants.records[name];
-      return { cells: [name, "", value], mark: changed && ["tampered", "bad"] };
-    });
-  return orders.map(({ id, customer, concert }) => {
-    const mark = customer === shown?.who ? ["returned", "ok"] : ["leaked", "bad"];
-    return { cells: [id, customer, concert], mark: shown?.rows.includes(id) && mark };
-  });
+function drawRecords(scene, view, road) {
+  const { records } = view.state.nodes.database.state;
+  for (const [i, [name, value]] of records.slice(0, LANES).entries()) {
+    const before = view.constants.records[name];
+    const tag =
+      value === before
+        ? { text: `${name}: ${value}`, tone: "plain" }
+        : { text: `${name}: ${before} → ${value}`, tone: "bad" };
+    slideTag(scene, view, road.bottom + (i + 0.5) * road.row, 0, { icon: "file", ...tag });
+  }
 }
 
 function draw(scene, view) {
-  const span = Math.min(view.width - 4, 560);
-  const left = (view.width - span) / 2;
-  const isRecords = view.show.topic === "records";
-  const exchange = view.show.topic === "orders" ? shownExchange : askedExchange;
-  const shown = exchange(view.state, ["Alice", "Mallory"]);
-  const [x, room] = [left + 62, span - 62];
-  const lines = checksOf(view, shown);
-  shopRoute(scene, view, { left, span, lines, stoppedBy: shown?.status >= 400 && shown.by });
-  text(scene, left, 112, shown?.who ?? "Request", {
-    ...LABEL,
-    strong: true,
-    tone: { Mallory: "accent", Alice: "info" }[shown?.who] ?? "muted",
-  });
-  text(scene, x, 112, shown?.request ?? "none yet", shown ? { ...CODE, room } : NOTE);
-  const top = view.show.topic === "search" ? 164 : 147;
-  if (isRecords) codeRows(scene, { x: left, y: 133, indent: 62 }, shown?.steps ?? []);
-  else {
-    text(scene, left, 133, "SQL", NOTE);
-    if (view.show.topic === "search" && !shown?.request.includes(" q="))
-      text(scene, x, 133, "appears here when somebody searches", NOTE);
-    else if (shown?.statement) statement(scene, x, 133, room, shown);
-    else text(scene, x, 133, shown?.status ? "no query was made" : "", NOTE);
+  const { topic } = view.show;
+  const exchange = askedExchange(view, ["Alice", "Mallory"]);
+  const who = exchange?.who ?? "Mallory";
+  const trace = traceExchange(view, exchange);
+  const request = TOPICS[topic](view, settingsOf(view.state.nodes.gateway), exchange, trace);
+  const road = drawShop(scene, view, trace, { who, ...request });
+  if (topic === "records") drawRecords(scene, view, road);
+  else drawOrders(scene, view, road, who, trace);
+  if (topic === "orders") {
+    drawTag(scene, view, road.pointAt(1, true), { text: "old route", tone: "muted" });
+    const alice = aliceLine(view.state);
+    const tag = { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone };
+    if (!trace.response?.rows.includes(1041))
+      drawTag(scene, view, { x: 0, y: road.bottom + road.row / 2 }, tag);
   }
-  text(scene, left, top + ROW / 2, isRecords ? "Records" : "Orders", NOTE);
-  for (const [i, { cells, mark }] of rowsOf(view, shown).entries()) {
-    const y = top + (i + 0.5) * ROW;
-    const area = { x: x - 4, y: y - ROW / 2, width: room + 4, height: ROW - 2 };
-    rect(scene, area, { tone: mark ? mark[1] : "wire", fill: "tint", radius: 3 });
-    for (const [place, cell] of cells.entries())
-      text(scene, x + [0, 46, isRecords ? 150 : 110][place], y, cell, LABEL);
-    if (mark)
-      text(scene, left + span - 6, y, mark[0], {
-        ...SMALL,
-        anchor: "end",
-        strong: true,
-        tone: mark[1],
-      });
-  }
-  const strip = { x: left, y: top + ROWS * ROW + 4, width: span, height: 26 };
-  const result = shown?.text ? `${shown.status || "Timeout"}: ${shown.text}` : "No response yet";
-  verdictStrip(scene, strip, result, VERDICTS[shown?.verdict ?? "waiting"]);
-  return strip.y + strip.height + 2;
+  const [result, verdict] = describeOutcome(exchange, "No request has been sent yet");
+  const success = topic === "records" ? "The shop saves it" : `${who} gets ${exchange?.text}`;
+  const said = exchange?.status === 200 ? success : result;
+  return drawOutcome(scene, view, road.bottom + LANES * road.row, said, verdict);
 }
 
 export default definePicture(draw);

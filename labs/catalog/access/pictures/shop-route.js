@@ -1,70 +1,60 @@
-// The way of a request through the simulated shop, from its two callers to the database.
-import {
-  CODE,
-  LABEL,
-  legend,
-  link,
-  NOTE,
-  path,
-  server,
-  side,
-  text,
-} from "/static/player/drawing.js";
-import { aliceLine, byCaller } from "./exchange.js";
+// The road of a request through the simulated shop: a caller, two gates and the database.
+import { drawRoad } from "/static/player/drawing.js";
+import { followExchange, positionOf } from "./exchange.js";
 
-/** Joins each pair of boxes from left to right, with the messages between those nodes. */
-export function join(scene, view, boxes, pairs) {
-  const look = byCaller(view);
-  for (const [a, b] of pairs)
-    link(scene, view, [a, side(boxes[a], "right")], [b, side(boxes[b], "left")], { look });
-}
+export const PLACES = { Alice: 0, Mallory: 0, gateway: 1, orders: 2, database: 3 };
+export const CALLERS = {
+  Alice: { title: "Alice", icon: "person", tone: "info" },
+  Mallory: { title: "Mallory", icon: "attacker", tone: "accent" },
+};
 
 /**
- * `lines` has the lines of the boxes gateway, orders and database, and `stoppedBy` names the one
- * that refused the request. It is 96 px high.
+ * How far an exchange has come. `at` is the request's position, `response` is known as soon as it
+ * has been sent, and `returned` is the part of the way from the database that it has come back.
  */
-export function shopRoute(scene, view, { left, span, lines, stoppedBy }) {
-  const { state, narrow } = view;
-  const width = narrow ? 77 : 104;
-  const box = (place, y, height) => ({ x: left + (place * (span - width)) / 3, y, width, height });
-  const boxes = {
-    Alice: box(0, 2, 42),
-    Mallory: box(0, 50, 42),
-    gateway: box(1, 18, 58),
-    orders: box(2, 18, 58),
-    database: box(3, 18, 58),
-  };
-  join(scene, view, boxes, ROUTE);
-  const x = (left + width + boxes.gateway.x) / 2;
-  path(scene, `M${x} 2V94`, { tone: "warn", dashed: true });
-  text(scene, x + 5, 88, "trust boundary", { ...LABEL, tone: "warn" });
-  legend(scene, left + span - 152, 88, [
-    { text: "request", tone: "info" },
-    { text: "response", tone: "info", fill: "soft" },
-  ]);
-  for (const [id, title, tone, said = lines[id]] of [
-    ["Alice", "Alice", "info", [aliceLine(state)]],
-    ["Mallory", "Mallory", "accent", ["attacker"]],
-    ["gateway", "Gateway", "plain"],
-    ["orders", "Service", "plain"],
-    ["database", narrow ? "DB" : "Database", "plain"],
-  ]) {
-    const thick = id === stoppedBy;
-    server(scene, view, boxes[id], { node: state.nodes[id], title, lines: said, tone, thick });
-  }
+export function traceExchange(view, exchange) {
+  if (!exchange) return { at: 0, returned: 0 };
+  if (exchange.verdict !== "waiting")
+    return { at: PLACES[exchange.by] ?? 0, response: exchange, returned: 1 };
+  const { request, hop } = followExchange(view, exchange);
+  if (!hop) return { at: request ? PLACES.database : 0, returned: 0 };
+  const position = positionOf(hop, PLACES) || 0;
+  const { type, fields } = hop;
+  const query = fields.where ?? fields.statement;
+  // The request waits at the service while the database says whether the order is the caller's.
+  if (query?.startsWith("id = ? AND") && [hop.src, hop.dst].includes("database"))
+    return { at: PLACES.orders, returned: 0 };
+  if (type !== "Response") return { at: position, query, returned: 0 };
+  const response = { ...fields, rows: fields.rows.map((row) => row.id ?? row[0]) };
+  const at = Math.max(PLACES[fields.by] ?? 0, position);
+  return { at, response, returned: 1 - position / PLACES.database };
 }
 
-export const ROUTE = [
-  ["Alice", "gateway"],
-  ["Mallory", "gateway"],
-  ["gateway", "orders"],
-  ["orders", "database"],
-];
+/** A gate with these lines under its name, or an empty frame if there are none. */
+export function describeGate(title, lines) {
+  return lines ? { title, lines } : { title, lines: ["no check"], isOff: true };
+}
 
-/** Rows of a label and a piece of code, 19 px apart. */
-export function codeRows(scene, { x, y, indent }, rows) {
-  for (const [i, [label, code]] of rows.entries()) {
-    text(scene, x, y + 19 * i, label, NOTE);
-    text(scene, x + indent, y + 19 * i, code, CODE);
-  }
+/** `gateway` and `service` say what each checks. The other options are those of the request. */
+export function drawShop(
+  scene,
+  view,
+  trace,
+  { who, gateway, service, database, detour, ...request },
+) {
+  const caller = CALLERS[who];
+  const stops = [
+    caller,
+    describeGate("Gateway", gateway),
+    describeGate("Service", service),
+    { title: "Database", icon: "database", ...database },
+  ];
+  const blocked = trace.response?.status >= 400 && (who === "Mallory" ? "ok" : "bad");
+  return drawRoad(
+    scene,
+    view,
+    stops,
+    { at: trace.at, tone: caller.tone, blocked, ...request },
+    { detour },
+  );
 }

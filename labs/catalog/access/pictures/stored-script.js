@@ -1,70 +1,109 @@
-// A review on its way from the database into Alice's page, and what her browser does with it.
+// A review on its way from Mallory into Alice's page, and what its script sends back to Mallory.
 import {
   definePicture,
-  LABEL,
-  rect,
-  SMALL,
+  drawOutcome,
+  drawRoad,
+  inFlight,
+  messagesIn,
   settingsOf,
-  text,
-  verdictStrip,
+  slideTag,
 } from "/static/player/drawing.js";
-import { VERDICTS } from "./exchange.js";
-import { codeRows, shopRoute } from "./shop-route.js";
+import { askedExchange, followExchange, positionOf, VERDICTS } from "./exchange.js";
+import { CALLERS } from "./shop-route.js";
 
+const [STORED, SERVICE, POLICY, PAGE] = [1, 2, 3, 4];
+const POSTING = { Mallory: 0, gateway: 0.33, orders: 0.67, database: STORED };
+const READING = { database: STORED, orders: SERVICE, gateway: 2.5, Alice: POLICY };
 const ENCODINGS = {
-  raw: ["shows it", "as it is"],
+  raw: ["no change"],
   blocklist: ["strips", "<script>"],
   escaped: ["escapes", "the text"],
 };
+const RECENT_US = 10_000_000;
 
-function browser(scene, area, page) {
-  const ran = page?.loot.length > 0;
-  const [x, right] = [area.x + 8, area.x + area.width - 8];
-  rect(scene, area, { tone: ran ? "bad" : "info", radius: 8 });
-  text(scene, x, area.y + 14, "Alice's browser shows", { ...LABEL, strong: true });
-  const seen = page ? `${page.author} wrote: ${page.text || "(no text)"}` : "Loading the page";
-  text(scene, x, area.y + 35, seen, { anchor: "start" });
-  if (!page) return;
-  const [fate, tone] = ran
-    ? ["✗ runs steal()", "bad"]
-    : [
-        page.has_script ? "✓ CSP blocks steal()" : "no script found",
-        page.has_script ? "ok" : "muted",
-      ];
-  text(scene, right, area.y + 14, fate, { ...SMALL, anchor: "end", strong: true, tone });
+const describeText = (words, html) => [
+  [{ text: words }],
+  [{ text: html || "(nothing is left)", mono: true, tone: "accent" }],
+];
+
+/** The review that Mallory posted last, until the first response with it has reached Alice. */
+function traceReview(view, post) {
+  const review = post.request.split(" text=")[1];
+  const { hop } = followExchange(view, post);
+  if (hop && hop.type !== "Response")
+    return { at: positionOf(hop, POSTING), cargo: describeText("Mallory's review", review) };
+  if (view.t_us - post.at_us > RECENT_US) return null;
+  const messages = messagesIn(view, post.at_us, view.t_us);
+  const saved = messages.find(({ type, fields }) => type === "Review" && fields.text === review);
+  const read = messages.find(
+    ({ src, t_us, fields }) => src === "database" && fields.body && t_us >= saved?.arrives_us,
+  );
+  if (!read) return { at: STORED, cargo: describeText("Stored until Alice asks for it", review) };
+  const reply = inFlight(view).find(({ fields }) => fields.id === read.fields.id);
+  const words = reply?.src === "database" ? "Mallory's review" : "The HTML for Alice's page";
+  return reply && { at: positionOf(reply, READING), cargo: describeText(words, reply.fields.body) };
 }
 
-function outcomeOf(page) {
-  if (!page) return ["No response yet", VERDICTS.waiting];
-  if (page.author !== "Mallory")
-    return ["Alice reads the latest review", { words: "no attack yet", tone: "muted" }];
-  return page.loot.length
-    ? [`Stolen: ${page.loot.join(" and ")}`, VERDICTS.breached]
-    : ["Mallory gets nothing", VERDICTS.foiled];
+function describeArrival({ author, html, text, has_script, loot }) {
+  if (has_script && !loot.length)
+    return { at: POLICY, blocked: "ok", cargo: describeText("The script may not run", html) };
+  if (has_script) return { at: PAGE, cargo: describeText("The browser runs this script", html) };
+  const cargo = describeText(`The browser shows ${author}'s text`, text);
+  return { at: PAGE, cargo };
+}
+
+/** Alice's two secrets, of which those in the `loot` travel to Mallory. */
+function drawSecrets(scene, view, road, loot, isHidden) {
+  const hop = inFlight(view).find(({ type }) => type === "Loot");
+  const isNew = view.state.nodes.Mallory.state.loot.length < loot.length;
+  const secrets = { "Alice's address": "file", "her cookie": isHidden ? "lock" : "cookie" };
+  for (const [i, [text, icon]] of Object.entries(secrets).entries()) {
+    const isStolen = loot.includes(text);
+    const part = isStolen && hop && isNew ? hop.part : Number(isStolen);
+    const tag = { icon, text, tone: isStolen ? "bad" : "info" };
+    slideTag(scene, view, road.bottom + (i + 0.5) * road.row, part, tag);
+  }
 }
 
 function draw(scene, view) {
-  const { state } = view;
-  const span = Math.min(view.width - 4, 560);
-  const left = (view.width - span) / 2;
-  const { encoding, page_headers } = settingsOf(state.nodes.gateway);
-  const { author, text: stored } = state.nodes.database.state.review;
-  const lines = { orders: ENCODINGS[encoding], database: ["review by", author] };
-  shopRoute(scene, view, { left, span, lines });
-  const page = state.nodes.Alice.state.shown;
-  const hidden = ["httponly", "both"].includes(page_headers);
-  codeRows(scene, { x: left, y: 111, indent: 84 }, [
-    ["In the DB", stored],
-    ["In the HTML", page ? page.html || "(nothing is left)" : ""],
-    ["CSP header", page ? page.policy || "(none, so any script may run)" : ""],
-    [
-      "Cookie",
-      hidden ? "HttpOnly, so scripts cannot read it" : "(no HttpOnly, so scripts can read it)",
-    ],
-  ]);
-  browser(scene, { x: left, y: 182, width: span, height: 50 }, page);
-  verdictStrip(scene, { x: left, y: 238, width: span, height: 26 }, ...outcomeOf(page));
-  return 266;
+  const { nodes } = view.state;
+  const { encoding, page_headers } = settingsOf(nodes.gateway);
+  const hasPolicy = ["csp", "both"].includes(page_headers);
+  const isHidden = ["httponly", "both"].includes(page_headers);
+  const post = askedExchange(view, ["Mallory"]);
+  const moving = post?.request.includes(" text=") && traceReview(view, post);
+  const page = !moving && nodes.Alice.state.shown?.author === "Mallory" && nodes.Alice.state.shown;
+  const stops = [
+    CALLERS.Mallory,
+    { title: view.narrow ? "DB" : "Database", icon: "database" },
+    { title: "Service", lines: ENCODINGS[encoding], isOff: encoding === "raw" },
+    { title: "CSP", lines: hasPolicy ? ["no inline", "scripts"] : ["none"], isOff: !hasPolicy },
+    {
+      title: "Alice",
+      icon: "page",
+      tone: page?.loot?.length ? "bad" : "info",
+      lines: isHidden ? ["HttpOnly", "cookie"] : [],
+    },
+  ];
+  const idle = { at: 0, cargo: [[{ text: "Mallory's next review" }]] };
+  const road = drawRoad(scene, view, stops, {
+    tone: "accent",
+    ...(moving || (page ? describeArrival(page) : idle)),
+  });
+  const y = road.bottom + 2 * road.row;
+  drawSecrets(scene, view, road, page ? page.loot : [], isHidden);
+  if (!page) {
+    return drawOutcome(
+      scene,
+      view,
+      y,
+      moving ? "The review is under way" : "Alice reads Bob's review",
+      VERDICTS.idle,
+    );
+  }
+  return page.loot.length
+    ? drawOutcome(scene, view, y, "Her script runs as the shop's", VERDICTS.breached)
+    : drawOutcome(scene, view, y, "No script runs", VERDICTS.foiled);
 }
 
 export default definePicture(draw);

@@ -1,137 +1,135 @@
-// The shop's data flow with its trust boundaries. Below each layer stands its check for each STRIDE
-// threat, and the one that stopped Mallory's attack is filled.
+// One of Mallory's STRIDE attacks on its way through the shop's two layers, and what it gains her.
 import {
-  around,
-  CAPTION,
   cells,
+  chooseFont,
+  circle,
   definePicture,
-  LABEL,
+  drawOutcome,
+  drawTag,
+  inFlight,
   path,
-  SMALL,
-  server,
   settingsOf,
+  slideTag,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
-import { aliceLine, exchangeOf, VERDICTS } from "./exchange.js";
-import { join, ROUTE } from "./shop-route.js";
+import { aliceLine, askedExchange, describeOutcome, positionOf } from "./exchange.js";
+import { drawShop, PLACES, traceExchange } from "./shop-route.js";
 
-const CHECKS = {
-  spoofing: { gateway: "signature", orders: "signature" },
-  tampering: { gateway: "schema", orders: "schema" },
-  repudiation: { gateway: "access log", orders: "audit log" },
-  disclosure: { gateway: "owner", orders: "owner" },
-  flood: { gateway: "rate limit", orders: "quota" },
-  elevation: { gateway: "schema", orders: "schema" },
-};
-const ATTEMPTS = {
-  spoofing: "Mallory forges a token with Alice's name",
-  tampering: "Mallory changes the price in her request",
-  repudiation: "Mallory buys a ticket, and then denies it",
-  disclosure: "Mallory asks for Bob's order",
-  flood: "Mallory starts many slow searches at once",
-  elevation: "Mallory registers with the role admin",
-};
-const harmsOf = ({ price }) => ({
-  spoofing: "The shop takes her for Alice",
-  tampering: `She gets a ${price} € ticket for 1 €`,
-  repudiation: "No evidence, so she gets a refund",
-  disclosure: "She reads Bob's order",
-  flood: "The database is overloaded",
-  elevation: "She is now an administrator",
+const SCHEMA = ["checks the", "schema"];
+const describeThreats = ({ price }) => ({
+  spoofing: {
+    trick: { icon: "key", text: "forged token: “I am Alice”" },
+    check: ["checks the", "signature"],
+    gain: { icon: "ticket", text: "Alice's order" },
+    harm: "The shop takes her for Alice",
+  },
+  tampering: {
+    trick: { text: "a price that she chose" },
+    check: SCHEMA,
+    gain: { icon: "ticket", text: `a ${price} € ticket for 1 €` },
+    harm: "She sets her own price",
+  },
+  repudiation: {
+    trick: { text: "“I never bought this ticket”" },
+    check: ["keeps a", "log"],
+    gain: { text: `a refund of ${price} €` },
+    harm: "No log shows who bought it",
+  },
+  disclosure: {
+    trick: { text: "the number of Bob's order" },
+    check: ["checks the", "owner"],
+    gain: { icon: "ticket", text: "Bob's order" },
+    harm: "She reads Bob's order",
+  },
+  flood: {
+    trick: { text: "many slow searches at once" },
+    check: ["limits each", "customer"],
+    harm: "The database is overloaded",
+  },
+  elevation: {
+    trick: { text: "a role that she chose" },
+    check: SCHEMA,
+    gain: { icon: "key", text: "an administrator's rights" },
+    harm: "She is now an administrator",
+  },
 });
-const SHORT = { disclosure: "Info. disclosure", elevation: "Privilege elevation" };
-const RESULTS = {
-  waiting: ["under way", "muted"],
-  breached: ["✗ worked", "bad"],
-  foiled: ["✓ stopped", "ok"],
-  refused: ["not sent", "muted"],
-};
-const [TOP, ROW] = [98, 22];
-const BOTTOM = TOP + 6 * ROW;
 
-function flow(scene, view, { left, xs, lane }) {
-  const { state, narrow } = view;
-  const box = (x, y = 53) => around({ x, y }, narrow ? 77 : 100, 42);
-  const boxes = {
-    Alice: { x: left, y: 18, width: 84, height: 42 },
-    Mallory: { x: left, y: 64, width: 84, height: 27 },
-    gateway: box(xs[0]),
-    orders: box(xs[1]),
-    database: box(xs[2]),
-  };
-  join(scene, view, boxes, ROUTE);
-  for (const x of [xs[0] - lane / 2, xs[0] + lane / 2])
-    path(scene, `M${x} 16V${BOTTOM}`, { tone: "warn", dashed: true });
-  text(scene, xs[0], 8, "trust boundaries", { ...SMALL, tone: "warn" });
-  const { busy, workers } = state.nodes.database.state.busy;
-  for (const [id, title, tone, lines] of [
-    ["Alice", "Alice", "info", [aliceLine(state)]],
-    ["Mallory", "Mallory", "accent", []],
-    ["gateway", "Gateway", "plain", []],
-    ["orders", "Service", "plain", []],
-    [
-      "database",
-      narrow ? "DB" : "Database",
-      busy < workers ? "plain" : "bad",
-      [busy === workers ? "full" : busy ? "busy" : "idle"],
-    ],
-  ])
-    server(scene, view, boxes[id], { node: state.nodes[id], title, tone, lines });
+/** An exchange learns its threat only when it ends. */
+function findThreat(view, exchange) {
+  const launched = view
+    .marks()
+    .findLast(({ action, t_us }) => action === "launch" && t_us <= view.t_us);
+  return exchange && (exchange.probe || launched?.args.threat);
 }
 
-function checks(scene, { state, narrow, constants }, { left, xs, lane }) {
-  const { gateway_checks, service_checks } = settingsOf(state.nodes.gateway);
-  for (const [i, heading] of ["checks", "checks", "outcome"].entries())
-    text(scene, xs[i], TOP - 10, heading, { ...CAPTION, strong: true });
-  for (const [i, [threat, names]] of Object.entries(CHECKS).entries()) {
-    const y = TOP + (i + 0.5) * ROW;
-    const { verdict, by } =
-      state.nodes.Mallory.state.threats.find(({ name }) => name === threat) ?? {};
-    const atGateway = gateway_checks === "all" || (gateway_checks === "login" && i === 0);
-    text(scene, left, y, (narrow && SHORT[threat]) || constants.threats[threat], LABEL);
-    for (const [layer, [id, on]] of [
-      ["gateway", atGateway],
-      ["orders", service_checks === "on"],
-    ].entries()) {
-      const look = verdict === "foiled" && by === id ? { tone: "ok", fill: "solid" } : {};
-      const area = around({ x: xs[layer], y }, Math.min(lane - 6, 102), ROW - 3);
-      if (on) cells(scene, area, [{ text: names[id], ...look }]);
-      else text(scene, xs[layer], y, "no check", CAPTION);
-    }
-    const [words, tone] = RESULTS[verdict] ?? ["not tried", "muted"];
-    text(scene, xs[2], y, words, { ...SMALL, tone, strong: tone !== "muted" });
+function describeCargo(exchange, threat) {
+  if (!exchange) return [[{ text: "Mallory's next request" }]];
+  const line = [{ text: exchange.request, mono: true }];
+  if (exchange.request === "POST /tickets concert=Muse")
+    return [line, [{ text: "First she really buys a ticket." }]];
+  return threat ? [line, [{ ...threat.trick, tone: "accent" }]] : [line];
+}
+
+function drawFlood(scene, view, road) {
+  for (const hop of inFlight(view)) {
+    if (hop.type !== "Scan" && hop.fields.path !== "/search/all") continue;
+    const point = road.pointAt(positionOf(hop, PLACES));
+    circle(scene, point, 6, { tone: "accent", fill: "solid", layer: "marks" });
   }
 }
 
-function resultOf(last, harms) {
-  if (!last) return "No response yet";
-  if (last.verdict === "breached" && last.probe in harms) return harms[last.probe];
-  return last.text ? `${last.status || "Timeout"}: ${last.text}` : last.request;
+/** Alice keeps asking for her own order, which needs a free worker of the database. */
+function drawBystander(scene, view, y) {
+  const { busy, workers } = view.state.nodes.database.state.busy;
+  const alice = aliceLine(view.state);
+  drawTag(
+    scene,
+    view,
+    { x: 0, y },
+    { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone },
+  );
+  const area = { x: view.width - 18 * workers, y: y - 8, width: 18 * workers, height: 16 };
+  const taken = { tone: "accent", fill: "solid" };
+  cells(
+    scene,
+    area,
+    Array.from({ length: workers }, (_, i) => (i < busy ? taken : null)),
+  );
+  text(scene, area.x - 6, y, "Busy workers", { ...chooseFont(view), anchor: "end" });
 }
 
 function draw(scene, view) {
-  const span = Math.min(view.width - 4, 580);
-  const left = (view.width - span) / 2;
-  const names = view.narrow ? 116 : 150;
-  const lane = (span - names) / 3;
-  const layout = { left, lane, xs: [0.5, 1.5, 2.5].map((at) => left + names + at * lane) };
-  flow(scene, view, layout);
-  checks(scene, view, layout);
-  const last = exchangeOf(view.state, "Mallory", "exchange");
-  const tried = view.state.nodes.Mallory.state.threats.findLast(
-    ({ verdict }) => verdict === "waiting",
-  );
-  const attempt = ATTEMPTS[tried?.name ?? last?.probe] ?? "Mallory has tried no attack yet";
-  text(scene, left, BOTTOM + 14, attempt, { ...LABEL, tone: "accent" });
-  const strip = { x: left, y: BOTTOM + 26, width: span, height: 26 };
-  verdictStrip(
-    scene,
-    strip,
-    resultOf(last, harmsOf(view.constants)),
-    VERDICTS[last?.verdict ?? "waiting"],
-  );
-  return strip.y + strip.height + 2;
+  const { gateway_checks, service_checks } = settingsOf(view.state.nodes.gateway);
+  const exchange = askedExchange(view, ["Mallory"]);
+  const name = findThreat(view, exchange);
+  const threat = describeThreats(view.constants)[name];
+  const check = threat?.check ?? ["checks every", "request"];
+  const login = gateway_checks === "login" && ["checks the", "signature"];
+  const trace = traceExchange(view, exchange);
+  const { busy, workers } = view.state.nodes.database.state.busy;
+  const road = drawShop(scene, view, trace, {
+    who: "Mallory",
+    gateway: gateway_checks === "all" ? check : login,
+    service: service_checks === "on" && check,
+    database: busy === workers && { tone: "bad", lines: [{ text: "full", tone: "bad" }] },
+    cargo: describeCargo(exchange, threat),
+  });
+  drawFlood(scene, view, road);
+  const boundary = road.pointAt(PLACES.gateway);
+  path(scene, `M${boundary.x} ${road.top - 6}V${2 * boundary.y - road.top}`, {
+    tone: "warn",
+    dashed: true,
+  });
+  const isPurchase = name === "repudiation" && !exchange.request.includes("/disputes");
+  if (threat?.gain && trace.response?.status === 200 && !isPurchase)
+    slideTag(scene, view, road.bottom + road.row / 2, trace.returned, {
+      ...threat.gain,
+      tone: "bad",
+    });
+  drawBystander(scene, view, road.bottom + 1.5 * road.row + 2);
+  const [result, verdict] = describeOutcome(exchange, "Mallory has sent nothing yet");
+  const said = exchange?.verdict === "breached" && threat ? threat.harm : result;
+  return drawOutcome(scene, view, road.bottom + 2 * road.row + 4, said, verdict);
 }
 
 export default definePicture(draw);

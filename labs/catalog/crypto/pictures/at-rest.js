@@ -1,119 +1,115 @@
-// The customers' addresses as they lie on the database's drive, and what a thief gets of them.
+// A record on its way from the drive to the app, through the two places where it may be decrypted.
+// Mallory gets it as it is at the point where she steals it.
 import {
-  around,
   arrow,
-  CODE,
+  between,
+  chooseFont,
+  circle,
   definePicture,
-  LABEL,
-  link,
-  NOTE,
-  rect,
-  server,
+  drawIcon,
+  drawOutcome,
+  drawRoad,
+  drawTag,
+  inFlight,
+  path,
   settingsOf,
-  side,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
+import { IDLE } from "./connection.js";
 
-const COLUMNS = { Customer: 0.02, "On the drive": 0.21, "Data key": 0.48, "Mallory has": 0.72 };
-const [TOP, ROW] = [164, 21];
-const STOLEN = { drive: "the drive", dump: "an SQL dump", credentials: "the app's access" };
-const METHODS = {
-  none: "The addresses are stored as plaintext",
-  disk: "The database encrypts its whole drive with one key",
-  envelope: "The app encrypts each record with its own data key",
-};
+const THEFTS = { drive: 0, dump: 2, credentials: 4 }; // the stop from which she steals
 
-/** Requests are filled and answers hollow. A call to the KMS follows the database's answer. */
-function look(tone) {
-  const legs = { Selected: 0, NewKey: 0, DataKey: 2, Denied: 2, ReEncrypted: 2 };
-  return (kind) =>
-    kind in legs
-      ? { tone: kind === "Denied" ? "bad" : tone, fill: "soft", r: 5, leg: legs[kind] }
-      : { tone, r: 5, leg: /cryptKey$/.test(kind) ? 1 : -1 };
-}
+const describeRecord = (words, isPlain, tone) => ({
+  icon: isPlain ? "unlocked" : "lock",
+  text: isPlain ? words : words.slice(0, 6),
+  mono: !isPlain,
+  tone,
+});
 
-function machines(scene, view, left, span) {
-  const { app, database, KMS, Mallory } = view.state.nodes;
-  const { at_rest } = settingsOf(app);
-  const { stole } = Mallory.state;
-  const width = view.narrow ? 104 : 132;
-  const [keys, middle, store] = [0, 0.5, 1].map((part) =>
-    around({ x: left + width / 2 + part * (span - width), y: 44 }, width, 48),
-  );
-  const thief = around({ x: left + span / 2, y: 110 }, 156, 44);
-  const isEnvelope = at_rest === "envelope";
-  text(scene, left, 8, METHODS[at_rest], { ...LABEL, strong: true });
-  server(scene, view, keys, {
-    node: KMS,
-    title: "Key service",
-    tone: isEnvelope ? "token" : "muted",
-    lines: [isEnvelope ? `master key v${KMS.state.master_key}` : "not used"],
-  });
-  const read = app.state.last_read;
-  server(scene, view, middle, { node: app, title: "App", lines: [read ? `reads ${read}` : ""] });
-  server(scene, view, store, {
-    node: database,
-    title: "Database",
-    tone: "plain",
-    lines: [at_rest === "disk" ? "holds disk key" : "holds no key"],
-  });
-  server(scene, view, thief, {
-    node: Mallory,
-    title: "Mallory",
-    tone: "accent",
-    lines: [stole ? `stole ${STOLEN[stole]}` : "has stolen nothing yet"],
-  });
-  const [own, hers] = [{ look: look("info") }, { look: look("accent"), tone: "accent" }];
-  link(scene, view, ["app", side(middle, "right")], ["database", side(store, "left")], own);
-  link(scene, view, ["app", side(middle, "left")], ["KMS", side(keys, "right")], {
-    ...own,
-    dashed: !isEnvelope,
-  });
-  const [from, to] = [side(store, "bottom"), side(thief, "right")];
-  if (stole === "credentials") {
-    link(scene, view, ["Mallory", to], ["database", from], hers);
-    if (isEnvelope)
-      link(scene, view, ["Mallory", side(thief, "left")], ["KMS", side(keys, "bottom")], hers);
-  } else if (stole) arrow(scene, from, to, { tone: "accent", dashed: true });
-}
-
-function outcomeOf({ stole, haul, is_denied }, customers) {
+function describeOutcome({ stole, haul, is_denied }, customers) {
   const read = haul.filter((row) => row.is_plain).length;
   if (is_denied) return ["The key service refuses her", { tone: "ok", words: "✓ stopped" }];
   if (read)
     return [`She reads ${read} of ${customers} addresses`, { tone: "bad", words: "✗ exposed" }];
   if (haul.length) return ["She has only ciphertext", { tone: "ok", words: "✓ attack failed" }];
-  return [stole ? "She has no record yet" : "No theft yet", { tone: "muted", words: "" }];
+  return [stole ? "She has no record yet" : "Nothing has been stolen", IDLE];
+}
+
+/** Alice's address above the drive, the database and the app. */
+function drawRecord(scene, view, road, atRest) {
+  const [row] = view.state.nodes.database.state.drive;
+  if (!row) return;
+  const { address } = view.constants;
+  const forms = [row.stored, atRest === "disk" ? address : row.stored, address];
+  for (const [i, form] of forms.entries()) {
+    const tag = describeRecord(form, form === address, form === address ? "plain" : "token");
+    drawTag(scene, view, { x: road.pointAt(2 * i).x, y: road.row / 2 + 6 }, tag);
+  }
+}
+
+function drawThief(scene, view, road) {
+  const { stole, haul } = view.state.nodes.Mallory.state;
+  const size = view.narrow ? 32 : 48;
+  const thief = { x: view.width / 2, y: road.bottom + size / 2 + 22 };
+  if (stole) {
+    const from = { x: road.pointAt(THEFTS[stole]).x, y: road.bottom - 26 };
+    const to = {
+      x: thief.x + Math.sign(from.x - thief.x) * size * 0.7,
+      y: stole === "dump" ? thief.y - size / 2 - 3 : thief.y,
+    };
+    const corner = stole === "dump" ? from : { x: from.x, y: to.y };
+    path(scene, [from, corner], { tone: "accent", thick: true });
+    arrow(scene, corner, to, { tone: "accent", thick: true });
+    for (const { part } of inFlight(view).filter(({ dst }) => dst === "Mallory"))
+      circle(scene, between(corner, to, part), 6, {
+        tone: "accent",
+        fill: "solid",
+        layer: "marks",
+      });
+  }
+  drawIcon(scene, thief, "attacker", size, "accent");
+  const top = thief.y + size / 2 + 11;
+  text(scene, thief.x, top, "Mallory has", { ...chooseFont(view), strong: true });
+  const { customers } = view.constants;
+  const columns = view.narrow ? 2 : customers;
+  for (let i = 0; i < customers; i++) {
+    const { value, is_plain } = haul[i] ?? {};
+    const tag = value
+      ? describeRecord(value, is_plain, is_plain ? "bad" : "token")
+      : { text: "nothing", tone: "empty", dashed: true };
+    const x = thief.x + ((i % columns) - (columns - 1) / 2) * (view.narrow ? 100 : 120);
+    drawTag(scene, view, { x, y: top + 8 + (Math.floor(i / columns) + 0.5) * road.row }, tag);
+  }
+  return top + 9 + Math.ceil(customers / columns) * road.row;
 }
 
 function draw(scene, view) {
-  const { database, Mallory } = view.state.nodes;
-  const span = Math.min(view.width - 4, 540);
-  const left = (view.width - span) / 2;
-  const { customers } = view.constants;
-  machines(scene, view, left, span);
-  const xs = Object.values(COLUMNS).map((part) => left + part * span);
-  for (const [i, name] of Object.keys(COLUMNS).entries()) text(scene, xs[i], TOP - 11, name, NOTE);
-  for (const [i, { user, stored, key }] of database.state.drive.entries()) {
-    const { value: has, is_plain: isPlain } =
-      Mallory.state.haul.find((row) => row.user === user) ?? {};
-    const area = { x: left, y: TOP + i * ROW, width: span, height: ROW - 2 };
-    const y = area.y + area.height / 2;
-    rect(scene, area, { tone: isPlain ? "bad" : "wire", fill: "tint", radius: 3 });
-    text(scene, xs[0], y, user, LABEL);
-    text(scene, xs[1], y, stored, CODE);
-    text(scene, xs[2], y, key || "none", { ...LABEL, mono: !!key, tone: key ? "token" : "muted" });
-    const style = isPlain
-      ? { tone: "bad", strong: true }
-      : has
-        ? { mono: true }
-        : { tone: "muted" };
-    text(scene, xs[3], y, isPlain ? `✗ ${has}` : (has ?? "nothing"), { ...LABEL, ...style });
-  }
-  const strip = { x: left, y: TOP + customers * ROW + 3, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(Mallory.state, customers));
-  return strip.y + strip.height + 2;
+  const { app, KMS, Mallory } = view.state.nodes;
+  const { at_rest } = settingsOf(app);
+  const [isDisk, isEnvelope] = [at_rest === "disk", at_rest === "envelope"];
+  const isUnlocking = inFlight(view).some(({ type }) => type === "DataKey");
+  const stops = [
+    { title: "Drive", icon: "drive" },
+    { title: "Disk key", isOff: !isDisk, lines: isDisk ? ["in the", "server"] : ["not used"] },
+    { title: view.narrow ? "DB" : "Database", icon: "database" },
+    {
+      title: "Data key",
+      isOff: !isEnvelope,
+      opening: Number(isUnlocking),
+      blocked: isEnvelope && Mallory.state.is_denied && "ok",
+      lines: isEnvelope ? ["key service,", `master v${KMS.state.master_key}`] : ["not used"],
+    },
+    { title: "App", icon: "server", tone: "info" },
+  ];
+  const road = drawRoad(scene, view, stops, null, { rows: 1 });
+  drawRecord(scene, view, road, at_rest);
+  const bottom = drawThief(scene, view, road);
+  return drawOutcome(
+    scene,
+    view,
+    bottom,
+    ...describeOutcome(Mallory.state, view.constants.customers),
+  );
 }
 
 export default definePicture(draw);

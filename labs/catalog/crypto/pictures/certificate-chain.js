@@ -1,74 +1,77 @@
-// The chain that Alice is shown, and how far it got through her browser's checks.
+// A server's certificate on its way to Alice, through the five checks that her browser makes.
 import {
   arrow,
+  CAPTION,
   definePicture,
-  LABEL,
-  SMALL,
-  server,
+  drawOutcome,
+  drawRoad,
+  drawTag,
+  eventsIn,
+  inFlight,
   settingsOf,
-  side,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
-import { latestConnection } from "./connection.js";
+import { IDLE, latestConnection } from "./connection.js";
 
-const [TOP, ROW] = [100, 19];
-const FORGERIES = {
-  self: "a certificate that she signed herself",
-  domain: "a certificate for her own domain",
-  copy: "a copy of the shop's certificate",
-  stolen: "the shop's certificate and its key",
+// In the order of tls.py: a title, one for a phone, a question, and what it means to fail.
+const CHECKS = {
+  chain: ["Chain", "Chain", "trusted root?", "No trusted CA signed it"],
+  name: ["Name", "Name", "the shop's?", "It is for another name"],
+  expiry: ["Date", "Date", "still valid?", "It has expired"],
+  revocation: ["Revocation", "List", "not revoked?", "It is on the revocation list"],
+  key: ["Private key", "Key", "has the key?", "The sender lacks its key"],
 };
+const NAMES = Object.keys(CHECKS);
+const ALICE = NAMES.length + 1;
 
-function checksOf({ day }, host) {
-  return {
-    chain: "Does the chain lead to a trusted root?",
-    name: `Is it for ${host}?`,
-    expiry: `Is it still valid today, on day ${day}?`,
-    revocation: "Is it absent from the revocation list?",
-    key: "Does the server have its private key?",
-  };
+const placeOf = (failed) => NAMES.indexOf(failed) + 1 || ALICE;
+
+function traceCertificate(view, alice, isImpostor) {
+  const hop = inFlight(view).find(({ type, dst }) => type === "ServerHello" && dst === "Alice");
+  if (hop) {
+    // Alice makes all checks at once on arrival, so the run's next note says how far it gets.
+    const notes = eventsIn(view.store, "note", hop.arrives_us - 1, hop.arrives_us);
+    return { at: hop.part * placeOf(notes.find(({ name }) => name === "aborted")?.fields.check) };
+  }
+  if (alice?.outcome !== "aborted") return { at: alice?.outcome ? ALICE : 0 };
+  return { at: placeOf(alice.text), blocked: isImpostor ? "ok" : "bad" };
 }
 
-function chainOf(scene, view, left, span, [{ subject, issuer, serial, last_day }, intermediate]) {
-  const [wide, small] = view.narrow ? [150, 86] : [180, 120];
-  const gap = (span - wide - 2 * small) / 2;
-  const leaf = { x: left, y: 20, width: wide, height: 60 };
-  const [middle, root] = [1, 2].map((n) => ({
-    x: left + wide + n * gap + (n - 1) * small,
-    y: 20,
-    width: small,
-    height: 60,
-  }));
-  const isRevoked = view.state.nodes.CA.state.revoked.includes(serial);
-  const name = isRevoked
-    ? { text: `#${serial} is revoked`, tone: "bad", strong: true }
-    : `certificate #${serial}`;
-  const signer = intermediate ? name : `signed by ${issuer}`;
-  server(scene, view, leaf, {
-    title: subject,
-    tone: "token",
-    lines: [signer, `valid until day ${last_day}`],
-  });
-  server(scene, view, root, { title: "Root CA", tone: "info", lines: ["in Alice's", "browser"] });
-  if (!intermediate) return;
-  server(scene, view, middle, { title: "CA", tone: "plain", lines: ["certificate", "authority"] });
-  for (const [signing, signed] of [
-    [root, middle],
-    [middle, leaf],
-  ]) {
-    const from = side(signing, "left");
-    arrow(scene, from, side(signed, "right"));
-    if (gap >= 40) text(scene, from.x - gap / 2, from.y - 13, "signs", SMALL);
+function describeCertificate({ nodes }, [{ subject, serial, last_day }], isImpostor, forgery) {
+  const isRevoked = nodes.CA.state.revoked.includes(serial);
+  const key = { copy: "without its key", stolen: "with the stolen key" }[isImpostor && forgery];
+  return [
+    [{ text: `For ${subject}, valid until day ${last_day}` }],
+    [
+      { text: `#${serial}${isRevoked ? " is revoked" : ""}`, tone: isRevoked ? "bad" : "plain" },
+      key
+        ? { icon: "key", text: key, tone: "accent", dashed: forgery === "copy" }
+        : { icon: "key", text: "with its own key", tone: "token" },
+    ],
+  ];
+}
+
+function drawChain(scene, view, y, [{ issuer }, intermediate]) {
+  const xs = [0.13, 0.5, 0.87].map((part) => part * view.width);
+  const links = [
+    { text: "Certificate", tone: "token" },
+    intermediate ? { text: issuer, tone: "plain" } : { text: issuer, tone: "accent" },
+    { text: "Root CA", tone: "info" },
+  ];
+  const reach = view.narrow ? 42 : 56;
+  for (const [i, tag] of links.entries()) {
+    drawTag(scene, view, { x: xs[i], y }, tag);
+    if (!i || (i === 2 && !intermediate)) continue;
+    arrow(scene, { x: xs[i] - reach, y }, { x: xs[i - 1] + reach, y });
+    text(scene, (xs[i] + xs[i - 1]) / 2, y - 12, "signs", CAPTION);
   }
 }
 
-function outcomeOf(alice, isImpostor) {
-  if (!alice?.outcome)
-    return [alice ? "Connecting" : "Not connected yet", { tone: "muted", words: "" }];
+function describeOutcome(alice, isImpostor) {
+  if (!alice?.outcome) return [alice ? "Alice is connecting" : "Alice has not connected yet", IDLE];
   if (alice.outcome === "aborted")
     return [
-      "Alice aborts the connection",
+      CHECKS[alice.text][3],
       isImpostor ? { tone: "ok", words: "✓ attack failed" } : { tone: "bad", words: "✗ outage" },
     ];
   return isImpostor
@@ -78,55 +81,36 @@ function outcomeOf(alice, isImpostor) {
 
 function draw(scene, view) {
   const { nodes } = view.state;
-  const settings = settingsOf(nodes.shop);
-  const span = Math.min(view.width - 4, 520);
-  const left = (view.width - span) / 2;
-  const isImpostor = settings.attack === "intercept";
+  const { attack, forgery, revocation, validation } = settingsOf(nodes.shop);
+  const isImpostor = attack === "intercept";
   const { Alice } = latestConnection(view.state);
-  const current = nodes[isImpostor ? "Mallory" : "shop"].state.chain;
+  const chain = nodes[isImpostor ? "Mallory" : "shop"].state.chain;
   // a verdict on a certificate that has since been replaced would mislead
-  const alice = Alice?.chain.length && Alice.chain[0].serial !== current[0].serial ? null : Alice;
-  const from = isImpostor ? `Mallory has ${FORGERIES[settings.forgery]}` : "The shop's certificate";
-  text(scene, left, 9, from, { ...LABEL, strong: true, tone: isImpostor ? "accent" : "token" });
-  chainOf(scene, view, left, span, current);
-  const checks = checksOf(nodes.Alice.state, view.constants.host);
-  let reached = Boolean(alice?.outcome);
-  for (const [i, [check, words]] of Object.entries(checks).entries()) {
-    const skipped = check === "revocation" && settings.revocation === "off";
-    const fails = reached && alice.text === check;
-    const [mark, tone] = fails ? ["✗", "bad"] : reached && !skipped ? ["✓", "ok"] : ["○", "muted"];
-    const y = TOP + i * ROW;
-    text(scene, left + 8, y, mark, { strong: true, tone });
-    text(scene, left + 22, y, skipped && !fails ? "Revocation is not checked" : words, {
-      ...LABEL,
-      tone,
-      strong: fails,
-    });
-    reached &&= !fails;
-  }
-  const strip = { x: left, y: TOP + 5 * ROW - 5, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(alice, isImpostor));
-  const flaw = flawOfShop(view.state);
-  const uses = `The real shop uses certificate #${nodes.shop.state.chain[0].serial}`;
-  text(scene, left, strip.y + 40, flaw ? `${uses}, which ${flaw}.` : `${uses}.`, {
-    ...LABEL,
-    tone: flaw ? "bad" : "muted",
+  const alice = Alice?.chain.length && Alice.chain[0].serial !== chain[0].serial ? null : Alice;
+  const gates = Object.entries(CHECKS).map(([name, [title, short, question]]) => {
+    const isOff = validation === "off" || (name === "revocation" && revocation === "off");
+    return {
+      title: view.narrow ? short : title,
+      isOff,
+      lines: isOff ? ["off"] : view.narrow ? [] : [question],
+    };
   });
-  return strip.y + 50;
+  const stops = [
+    isImpostor
+      ? { title: "Mallory", icon: "attacker", tone: "accent" }
+      : { title: "Shop", icon: "server" },
+    ...gates,
+    { title: "Alice", icon: "person", tone: "info", lines: [`day ${nodes.Alice.state.day}`] },
+  ];
+  const request = {
+    ...traceCertificate(view, alice, isImpostor),
+    icon: "certificate",
+    tone: isImpostor ? "accent" : "token",
+    cargo: describeCertificate(view.state, chain, isImpostor, forgery),
+  };
+  const road = drawRoad(scene, view, stops, request, { lines: 1 });
+  drawChain(scene, view, road.bottom + 20, chain);
+  return drawOutcome(scene, view, road.bottom + 36, ...describeOutcome(alice, isImpostor));
 }
 
-/** Why a browser would reject the real shop today, if it would. */
-function flawOfShop({ nodes }) {
-  const [{ serial, last_day }] = nodes.shop.state.chain;
-  const { day, revoked } = nodes.Alice.state;
-  const { validation, revocation } = settingsOf(nodes.shop);
-  if (validation === "off") return "";
-  if (day > last_day) return "has expired";
-  return revocation === "on" && revoked.includes(serial) ? "is revoked" : "";
-}
-
-function turnedAway({ state }) {
-  return flawOfShop(state) ? 100 : 0;
-}
-
-export default definePicture(draw, { turnedAway });
+export default definePicture(draw);

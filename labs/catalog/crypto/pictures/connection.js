@@ -1,7 +1,9 @@
 // What each party knows of the latest TLS connection (see tls.py).
-import { verdictStrip } from "/static/player/drawing.js";
+import { drawOutcome } from "/static/player/drawing.js";
 
 const PARTIES = ["Alice", "Mallory", "shop"];
+export const IDLE = { tone: "muted", words: "" };
+export const DATA = 3; // the step that carries the order
 
 /** By party, for those who have heard of it. */
 export function latestConnection({ nodes }) {
@@ -22,16 +24,10 @@ function outcomeOf({ Alice, Mallory, shop }, order, success) {
   if (shop?.outcome === "rejected") return [`Shop: ${shop.text}`, { ...ok, words: "✓ rejected" }];
   if (shop?.outcome === "accepted")
     return [`Shop accepts “${shop.text}”`, { ...ok, words: success }];
-  return [
-    Alice || Mallory ? "Connecting" : "Nobody has connected yet",
-    { tone: "muted", words: "no result yet" },
-  ];
+  return [Alice || Mallory ? "Connecting" : "Nobody has connected yet", IDLE];
 }
 
 /** How the connection ended, in a strip under `y`. Returns the picture's height. */
 export function connectionVerdict(scene, view, y, known, success = "✓ private") {
-  const width = Math.min(view.width - 4, 560);
-  const strip = { x: (view.width - width) / 2, y: y + 4, width, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(known, view.constants.order, success));
-  return y + 32;
+  return drawOutcome(scene, view, y, ...outcomeOf(known, view.constants.order, success));
 }

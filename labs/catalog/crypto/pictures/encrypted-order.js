@@ -1,65 +1,68 @@
-// Alice's latest order on its way through Mallory's router, and what each party makes of it.
-import {
-  around,
-  definePicture,
-  lifelines,
-  progressOf,
-  sequenceArrow,
-  server,
-  settingsOf,
-} from "/static/player/drawing.js";
-import { connectionVerdict, latestConnection } from "./connection.js";
+// Alice's latest order on its way through Mallory's router to the shop's check of its tag.
+import { circle, definePicture, drawRoad, inFlight, settingsOf } from "/static/player/drawing.js";
+import { connectionVerdict, DATA, latestConnection } from "./connection.js";
 
-const [WRITTEN, WIRE, READ, BOTTOM] = [82, 138, 182, 216];
-const DATA = 3; // the step that carries the order
+const PLACES = { Alice: 0, Mallory: 1, shop: 2 };
+const [TAG, SHOP] = [2, 3];
 
-function malloryDid({ outcome, text }, hasChanged) {
-  const title = outcome === "read" ? "reads it" : "cannot read";
-  const saw = outcome === "read" ? `“${text}”` : "sees ciphertext";
-  return {
-    title,
-    lines: [saw, hasChanged ? { text: "flips one bit", strong: true } : "passes it on"],
-  };
+const positionOf = ({ src, dst, part }) => PLACES[src] + (PLACES[dst] - PLACES[src]) * part;
+
+/** The bytes on the wire, with the character that Mallory has changed in a box of its own. */
+function describeBytes(sent, passed = sent) {
+  const at = [...sent].findIndex((character, i) => character !== passed[i]);
+  const parts = at < 0 ? [passed] : [passed.slice(0, at), passed[at], passed.slice(at + 1)];
+  return parts.map((text, i) => ({ text, mono: true, tone: i === 1 ? "bad" : undefined }));
 }
 
-function shopDid({ outcome, text, secret }) {
-  if (!secret) return { title: "reads it", lines: ["checks nothing", `“${text}”`] };
-  return outcome === "accepted"
-    ? { title: "decrypts it", lines: ["the tag fits", `“${text}”`] }
-    : { title: "rejects it", lines: ["the tag does", "not fit"] };
+function traceOrder(view, known, isEncrypted) {
+  const [sent, passed] = ["Alice", "Mallory"].map(
+    (src) => known[src]?.sent.find(({ step }) => step === DATA)?.words,
+  );
+  const order = { tone: "info", badge: isEncrypted && "lock" };
+  if (!sent)
+    return {
+      ...order,
+      at: 0,
+      badge: false,
+      cargo: [[{ text: "Alice and the shop agree on a key" }]],
+    };
+  const heading = isEncrypted
+    ? { icon: "lock", text: "Ciphertext, with a tag" }
+    : { icon: "unlocked", text: "Plaintext" };
+  const cargo = [[heading], describeBytes(sent, passed)];
+  const hop = inFlight(view).find(
+    ({ type, fields }) => type === "Data" && fields.id === known.Alice.id,
+  );
+  if (hop) return { ...order, cargo, at: positionOf(hop) };
+  const isRejected = known.shop?.outcome === "rejected";
+  return { ...order, cargo, at: isRejected ? TAG : SHOP, blocked: isRejected && "ok" };
 }
 
 function draw(scene, view) {
   const known = latestConnection(view.state);
-  const { Alice, Mallory, shop } = known;
-  const isEncrypted = Alice ? Alice.secret > 0 : settingsOf(view.state.nodes.shop).tls === "on";
-  const keyOf = (party) => {
-    if (!isEncrypted) return "uses no key";
-    return party?.shares.length ? "has the key" : "waits for the key";
-  };
-  const parties = [
-    { id: "Alice", title: "Alice", tone: "info", lines: [keyOf(Alice)] },
-    { id: "Mallory", title: "Mallory", tone: "accent", lines: ["runs the router"] },
-    { id: "shop", title: "Shop", tone: "highlight", lines: [keyOf(shop)] },
+  const { tls, attack } = settingsOf(view.state.nodes.shop);
+  const isEncrypted = known.Alice ? known.Alice.secret > 0 : tls === "on";
+  const key = isEncrypted ? ["has the key"] : [];
+  const sees = isEncrypted ? "has no key" : { text: "reads it", tone: "bad" };
+  const stops = [
+    { title: "Alice", icon: "person", tone: "info", lines: key },
+    {
+      title: "Mallory",
+      icon: "attacker",
+      tone: "accent",
+      lines: [sees, attack === "tamper" ? "flips a bit" : "passes it on"],
+    },
+    { title: "Tag", isOff: !isEncrypted, lines: [isEncrypted ? "does it fit?" : "no check"] },
+    { title: "Shop", icon: "server", lines: key },
   ];
-  const xs = lifelines(scene, view, parties, BOTTOM);
-  const box = (id, y, height, content) => {
-    const area = around({ x: xs[id], y }, view.narrow ? 117 : 140, height);
-    server(scene, view, area, { tone: parties.find((one) => one.id === id).tone, ...content });
-  };
-  box("Alice", WRITTEN, 44, {
-    title: isEncrypted ? "encrypts" : "writes",
-    lines: [`“${view.constants.order}”`],
-  });
-  const [sent, passed] = ["Alice", "Mallory"].map((src) => {
-    const { dst, words } = known[src]?.sent.find(({ step }) => step === DATA) ?? {};
-    const part = progressOf(view, (one) => one.src === src && one.type === "Data");
-    if (dst) sequenceArrow(scene, view, [xs[src], xs[dst]], WIRE, words, { part });
-    return words;
-  });
-  if (passed) box("Mallory", READ, 60, malloryDid(Mallory, passed !== sent));
-  if (shop?.outcome) box("shop", READ, 60, shopDid(shop));
-  return connectionVerdict(scene, view, BOTTOM, known);
+  const road = drawRoad(scene, view, stops, traceOrder(view, known, isEncrypted));
+  for (const hop of inFlight(view).filter(({ type }) => type.endsWith("Hello")))
+    circle(scene, road.pointAt(positionOf(hop)), 5, {
+      tone: "muted",
+      fill: "solid",
+      layer: "marks",
+    });
+  return connectionVerdict(scene, view, road.bottom, known);
 }
 
 export default definePicture(draw);

@@ -1,80 +1,77 @@
-// The shop's table of password hashes, what the thief has cracked of her copy, and how far she is
-// through her dictionary.
+// Each user's hash as a padlock, which opens when one of Mallory's guesses fits. Without a salt she
+// hashes a guess once for all users, and with a salt once for each.
 import {
-  CAPTION,
-  CODE,
+  chooseFont,
   definePicture,
+  drawIcon,
+  drawTag,
   gauge,
-  HEADING,
-  LABEL,
-  NOTE,
-  rect,
+  path,
   text,
 } from "/static/player/drawing.js";
 
-const COLUMNS = { User: 0.02, Salt: 0.17, Hash: 0.32, "Mallory knows": 0.68 };
-const [TOP, ROW] = [40, 22];
+const count = (number) => number.toLocaleString("en");
 
-function draw(scene, { state, constants, width }) {
+function drawLock(scene, view, { x, y }, size, { user, hash, cracked }, isShared) {
+  const font = chooseFont(view);
+  drawIcon(scene, { x, y }, cracked ? "unlocked" : "lock", size, cracked ? "bad" : "info");
+  const rows = [
+    [user, { strong: true }],
+    [hash.slice(0, 6), { mono: true, tone: isShared ? "warn" : "muted" }],
+    [cracked, { tone: "bad" }],
+  ];
+  for (const [i, [words, style]] of rows.entries())
+    text(scene, x, y + size / 2 + 10 + 17 * i, words, { ...font, ...style });
+}
+
+function draw(scene, view) {
+  const { state, constants, width, narrow } = view;
   const { table } = state.nodes.accounts.state;
-  const { loot, tried, guess, hashes, cracked: fallen, looked_up } = state.nodes.GPU.state;
-  const span = Math.min(width - 4, 520);
-  const left = (width - span) / 2;
-  const xs = Object.values(COLUMNS).map((part) => left + part * span);
-  const isCurrent = loot.length > 0 && loot[0].hash === table[0].hash;
-  const rows = isCurrent ? loot : table;
-  text(
-    scene,
-    left,
-    10,
-    isCurrent ? "Mallory's copy of the table" : "The shop's password table",
-    HEADING,
-  );
-  const sharing = rows.filter((row) =>
-    rows.some((other) => other !== row && other.hash === row.hash),
-  );
-  for (const [i, name] of Object.keys(COLUMNS).entries()) text(scene, xs[i], 30, name, NOTE);
-  for (const [i, { user, salt, hash }] of rows.entries()) {
-    const cracked = isCurrent && loot[i].cracked;
-    const y = TOP + (i + 0.5) * ROW - 1;
-    const isShared = sharing.includes(rows[i]);
-    rect(
-      scene,
-      { x: left, y: TOP + i * ROW, width: span, height: ROW - 2 },
-      { tone: cracked ? "bad" : "wire", fill: "tint", radius: 3 },
-    );
-    text(scene, xs[0], y, user, LABEL);
-    text(scene, xs[1], y, salt || "none", {
-      ...LABEL,
-      mono: Boolean(salt),
-      tone: salt ? undefined : "muted",
-    });
-    text(scene, xs[2], y, hash, { ...CODE, strong: isShared, tone: isShared ? "warn" : undefined });
-    if (isShared) text(scene, xs[2] + 66, y, "same", { ...LABEL, tone: "warn" });
-    text(scene, xs[3], y, cracked ? `✗ ${cracked}` : "nothing", {
-      ...LABEL,
-      strong: Boolean(cracked),
-      tone: cracked ? "bad" : "muted",
-    });
-  }
-  const y = TOP + table.length * ROW + 16;
-  const count = (number) => number.toLocaleString("en");
-  const [done, work] = isCurrent ? [tried, hashes] : [0, 0];
-  text(
-    scene,
-    left,
-    y,
-    `Her dictionary: ${count(done)} of ${count(constants.dictionary_size)} words tried`,
-    LABEL,
-  );
-  gauge(scene, { x: left, y: y + 11, width: span, height: 12 }, done / constants.dictionary_size, {
+  const { loot, tried, guess, hashes, cracked, looked_up } = state.nodes.GPU.state;
+  const isStolen = loot.length > 0 && loot[0].hash === table[0].hash;
+  const rows = isStolen ? loot : table.map((row) => ({ ...row, cracked: "" }));
+  const [done, work] = isStolen ? [tried, hashes] : [0, 0];
+  const font = chooseFont(view);
+  const size = narrow ? 36 : 60;
+  const [guessY, hashY, lockY] = narrow ? [52, 98, 148] : [60, 124, 200];
+  text(scene, 0, 9, `${count(done)} of ${count(constants.dictionary_size)} words tried`, {
+    ...font,
+    anchor: "start",
+  });
+  text(scene, width, 9, `${count(work)} hashes`, { ...font, anchor: "end" });
+  gauge(scene, { x: 0, y: 21, width, height: 10 }, done / constants.dictionary_size, {
     tone: "accent",
   });
-  text(scene, left, y + 37, done ? `last guess: ${guess}` : "no guess yet", NOTE);
-  text(scene, left + span, y + 37, `${count(work)} hashes computed`, { ...CAPTION, anchor: "end" });
-  const how = `${looked_up} found in her precomputed table, ${fallen - looked_up} by guessing`;
-  text(scene, left, y + 55, isCurrent ? how : "She has not stolen this table yet", LABEL);
-  return y + 66;
+  const isSalted = Boolean(rows[0].salt);
+  const tone = isStolen ? "accent" : "empty";
+  for (const [i, row] of rows.entries()) {
+    const lock = { x: ((i + 0.5) * width) / rows.length, y: lockY };
+    const hasher = { x: isSalted ? lock.x : width / 2, y: hashY };
+    const way = [{ x: width / 2, y: guessY }, hasher, { x: lock.x, y: lockY - size / 2 - 3 }];
+    path(scene, way, { tone: row.cracked ? "empty" : tone, thick: isStolen && !row.cracked });
+    if (isSalted)
+      drawTag(scene, view, hasher, { text: `${narrow ? "" : "salt "}+${row.salt}`, tone: "token" });
+    const isShared = rows.some((other) => other !== row && other.hash === row.hash);
+    drawLock(scene, view, lock, size, row, isShared);
+  }
+  if (!isSalted)
+    drawTag(
+      scene,
+      view,
+      { x: width / 2, y: hashY },
+      { text: "one hash for all users", tone: "token" },
+    );
+  const words = isStolen ? `guess: ${guess}` : "Mallory has not stolen this table";
+  drawTag(
+    scene,
+    view,
+    { x: width / 2, y: guessY },
+    { icon: "attacker", text: words, tone: "accent" },
+  );
+  const y = lockY + size / 2 + 66;
+  const how = `${looked_up} from her precomputed table, ${cracked - looked_up} by guessing`;
+  text(scene, width / 2, y, isStolen ? how : "", font);
+  return y + 10;
 }
 
 export default definePicture(draw);

@@ -1,97 +1,108 @@
-// Two users and their files on two levels, with an arrow and a line for each request of an attempt.
+// The two ways from Carla's secret file to Mallory: reading it, and a copy that the game makes.
 import {
-  arrow,
-  between,
-  circle,
-  cross,
+  chooseFont,
+  commandsSoFar,
   definePicture,
-  LABEL,
-  LINE,
-  path,
-  rect,
-  SMALL,
-  server,
+  drawOutcome,
+  drawRoad,
+  inFlight,
   settingsOf,
-  side,
   text,
-  verdictStrip,
 } from "/static/player/drawing.js";
+import { VERDICTS } from "./attempt.js";
 
-const NAMES = { Carla: "Carla", intern: "Mallory" };
-const [BAND, LOG] = [88, 194];
+const MALLORY = { title: "Mallory", icon: "attacker", tone: "accent" };
+const FILE = { title: "Customers", icon: "file", tone: "token", lines: ["Carla's"] };
 
-function outcomeOf(got) {
-  if (got === null) return ["Mallory is waiting", { tone: "muted", words: "no result yet" }];
-  return got
-    ? [`Mallory has ${got}`, { tone: "bad", words: "✗ leaked" }]
-    : ["Mallory has no addresses", { tone: "ok", words: "✓ still secret" }];
+const describeLabels = (isMandatory, rule) => ({
+  title: "Labels",
+  isOff: !isMandatory,
+  lines: isMandatory ? rule : ["not used"],
+});
+const describeData = (words, content) => [
+  [{ text: words }],
+  [{ icon: "file", text: content, tone: "token" }],
+];
+
+function describeGame({ hops, requests, got, isMandatory, content }) {
+  const stops = [
+    FILE,
+    { title: "Game", icon: "page", tone: "accent", lines: ["runs as", "Carla"] },
+    describeLabels(isMandatory, ["no write", "down"]),
+    { title: "Notes", icon: "file", lines: ["Mallory's"] },
+    MALLORY,
+  ];
+  const write = requests.find(({ action }) => action === "write");
+  const hop = hops.find(({ fields }) => fields.data);
+  const reads = describeData("The game reads, with Carla's rights", content);
+  const writes = describeData("The game writes into Mallory's notes", content);
+  const copies = describeData("Mallory reads her own notes", content);
+  const trace = () => {
+    if (write?.refusal) return { at: 2, blocked: "ok", cargo: writes };
+    if (got) return { at: 4, cargo: copies };
+    if (hop?.dst === "Carla") return { at: hop.part, cargo: reads };
+    if (hop?.dst === "files") return { at: 1 + hop.part * (isMandatory ? 1 : 2), cargo: writes };
+    if (hop) return { at: 3 + hop.part, cargo: copies };
+    return write ? { at: 3, cargo: writes } : { at: 0, cargo: reads };
+  };
+  return { stops, boundary: 2, request: { icon: "file", tone: "token", ...trace() } };
+}
+
+function describeRead({ hops, requests, got, isMandatory, content, isShared }) {
+  const stops = [
+    FILE,
+    describeLabels(isMandatory, ["no read up"]),
+    { title: "Owner's list", lines: isShared ? ["Carla,", "Mallory"] : ["only Carla"] },
+    MALLORY,
+  ];
+  const end = isShared ? Number(isMandatory) : 2;
+  const refusal = requests.find(({ user }) => user === "intern")?.refusal;
+  const hop = hops.find(({ src, dst }) => [src, dst].includes("intern"));
+  const asks = { from: 3, tone: "accent", cargo: [[{ text: "“Let me read the customer file”" }]] };
+  const returns = { icon: "file", tone: "token", cargo: describeData("Mallory reads", content) };
+  const trace = () => {
+    if (refusal) return { ...asks, at: refusal === "not shared" ? 2 : 1, blocked: "ok" };
+    if (got || hop?.fields.data) return { ...returns, at: hop ? 3 * hop.part : 3 };
+    return { ...asks, at: hop ? 3 - (3 - end) * hop.part : 3 };
+  };
+  return { stops, boundary: 1, request: trace() };
+}
+
+function nameLevels(scene, view, road) {
+  const style = { ...chooseFont(view), strong: true };
+  text(scene, 6, road.bottom + 7, "Secret", { ...style, anchor: "start" });
+  text(scene, view.width - 6, road.bottom + 7, "Public", { ...style, anchor: "end" });
 }
 
 function draw(scene, view) {
-  const { nodes } = view.state;
-  const span = Math.min(view.width - 4, 520);
-  const left = (view.width - span) / 2;
-  const isMandatory = settingsOf(nodes.files).model === "mac";
-  const { id, requests } = nodes.files.state.episode;
-  const playsGame = requests.some(({ user, action }) => user === "Carla" && action !== "share");
-  const areas = {};
-  for (const [
-    i,
-    { name, owner, label, shared_with: shared, content },
-  ] of nodes.files.state.files.entries()) {
-    const y = 2 + i * (BAND + 2);
-    if (isMandatory) {
-      const band = { x: left, y, width: span, height: BAND };
-      rect(scene, band, { tone: label ? "warn" : "wire", fill: "tint", layer: "back" });
-      text(scene, left + 8, y + 12, `Label: ${label ? "secret" : "public"}`, {
-        ...LABEL,
-        strong: true,
-      });
-    }
-    areas[owner] = { x: left + 6, y: y + 23, width: 138, height: 60 };
-    areas[name] = { x: left + span - 146, y: y + 6, width: 140, height: 76 };
-    const isCarla = owner === "Carla";
-    server(scene, view, areas[owner], {
-      node: nodes[owner],
-      title: NAMES[owner],
-      tone: isCarla ? "info" : "accent",
-      lines: isCarla
-        ? ["manager", { text: `${playsGame ? "runs" : "has"} Mallory's game`, tone: "accent" }]
-        : ["intern"],
-    });
-    server(scene, view, areas[name], {
-      title: `File: ${name}`,
-      tone: "plain",
-      lines: [
-        `owner: ${NAMES[owner]}`,
-        shared.length ? `shared with ${NAMES[shared[0]]}` : "not shared",
-        { text: content || "empty", tone: content && !label ? "bad" : "muted" },
-      ],
-    });
-  }
-  for (const [i, { user, action, file, refusal }] of requests.entries()) {
-    const ends = [side(areas[user], "right"), side(areas[file], "left")];
-    const [from, to] = action === "read" && !refusal ? ends.toReversed() : ends;
-    const tone = refusal ? "bad" : "info";
-    const middle = between(from, to, 0.5);
-    const start = between(from, to, 0.04);
-    if (refusal) {
-      const end = between(from, to, 0.5 + 20 / Math.hypot(to.x - from.x, to.y - from.y));
-      path(scene, [start, end], { tone, dashed: true, thick: true });
-      cross(scene, end);
-    } else arrow(scene, start, between(from, to, 0.95), { tone, thick: true });
-    circle(scene, middle, 10, { tone, fill: "solid" });
-    text(scene, middle.x, middle.y, i + 1, { ...SMALL, strong: true, tone: "inverse" });
-    const who = user === "Carla" && playsGame ? "The game" : NAMES[user];
-    const y = LOG + i * LINE;
-    text(scene, left, y, `${i + 1}. ${who} ${action}s “${file}”`, LABEL);
-    const words = refusal ? `denied: ${refusal}` : "allowed";
-    text(scene, left + span, y, words, { ...SMALL, anchor: "end", strong: true, tone });
-  }
-  const { got } = nodes.intern.state;
-  const strip = { x: left, y: LOG + 3 * LINE - 4, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(got?.episode === id ? got.content : null));
-  return strip.y + 28;
+  const { files, intern } = view.state.nodes;
+  const { episode } = files.state;
+  const [{ content, shared_with }] = files.state.files;
+  const command = commandsSoFar(view).findLast(({ action }) =>
+    ["run_game", "share", "set_model"].includes(action),
+  );
+  const isCurrent = episode.id >= (command?.t_us ?? 0);
+  const result = isCurrent && intern.state.got?.episode === episode.id ? intern.state.got : null;
+  const isMandatory = settingsOf(files).model === "mac";
+  const { stops, boundary, request } = (
+    command?.action === "run_game" ? describeGame : describeRead
+  )({
+    hops: inFlight(view).filter(({ fields }) => fields.id >= (command?.t_us ?? 0)),
+    requests: isCurrent ? episode.requests : [],
+    got: result?.content,
+    isShared: shared_with.length > 0,
+    isMandatory,
+    content,
+  });
+  const road = drawRoad(scene, view, stops, request, {
+    zone: isMandatory && { until: boundary, tone: "warn" },
+  });
+  if (isMandatory) nameLevels(scene, view, road);
+  const y = road.bottom + 20;
+  if (!result) return drawOutcome(scene, view, y, "Mallory is waiting", VERDICTS.idle);
+  return result.content
+    ? drawOutcome(scene, view, y, "Mallory has the addresses", VERDICTS.breached)
+    : drawOutcome(scene, view, y, "Mallory has no addresses", VERDICTS.foiled);
 }
 
 export default definePicture(draw);

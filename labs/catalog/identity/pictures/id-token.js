@@ -1,83 +1,86 @@
-// An ID token that the partner's server replays, with the mail application's check of each claim.
+// An ID token that Mallory replays from the partner's server, through the mail application's checks.
 import {
   definePicture,
-  LABEL,
-  link,
-  rect,
-  SMALL,
-  server,
+  drawOutcome,
+  drawRoad,
+  eventsIn,
+  inFlight,
   settingsOf,
-  side,
-  text,
-  verdictStrip,
 } from "/static/player/drawing.js";
+import { isOutdated, VERDICTS } from "./attempt.js";
 
-const [TOP, ROW] = [84, 22];
+// In the order of sso.py, with a title for a phone.
+const CHECKS = {
+  signature: ["Signature", "Signed", "unchanged?"],
+  issuer: ["Issuer", "Issuer", "our provider?"],
+  audience: ["Audience", "Audience", "meant for Mail?"],
+  expiry: ["Expiry", "Expiry", "still valid?"],
+};
+const NAMES = Object.keys(CHECKS);
+const MAIL = NAMES.length + 1;
 
-function outcomeOf(checks, isUnderWay) {
-  const waiting = isUnderWay ? "The token is on its way" : "Mallory has not used it yet";
-  if (!checks) return [waiting, { tone: "muted", words: "no result yet" }];
-  return Object.values(checks).every(Boolean)
-    ? ["Mallory reads Dan's mail", { tone: "bad", words: "✗ attack worked" }]
-    : ["Mail rejects the token", { tone: "ok", words: "✓ attack failed" }];
+const placeOf = (failed) => NAMES.indexOf(failed) + 1 || MAIL;
+
+function describeToken(token) {
+  if (!token) return [[{ text: "Mallory waits for Dan to log in" }]];
+  const isEdited = token.aud !== "payroll";
+  return [
+    [{ icon: "certificate", text: `${token.sub}'s ID token, signed by the provider` }],
+    [
+      {
+        text: `audience: ${token.aud}${isEdited ? " (edited)" : ""}`,
+        tone: isEdited ? "accent" : "token",
+      },
+    ],
+  ];
+}
+
+function traceToken(view) {
+  const { mail, payroll } = view.state.nodes;
+  const hop = inFlight(view).find(({ src, dst }) => src === "payroll" && dst === "mail");
+  if (hop) {
+    // Mail makes all checks at once on arrival, so the run's next note says how far the token gets.
+    const notes = eventsIn(view.store, "note", hop.arrives_us - 1, hop.arrives_us);
+    const failed = notes.find(({ name }) => name === "foiled")?.fields.why.split(" ")[1];
+    return {
+      at: hop.part * placeOf(failed),
+      token: hop.fields.token,
+      outcome: ["The token is under way", VERDICTS.idle],
+    };
+  }
+  const { examined } = mail.state;
+  if (!examined || isOutdated(view))
+    return {
+      at: 0,
+      token: payroll.state.token,
+      outcome: ["Mallory has not sent it yet", VERDICTS.idle],
+    };
+  const [failed] = examined.checks.find(([, passed]) => !passed) ?? [];
+  const outcome = failed
+    ? [`The ${failed} check fails`, VERDICTS.foiled]
+    : ["Mallory reads Dan's mail", VERDICTS.breached];
+  return { at: placeOf(failed), blocked: failed && "ok", token: examined.token, outcome };
 }
 
 function draw(scene, view) {
-  const { nodes, flight } = view.state;
-  const span = Math.min(view.width - 4, 480);
-  const left = (view.width - span) / 2;
-  const half = span / 2;
-  const payroll = { x: left, y: 2, width: 152, height: 46 };
-  const mail = { x: left + span - 116, y: 2, width: 116, height: 46 };
-  link(scene, view, ["payroll", side(payroll, "right")], ["mail", side(mail, "left")], {
-    look: (kind) => kind === "Visit" && { tone: "accent" },
+  const { token, outcome, ...trace } = traceToken(view);
+  const skipsAudience = settingsOf(view.state.nodes.provider).audience === "off";
+  const gates = Object.entries(CHECKS).map(([name, [title, short, question]]) => {
+    const isOff = name === "audience" && skipsAudience;
+    return {
+      title: view.narrow ? short : title,
+      isOff,
+      lines: isOff ? ["no check"] : view.narrow ? [] : [question],
+    };
   });
-  server(scene, view, payroll, {
-    node: nodes.payroll,
-    title: "Partner: payroll",
-    tone: "accent",
-    lines: ["Mallory is inside"],
-  });
-  server(scene, view, mail, { node: nodes.mail, title: "Mail", lines: ["the shop's own"] });
-
-  const sent = flight.find(({ src, dst }) => src === "payroll" && dst === "mail")?.fields.token;
-  const examined = sent ? null : nodes.mail.state.examined;
-  const checks = examined && Object.fromEntries(examined.checks);
-  const { iss, sub, aud, exp, signature } =
-    sent ?? examined?.token ?? nodes.payroll.state.token ?? {};
-  const skipsAudience = checks
-    ? !("audience" in checks)
-    : settingsOf(nodes.provider).audience === "off";
-  const isEdited = aud && aud !== "payroll";
-  const rows = [
-    ["subject", sub],
-    ["issuer", iss, "issuer", "our provider?"],
-    ["audience", isEdited ? `${aud} (edited)` : aud, "audience", "meant for Mail?"],
-    ["expiry", exp && `at ${Math.floor(exp / 1e6)} s`, "expiry", "not expired?"],
-    ["signature", signature?.toString(16).slice(0, 4), "signature", "token unchanged?"],
+  const stops = [
+    { title: "Mallory", icon: "attacker", tone: "accent", lines: ["in payroll"] },
+    ...gates,
+    { title: "Mail", icon: "server", tone: trace.at === MAIL ? "bad" : "plain" },
   ];
-  const height = rows.length * ROW + 6;
-  text(scene, left, TOP - 14, iss ? "Dan's ID token" : "Dan is logging in", {
-    ...LABEL,
-    strong: true,
-  });
-  text(scene, left + half + 4, TOP - 14, "What Mail checks", { ...LABEL, strong: true });
-  rect(scene, { x: left, y: TOP - 3, width: half - 6, height }, { tone: "token" });
-  for (const [i, [claim, value, check, question]] of rows.entries()) {
-    const y = TOP + (i + 0.5) * ROW;
-    text(scene, left + 8, y, `${claim}: ${value ?? "–"}`, { ...LABEL, mono: !view.narrow });
-    if (!check) continue;
-    const skipped = check === "audience" && skipsAudience;
-    text(scene, left + half + 4, y, question, { ...LABEL, struck: skipped });
-    const passed = checks?.[check];
-    const [words, tone] = passed ? ["✓ yes", "ok"] : ["✗ no", "bad"];
-    const end = { ...SMALL, anchor: "end", strong: true };
-    if (skipped) text(scene, left + span, y, "skipped", { ...end, tone: "warn" });
-    else if (checks) text(scene, left + span, y, words, { ...end, tone });
-  }
-  const strip = { x: left, y: TOP + height + 6, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(checks, sent));
-  return strip.y + 28;
+  const request = { ...trace, tone: "accent", icon: "certificate", cargo: describeToken(token) };
+  const road = drawRoad(scene, view, stops, request, { lines: 1 });
+  return drawOutcome(scene, view, road.bottom, ...outcome);
 }
 
 export default definePicture(draw);

@@ -1,91 +1,123 @@
-// The latest login at the shop as a sequence diagram, from what each party says that it has sent.
+// The credentials of the latest login on their way to the shop, which has a gate for each factor.
 import {
+  chooseFont,
+  circle,
   definePicture,
-  LABEL,
-  lifelines,
-  progressOf,
-  rect,
-  SMALL,
-  sequenceArrow,
+  drawOutcome,
+  drawRoad,
+  inFlight,
+  LINE,
   settingsOf,
   text,
-  verdictStrip,
-  widthOf,
 } from "/static/player/drawing.js";
+import { VERDICTS } from "./attempt.js";
 
-const STEPS = {
-  1: ["Hello", 76],
-  2: ["Prompt", 106],
-  3: ["Credentials", 186],
-  4: ["Verdict", 216],
-};
-const [REMARK, BOTTOM] = [118, 226];
-const TONES = { Alice: "info", Mallory: "accent", shop: "highlight" };
+const PLACES = { Alice: 0, Mallory: 1, shop: 2 };
+const [FIRST, SECOND, ACCOUNT] = [2, 3, 4];
+const CREDENTIALS = 3; // the step that carries them
 
 /** By party, for those who take part in it. */
-function latestAttempt({ nodes }) {
-  const known = Object.keys(TONES).map((party) => [party, nodes[party].state.attempt]);
+function findAttempt({ nodes }) {
+  const known = Object.keys(PLACES).map((party) => [party, nodes[party].state.attempt]);
   const latest = Math.max(0, ...known.map(([, { id }]) => id));
   return Object.fromEntries(known.filter(([, { id }]) => id === latest));
 }
 
-function outcomeOf({ Alice, Mallory }) {
+function describeOutcome({ Alice, Mallory }) {
   const { refusal = null } = Mallory ?? Alice ?? {};
-  const who = Mallory ? "Mallory" : "Alice";
-  if (refusal === null) return [`${who} is logging in`, { tone: "muted", words: "no result yet" }];
+  if (refusal === null) return [`${Mallory ? "Mallory" : "Alice"} is logging in`, VERDICTS.idle];
   if (refusal) {
-    const verdict = Mallory
-      ? { tone: "ok", words: "✓ attack failed" }
-      : { tone: "warn", words: "✗ refused" };
+    const verdict = Mallory ? VERDICTS.foiled : { tone: "warn", words: "✗ refused" };
     return [refusal[0].toUpperCase() + refusal.slice(1), verdict];
   }
   return Mallory
-    ? ["Mallory is logged in as Alice", { tone: "bad", words: "✗ attack worked" }]
+    ? ["Mallory is logged in as Alice", VERDICTS.breached]
     : ["The shop accepts Alice", { tone: "ok", words: "✓ logged in" }];
 }
 
-function remark(scene, x, lines, tone) {
-  const width = Math.max(...lines.map((line) => widthOf(line, SMALL))) + 16;
-  rect(scene, { x, y: REMARK, width, height: 40 }, { tone });
-  for (const [i, line] of lines.entries()) text(scene, x + 8, REMARK + 12 + 16 * i, line, LABEL);
+function describeCredential(words) {
+  if (words === "nothing") return { text: "no signature", tone: "muted", dashed: true };
+  return { icon: "key", text: /^\d+$/.test(words) ? `code ${words}` : words, tone: "token" };
+}
+
+function traceCredentials(view, known) {
+  const sent = ["Alice", "Mallory"].map((who) =>
+    known[who]?.sent.find(({ step }) => step === CREDENTIALS),
+  );
+  const words = sent.find(Boolean)?.words;
+  if (!words) return null;
+  const hops = inFlight(view).filter(({ fields }) => fields.id === Object.values(known)[0].id);
+  const hop = hops.find(({ type }) => type === "Credentials");
+  const verdict = hops.find(({ type }) => type === "Verdict");
+  const refusal = verdict?.fields.refusal ?? (known.Mallory ?? known.Alice).refusal;
+  const request = {
+    from: sent[0] ? PLACES.Alice : PLACES.Mallory,
+    tone: sent[1] ? "accent" : "info",
+    takesDetour: !known.Mallory,
+    cargo: [words.split(", ").map(describeCredential)],
+  };
+  if (hop)
+    return { ...request, at: PLACES[hop.src] + (PLACES[hop.dst] - PLACES[hop.src]) * hop.part };
+  const end = refusal ? (refusal.includes("password") ? FIRST : SECOND) : ACCOUNT;
+  if (verdict) return { ...request, at: FIRST + (end - FIRST) * verdict.part };
+  return {
+    ...request,
+    at: refusal === null ? FIRST : end,
+    blocked: refusal && (known.Mallory ? "ok" : "bad"),
+  };
 }
 
 function draw(scene, view) {
-  const known = latestAttempt(view.state);
-  const { code, left_s } = view.state.nodes.Alice.state.phone;
+  const { nodes } = view.state;
   const { origins } = view.constants;
-  const hasCode = settingsOf(view.state.nodes.shop).method === "totp";
+  const known = findAttempt(view.state);
+  const { method } = settingsOf(nodes.shop);
   const isPhishing = known.Alice?.sent[0]?.dst === "Mallory";
-  const parties = [
+  const second = {
+    password: { title: "Code", lines: ["not used"], isOff: true },
+    totp: { title: "Code", lines: ["only once"] },
+    passkey: { title: "Passkey", lines: ["signature"] },
+  };
+  const stops = [
     {
-      id: "Alice",
       title: "Alice",
-      lines: [hasCode ? `code ${code}${view.narrow ? "" : `, ${left_s} s`}` : "customer"],
+      icon: "person",
+      tone: "info",
+      lines: method === "totp" ? [nodes.Alice.state.phone.code] : [],
     },
     {
-      id: "Mallory",
       title: "Mallory",
-      lines: [isPhishing ? origins.Mallory : known.Mallory ? "attacker" : "not involved"],
-      absent: !isPhishing && !known.Mallory,
+      icon: isPhishing ? "page" : "attacker",
+      tone: known.Mallory ? "accent" : "muted",
+      lines: isPhishing ? [view.narrow ? "fake page" : origins.Mallory] : [],
     },
-    { id: "shop", title: "Shop", lines: [origins.shop] },
-  ].map((party) => ({ ...party, tone: TONES[party.id] }));
-  const xs = lifelines(scene, view, parties, BOTTOM);
-  for (const [src, { id, sent, remarks }] of Object.entries(known)) {
-    for (const { step, dst, words } of sent) {
-      const [kind, y] = STEPS[step];
-      const part = progressOf(
-        view,
-        (one) => one.src === src && one.type === kind && one.fields.id === id,
-      );
-      sequenceArrow(scene, view, [xs[src], xs[dst]], y, words, { tone: TONES[src], part });
-    }
-    if (remarks.length) remark(scene, xs[src] - 50, remarks, TONES[src]);
+    {
+      title: "Password",
+      isOff: method === "passkey",
+      lines: method === "passkey" ? ["not used"] : [],
+    },
+    second[method],
+    { title: "Shop", icon: "server", lines: view.narrow ? [] : [origins.shop] },
+  ];
+  const road = drawRoad(scene, view, stops, traceCredentials(view, known), {
+    rows: 1,
+    lines: 1,
+    detour: [0.25, 1.75],
+  });
+  for (const { src, dst, part, type } of inFlight(view)) {
+    if (!(src in PLACES) || !["Hello", "Prompt"].includes(type)) continue;
+    const point = road.pointAt(
+      PLACES[src] + (PLACES[dst] - PLACES[src]) * part,
+      ![src, dst].includes("Mallory"),
+    );
+    circle(scene, point, 5, { tone: "muted", fill: "solid", layer: "marks" });
   }
-  const span = Math.min(view.width - 4, 560);
-  const strip = { x: (view.width - span) / 2, y: BOTTOM + 4, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(known));
-  return BOTTOM + 32;
+  const remarks = known.Alice?.remarks.length
+    ? known.Alice.remarks
+    : (known.Mallory?.remarks ?? []);
+  for (const [i, words] of remarks.entries())
+    text(scene, view.width / 2, road.bottom + 10 + i * LINE, words, chooseFont(view));
+  return drawOutcome(scene, view, road.bottom + 2 * LINE + 4, ...describeOutcome(known));
 }
 
 export default definePicture(draw);

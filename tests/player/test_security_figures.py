@@ -1,0 +1,68 @@
+"""The pictures of the security labs show where a request really stopped, and what it carried."""
+
+import pytest
+
+from labs.catalog import find
+
+pytestmark = pytest.mark.slow
+
+# The title of the stop nearest to the cross that marks a refusal.
+BLOCKED_AT = """() => {
+  const picture = document.querySelector(".figure-picture");
+  const cross = picture.querySelector("circle.thick");
+  const distance = (title) => Math.abs(title.getAttribute("x") - cross.getAttribute("cx"));
+  const titles = [...picture.querySelectorAll("text.strong[text-anchor=middle]")];
+  return cross && titles.sort((a, b) => distance(a) - distance(b))[0].textContent;
+}"""
+
+
+def play(reader, slug, name, *moves):
+    """Opens a figure, chooses each (control, label), and waits for its effect."""
+    figure = next(one for one in find(slug).info()["figures"] if one["name"] == name)
+    reader.open(slug, figure)
+    reader.resize(1440, 900)
+    for control_name, label in moves:
+        control = next(one for one in figure["controls"] if one["name"] == control_name)
+        reader.operate(control, [one["label"] for one in control["options"]].index(label))
+        reader.advance(5_000_000)
+    return reader.page.locator(".figure-picture")
+
+
+@pytest.mark.parametrize(
+    ("defence", "page", "gate", "has_cookie"),
+    [
+        ("SameSite=Lax", "Fan page", "Login", False),
+        ("SameSite=Lax", "Blog", None, True),
+        ("Token", "Blog", "Token", True),
+    ],
+)
+def test_the_cookie_travels_with_a_forged_form(engine_reader, defence, page, gate, has_cookie):
+    picture = play(engine_reader, "access", "csrf", ("csrf", defence), ("form", page))
+    assert ("Alice's cookie" in picture.text_content()) == has_cookie
+    assert picture.page.evaluate(BLOCKED_AT) == gate
+
+
+@pytest.mark.parametrize(
+    ("forgery", "gate"),
+    [("Self-signed", "Chain"), ("Other name", "Name"), ("Copied", "Private key")],
+)
+def test_a_forged_certificate_stops_at_the_check_that_it_fails(engine_reader, forgery, gate):
+    moves = ("presented", forgery), ("upkeep", "Connect")
+    assert play(engine_reader, "crypto", "certificates", *moves).page.evaluate(BLOCKED_AT) == gate
+
+
+def test_a_refusal_is_cleared_when_its_check_is_turned_off(engine_reader):
+    attack = ("attack", "Ask for Bob's order")
+    assert play(engine_reader, "access", "layers", attack).page.evaluate(BLOCKED_AT) == "Gateway"
+    picture = play(engine_reader, "access", "layers", attack, ("gateway_checks", "Off"))
+    assert picture.page.evaluate(BLOCKED_AT) is None
+
+
+def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):
+    picture = play(engine_reader, "access", "incident")
+    engine_reader.advance(12_000_000)
+    assert not picture.page.locator(".figure .tone-bad, .figure-number.bad").count()
+    assert not picture.page.locator(".figure-status").text_content()
+    engine_reader.click('.figure [data-action="patch"]')
+    engine_reader.advance(500_000)
+    assert picture.locator("rect.tone-bad").count()
