@@ -32,6 +32,7 @@ FIGURES = (
         alt="Tokens drip into a bucket. A request that gets a token goes on to the service, and "
         "the others are refused.",
         scenario="one-bucket",
+        status="none",
         controls=(
             button("send", "Send 14 requests at once", "burst", client=GOOD, requests=14),
             rate(GOOD_RATE, "Requests", range(9), 1),
@@ -49,6 +50,7 @@ FIGURES = (
         picture="rate-window",
         alt="Requests on a timeline, with the window in which the rate limiter counts them.",
         scenario="one-window",
+        status="none",
         controls=(
             ALGORITHM.control("algorithm", options=WINDOWS),
             button("send", "Send 10 + 10 around a boundary", "straddle", requests=10),
