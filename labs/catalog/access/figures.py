@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.access import shop
-from labs.catalog.access.calls import INJECTION, THREATS
+from labs.catalog.access.calls import INJECTION
 from labs.engine.figures import Figure, button, buttons, click, option, readout
 
 REQUEST_ALT = "A request meets the gateway and the order service on its way to the database."
@@ -16,7 +16,11 @@ LEAKS = (
     readout("leaving", "Customer addresses leaking", "every 2 s", most=1),
     readout("stolen", "Stolen so far", source="field", of="addresses"),
 )
-GATEWAY_CHECKS = shop.GATEWAY_CHECKS.control(options=("off", "all"), kind="toggle")
+CREDIT = shop.CREDIT.format(shop.MALLORY)
+WEBHOOK_ATTACKS = (
+    option("Forge webhook", "webhook", kind="forged"),
+    option("Replay webhook", "webhook", kind="replayed"),
+)
 
 FIGURES = (
     Figure(
@@ -35,7 +39,7 @@ FIGURES = (
                 option("/orders/1042", "read_order", order=1042),
                 option("Old route: /v1/orders/1042", "read_order", order=1042, route="old"),
             ),
-            shop.AUTHORISATION.control(options=("role", "owner")),
+            shop.AUTHORISATION.control(),
             shop.CHECKED_AT.control(),
         ),
         show={"topic": "orders"},
@@ -77,7 +81,7 @@ FIGURES = (
                 option("<img>", "post_review", payload="handler"),
             ),
             shop.ENCODING.control(),
-            shop.PAGE_HEADERS.control(options=("none", "httponly", "csp")),
+            shop.PAGE_HEADERS.control(),
         ),
     ),
     Figure(
@@ -104,21 +108,18 @@ FIGURES = (
     Figure(
         name="stride",
         title="STRIDE",
-        task="Each button is an attack by Mallory. Try one, and then let the gateway check it.",
+        task="Each letter is an attack by Mallory. Try one, and then let the gateway check it.",
         picture="threat-model",
         alt=THREAT_ALT,
         scenario="hardened",
         status="none",
         parameters={"gateway_checks": "off", "service_checks": "off", "latency_ms": 400},
         controls=(
-            buttons(
-                "threat",
-                "",
-                *(option(words, "launch", threat=threat) for threat, words in THREATS.items()),
-            ),
-            GATEWAY_CHECKS,
+            click("threat", "node", "Click a letter to launch that attack.", "launch"),
+            shop.GATEWAY_CHECKS.control(),
             shop.SERVICE_CHECKS.control(),
         ),
+        show={"letters": True},
     ),
     Figure(
         name="layers",
@@ -136,7 +137,7 @@ FIGURES = (
                 option("Ask for Bob's order", "launch", threat="disclosure"),
                 option("Flood the shop", "launch", threat="flood"),
             ),
-            GATEWAY_CHECKS,
+            shop.GATEWAY_CHECKS.control(options=("off", "all"), kind="toggle"),
             shop.SERVICE_CHECKS.control(),
         ),
     ),
@@ -156,13 +157,24 @@ FIGURES = (
                 "",
                 option("price=1", "buy", price=1),
                 option("role=admin", "register", role="admin"),
-                option("Forge webhook", "webhook", kind="forged"),
-                option("Replay webhook", "webhook", kind="replayed"),
+                *WEBHOOK_ATTACKS,
             ),
             shop.VALIDATION.control(),
             shop.WEBHOOKS.control(),
         ),
-        show={"topic": "records"},
+        show={"topic": "records", "records": [shop.SALE, shop.ROLE, CREDIT]},
+    ),
+    Figure(
+        name="webhooks",
+        title="Signed webhooks",
+        task="You are Mallory. Send the payment provider's webhook yourself. What stops you?",
+        picture="shop-request",
+        alt=REQUEST_ALT,
+        scenario="careless",
+        status="none",
+        parameters=QUIET,
+        controls=(buttons("webhook", "", *WEBHOOK_ATTACKS), shop.WEBHOOKS.control()),
+        show={"topic": "records", "records": [CREDIT]},
     ),
     Figure(
         name="sessions",
@@ -179,8 +191,9 @@ FIGURES = (
                 "",
                 option("Steal", "steal"),
                 option("Revoke", "revoke"),
+                option("Restart gateway", "reboot", node=shop.GATEWAY),
             ),
-            shop.SESSIONS.control(options=("store", "jwt"), restarts=True),
+            shop.SESSIONS.control(restarts=True),
             shop.TOKEN_LIFETIME.control("lifetime", "Lifetime (JWT only)", (5, 10, 20)),
         ),
         numbers=(
@@ -322,9 +335,9 @@ FIGURES = (
                 "restore",
                 "Restore",
                 option("Latest", "restore", second=600),
-                *(option(f"From {second} s", "restore", second=second) for second in (8, 4)),
+                *(option(f"From {second} s", "restore", second=second) for second in (8, 4, 0)),
             ),
         ),
-        numbers=(readout("leaving", "Addresses still leaking", "every 2 s", most=1),),
+        numbers=LEAKS,
     ),
 )

@@ -170,4 +170,5 @@ STEPS = (
     step("steal", "Steal the password table", "steal"),
     step("wait", f"Let {WAIT_DAYS} days pass", "wait"),
     step("revoke", "Revoke the certificate", "revoke"),
+    step("revoke-access", "Revoke the app's access", "revoke_access"),
 )

@@ -8,7 +8,7 @@ from labs.engine.figures import Control, Figure, Option, button, buttons, option
 IMPOSTOR = {"attack": "intercept", "traffic": "none"}
 PRESENTED = Control(
     name="presented",
-    kind="choice",
+    kind="slider",
     label="Certificate",
     start="shop",
     options=(
@@ -70,6 +70,11 @@ FIGURES = (
                 option("Revoke", "revoke"),
             ),
             shop.REVOCATION.control(),
+        ),
+        numbers=(
+            readout(
+                "turned_away", "Browsers that reject the real shop", "%", of="turnedAway", most=0
+            ),
         ),
     ),
     Figure(

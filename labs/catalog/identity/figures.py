@@ -94,11 +94,9 @@ FIGURES = (
         scenario="role",
         status="none",
         controls=(
-            names.ACTION.control(label="1. Allow", options=("all", "get", "put")),
-            names.RESOURCE.control(label="on", options=("any", "invoices")),
-            names.DENY.control(
-                label="3. Deny the backups", options=("nothing", "backups"), kind="toggle"
-            ),
+            names.ACTION.control(label="1. Allow", kind="slider"),
+            names.RESOURCE.control(label="on", kind="slider"),
+            names.DENY.control(label="3. Deny"),
         ),
         numbers=(readout("stolen", "Mallory's calls allowed", source="field", most=0),),
     ),

@@ -1,13 +1,13 @@
 // The latest login at Prints as a sequence diagram, from what each party says that it has sent.
 import {
   definePicture,
+  drawOutcome,
   lifelines,
   progressOf,
   sequenceArrow,
-  verdictStrip,
 } from "/static/player/drawing.js";
 
-const [TOP, ROW] = [78, 32];
+const TOP = 78;
 
 function messagesOf({ nodes }) {
   const all = Object.values(nodes).flatMap(({ id: src, state }) =>
@@ -37,9 +37,10 @@ function outcomeOf({ state: { nodes }, constants: { flow_steps } }, last, arrive
 }
 
 function draw(scene, view) {
-  const { state, width, narrow } = view;
+  const { state, narrow } = view;
   const { verifier } = state.nodes.Prints.state;
-  const bottom = TOP + (view.constants.flow_steps - 1) * ROW + 10;
+  const row = narrow ? 32 : 42;
+  const bottom = TOP + (view.constants.flow_steps - 1) * row + 10;
   const parties = [
     { id: "Prints", title: "Prints", lines: [verifier ? `verifier ${verifier}` : "printing app"] },
     { id: "Alice", title: "Browser", lines: ["Alice's"] },
@@ -58,15 +59,12 @@ function draw(scene, view) {
     part = progressOf(view, ({ fields }) => fields.flow?.id === flow && fields.flow.step === step);
     const tone = [src, dst].includes("Mallory") ? "accent" : "info";
     const label = `${step}. ${narrow ? words : words.replace(/^cookie$/, "her login cookie")}`;
-    sequenceArrow(scene, view, [xs[src], xs[dst]], TOP + (step - 1) * ROW, label, {
+    sequenceArrow(scene, view, [xs[src], xs[dst]], TOP + (step - 1) * row, label, {
       tone,
       part,
     });
   }
-  const span = Math.min(width - 4, 560);
-  const strip = { x: (width - span) / 2, y: bottom + 4, width: span, height: 26 };
-  verdictStrip(scene, strip, ...outcomeOf(view, messages.at(-1), part === 1));
-  return bottom + 32;
+  return drawOutcome(scene, view, bottom, ...outcomeOf(view, messages.at(-1), part === 1));
 }
 
 export default definePicture(draw);

@@ -233,7 +233,7 @@ function zones(scene, { state, show }, left, span) {
 function draw(scene, view) {
   const { state, narrow } = view;
   const { nodes } = state;
-  const span = Math.min(view.width - 2, 560);
+  const span = view.width - 2;
   const left = (view.width - span) / 2;
   zones(scene, view, left, span);
   const boxes = boxesOf(left, span, narrow);

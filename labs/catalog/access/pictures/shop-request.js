@@ -1,5 +1,5 @@
 // One request on its way through the shop, and the rows that it brings back or the record that it
-// changes. `show.topic` is orders, search or records.
+// changes. `show.topic` is orders, search or records, and `show.records` names those to draw.
 import {
   definePicture,
   drawOutcome,
@@ -94,7 +94,8 @@ function drawOrders(scene, view, road, who, { response, returned }) {
 
 function drawRecords(scene, view, road) {
   const { records } = view.state.nodes.database.state;
-  for (const [i, [name, value]] of records.slice(0, LANES).entries()) {
+  const shown = records.filter(([name]) => view.show.records.includes(name));
+  for (const [i, [name, value]] of shown.entries()) {
     const before = view.constants.records[name];
     const tag =
       value === before
@@ -123,7 +124,8 @@ function draw(scene, view) {
   const [result, verdict] = describeOutcome(exchange, "No request has been sent yet");
   const success = topic === "records" ? "The shop saves it" : `${who} gets ${exchange?.text}`;
   const said = exchange?.status === 200 ? success : result;
-  return drawOutcome(scene, view, road.bottom + LANES * road.row, said, verdict);
+  const lanes = view.show.records?.length ?? LANES;
+  return drawOutcome(scene, view, road.bottom + lanes * road.row, said, verdict);
 }
 
 export default definePicture(draw);

@@ -8,6 +8,8 @@ import {
   drawTag,
   inFlight,
   path,
+  rect,
+  SMALL,
   settingsOf,
   slideTag,
   text,
@@ -53,6 +55,27 @@ const describeThreats = ({ price }) => ({
     harm: "She is now an administrator",
   },
 });
+
+const SHORT = { disclosure: "Disclosure", flood: "Denial of service", elevation: "Elevation" };
+const RESULTS = { breached: ["✗ worked", "bad"], foiled: ["✓ stopped", "ok"] };
+
+/** A button for each letter of STRIDE, which keeps the outcome of its latest attack. */
+function drawLetters(scene, view, top) {
+  const columns = view.width < 640 ? 3 : 6;
+  const [width, height] = [view.width / columns, 46];
+  for (const [i, [threat, name]] of Object.entries(view.constants.threats).entries()) {
+    const [x, y] = [(i % columns) * width, top + Math.floor(i / columns) * height];
+    const area = { x: x + 2, y, width: width - 4, height: height - 4 };
+    const tried = view.state.nodes.Mallory.state.threats.find((one) => one.name === threat);
+    const [words, tone] = RESULTS[tried?.verdict] ?? ["", "info"];
+    rect(scene, area, { tone });
+    text(scene, x + width / 2, y + 13, `${name[0]} ${words}`.trim(), { strong: true, tone });
+    text(scene, x + width / 2, y + 30, (width < 145 && SHORT[threat]) || name, SMALL);
+    const onclick = () => view.send("launch", { threat });
+    scene.target(`threat ${threat}`, area, { label: name, action: "launch", onclick });
+  }
+  return top + (6 / columns) * height;
+}
 
 /** An exchange learns its threat only when it ends. */
 function findThreat(view, exchange) {
@@ -129,7 +152,8 @@ function draw(scene, view) {
   drawBystander(scene, view, road.bottom + 1.5 * road.row + 2);
   const [result, verdict] = describeOutcome(exchange, "Mallory has sent nothing yet");
   const said = exchange?.verdict === "breached" && threat ? threat.harm : result;
-  return drawOutcome(scene, view, road.bottom + 2 * road.row + 4, said, verdict);
+  const bottom = drawOutcome(scene, view, road.bottom + 2 * road.row + 4, said, verdict);
+  return view.show.letters ? drawLetters(scene, view, bottom + 8) : bottom;
 }
 
 export default definePicture(draw);

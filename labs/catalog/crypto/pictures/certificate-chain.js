@@ -113,4 +113,12 @@ function draw(scene, view) {
   return drawOutcome(scene, view, road.bottom + 36, ...describeOutcome(alice, isImpostor));
 }
 
-export default definePicture(draw);
+function turnedAway({ state: { nodes } }) {
+  const [{ serial, last_day }] = nodes.shop.state.chain;
+  const { day, revoked } = nodes.Alice.state;
+  const { validation, revocation } = settingsOf(nodes.shop);
+  const isFlawed = day > last_day || (revocation === "on" && revoked.includes(serial));
+  return validation === "on" && isFlawed ? 100 : 0;
+}
+
+export default definePicture(draw, { turnedAway });

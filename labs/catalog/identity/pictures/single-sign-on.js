@@ -33,7 +33,7 @@ function look(_kind, { password, token }) {
 
 function draw(scene, view) {
   const { nodes } = view.state;
-  const span = Math.min(view.width - 4, 560);
+  const span = view.width - 4;
   const left = (view.width - span) / 2;
   const width = view.narrow ? 114 : 150;
   const isSingle = settingsOf(nodes.provider).sso === "on";

@@ -16,7 +16,7 @@ const HEAD = 46;
  * @param {number} bottom
  */
 export function lifelines(scene, view, parties, bottom) {
-  const span = Math.min(view.width - 2, 620);
+  const span = view.width - 2;
   const lane = span / parties.length;
   /** @type {Record<string, number>} */
   const xs = {};
