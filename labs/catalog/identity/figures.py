@@ -95,7 +95,7 @@ FIGURES = (
         status="none",
         controls=(
             names.ACTION.control(label="1. Allow", kind="slider"),
-            names.RESOURCE.control(label="on", kind="slider"),
+            names.RESOURCE.control(label="on resource", kind="slider"),
             names.DENY.control(label="3. Deny"),
         ),
         numbers=(readout("stolen", "Mallory's calls allowed", source="field", most=0),),

@@ -27,8 +27,8 @@ import {
 } from "/static/player/drawing.js";
 import { byCaller, lastRoundUs, leaving } from "./exchange.js";
 
-const ZONES = { Internet: [42, 34], DMZ: [110, 34], Internal: [184, 50], Data: [254, 46] };
-const [USES_Y, SCOPES_Y, LEGEND_Y] = [11, 295, 321];
+const ZONES = { Internet: [42, 34], DMZ: [110, 34], Internal: [182, 50], Data: [249, 46] };
+const [USES_Y, SCOPES_Y, LEGEND_Y] = [11, 289, 313];
 const USES = { "/orders/1041": "orders", "/invoices": "invoices", "/picture": "pictures" };
 const REQUESTS_US = 8_000_000;
 const LEAK = { tone: "bad", thick: true };
