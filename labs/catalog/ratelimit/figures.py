@@ -50,6 +50,7 @@ FIGURES = (
         picture="rate-window",
         alt="Requests on a timeline, with the window in which the rate limiter counts them.",
         scenario="one-window",
+        parameters={"greedy_per_s": 0},
         status="none",
         controls=(
             ALGORITHM.control("algorithm", options=WINDOWS),
