@@ -170,5 +170,6 @@ STEPS = (
     step("steal", "Steal the password table", "steal"),
     step("wait", f"Let {WAIT_DAYS} days pass", "wait"),
     step("revoke", "Revoke the certificate", "revoke"),
+    step("steal-access", "Steal the app's access", "steal_credentials"),
     step("revoke-access", "Revoke the app's access", "revoke_access"),
 )
