@@ -35,7 +35,8 @@ SLOW_NETWORK = {
 MOVES = """() => {
   const lab = document.querySelector("lab-run[data-figure]");
   lab?.scrollIntoView({ behavior: "instant" });
-  return lab?.view?.isDrawn && lab.clock.t_us > (lab.runs.opensAt ?? 0) && performance.now();
+  const isReady = () => lab.runs.isPosterHeld || lab.clock.t_us > (lab.runs.opensAt ?? 0);
+  return lab?.view?.isDrawn && isReady() && performance.now();
 }"""
 REACTS = """(stop) => new Promise((resolve) => {
   const lab = document.querySelector("lab-run");

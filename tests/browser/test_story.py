@@ -45,11 +45,11 @@ def test_a_page_loads_the_bundle_instead_of_its_modules(lesson):
     assert bundles.SCRIPT in names and not names & bundles.list_modules()
 
 
-def test_a_large_poster_is_fetched_and_plays_without_a_run(page, live_site, monkeypatch):
+def test_a_large_poster_is_fetched_and_shown_without_a_run(page, live_site, monkeypatch):
     monkeypatch.setattr(embeds, "INLINE_POSTER_BYTES_MAX", 0)
     html = page.goto(live_site + address_of("8.5", "lab-raft-first")).text()
     assert 'data-part="poster"' not in html
-    until(page, "p.view.isDrawn && p.clock.t_us > 0")
+    until(page, "p.view.isDrawn")
     assert not Run.objects.exists()
 
 
@@ -131,6 +131,7 @@ def test_acting_in_the_past_makes_a_branch_and_the_first_run_stays(lesson):
 
 
 def test_the_keyboard_alone_stops_a_node(lesson):
+    lesson.get_by_role("button", name="Play", exact=True).first.press("Enter")
     until(lesson, LEADER)
     lesson.locator('.target[data-target="node n2"]').first.press("Enter")
     until(lesson, "p.viewer.now.state.nodes.n2.status === 'down'")

@@ -57,10 +57,11 @@ class Table {
 
   draw(node, quietly) {
     const { head, cells } = this.columns.get(node.id);
-    const { family, tone } = look(node, this.lab.topology);
+    const { family, tone, word } = look(node, this.lab.topology);
     setTone(head, family, tone);
     for (const [i, field] of this.spec.fields.entries()) {
-      const text = cellText(node.state[field.name]);
+      const isStale = field.name === this.lab.topology.role && node.status === "down";
+      const text = isStale ? word : cellText(node.state[field.name]);
       const changed = cells[i].textContent !== text;
       setText(cells[i], text);
       if (changed && !quietly)

@@ -45,7 +45,11 @@ export class Head {
   showRun() {
     const { lab, session, runs } = this;
     const { settings } = runs;
-    setText(this.chips.scenario, runs.scenario.title);
+    // "One server" must not stand over three
+    const isChanged = Object.entries(runs.scenario.parameters ?? {}).some(
+      ([name, value]) => typeof value === "number" && settings[name] !== value,
+    );
+    setText(this.chips.scenario, isChanged ? "Custom set-up" : runs.scenario.title);
     setText(this.chips.seed, `seed ${session.seed ?? session.place.request.seed}`);
     this.shownOff = null;
     const off = lab.switches.filter(({ name }) => settings[name] === false);

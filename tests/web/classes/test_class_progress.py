@@ -23,7 +23,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.models import PolicyOverride
 from lessons.content.route_lines import Line
 from lessons.course.outlines import load_shape
-from lessons.models import Quiz, SectionRead
+from lessons.models import Prediction, Quiz, SectionRead
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from tests.job_cases import work_off
@@ -311,6 +311,18 @@ def test_answers_count_in_complete_groups(answers, shown):
 
 def test_all_wrong_looks_like_all_but_one():
     assert add_up([Answer(True)] * 5) == add_up([Answer(True)] * 4 + [Answer(False)])
+
+
+def test_predictions_count_once_after_the_guide_waits_for_something_else(
+    school, staff, alice, bob, person, lesson, lesson_source
+):
+    students = [alice, bob, *(join(school, person(f"student-{n}")) for n in range(3))]
+    for student, choice in zip(students, (0, 0, 0, 1, 1), strict=True):
+        predict(student, lesson, choice)
+    changed = GUIDE.replace("{see: crash}", "{see: crash then 1s}") + quiz_of(VOTES)
+    predict(alice, revisions.take_file(lesson_source(extra=changed))[0], 1)
+    assert Prediction.objects.count() == 6
+    assert list_topics(staff, school) == [("Who leads after a crash?", 3, 5, "Nobody")]
 
 
 @pytest.mark.quick
