@@ -89,8 +89,9 @@ function ms(value) {
 function isServedAgain({ store, t_us, objective }) {
   const { p99_ms = PATIENCE_MS, of = "" } = objective ?? {};
   const { ok, failed, p99_us } = outcomesAt(store, t_us, SPAN_US / 4, of);
-  const hasFailed = outcomesAt(store, t_us, 2 * SPAN_US, of).failed > 0;
-  return hasFailed && ok > 0 && !failed && p99_us <= p99_ms * 1000;
+  const before = outcomesAt(store, t_us - SPAN_US / 4, SPAN_US, of);
+  const wasDown = before.failed > before.ok; // an overloaded service has good moments too
+  return wasDown && ok > 0 && !failed && p99_us <= p99_ms * 1000;
 }
 
 /** `trouble`: how the clients suffer, if they do. `served`: whether any got an answer. */
