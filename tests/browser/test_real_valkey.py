@@ -26,7 +26,7 @@ GUIDES = {
         ["They are deleted", "Heal the network"],
         ["Fewer", "min-replicas-to-write 1", "Cut off the primary"],
     ],
-    ("8.3", "valkey-wait"): [["WAIT 1", "Cut off the primary"], ["Heal the network"]],
+    ("8.3", "valkey-wait"): [["WAIT 1 700", "Cut off the primary"], ["Heal the network"]],
     ("8.6", "valkey-failover"): [["Kill the primary"], ["Primary", "Restart all"], []],
     ("8.3", "valkey-reshard"): [
         ["b1> SET price 20"],

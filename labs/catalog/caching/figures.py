@@ -41,6 +41,7 @@ FIGURES = (
             Number(name="stale", label="Stale reads", unit="%"),
             Number(name="reads", label="Database reads", of="databaseReads", unit="/s", decimals=1),
         ),
+        status="guarantees",
     ),
     Figure(
         name="eviction",

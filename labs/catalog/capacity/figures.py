@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from labs.catalog.capacity.service import DATABASE, IMAGE, PAGE, POOL, SERVICE
 from labs.catalog.capacity.settings import CONNECTIONS, DATABASE_WORKERS, WORKERS
-from labs.engine.figures import Control, Figure, Number
+from labs.engine.figures import Control, Figure, Number, readout
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Requests queue for the service's workers, then for a connection, then for the database."
@@ -34,11 +34,16 @@ FIGURES = (
         title="Latency and utilisation",
         task="Raise the load step by step. Where does the latency begin to climb?",
         picture="latency-knee",
-        alt="One worker with its queue, and the curve of latency against utilisation, which rises "
-        "steeply near 100 %.",
+        alt="One worker with its queue. Each request leaves a dot on a chart of latency against "
+        "utilisation, whose curve rises steeply near 100 %.",
         scenario="one-worker",
         controls=(make_load_slider(4, (4, 7, 10, 13, 16, 18, 19)),),
-        numbers=(Number(name="latency", label="Mean latency, last 8 s", unit="ms"),),
+        numbers=(
+            readout("utilisation", "Utilisation", "%"),
+            readout("measured", "Requests measured"),
+            readout("latency", "Their mean latency", "ms"),
+        ),
+        status="none",
     ),
     Figure(
         name="overload",
@@ -91,6 +96,7 @@ FIGURES = (
             ERRORS,
         ),
         show={"pool": True},
+        status="none",
     ),
     Figure(
         name="amdahl",
@@ -102,5 +108,6 @@ FIGURES = (
         scenario="slow-workers",
         controls=(size(SERVICE, "worker", (1, 2, 4, 8, 16, 24, 32), 1),),
         numbers=(Number(name="throughput", label="Throughput", unit="requests/s", decimals=1),),
+        status="none",
     ),
 )

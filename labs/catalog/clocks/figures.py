@@ -32,6 +32,7 @@ FIGURES = (
                 "skew", options={0: "none"} | {s * 1000: f"+{s} s" for s in (5, 10, 20, 30)}
             ),
         ),
+        status="guarantees",
     ),
     Figure(
         name="happened-before",
@@ -42,5 +43,6 @@ FIGURES = (
         scenario="chain",
         parameters={"resend": False},
         show={"vectors": True},
+        status="none",
     ),
 )

@@ -64,6 +64,7 @@ FIGURES = (
             readout("page", f"Last page (goal: {FAST_MS} ms)", "ms", of="page_ms", most=FAST_MS),
         ),
         show=on_map("frankfurt", "washington") | {"limit_ms": FAST_MS},
+        status="none",
     ),
     Figure(
         name="edge",
@@ -76,6 +77,7 @@ FIGURES = (
         numbers=(SLOWEST,),
         show=on_map(*LAYOUTS["cities"].users, home="washington")
         | {"budget": LAYOUTS["cities"].budget, "limit_ms": LIMIT_MS},
+        status="none",
     ),
     Figure(
         name="continents",
@@ -119,6 +121,7 @@ FIGURES = (
         ),
         numbers=(latency("p50", "A write takes", 1), failed(1.5)),
         show=on_map(*MACHINES),
+        status="none",
     ),
     Figure(
         name="voters",
@@ -163,6 +166,7 @@ FIGURES = (
         ),
         show=on_map("london", "madrid", "frankfurt", home="london")
         | {"limit_ms": BORDER_LIMIT_MS, "eu": list(EU)},
+        status="none",
     ),
     Figure(
         name="routing",

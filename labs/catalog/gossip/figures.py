@@ -46,8 +46,10 @@ FIGURES = (
         ),
         numbers=(
             readout("informed", "Updated nodes", "of 30"),
+            readout("rounds", "Rounds"),
             readout("sent", "Messages sent"),
         ),
+        status="none",
     ),
     Figure(
         name="anti-entropy",
@@ -58,6 +60,7 @@ FIGURES = (
         parameters={"anti_entropy": False},
         controls=(CONNECTION, ANTI_ENTROPY.control("anti-entropy")),
         numbers=(readout("stale", "Stale replicas", "of 4", most=0),),
+        status="none",
     ),
     Figure(
         name="membership",
@@ -76,6 +79,7 @@ FIGURES = (
             readout("suspect", "Suspect n5", "of 4"),
             readout("dead", "Removed n5", "of 4", most=0),
         ),
+        status="none",
     ),
     Figure(
         name="tagged-set",
@@ -86,5 +90,6 @@ FIGURES = (
         parameters={"tag_additions": False},
         controls=(EDITS, TAGS.control("tags", "Tag each addition")),
         numbers=(readout("tuna", "Lists with tuna", "of 3"),),
+        status="guarantees",
     ),
 )

@@ -31,6 +31,7 @@ FIGURES = (
         alt="Two workers read and write the stock of jackets in a store, without a lock.",
         scenario="race",
         controls=(RULES["compare_and_set"].control("cas"),),
+        status="guarantees",
     ),
     Figure(
         name="lease",
@@ -40,6 +41,7 @@ FIGURES = (
         alt=ALT,
         scenario="lease",
         controls=(FREEZE, LEASE),
+        status="guarantees",
     ),
     Figure(
         name="fencing",
@@ -49,6 +51,7 @@ FIGURES = (
         alt=ALT,
         scenario="lease",
         controls=(RULES["fencing"].control(), FREEZE),
+        status="guarantees",
     ),
     Figure(
         name="majority",
@@ -62,6 +65,7 @@ FIGURES = (
             NETWORK,
             RULES["majority"].control(label="Require a majority"),
         ),
+        status="guarantees",
     ),
     Figure(
         name="deadlock",
@@ -75,5 +79,6 @@ FIGURES = (
             RULES["ordering"].control(),
         ),
         numbers=(DEADLOCKED,),
+        status="none",
     ),
 )

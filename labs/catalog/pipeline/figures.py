@@ -25,6 +25,17 @@ LINK = Control(
     ),
     start="working",
 )
+# It starts a new run, because the backlog of a slow reader would take minutes to drain.
+BACKPRESSURE = Control(
+    name="backpressure",
+    kind="toggle",
+    label="Backpressure",
+    options=(
+        Option(label="Off", value="off", parameters={"backpressure": False}),
+        Option(label="On", value="on", parameters={"backpressure": True}),
+    ),
+    start="off",
+)
 MISHAPS = buttons(
     "mishap",
     "",
@@ -97,6 +108,7 @@ FIGURES = (
         parameters={"transport": CALLS},
         controls=(STYLE, make_running_control("mail", "Mail", "mail")),
         numbers=(LATENCY, ERRORS, BACKLOG),
+        status="none",
     ),
     shop(
         name="outbox",
@@ -107,6 +119,7 @@ FIGURES = (
         controls=(LINK,),
         numbers=(Number(name="outbox", label="In the outbox", source="field", of="unsent"), ERRORS),
         show={"buffer": "Outbox"},
+        status="none",
     ),
     shop(
         name="backpressure",
@@ -115,7 +128,7 @@ FIGURES = (
         scenario="overload",
         parameters={"transport": QUEUE, "spares": 0},
         controls=(
-            switches.BACKPRESSURE.control(),
+            BACKPRESSURE,
             ORDERS.control(
                 "load",
                 "Load",
@@ -124,8 +137,9 @@ FIGURES = (
                 start=180,
             ),
         ),
-        numbers=(BACKLOG, AGE, replace(ERRORS, label="Refused")),
+        numbers=(BACKLOG, replace(AGE, most=6), replace(ERRORS, label="Refused")),
         show={"buffer": "Buffer"},
+        status="none",
     ),
     Figure(
         name="tracing",

@@ -34,6 +34,7 @@ FIGURES = (
         scenario="download",
         controls=(settings.FILE_KB.control("size"), DROP, ROUND_TRIP),
         numbers=(LOAD_TIME, TRIPS, WINDOW),
+        status="none",
     ),
     Figure(
         name="call",
@@ -51,6 +52,7 @@ FIGURES = (
             field("silent", "Silent frames", "silent", "of 20", most=1),
             field("delay", "Delay (network + buffer)", "delay_ms", "ms", most=150),
         ),
+        status="none",
     ),
     Figure(
         name="versions",
@@ -61,6 +63,7 @@ FIGURES = (
         scenario="images",
         controls=(settings.HTTP.control("http"), DROP, settings.LOSS.control("loss")),
         numbers=(LOAD_TIME, TRIPS),
+        status="none",
     ),
     Figure(
         name="updates",
@@ -74,6 +77,7 @@ FIGURES = (
             field("delay", "Mean delay", "delay_ms", "ms"),
             readout("requests", "Requests in 10 s"),
         ),
+        status="none",
     ),
     Figure(
         name="apis",
@@ -88,6 +92,7 @@ FIGURES = (
             field("requests", "Requests", "requests"),
             field("bytes", "All bodies", "body_bytes", "bytes"),
         ),
+        status="none",
     ),
     Figure(
         name="schema",
@@ -95,13 +100,15 @@ FIGURES = (
         task="Add a field to the order, or change price_cents. Is the price on the receipt still "
         "right?",
         picture="wire-format",
-        alt="Each field of a message, its bytes, and what a reader with the old schema gets.",
+        alt="The fields of a message travel to the slots of a reader with the old schema, which "
+        "prints a receipt.",
         scenario="schema",
         controls=(
             settings.FORMAT.control("format"),
             settings.CHANGE.control("change", kind="buttons"),
         ),
         numbers=(field("size", "Message size", "size_bytes", "bytes"),),
+        status="guarantees",
     ),
     Figure(
         name="webhooks",
@@ -121,5 +128,6 @@ FIGURES = (
             field("retrying", "Events being retried", "retrying", most=0),
             field("duplicates", "Duplicate tickets", "duplicates", most=0),
         ),
+        status="none",
     ),
 )

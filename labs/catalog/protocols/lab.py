@@ -184,6 +184,7 @@ LAB = Lab(
         "frame_us": call.FRAME_US,
         "frames_kept": call.REMEMBERED,
         "price_cents": schema.PRICE_CENTS,
+        "old_schema": list(schema.OLD_SCHEMA.items()),
     },
     challenges=CHALLENGES,
     measures=MEASURES,

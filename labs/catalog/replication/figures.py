@@ -55,9 +55,10 @@ FIGURES = (
                 name="latency", label="Write latency", source="operations", of="p50_ms", unit="ms"
             ),
             FAILED,
-            Number(name="lag", label="Lag of s3", unit="writes"),
+            Number(name="lag", label="Writes that s3 lacks"),
         ),
         show=CITIES,
+        status="none",
     ),
     Figure(
         name="lag",
@@ -85,6 +86,7 @@ FIGURES = (
         ),
         numbers=(FAILED, STALE),
         show=CITIES,
+        status="none",
     ),
     Figure(
         name="two-leaders",
@@ -98,6 +100,7 @@ FIGURES = (
             connection("Servers", "s1"),
             buttons("requests", "", ANA_WRITES, request("Ben writes", "write", "Ben", "s2")),
         ),
+        status="guarantees",
     ),
     Figure(
         name="read-repair",
@@ -119,5 +122,6 @@ FIGURES = (
                 args={"n": 3, "w": 2},
             ),
         ),
+        status="guarantees",
     ),
 )

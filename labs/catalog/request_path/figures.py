@@ -28,6 +28,7 @@ FIGURES = (
             readout("time", "Last page load", "ms", most=1_000),
             readout("trips", "Round trips"),
         ),
+        status="none",
     ),
     Figure(
         name="lazy-loading",
@@ -58,5 +59,6 @@ FIGURES = (
             REGION_COUNT.control(options={1: "One", 2: "Two"}, kind="choice"),
         ),
         numbers=(make_error_rate("Failed pages", most=5, only=("page",)),),
+        status="none",
     ),
 )

@@ -24,6 +24,7 @@ def under_load(**fields: Any) -> Figure:
         alt="A router sends each request to the queue of the shard that holds its key.",
         scenario="few-keys",
         numbers=(ERRORS, QUEUE),
+        status="none",
         **fields,
     )
 
@@ -39,6 +40,7 @@ def regions(name: str, title: str, scheme: str, most_ms: int | None = None) -> F
         parameters={"scheme": scheme},
         controls=(placement({"geo": "By region", "ring": "By hash"}, scheme),),
         numbers=(replace(MEDIAN, most=most_ms),),
+        status="none",
     )
 
 
@@ -142,17 +144,29 @@ FIGURES = (
             ADD,
         ),
         numbers=(MOVED,),
+        status="none",
     ),
     Figure(
         name="ring",
         title="The hash ring",
-        task="Add a fourth shard to the ring. Which keys move, and from which shards?",
+        task="Add a fifth shard to the ring. Which keys move, and from which shards?",
         picture="hash-ring",
         alt="Shards and keys on a circle. Each key belongs to the next shard clockwise.",
         scenario="few-keys",
-        parameters={"shards": 3, "spares": 1, "virtual_nodes": 1, "rate_per_s": 3},
-        controls=(VIRTUAL_NODES.control("places", options=(1, 2, 4), kind="choice"), ADD),
-        numbers=(MOVED,),
+        parameters={
+            "shards": 4,
+            "spares": 1,
+            "virtual_nodes": 1,
+            "keys": 120,
+            "keys_per_s": 12,
+            "rate_per_s": 3,
+        },
+        controls=(
+            VIRTUAL_NODES.control("places", "Positions per shard", (1, 2, 4, 8), kind="choice"),
+            ADD,
+        ),
+        numbers=(MOVED, readout("donors", "Shards that gave keys")),
+        status="none",
     ),
     regions("regions", "Distance becomes latency", "geo", most_ms=50),
     regions("geo", "Geo sharding", "ring"),

@@ -23,6 +23,7 @@ FIGURES = (
         scenario="models",
         controls=(settings.QUERY.control(), settings.MODEL.control("store")),
         numbers=(readout("read", "Values read", "of 32", source="field", of="values_read"),),
+        status="none",
     ),
     Figure(
         name="tiers",
@@ -30,7 +31,7 @@ FIGURES = (
         task="Move older photos to colder storage classes. How low can the bill go if at most "
         f"{SLOW_PERMILLE_MAX / 10:g} % of reads may wait hours?",
         picture="storage-classes",
-        alt="A bucket's photos by age and storage class, one object's metadata, and the bill.",
+        alt="A bucket's photos by age, on a shelf for each storage class, and the bill.",
         scenario="tiers",
         controls=(
             settings.INFREQUENT.control("infrequent"),
@@ -50,6 +51,7 @@ FIGURES = (
                 most=SLOW_PERMILLE_MAX / 10,
             ),
         ),
+        status="none",
     ),
     Figure(
         name="racks",
@@ -60,9 +62,9 @@ FIGURES = (
         controls=(RACKS, settings.RACK_AWARE.control("aware"), settings.BALANCER.control()),
         numbers=(
             readout(
-                "short", "Under-replicated", "blocks", source="field", of="under_replicated", most=0
+                "short", "Under-replicated blocks", source="field", of="under_replicated", most=0
             ),
-            readout("imbalance", "Imbalance between data nodes", "blocks", source="field"),
+            readout("imbalance", "Imbalance in blocks", source="field"),
         ),
     ),
 )

@@ -66,6 +66,7 @@ FIGURES = (
             button("restart", "Restart", "reboot", node="coordinator"),
         ),
         numbers=(readout("locked", "Locked rows"), readout("doubt", "Shards in doubt", most=0)),
+        status="none",
     ),
     Figure(
         name="saga",

@@ -1,10 +1,11 @@
-// One worker with its queue, above the curve that queueing theory gives for it. The point is the
-// latency that the run measures at the present load.
+// @ts-check
+// One worker with its queue, above the curve that queueing theory gives for it. Each request leaves
+// a dot at the load under which it came, so a cloud grows at every load that the reader tries.
 import {
   around,
   circle,
+  commandsSoFar,
   definePicture,
-  lastArgs,
   legend,
   path,
   plot,
@@ -15,60 +16,163 @@ import {
   text,
   traffic,
   waitingLine,
+  widthOf,
   wire,
 } from "/static/player/drawing.js";
 
-const SPAN_US = 8_000_000;
-const PLACES = 24; // of the queue are drawn
-const REQUEST = { tone: "info", fill: "solid" };
-const MEASURED = { tone: "highlight", fill: "solid" };
+/** @import { DrawingView, Point, Scene, Style, View } from "/static/player/figure/types.js" */
 
+const SPAN_US = 120_000_000;
+const REQUESTS_MIN = 80; // a mean of fewer says more about chance than about the load
+const DOTS_MAX = 300; // for each load
+const STEP_US = 100_000;
+const PLACES = 24; // of the queue are drawn
+/** @type {Style} */
+const REQUEST = { tone: "info", fill: "solid" };
+/** @type {Style} */
+const MEAN = { tone: "highlight", fill: "solid" };
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
 function draw(scene, view) {
   const { width, settings, narrow } = view;
+  drawWorker(scene, view);
+  const height = narrow ? 250 : 300;
+  const at = plot(
+    scene,
+    { x: 0, y: 64, width, height },
+    { title: "Utilisation", ticks: [0, 25, 50, 75, 100], unit: " %" },
+    { title: "Latency in ms (cut off at 1,500)", ticks: [0, 500, 1000, 1500] },
+  );
+  const curve = Array.from({ length: 194 }, (_, i) => i / 2);
+  path(
+    scene,
+    curve.map((percent) => at(percent, settings.service_ms / (1 - percent / 100))),
+    { tone: "plain" },
+  );
+  const now = utilisation(view);
+  path(scene, [at(now, 0), at(now, Infinity)], { tone: "wire", dashed: true });
+  const clouds = latenciesByLoad(view);
+  for (const [percent, latencies] of clouds) {
+    const dots = latencies.map((ms, i) => at(percent + 4 * (((i * 0.618) % 1) - 0.5), ms));
+    const d = dots.slice(-DOTS_MAX).map(({ x, y }) => `M${x - 1.5} ${y}a1.5 1.5 0 1 0 0-.01Z`);
+    path(scene, d.join(""), REQUEST);
+  }
+  drawMeans(scene, at, clouds);
+  legend(scene, 2, height + 72, [
+    { text: "request", ...REQUEST },
+    { text: "measured mean", ...MEAN },
+    { text: "theory", tone: "plain", line: true },
+  ]);
+  return height + 82;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
+function drawWorker(scene, view) {
   const service = view.state.nodes.service.state;
-  const clients = around({ x: 36, y: 30 }, 68, 34);
-  const worker = around({ x: width - 44, y: 30 }, 84, 50);
-  const tail = { x: narrow ? 96 : Math.max(130, worker.x - 330), y: 30 };
+  const clients = around({ x: 36, y: 28 }, 68, 34);
+  const worker = around({ x: view.width - 44, y: 28 }, 84, 50);
+  const tail = { x: view.narrow ? 96 : Math.max(130, worker.x - 330), y: 28 };
   const way = wire(scene, side(clients, "right"), tail);
   traffic(scene, view, way, "people", "service", () => REQUEST);
   server(scene, view, clients, { title: "Clients", tone: "plain", radius: 17 });
   waitingLine(scene, { ...service, queue_max: PLACES }, side(worker, "left"), tail, () => REQUEST);
-  text(scene, (tail.x + worker.x) / 2, 50, `${service.waiting} in the queue`, SMALL);
+  text(scene, (tail.x + worker.x) / 2, 48, `${service.waiting} in the queue`, SMALL);
   server(scene, view, worker, {
     title: "Worker",
     tone: service.working ? "info" : "plain",
     lines: [service.working ? "working" : "idle"],
   });
-
-  const at = plot(
-    scene,
-    { x: 0, y: 68, width, height: 222 },
-    { title: "Utilisation", ticks: [0, 25, 50, 75, 100], unit: " %" },
-    { title: "Mean latency in ms", ticks: [0, 500, 1000] },
-  );
-  const theory = (percent) => at(percent, settings.service_ms / (1 - percent / 100));
-  path(
-    scene,
-    Array.from({ length: 96 }, (_, percent) => theory(percent)),
-    { tone: "plain" },
-  );
-  const rate = (settings.rate_per_s * (lastArgs(view, "traffic")?.percent ?? 100)) / 100;
-  const percent = Math.round((rate * settings.service_ms) / 10);
-  path(scene, [at(percent, 0), at(percent, Infinity)], { tone: "wire", dashed: true });
-  circle(scene, theory(percent), 5, { tone: "plain" });
-  const measured = latency(view);
-  if (measured !== null) circle(scene, at(percent, measured), 7, MEASURED);
-  text(scene, width - 4, 76, `Utilisation: ${percent} %`, { anchor: "end", strong: true });
-  legend(scene, 2, 298, [
-    { text: "measured", ...MEASURED },
-    { text: "queueing theory", tone: "plain", fill: "soft" },
-  ]);
-  return 308;
 }
 
-function latency(moment) {
-  const took = recentOperations(moment, SPAN_US).map(({ t_us, invoke }) => t_us - invoke.t_us);
-  return took.length ? took.reduce((sum, one) => sum + one) / took.length / 1000 : null;
+/**
+ * A label that would cover that of a higher load is left out.
+ * @param {Scene} scene
+ * @param {(x: number, y: number) => Point} at
+ * @param {Map<number, number[]>} clouds
+ */
+function drawMeans(scene, at, clouds) {
+  /** @type {Point[]} */
+  const labels = [];
+  for (const [percent, latencies] of [...clouds].sort(([a], [b]) => b - a)) {
+    const mean = meanOf(latencies);
+    if (mean === null) continue;
+    const point = at(percent, mean);
+    circle(scene, point, 7, MEAN);
+    const words = `${Math.round(mean).toLocaleString("en")} ms`;
+    const label = { x: at(percent - 2, 0).x - 6, y: Math.max(point.y - 10, at(0, Infinity).y) };
+    const room = widthOf("0,000 ms", { size: "small", strong: true });
+    if (labels.some(({ x, y }) => x - label.x < room && Math.abs(y - label.y) < 15)) continue;
+    labels.push(label);
+    text(scene, label.x, label.y, words, { size: "small", anchor: "end", strong: true });
+  }
 }
 
-export default definePicture(draw, { latency });
+/**
+ * The utilisation in percent from each change of the load on, the oldest first.
+ * @param {View} view
+ * @returns {{t_us: number, percent: number}[]}
+ */
+function loads(view) {
+  const { rate_per_s, service_ms } = view.settings;
+  const changes = commandsSoFar(view).filter(({ action }) => action === "traffic");
+  return [{ t_us: 0, args: { percent: 100 } }, ...changes].map(({ t_us, args }) => ({
+    t_us,
+    percent: Math.round((args.percent * rate_per_s * service_ms) / 1000),
+  }));
+}
+
+/** @param {View} view */
+function utilisation(view) {
+  return loads(view).at(-1)?.percent ?? 0;
+}
+
+/** @type {WeakMap<object, {key: string, clouds: Map<number, number[]>}>} */
+const latest = new WeakMap(); // by store, because a frame would otherwise read two minutes of events
+
+/**
+ * The latencies in ms by utilisation. After the load was lowered, requests count only from the
+ * first one that finds the worker idle, because the queue until then is the higher load's.
+ * @param {View} view
+ */
+function latenciesByLoad(view) {
+  const key = `${Math.floor(view.t_us / STEP_US)} ${view.store.version}`;
+  const known = latest.get(view.store);
+  if (known?.key === key) return known.clouds;
+  const changes = loads(view);
+  /** @type {Map<number, number[]>} */
+  const clouds = new Map();
+  let [busyUntil_us, highest] = [0, 0]; // the highest load since the worker was last idle
+  for (const { t_us, invoke } of recentOperations(view, SPAN_US)) {
+    const percent = changes.findLast((change) => change.t_us <= invoke.t_us)?.percent ?? 0;
+    highest = invoke.t_us >= busyUntil_us ? percent : Math.max(highest, percent);
+    busyUntil_us = t_us;
+    if (percent < highest) continue;
+    if (!clouds.has(percent)) clouds.set(percent, []);
+    clouds.get(percent)?.push((t_us - invoke.t_us) / 1000);
+  }
+  latest.set(view.store, { key, clouds });
+  return clouds;
+}
+
+/** @param {number[]} latencies */
+function meanOf(latencies) {
+  if (latencies.length < REQUESTS_MIN) return null;
+  return latencies.reduce((sum, one) => sum + one) / latencies.length;
+}
+
+/** @param {View} view */
+function atThisLoad(view) {
+  return latenciesByLoad(view).get(utilisation(view)) ?? [];
+}
+
+export default definePicture(draw, {
+  utilisation,
+  measured: (view) => atThisLoad(view).length,
+  latency: (view) => meanOf(atThisLoad(view)),
+});

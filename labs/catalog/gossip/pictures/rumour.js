@@ -92,4 +92,9 @@ function counts({ t_us, settings, constants: { round_us } }, reached) {
   });
 }
 
-export default definePicture(draw, { informed, sent });
+function rounds(view) {
+  const reached = arrivals(view);
+  return reached.length ? counts(view, reached).filter(Boolean).length : null;
+}
+
+export default definePicture(draw, { informed, sent, rounds });

@@ -1,74 +1,167 @@
-// Consistent hashing: shards outside a ring, the arcs that they own, and the keys inside it.
+// @ts-check
+// Consistent hashing: the shards' positions on a ring, the sectors that they own, and the keys in
+// those. Beside it, a bar for each shard shows its keys and what it gave to the newest shard.
 import {
   arrow,
   CAPTION,
   circle,
   definePicture,
   LABEL,
-  legend,
   NOTE,
   path,
+  rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
 import { catalogueOf, nameOf, shardsOf } from "./keys.js";
 
-const TONES = { s1: "1", s2: "2", s3: "3", s4: "accent" };
-const RADIUS = 120;
-const MIDDLE = 155;
-const LABEL_DEGREES = 9; // what the label of a virtual node needs
+/** @import { DrawingView, Node, Point, Scene, Tone, View } from "/static/player/figure/types.js" */
+/** @typedef {{degrees: number, shard: string}} Position */
+/** @typedef {(degrees: number, r: number) => Point} Polar */
 
+/** @type {Record<string, Tone>} */
+const TONES = { s1: "1", s2: "2", s3: "3", s4: "muted", s5: "accent" };
+const LABEL_DEGREES = 10; // what the label of a position needs
+const LABELS_MAX = 20; // with more positions, only those of the newest shard have one
+const LANES = 4; // keys lie at several radii, so that neighbours do not hide each other
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
 function draw(scene, view) {
+  const { width, narrow, state } = view;
+  const radius = narrow ? 90 : Math.min(140, width / 4 - 24);
+  const size = 2 * radius + 60;
+  const middle = { x: narrow ? width / 2 : size / 2 + 4, y: size / 2 };
+  /** @type {Polar} */
   const at = (degrees, r) => ({
-    x: view.width / 2 + r * Math.sin((degrees * Math.PI) / 180),
-    y: MIDDLE - r * Math.cos((degrees * Math.PI) / 180),
+    x: middle.x + r * Math.sin((degrees * Math.PI) / 180),
+    y: middle.y - r * Math.cos((degrees * Math.PI) / 180),
   });
-  drawRing(scene, at, view.state.nodes.m1.state.points);
-  const catalogue = catalogueOf(view.state);
-  const left = view.width / 2 - 58;
-  for (const [i, node] of shardsOf(view.state).entries()) {
-    const tone = TONES[node.id];
-    const { held, role } = node.state;
-    for (const key of held) {
-      const { degrees, first } = catalogue.get(key);
-      const place = at(degrees, RADIUS - 13 - (key.at(-1) % 2) * 12);
-      circle(scene, place, 4, { tone, fill: "solid" });
-      if (first !== node.id) circle(scene, place, 7, { fill: "none" });
+  drawRing(scene, at, radius, state.nodes.m1.state.points);
+  const catalogue = catalogueOf(state);
+  const lanes = new Map(
+    [...catalogue.values()]
+      .sort((a, b) => a.degrees - b.degrees)
+      .map(({ key }, rank) => [key, rank % LANES]),
+  );
+  for (const node of shardsOf(state))
+    for (const key of node.state.held) {
+      const r = radius * (0.9 - 0.09 * Number(lanes.get(key)));
+      const place = at(catalogue.get(key).degrees, r);
+      circle(scene, place, radius / 32, { tone: TONES[node.id], fill: "solid" });
     }
-    const y = MIDDLE - 26 + i * 20;
-    circle(scene, { x: left, y }, 5, { tone, fill: "solid" });
-    const holds = role === "spare" ? "spare" : `${held.length} keys`;
-    text(scene, left + 12, y, `${nameOf(node)}: ${holds}`, LABEL);
-  }
-  arrow(scene, at(-14, 76), at(14, 76), { tone: "muted" });
-  text(scene, view.width / 2, MIDDLE - 58, "clockwise", CAPTION);
-  const y = 2 * MIDDLE + 10;
-  circle(scene, { x: 10, y }, 8, { tone: "1" });
-  text(scene, 10, y, 1, { ...SMALL, strong: true });
-  text(scene, 23, y, "virtual node of shard 1", NOTE);
-  legend(scene, 178, y, [
-    { text: "key", tone: "1" },
-    { text: "moved key", fill: "none" },
-  ]);
-  return y + 10;
+  arrow(scene, at(-50, 22), at(50, 22), { tone: "muted" });
+  text(scene, middle.x, middle.y + 4, "clockwise", CAPTION);
+  if (narrow) return drawShares(scene, view, { x: 0, y: size + 12 }, 21);
+  drawShares(scene, view, { x: size + 24, y: size / 2 - 92 }, 40);
+  return size;
 }
 
-/** Labels of virtual nodes that lie close together make way clockwise. */
-function drawRing(scene, at, points) {
-  let labelled = -Infinity;
+/**
+ * @param {Scene} scene
+ * @param {Polar} at
+ * @param {number} radius
+ * @param {Position[]} points
+ */
+function drawRing(scene, at, radius, points) {
+  const labelled = points.filter(({ shard }) => points.length <= LABELS_MAX || shard === "s5");
+  const angles = spread(labelled.map(({ degrees }) => degrees));
+  const inner = radius * 0.55;
   for (const [i, { degrees, shard }] of points.entries()) {
     const tone = TONES[shard];
-    const before = points.at(i - 1).degrees;
-    const [from, to] = [at(before, RADIUS), at(degrees, RADIUS)];
+    const before = points[(i || points.length) - 1].degrees;
     const isLong = Number((degrees - before + 360) % 360 > 180);
-    const d = `M${from.x} ${from.y}A${RADIUS} ${RADIUS} 0 ${isLong} 1 ${to.x} ${to.y}`;
-    path(scene, d, { tone, thick: true });
-    labelled = Math.max(degrees, labelled + LABEL_DEGREES);
-    const label = at(labelled, RADIUS + 23);
-    path(scene, [to, label], { tone });
-    circle(scene, label, 10, { tone });
+    const [a, b] = [at(before, radius), at(degrees, radius)];
+    const [c, d] = [at(degrees, inner), at(before, inner)];
+    const arc = `M${a.x} ${a.y}A${radius} ${radius} 0 ${isLong} 1 ${b.x} ${b.y}`;
+    const back = `L${c.x} ${c.y}A${inner} ${inner} 0 ${isLong} 0 ${d.x} ${d.y}Z`;
+    path(scene, arc + back, { tone, fill: "tint" });
+    path(scene, arc, { tone, thick: true });
+    path(scene, [c, b], { tone });
+    if (!labelled.includes(points[i])) continue;
+    const label = at(angles[labelled.indexOf(points[i])], radius + 20);
+    path(scene, [b, label], { tone });
+    circle(scene, label, 9, { tone });
     text(scene, label.x, label.y, shard.slice(1), { ...SMALL, strong: true });
   }
 }
 
-export default definePicture(draw);
+/**
+ * Moves ascending angles apart until their labels fit, within one turn.
+ * @param {number[]} angles
+ */
+function spread(angles) {
+  const moved = [...angles];
+  for (let i = 1; i < moved.length; i++)
+    moved[i] = Math.max(moved[i], moved[i - 1] + LABEL_DEGREES);
+  for (let i = moved.length - 1; i > 0; i--)
+    moved[i] = Math.min(moved[i], (moved[i + 1] ?? moved[0] + 360) - LABEL_DEGREES);
+  return moved;
+}
+
+/**
+ * Returns the y below the last row.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Point} corner
+ * @param {number} row
+ */
+function drawShares(scene, view, { x, y }, row) {
+  const shards = shardsOf(view.state);
+  const given = keysGiven(view);
+  const left = x + 56;
+  const perKey = (view.width - left - 56) / view.settings.keys;
+  const height = Math.min(24, row - 6);
+  for (const [i, node] of shards.entries()) {
+    const [tone, { held, role }] = [TONES[node.id], node.state];
+    const line = y + i * row;
+    text(scene, x, line, nameOf(node), { ...LABEL, strong: true });
+    if (role === "spare" && !held.length) {
+      text(scene, left, line, "not on the ring yet", NOTE);
+      continue;
+    }
+    // The old owner deletes its copy only after the move.
+    const gone = given.get(node.id) ?? [];
+    const kept = held.filter((/** @type {string} */ key) => !gone.includes(key)).length;
+    const bar = { x: left, y: line - height / 2, width: kept * perKey, height };
+    rect(scene, bar, { tone, fill: "solid", radius: 2 });
+    const ghost = { ...bar, x: left + bar.width, width: gone.length * perKey };
+    if (gone.length) rect(scene, ghost, { tone, fill: "none", dashed: true, radius: 2 });
+    const words = gone.length ? `${kept}, gave ${gone.length}` : countKeys(kept);
+    text(scene, ghost.x + ghost.width + 5, line, words, LABEL);
+  }
+  const foot = y + shards.length * row - 4;
+  text(scene, x, foot, "Dashed: keys given to the newest shard", NOTE);
+  return foot + 10;
+}
+
+/** @param {number} count */
+function countKeys(count) {
+  return `${count} ${count === 1 ? "key" : "keys"}`;
+}
+
+/**
+ * The keys of the shard that was added last, by the shard that would own them without it.
+ * @param {View} view
+ */
+function keysGiven({ state, settings }) {
+  const catalogue = catalogueOf(state);
+  /** @type {Node | undefined} */
+  const newest = shardsOf(state)
+    .slice(settings.shards)
+    .findLast((node) => node.state.role !== "spare" || node.state.held.length);
+  /** @type {Position[]} */
+  const points = state.nodes.m1.state.points;
+  const others = points.filter(({ shard }) => shard !== newest?.id);
+  /** @type {Map<string, string[]>} */
+  const given = new Map();
+  for (const key of newest?.state.held ?? []) {
+    const { shard } = others.find((one) => one.degrees >= catalogue.get(key).degrees) ?? others[0];
+    given.set(shard, [...(given.get(shard) ?? []), key]);
+  }
+  return given;
+}
+
+export default definePicture(draw, { donors: (view) => keysGiven(view).size });

@@ -1,115 +1,181 @@
-// The same members as each kind of store keeps them. A box is a unit that is read as a whole.
+// @ts-check
+// The same values as each kind of store packs them. A box can only be read as a whole, so all its
+// values travel to the tray at the bottom, whether the query needs them or not.
 import {
   around,
-  CAPTION,
-  CODE,
+  between,
+  cells,
+  centre,
+  circle,
   definePicture,
   HEADING,
-  LABEL,
   legend,
   NOTE,
   path,
+  recentNotes,
   rect,
   ring,
-  server,
+  SMALL,
   text,
 } from "/static/player/drawing.js";
 
-const [TOP, ROW, FLOOR] = [22, 27, 238];
-const READ = { tone: "accent", thick: true };
-const UNREAD = { tone: "empty" };
+/** @import { Area, DrawingView, Point, Scene, Style, Tone } from "/static/player/figure/types.js" */
+/** @typedef {{name: string, city: string, likes: number, friends: string[]}} Member */
+/** @typedef {{field: string, words: string | number, area: Area}} Value */
+/** @typedef {{id: string, values: Value[], box?: Area, line?: Point[]}} Unit */
 
-const words = (value) => [value].flat().join(", ");
+const [TOP, HEIGHT, CHIP] = [20, 204, 20];
+const VALUES = 32;
+const TRAVEL_US = 600_000;
+/** @type {Record<string, Tone>} */
+const TONES = { name: "1", city: "2", likes: "highlight", friends: "accent" };
+/** @type {Record<string, string>} */
+const TITLES = {
+  "key-value": "Each key has one blob",
+  document: "Documents, and below them an index on the city",
+  columnar: "Each column is stored on its own",
+  graph: "A member is a node, and a friendship is an edge",
+};
 
-/** How many values a box holds, at its right end. */
-function tally(scene, right, y, member) {
-  text(scene, right - 8, y, Object.values(member).flat().length, { ...CAPTION, anchor: "end" });
+/**
+ * The member's values in these fields, without their places.
+ * @param {Member} member
+ * @param {(keyof Member)[]} fields
+ */
+function valuesOf(member, ...fields) {
+  return fields.flatMap((field) => [member[field]].flat().map((words) => ({ field, words })));
 }
 
+/**
+ * Puts values side by side, in a row that has room for `places` of them.
+ * @param {Omit<Value, "area">[]} values
+ * @param {Area} box
+ * @param {number} y
+ * @param {number} places
+ * @returns {Value[]}
+ */
+function inRow(values, box, y, places) {
+  const step = (box.width - 6) / places;
+  return values.map((value, i) => ({
+    ...value,
+    area: { x: box.x + 4 + i * step, y, width: step - 2, height: CHIP },
+  }));
+}
+
+/** @type {Record<string, (frame: Area, members: Member[]) => Unit[]>} */
 const LAYOUTS = {
-  "key-value"(scene, { x, width }, members, look, { constants }) {
-    const xs = [0.2, 0.4, 0.6].map((part) => x + part * width);
-    text(scene, x, 8, "Each key has one blob, which is read as a whole", NOTE);
-    for (const [k, field] of ["key", ...constants.member_fields.slice(1)].entries())
-      text(scene, xs[k - 1] ?? x + 8, 29, field, NOTE);
-    text(scene, x + width - 4, 29, "value count", { ...CAPTION, anchor: "end" });
-    for (const [i, { name, ...values }] of members.entries()) {
-      const y = TOP + 18 + i * (ROW + 7);
-      rect(scene, { x, y, width, height: ROW }, look(`row ${name}`));
-      text(scene, x + 8, y + ROW / 2, `${name} →`, { ...LABEL, strong: true });
-      tally(scene, x + width, y + ROW / 2, members[i]);
-      for (const [k, value] of Object.values(values).entries())
-        text(scene, xs[k], y + ROW / 2, words(value), CODE);
-    }
-  },
+  "key-value": (frame, members) =>
+    members.map((member, i) => {
+      const values = valuesOf(member, "name", "city", "likes", "friends");
+      const width = (frame.width * values.length) / 6;
+      const box = { x: frame.x, y: TOP + i * 34, width, height: 28 };
+      return {
+        id: `row ${member.name}`,
+        box,
+        values: inRow(values, box, box.y + 4, values.length),
+      };
+    }),
 
-  document(scene, { x, width }, members, look) {
-    text(scene, x, 8, "Documents with named fields", NOTE);
-    text(scene, x + width - 4, 8, "value count", { ...CAPTION, anchor: "end" });
-    for (const [i, { name, city, likes, friends }] of members.entries()) {
-      const y = TOP + i * ROW;
-      const fields = `{city: ${city}, likes: ${likes}, friends: [${words(friends)}]}`;
-      rect(scene, { x, y, width, height: ROW - 4 }, look(`row ${name}`));
-      text(scene, x + 8, y + 12, name, { ...LABEL, strong: true });
-      text(scene, x + 44, y + 12, fields, LABEL);
-      tally(scene, x + width, y + 12, members[i]);
-    }
-    text(scene, x, 192, "Secondary index on the city", NOTE);
+  document(frame, members) {
+    const documents = members.map((member, i) => {
+      const [x, y] = [frame.x + ((i % 2) * (frame.width + 6)) / 2, TOP + Math.floor(i / 2) * 52];
+      const box = { x, y, width: (frame.width - 6) / 2, height: 48 };
+      const own = inRow(valuesOf(member, "name", "city", "likes"), box, y + 3, 3);
+      const friends = inRow(valuesOf(member, "friends"), box, y + 25, 3);
+      return { id: `row ${member.name}`, box, values: [...own, ...friends] };
+    });
     const cities = [...new Set(members.map(({ city }) => city))].sort();
-    const step = (width + 4) / cities.length;
-    for (const [i, city] of cities.entries()) {
-      const area = { x: x + i * step, y: 202, width: step - 4, height: 36 };
-      const names = members.filter((member) => member.city === city).map(({ name }) => name);
-      rect(scene, area, look(`index ${city}`));
-      text(scene, area.x + 8, 212, city, { ...LABEL, strong: true });
-      text(scene, area.x + 8, 228, words(names), LABEL);
-    }
+    const step = (frame.width + 6) / cities.length;
+    const index = cities.map((city, i) => {
+      const box = { x: frame.x + i * step, y: TOP + 162, width: step - 6, height: 42 };
+      const names = members.flatMap((one) => (one.city === city ? valuesOf(one, "name") : []));
+      return { id: `index ${city}`, box, values: inRow(names, box, box.y + 19, 2) };
+    });
+    return [...documents, ...index];
   },
 
-  columnar(scene, { x, width }, members, look, { constants }) {
-    text(scene, x, 8, "Each column is stored on its own", NOTE);
-    const edges = [0, 0.21, 0.42, 0.63, 1].map((part) => x + part * (width + 8));
-    for (const [k, field] of constants.member_fields.entries()) {
-      const area = { x: edges[k], y: TOP, width: edges[k + 1] - edges[k] - 8, height: FLOOR - TOP };
-      rect(scene, area, look(`column ${field}`));
-      text(scene, area.x + 8, TOP + 18, field, { ...LABEL, strong: true });
-      for (const [i, member] of members.entries())
-        text(scene, area.x + 8, TOP + 20 + (i + 1) * 26, words(member[field]), LABEL);
-      const values = members.flatMap((member) => member[field]);
-      text(scene, area.x + 8, FLOOR - 14, `${values.length} values`, NOTE);
-    }
+  columnar(frame, members) {
+    const edges = [0, 0.2, 0.4, 0.6, 1].map((part) => frame.x + part * (frame.width + 8));
+    return /** @type {(keyof Member)[]} */ (Object.keys(TONES)).map((field, k) => {
+      const box = { x: edges[k], y: TOP, width: edges[k + 1] - edges[k] - 8, height: HEIGHT };
+      const values = members.flatMap((member, i) =>
+        inRow(valuesOf(member, field), box, TOP + 10 + i * 33, field === "friends" ? 3 : 1),
+      );
+      return { id: `column ${field}`, box, values };
+    });
   },
 
-  graph(scene, { x, width }, members, look, view) {
-    text(scene, x, 8, "A member is a node (3 values), a friendship an edge (1)", NOTE);
-    const points = ring({ x: x + 36, y: TOP + 20, width: width - 72, height: 176 }, members.length);
-    const places = new Map(members.map(({ name }, i) => [name, points[i]]));
-    for (const { name, city, likes, friends } of members) {
-      for (const friend of friends.filter((other) => other > name))
-        path(scene, [places.get(name), places.get(friend)], look(`edge ${name} ${friend}`));
-      const box = { title: name, lines: [`${city}, ${likes} likes`], ...look(`node ${name}`) };
-      server(scene, view, around(places.get(name), 100, 40), box);
-    }
+  graph(frame, members) {
+    const oval = { x: frame.x + 36, y: TOP + 24, width: frame.width - 72, height: HEIGHT - 48 };
+    const points = ring(oval, members.length);
+    const places = Object.fromEntries(members.map(({ name }, i) => [name, points[i]]));
+    return members.flatMap((member) => {
+      const box = around(places[member.name], 92, 48);
+      const name = inRow(valuesOf(member, "name"), box, box.y + 3, 1);
+      const rest = inRow(valuesOf(member, "city", "likes"), box, box.y + 25, 2);
+      const edges = member.friends
+        .filter((friend) => friend > member.name)
+        .map((friend) => {
+          const line = [places[member.name], places[friend]];
+          const area = around(between(line[0], line[1], 0.5), 12, 12);
+          const values = [{ field: "friends", words: "", area }];
+          return { id: `edge ${member.name} ${friend}`, line, values };
+        });
+      return [{ id: `node ${member.name}`, box, values: [...name, ...rest] }, ...edges];
+    });
   },
 };
 
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
 function draw(scene, view) {
-  const { says: model, members, units, answer } = view.state.nodes.store.state;
-  const width = Math.min(view.width - 4, 520);
-  const x = (view.width - width) / 2;
-  LAYOUTS[model](
+  const { says: model, members, units: read, answer } = view.state.nodes.store.state;
+  const width = Math.min(view.width - 4, 560);
+  const frame = { x: (view.width - width) / 2, y: TOP, width, height: HEIGHT };
+  const units = LAYOUTS[model](frame, members);
+  text(scene, frame.x, 8, TITLES[model], NOTE);
+  for (const unit of units) drawUnit(scene, unit, read.includes(unit.id));
+
+  const taken = units.flatMap(({ id, values }) => (read.includes(id) ? values : []));
+  const y = TOP + HEIGHT + 26;
+  text(scene, frame.x, y - 11, "What the store had to read for this query", NOTE);
+  const slots = cells(
     scene,
-    { x, width },
-    members,
-    (unit) => (units.includes(unit) ? READ : UNREAD),
-    view,
+    { x: frame.x, y, width, height: 16 },
+    Array.from({ length: VALUES }, (_, i) =>
+      taken[i] ? { tone: TONES[taken[i].field], fill: "solid" } : null,
+    ),
   );
-  legend(scene, x, FLOOR + 18, [
-    { text: "read for this query", ...READ, square: true, fill: "soft" },
-    { text: "not touched", ...UNREAD, square: true, fill: "soft" },
-  ]);
-  text(scene, x, FLOOR + 40, `Answer: ${answer}`, HEADING);
-  return FLOOR + 52;
+  const answered = view.reduced ? null : recentNotes(view, "answered", TRAVEL_US).at(-1);
+  if (answered)
+    for (const [i, { field, area }] of taken.entries()) {
+      const at = between(centre(area), centre(slots[i]), (view.t_us - answered.t_us) / TRAVEL_US);
+      circle(scene, at, 4, { tone: TONES[field], fill: "solid" });
+    }
+  const fields = Object.entries(TONES).map(([field, tone]) => ({ text: field, tone }));
+  legend(scene, frame.x, y + 28, fields);
+  text(scene, frame.x, y + 49, `Answer: ${answer}`, HEADING);
+  return y + 60;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Unit} unit
+ * @param {boolean} isRead
+ */
+function drawUnit(scene, { id, box, line, values }, isRead) {
+  /** @type {Style} */
+  const outline = isRead ? { tone: "plain", thick: true } : { tone: "empty" };
+  if (line) path(scene, line, outline);
+  if (box) rect(scene, box, { ...outline, radius: 5 });
+  if (box && id.startsWith("index")) text(scene, box.x + 6, box.y + 10, id.split(" ")[1], NOTE);
+  for (const { field, words, area } of values) {
+    rect(scene, area, { tone: TONES[field], fill: isRead ? "solid" : "tint", radius: 3 });
+    const { x, y } = centre(area);
+    text(scene, x, y, words, { ...SMALL, tone: isRead ? "inverse" : "muted" });
+  }
 }
 
 export default definePicture(draw);

@@ -27,7 +27,7 @@ function draw(scene, view) {
   const { racks, per_rack, copy_us } = view.constants;
   const { namenode, client } = state.nodes;
   const counts = new Map(namenode.state.locations.map(([block, nodes]) => [block, nodes.length]));
-  const { block: read, source: from } = "last_read" in client.state ? client.state.last_read : {};
+  const { block: read, source: from } = client.state.last_read ?? {};
   const outcome = from ? `from ${from}` : { text: "failed", tone: "bad" };
   server(scene, view, around({ x: 45, y: 35 }, 88, 66), {
     title: "Client",

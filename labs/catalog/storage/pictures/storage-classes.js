@@ -1,94 +1,97 @@
-// A bucket's photos by age: how much they are read, and which storage class holds them. One object is
-// followed as it ages. Below are the prices and the bill.
+// @ts-check
+// A bucket's photos by age, each month on the shelf of its storage class, below how much it is
+// read. One photo is followed as it ages. The bill is a bar that is divided into its charges.
 import {
-  around,
   CAPTION,
-  cells,
+  circle,
   definePicture,
   LABEL,
+  legend,
   NOTE,
   path,
   rect,
   text,
 } from "/static/player/drawing.js";
 
-const [LEFT, TOP, FLOOR] = [26, 30, 72];
-const [FOLLOWED, PRICES, PRICES_WIDTH] = [143, 172, 362];
-const [READ_GB_MAX, DOLLARS_MAX] = [32_000, 1400];
-const LOOKS = [
-  { tone: "highlight", text: "S" },
-  { tone: "ok", text: "I", meaning: " (infrequent access)" },
-  { tone: "info", text: "G" },
-  { tone: "accent", text: "D" },
-].map((look) => ({ ...look, fill: "solid" }));
+/** @import { DrawingView, Scene, Tone } from "/static/player/figure/types.js" */
 
+const [READ_GB_MAX, DOLLARS_MAX] = [32_000, 1500];
+/** @type {Tone[]} */
+const CHARGE_TONES = ["info", "highlight", "3", "muted"];
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
 function draw(scene, view) {
-  const { width } = view;
-  const { classes, charges, ...contents } = view.state.nodes.bucket.state;
-  bucket(scene, view, contents);
-  const isStacked = width < 620;
-  const row = isStacked ? 16 : 22;
-  priceList(scene, Math.min(width, PRICES_WIDTH), row, classes);
-  const [x, y] = isStacked ? [0, PRICES + 100] : [PRICES_WIDTH + 32, PRICES + row];
-  text(scene, x, y - row, "This month's bill", { ...LABEL, strong: true });
-  for (const [i, [name, dollars]] of charges.entries()) {
-    const length = (width - x - 124) * Math.min(1, dollars / DOLLARS_MAX);
-    const bar = { x: x + 74, y: y + row * i - 6, width: length, height: 12 };
-    text(scene, x, y + row * i, name, LABEL);
-    rect(scene, bar, { tone: "warn", fill: "solid", radius: 2 });
-    text(scene, bar.x + length + 4, y + row * i, `$${dollars.toLocaleString("en")}`, LABEL);
+  const { width, narrow, constants } = view;
+  const { classes, charges, tiers, read_gb, object } = view.state.nodes.bucket.state;
+  const [floor, shelf] = narrow ? [44, 35] : [70, 44];
+  const step = (width - 14) / tiers.length;
+  const xOf = (/** @type {number} */ age) => 6 + age * step;
+  const followed = Object.fromEntries(object)["Age in months"];
+  text(scene, xOf(2), 9, "How much the photos of each age are read", NOTE);
+  for (const [age, tier] of tiers.entries()) {
+    const height = Math.max(1, ((floor - 2) * read_gb[age]) / READ_GB_MAX);
+    const column = { x: xOf(age) + 1, width: step - 2 };
+    const reads = { ...column, y: floor - height, height };
+    rect(scene, reads, { tone: "highlight", fill: "solid", radius: 0 });
+    const box = { ...column, y: floor + tier * shelf + 19, height: shelf - 20 };
+    rect(scene, box, { tone: "info", fill: "solid", radius: 2 });
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    if (age === followed) circle(scene, middle, 4, { tone: "plain" });
   }
-  return y + 3 * row + 10;
-}
-
-function bucket(scene, { width, constants }, { tiers, read_gb, object }) {
-  const step = (width - LEFT - 14) / tiers.length;
-  const yOf = (gb) => FLOOR - ((FLOOR - TOP) * gb) / READ_GB_MAX;
-  const frame = { x: 1, y: 1, width: width - 2, height: FOLLOWED + 13 };
-  rect(scene, frame, { tone: "empty", fill: "none", layer: "back" });
-  text(scene, 8, 13, "Bucket of photos", { ...LABEL, strong: true });
-  text(scene, width - 8, 13, "bars: TB read this month", { ...CAPTION, anchor: "end" });
-  for (const tb of [0, 30]) {
-    text(scene, LEFT - 4, yOf(tb * 1000), tb, { ...CAPTION, anchor: "end" });
-    path(scene, `M${LEFT} ${yOf(tb * 1000)}H${width - 14}`, { tone: "empty", faint: true });
-  }
-  for (const [age, gb] of read_gb.entries()) {
-    const y = Math.min(FLOOR - 1, yOf(gb));
-    const bar = { x: LEFT + age * step + 2, y, width: step - 4, height: FLOOR - y };
-    rect(scene, bar, { tone: "plain", fill: "solid", radius: 0 });
-  }
-  const row = { x: LEFT, y: FLOOR + 6, width: step * tiers.length, height: 20 };
-  const squares = cells(
-    scene,
-    row,
-    tiers.map((tier) => LOOKS[tier]),
-  );
-  for (const age of [0, 3, 6, 12, 18, 24]) text(scene, LEFT + age * step, FLOOR + 36, age, CAPTION);
-  const axis = `Age in months. Each square holds ${constants.uploaded_gb / 1000} TB of objects.`;
-  text(scene, width / 2, FLOOR + 51, axis, CAPTION);
-
-  const metadata = Object.fromEntries(object);
-  const { Key: key, "Content type": type, Size: size } = metadata;
-  const square = squares[metadata["Age in months"]];
-  const outline = { x: square.x - 2, y: square.y - 2, width: square.width + 4, height: 24 };
-  rect(scene, outline, { tone: "plain", fill: "none", thick: true, radius: 4 });
-  text(scene, 9, FOLLOWED, `Outlined square: ${key} (${type}, ${size})`, NOTE);
-}
-
-function priceList(scene, width, row, classes) {
-  const line = (y, words, style) => {
-    for (const [i, x] of [width - 76, width - 2].entries())
-      text(scene, x, y, words[i], { ...style, anchor: "end" });
-  };
-  text(scene, 0, PRICES, "Price of a TB", { ...LABEL, strong: true });
-  line(PRICES, ["per month", "to retrieve"], NOTE);
   for (const [i, { title, gb_month, gb_retrieved }] of classes.entries()) {
-    const y = PRICES + row * (i + 1);
-    const dollars = [gb_month, gb_retrieved].map((price) => `$${(price / 1000).toFixed(2)}`);
-    cells(scene, around({ x: 8, y }, 17, 15), [LOOKS[i]]);
-    text(scene, 22, y, title + (LOOKS[i].meaning ?? ""), LABEL);
-    line(y, dollars, LABEL);
+    const y = floor + i * shelf;
+    const [keep, read] = [gb_month, gb_retrieved].map(
+      (price) => `$${(price / 1000).toFixed(2).replace(".00", "")}`,
+    );
+    path(scene, `M0 ${y + shelf}H${width}`, { tone: "wire" });
+    text(scene, 6, y + 10, title, { ...LABEL, strong: true });
+    const prices = `1 TB: ${keep} a month, ${read} to retrieve`;
+    text(scene, width - 2, y + 10, prices, { ...CAPTION, anchor: "end" });
   }
+  const axis = floor + classes.length * shelf + 10;
+  for (const age of [0, 3, 6, 12, 18, 24]) text(scene, xOf(age), axis, age, CAPTION);
+  const unit = `Age in months. A box is ${constants.uploaded_gb / 1000} TB, and the dot is one photo.`;
+  text(scene, width / 2, axis + 15, unit, CAPTION);
+  return drawBill(scene, view, axis + 28, charges);
+}
+
+/**
+ * Returns the y below it.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {number} y
+ * @param {[name: string, dollars: number][]} charges
+ */
+function drawBill(scene, { width, narrow }, y, charges) {
+  const total = charges.reduce((sum, [, dollars]) => sum + dollars, 0);
+  const perDollar = (width - 30) / Math.max(DOLLARS_MAX, total);
+  text(scene, 0, y + 9, "Bill", { ...LABEL, strong: true });
+  rect(
+    scene,
+    { x: 28, y, width: width - 30, height: 18 },
+    { tone: "track", fill: "solid", radius: 0 },
+  );
+  let x = 28;
+  const entries = charges.map(([name, dollars], i) => {
+    const tone = CHARGE_TONES[i];
+    rect(
+      scene,
+      { x, y, width: dollars * perDollar, height: 18 },
+      { tone, fill: "solid", radius: 0 },
+    );
+    x += dollars * perDollar;
+    return {
+      text: `${name} $${dollars.toLocaleString("en")}`,
+      tone,
+      square: /** @type {true} */ (true),
+    };
+  });
+  const rows = narrow || width < 600 ? [entries.slice(0, 2), entries.slice(2)] : [entries];
+  for (const [i, row] of rows.entries()) legend(scene, 28, y + 30 + 17 * i, row);
+  return y + 22 + 17 * rows.length;
 }
 
 export default definePicture(draw);

@@ -48,7 +48,7 @@ MIN_REPLICAS, MIN_REPLICAS_TOGGLE = switch(
 )
 WAIT, WAIT_TOGGLE = switch(
     "wait",
-    "WAIT 1",
+    f"WAIT 1 {system.WAIT_MS}",
     system.Sentinel.wait_for_a_replica,
     "The client counts a write as acknowledged only when a replica has it too.",
 )
