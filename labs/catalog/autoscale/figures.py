@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from labs.catalog.autoscale.settings import MINIMUM, PROBES, REPLICAS, TARGET
-from labs.engine.figures import Figure, Number, button, choice, click
-from labs.parts.controls import make_load_slider
+from labs.engine.figures import Figure, Number, button, choice, click, readout
 
-ALT = "A load balancer above three zones, in which replicas start, serve requests and stop."
+ALT = "A load balancer above nine machines, on which replicas start, serve requests and stop."
+CHART = "A chart compares the served and the failed requests with the capacity."
 ERRORS = Number(name="errors", label="Failed requests", unit="%", most=1)
-READY = Number(name="ready", label="Ready replicas", source="field", only=("control",))
-BILL = Number(name="bill", label="Bill per month", source="field", of="cost_dollars", unit="$")
+READY = Number(name="ready", label="Ready replicas")
+BILL = Number(name="bill", label="Bill per month", unit="$")
+WAITING = Number(name="waiting", label="Waiting requests", source="field", of="queue")
 STOP = click("stop", "node", "Click a replica to stop it.", "crash", "restart")
 
 FIGURES = (
@@ -18,15 +19,23 @@ FIGURES = (
         title="The autoscaler and a spike",
         task="Triple the load. Do the new replicas arrive in time?",
         picture="fleet",
-        alt=f"{ALT} A chart compares the demand with their capacity.",
+        alt=f"{ALT} {CHART}",
         scenario="calm",
         controls=(
-            make_load_slider(100, range(50, 350, 50)),
+            choice(
+                "load",
+                "Load",
+                {100: "100 requests/s", 300: "300 requests/s"},
+                100,
+                action="traffic",
+                arg="percent",
+            ),
             TARGET.control("target", options=range(30, 100, 10), restarts=False),
             MINIMUM.control("minimum", "Minimum", (2, 4, 6, 8), restarts=False),
         ),
         numbers=(ERRORS, READY, BILL),
         show={"demand": True},
+        status="none",
     ),
     Figure(
         name="healing",
@@ -37,6 +46,7 @@ FIGURES = (
         scenario="steady",
         controls=(STOP,),
         numbers=(READY, ERRORS),
+        status="none",
     ),
     Figure(
         name="reconcile",
@@ -52,13 +62,14 @@ FIGURES = (
             STOP,
         ),
         numbers=(READY, ERRORS),
+        status="none",
     ),
     Figure(
         name="rollout",
         title="A rolling update",
         task="Version 2 fails every request, and version 3 works. Deploy each of them.",
         picture="fleet",
-        alt=ALT,
+        alt=f"{ALT} A chart shows the replicas of each version over time.",
         scenario="steady",
         controls=(
             choice(
@@ -71,17 +82,36 @@ FIGURES = (
             ),
             PROBES.control(restarts=False),
         ),
-        numbers=(READY, ERRORS),
+        numbers=(READY, readout("updated", "Ready with this version"), ERRORS),
         show={"versions": True},
+        status="none",
     ),
     Figure(
         name="zone",
         title="Losing a zone",
-        task="Six replicas run in three zones. Take one zone away.",
+        task="Take one of three zones away. Can the other two carry the load?",
         picture="fleet",
-        alt=ALT,
+        alt=f"{ALT} The machines stand in three zones. {CHART}",
         scenario="six-replicas",
-        controls=(button("outage", "Cut the power of zone A", "zone_down", zone="a"),),
-        numbers=(READY, ERRORS),
+        controls=(
+            choice(
+                "rate",
+                "Load",
+                {120: "120 requests/s", 260: "260 requests/s"},
+                120,
+                arg="rate_per_s",
+            ),
+            choice(
+                "replicas",
+                "Replicas",
+                {6: "2 in each zone", 9: "3 in each zone"},
+                6,
+                arg="replicas",
+            ),
+            button("outage", "Cut the power of zone A", "zone_down", zone="a"),
+        ),
+        numbers=(READY, WAITING, ERRORS),
+        show={"demand": True, "zones": True},
+        status="none",
     ),
 )

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE
-from labs.engine.figures import Control, Figure, Number, button, slider
+from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE, RATE
+from labs.engine.figures import Control, Figure, button, readout, slider
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Clients send requests to a load balancer, which passes each to one of three servers' queues."
@@ -44,6 +44,7 @@ FIGURES = (
         scenario="three-servers",
         controls=(algorithm("round-robin", "least-connections", "two-choices"), SPEED, LOAD),
         numbers=(P99, ERRORS),
+        status="none",
     ),
     Figure(
         name="broken-server",
@@ -59,20 +60,27 @@ FIGURES = (
             EJECTION.control("passive", restarts=False, start=False),
         ),
         numbers=(ERRORS,),
+        status="none",
     ),
     Figure(
         name="hedging",
         title="Hedged requests",
         task="One request in ten is slow. When should the balancer also try a second server?",
-        picture="balancer",
-        alt=ALT,
-        scenario="three-with-a-tail",
-        controls=(HEDGE.control("hedge", "Hedge", HEDGES, restarts=False),),
-        numbers=(
-            make_latency("p95", "p95 latency", 95, most=700, span_s=10),
-            make_latency("p50", "Median latency", 50, span_s=10),
-            Number(name="extra", label="Extra requests", unit="%"),
+        picture="tail",
+        alt="Two distributions of latency for the same requests, without and with hedging.",
+        scenario="hedging",
+        controls=(
+            # a new run repeats the same arrivals, and its dots all belong to one setting
+            HEDGE.control("hedge", "Hedge", HEDGES, restarts=True),
+            RATE.control("rate", "Utilisation", {32: "40 %", 48: "60 %"}, kind="choice"),
         ),
-        show={"hedging": True},
+        numbers=(
+            readout("plain", "p99, no hedging", "ms", source="field", of="plain_p99_ms"),
+            readout("hedged", "p99, hedged", "ms", source="field", of="hedged_p99_ms"),
+            readout(
+                "extra", "Extra requests", "%", source="field", of="extra_percent", only=("B",)
+            ),
+        ),
+        status="none",
     ),
 )

@@ -6,6 +6,7 @@ from labs.catalog.balancing.actions import ACTIONS, SELECTORS
 from labs.catalog.balancing.challenges import CHALLENGES
 from labs.catalog.balancing.figures import FIGURES
 from labs.catalog.balancing.givens import GIVENS
+from labs.catalog.balancing.hedging import AXIS_MS, BIN_MS
 from labs.catalog.balancing.invariants import INVARIANTS, OBJECTIVE_MS
 from labs.catalog.balancing.lanes import setup
 from labs.catalog.balancing.measures import MEASURES
@@ -18,7 +19,7 @@ from labs.parts.messages import MESSAGES
 
 LAB = Lab(
     title="Load balancing",
-    version=4,
+    version=5,
     summary="Eight algorithms choose servers for the same requests. Which one wins depends on the "
     "load.",
     lessons=("8.7", "8.9"),
@@ -44,6 +45,7 @@ LAB = Lab(
     figures=FIGURES,
     transient=tuple(invariant.name for invariant in INVARIANTS),
     invariants=INVARIANTS,
+    constants={"bin_ms": BIN_MS, "axis_ms": AXIS_MS},
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

@@ -7,6 +7,13 @@ from typing import Any
 
 import msgspec
 
+from labs.catalog.balancing.hedging import (
+    HEDGED,
+    PLAIN,
+    ComparingCrowd,
+    CountingBalancer,
+    ServerWithOwnDelay,
+)
 from labs.engine.definition import Setup
 from labs.engine.errors import ParameterError
 from labs.engine.network import LinkSpec
@@ -22,11 +29,11 @@ from labs.parts.clients.crowd import Crowd, CrowdConfig
 from labs.parts.graph import Arrow, Component, Graph, build_setup
 from labs.parts.servers.watched import WatchedServer
 
-ALL, ONE, RIVALS = "all-rules", "one-rule", "two-rivals"
+ALL, ONE, RIVALS, HEDGING = "all-rules", "one-rule", "two-rivals", "hedging-or-not"
 LAYER_7, LAYER_4 = "layer-7", "layer-4"
 NO_CHECKS, SHALLOW, DEEP = "none", "shallow", "deep"
 CHECKS = (NO_CHECKS, SHALLOW, DEEP)
-ROOM = {ALL: 5, RIVALS: 8, ONE: 12}  # for so many servers of each rule
+ROOM = {ALL: 5, RIVALS: 8, HEDGING: 8, ONE: 12}  # for so many servers of each rule
 QUEUE_MAX = 100
 PEOPLE = "people"
 METRICS_US = 2_000_000
@@ -45,6 +52,10 @@ class Lane(msgspec.Struct, frozen=True):
     servers: tuple[str, ...]
 
 
+def may_hedge(parameters: Mapping[str, Any], balancer: str) -> bool:
+    return parameters["rows"] != HEDGING or balancer != "A"
+
+
 def lanes(parameters: Mapping[str, Any]) -> tuple[Lane, ...]:
     """What stands side by side. Raises ParameterError for more servers than there is room for."""
     show, count = parameters["rows"], parameters["servers"]
@@ -56,7 +67,9 @@ def lanes(parameters: Mapping[str, Any]) -> tuple[Lane, ...]:
     if show == ONE:
         servers = tuple(f"s{number}" for number in range(1, count + 1))
         return (Lane("lb", parameters["rule"], servers),)
-    rules = algorithms.RULES if show == ALL else (parameters["rule"], algorithms.LEAST_CONNECTIONS)
+    rule = parameters["rule"]
+    rival = rule if show == HEDGING else algorithms.LEAST_CONNECTIONS
+    rules = algorithms.RULES if show == ALL else (rule, rival)
     return tuple(
         Lane(letter, rule, tuple(f"{letter}{number}" for number in range(1, count + 1)))
         for letter, rule in zip("ABCDEFGH", rules, strict=False)
@@ -77,7 +90,7 @@ def balancer_of(lane: Lane, p: Mapping[str, Any]) -> Component:
         timeout_us=1000 * p["timeout_ms"],
         attempts_max=1 if is_layer_4 else p["attempts"],
         pause_us=1_000,
-        hedge_us=0 if is_layer_4 else 1000 * p["hedge_ms"],
+        hedge_us=0 if is_layer_4 or not may_hedge(p, lane.balancer) else 1000 * p["hedge_ms"],
         eject_failures=EJECT_FAILURES if p["ejection"] else 0,
         eject_us=EJECT_US,
     )
@@ -85,7 +98,7 @@ def balancer_of(lane: Lane, p: Mapping[str, Any]) -> Component:
     return Component(
         name=lane.balancer,
         role="",
-        node=Balancer,
+        node=CountingBalancer if p["rows"] == HEDGING else Balancer,
         asks=(Arrow(to=lane.servers, rule=lane.rule, weights=weights, policy=policy),),
         settings={
             "checks": checks(p, p["checks"]),
@@ -107,11 +120,13 @@ def shows_all(p: Mapping[str, Any]) -> bool:
 
 def graph_of(p: Mapping[str, Any]) -> Graph:
     shown, office = lanes(p), p["office_percent"]
+    compares = p["rows"] == HEDGING
+    server = WatchedServer if shows_all(p) else None
     servers = [
         Component(
             name=id,
             role=f"server-{number}" if len(shown) > 2 else "server",
-            node=WatchedServer if shows_all(p) else None,
+            node=ServerWithOwnDelay if compares and not p["same_work"] else server,
             queue_max=p["queue_max"],
             service_us=1000 * p["work_ms"] * (p["slow_times"] if number == 1 else 1),
             shape=p["spread"],
@@ -122,11 +137,11 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
     ]
     clients = Popularity(kind="hot" if office else "uniform", keys=p["clients"], hot_percent=office)
     people = CrowdConfig(
-        lanes=tuple(lane.rule for lane in shown),
+        lanes=(PLAIN, HEDGED) if compares else tuple(lane.rule for lane in shown),
         rate_per_s=p["rate_per_s"],
         rate_max_per_s=RATE_MAX_PER_S // len(shown),
         shape=p["spread"],
-        same_work=p["same_work"],
+        same_work=p["same_work"] or compares,
         popularity=clients,
     )
     timeout = Policy(timeout_us=1000 * p["timeout_ms"] + 10_000)
@@ -134,7 +149,7 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
     return Graph(
         parts=(*(balancer_of(lane, p) for lane in shown), *servers),
         people={PEOPLE: (people, *arrows)},
-        users=Crowd,
+        users=ComparingCrowd if compares else Crowd,
     )
 
 

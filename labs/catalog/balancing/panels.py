@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from labs.catalog.balancing.hedging import HEDGED, PLAIN
 from labs.catalog.balancing.lanes import ALL, QUEUE_MAX, ROOM
 from labs.engine.appearance import style_roles
 from labs.parts import panels
@@ -19,7 +20,8 @@ WORDS = {rule: rule.replace("-", " ") for rule in algorithms.RULES} | {
 }
 SERVERS = tuple(f"server-{number}" for number in range(1, ROOM[ALL] + 1))
 SERVER = panels.make_role("", "circle") | {"load": panels.LOAD | {"room": QUEUE_MAX}}
-LINES = tuple((name_metric(rule), word[0].upper() + word[1:]) for rule, word in WORDS.items())
+LANES = WORDS | {PLAIN: "no hedging", HEDGED: "hedging"}
+LINES = tuple((name_metric(lane), word[0].upper() + word[1:]) for lane, word in LANES.items())
 
 TOPOLOGY: dict[str, Any] = {
     "role": "role",
@@ -87,6 +89,7 @@ LABELS = {
     "all-rules": "all eight algorithms",
     "one-rule": "one algorithm",
     "two-rivals": "one algorithm against least connections",
+    "hedging-or-not": "without and with hedging",
     "layer-7": "layer 7",
     "layer-4": "layer 4",
     "half-fixed": "half fixed",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.balancing.lanes import ALL, DEEP, LAYER_4, RIVALS
+from labs.catalog.balancing.lanes import ALL, DEEP, HEDGING, LAYER_4, RIVALS
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario
 
@@ -149,5 +149,24 @@ SCENARIOS = (
         },
         objective=Objective(p99_ms=2500, failures_percent=1),
         why="One request in ten takes eleven times as long as the others, on average.",
+    ),
+    Scenario(
+        name="hedging",
+        title="The same requests without and with hedging",
+        parameters={
+            **THREE,
+            "rows": HEDGING,
+            "servers": 8,
+            "queue_max": 100,
+            "rate_per_s": 32,
+            "work_ms": 100,
+            "rule": LEAST,
+            "spread": "long-tail",
+            "same_work": False,
+        },
+        speed=2,
+        objective=Objective(p99_ms=4000, failures_percent=1),
+        why="Every server is slow now and then. Both balancers get the same requests, and only B "
+        "follows the setting for hedged requests.",
     ),
 )

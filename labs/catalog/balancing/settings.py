@@ -7,6 +7,7 @@ import msgspec
 from labs.catalog.balancing.lanes import (
     ALL,
     CHECKS,
+    HEDGING,
     LAYER_4,
     LAYER_7,
     ONE,
@@ -16,13 +17,14 @@ from labs.catalog.balancing.lanes import (
     ROOM,
     SHALLOW,
     checks,
+    may_hedge,
 )
 from labs.engine.actions import at
 from labs.engine.settings import Change, Counterexample, Setting, Shared
 from labs.engine.simulation import Simulation
 from labs.parts.access import change_disk, get_node
 from labs.parts.balancing import algorithms
-from labs.parts.balancing.actions import change_policy, find_running_balancers
+from labs.parts.balancing.actions import find_running_balancers
 from labs.parts.clients.crowd import Crowd
 from labs.parts.servers import service_time
 
@@ -36,7 +38,9 @@ def set_rule(simulation: Simulation, rule: str) -> str:
         return "Nothing done: no balancer runs"
     id, node = next(iter(found.items()))
     change_disk(simulation, id, calls=(msgspec.structs.replace(node.calls()[0], rule=rule),))
-    change_disk(simulation, PEOPLE, lanes=(rule, *get_node(simulation, PEOPLE, Crowd).lanes()[1:]))
+    if simulation.parameters["rows"] != HEDGING:  # there, the lanes are not named after their rules
+        others = get_node(simulation, PEOPLE, Crowd).lanes()[1:]
+        change_disk(simulation, PEOPLE, lanes=(rule, *others))
     return f"{id} chooses by {rule}"
 
 
@@ -50,7 +54,11 @@ def set_checks(simulation: Simulation, kind: str) -> str:
 def set_hedging(simulation: Simulation, ms: int) -> str:
     if simulation.parameters["layer"] == LAYER_4:
         return "Nothing done: a layer 4 balancer does not see single requests"
-    change_policy(simulation, hedge_us=1000 * ms)
+    for id, node in find_running_balancers(simulation).items():
+        if may_hedge(simulation.parameters, id):
+            call = node.calls()[0]
+            policy = msgspec.structs.replace(call.policy, hedge_us=1000 * ms)
+            change_disk(simulation, id, calls=(msgspec.structs.replace(call, policy=policy),))
     return f"After {ms} ms a second server is asked as well" if ms else "No request is hedged"
 
 
@@ -85,14 +93,16 @@ HEDGE = Setting(
     "as well. The first answer counts, and both servers do the work. 0: never.",
     live=Change("Hedge slow requests", set_hedging, action="set_hedging", arg="ms", suggested=200),
 )
+RATE = Setting("rate_per_s", "Requests", 100, 1, 1000, "/s", "Under each algorithm.")
 SETTINGS = (
     Setting(
         "rows",
         "Side by side",
         ONE,
-        choices=(ALL, ONE, RIVALS),
+        choices=(ALL, ONE, RIVALS, HEDGING),
         help="All eight algorithms serve the same requests, each with its own servers; or one "
-        "algorithm alone; or one algorithm against least connections.",
+        "algorithm alone; or one algorithm against least connections; or one algorithm without "
+        "and with hedged requests.",
     ),
     ALGORITHM,
     Setting(
@@ -104,7 +114,7 @@ SETTINGS = (
         help=f"For each algorithm: at most {ROOM[ALL]} if all are shown, and {ROOM[RIVALS]} if two "
         "are.",
     ),
-    Setting("rate_per_s", "Requests", 100, 1, 1000, "/s", "Under each algorithm."),
+    RATE,
     Setting(
         "work_ms",
         "Service time",

@@ -6,7 +6,7 @@ from functools import partial
 
 from labs.catalog.caching.settings import POLICY, TTL, WRITES
 from labs.catalog.caching.switches import JOURNAL, SINGLE_FLIGHT
-from labs.engine.figures import Figure, Number, button, buttons, option
+from labs.engine.figures import Figure, Number, button, buttons, option, readout
 
 HERD = "Clients read one key from a cache. After a miss they wait in the queue of the database."
 
@@ -77,6 +77,7 @@ FIGURES = (
                 most=0,
             ),
         ),
+        status="none",
     ),
     entries(
         name="write-back",
@@ -93,18 +94,20 @@ FIGURES = (
         },
         controls=(JOURNAL.control(), POWER),
         numbers=(Number(name="dirty", label="Dirty values", source="field"),),
+        status="guarantees",
     ),
     Figure(
         name="stampede",
         title="A cache stampede",
         task="Remove the hot key from the cache. How many queries reach the database?",
-        alt=HERD,
+        alt=f"{HERD} A chart shows how long each read took.",
         scenario="one-key",
         controls=(
             button("remove", "Remove the hot key", "invalidate", key="k0"),
             SINGLE_FLIGHT.control(),
         ),
         numbers=(
+            readout("queries", "Queries since the removal"),
             QUEUE,
             Number(
                 name="p99",
@@ -116,6 +119,8 @@ FIGURES = (
                 most=1500,
             ),
         ),
+        show={"reads": True},
+        status="none",
     ),
     Figure(
         name="metastable",
@@ -142,5 +147,6 @@ FIGURES = (
             ),
             Number(name="left", label="TTL left", of="ttlLeft", unit="s", decimals=1),
         ),
+        status="none",
     ),
 )

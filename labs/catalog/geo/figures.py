@@ -188,6 +188,7 @@ FIGURES = (
             latency("p99", "p99 latency (99 % are faster)", 2),
         ),
         show=on_map("frankfurt", "washington", "dallas"),
+        status="none",
     ),
     Figure(
         name="shop",

@@ -45,6 +45,7 @@ FIGURES = (
             Number(name="weight", label="Sent per page", unit="kB"),
             Number(name="bill", label="Bill per month", source="field", of="cost", unit="$"),
         ),
+        status="none",
     ),
     Figure(
         name="single-point",

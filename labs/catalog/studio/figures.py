@@ -70,5 +70,6 @@ FIGURES = (
             Number(name="cold", label="Cold, last 6 s"),
             Number(name="warm", label="Warm, last 6 s"),
         ),
+        status="none",
     ),
 )

@@ -83,7 +83,7 @@ def test_a_step_has_a_prediction_and_a_result():
     [
         ([":figure: slow"], "", "no figure 'slow'"),
         ([":figure: slow-server", ":controls: knob"], "", "no control 'knob'"),
-        ([":figure: slow-server", ":numbers: p99, p95, p50, errors"], "", "at most 3 numbers"),
+        ([":figure: slow-server", ":numbers: p99, plain, hedged, errors"], "", "at most 3 numbers"),
         ([":figure: slow-server", ":scenario: quiet"], "", "plays the scenario three-servers"),
         ([":figure: slow-server"], ASKS.replace("SEE", "p95 > 9"), "shows no 'p95 > 9'"),
         ([":figure: slow-server"], ASKS.replace("SEE", "algorithm = best"), "shows no"),

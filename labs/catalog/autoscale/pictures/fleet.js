@@ -1,177 +1,124 @@
-// Replicas as tiles in their zones. Below them stands either what the controller wants and what it
-// sees, or the demand against the capacity of the ready replicas.
+// The machines, and below them one of three things: the requests against the capacity, the versions
+// over time, or the replicas that the controller wants against those that it sees.
 import {
   around,
   CAPTION,
-  centre,
+  cells,
   definePicture,
   fieldAt,
-  gauge,
-  grid,
-  LABEL,
+  HEADING,
+  legend,
+  NOTE,
   outcomesAt,
   path,
   plot,
   recentNotes,
   rect,
-  SMALL,
-  server,
-  side,
   text,
-  traffic,
-  wire,
 } from "/static/player/drawing.js";
+import { drawMachines, MACHINES_HEIGHT, toneOfVersion } from "./machines.js";
 
-const [STEP_US, STEPS] = [500_000, 30]; // of the chart
-const HEIGHT = 316;
+const [STEP_US, SPAN_S] = [500_000, 20]; // of a chart
+const SECONDS_AGO = { title: "Seconds ago", ticks: [0, 5, 10, 15, SPAN_S], reversed: true };
+const SLOTS = 6;
 const NEWS = {
-  lost: () => "a replica has stopped answering",
-  unhealthy: () => "a replica keeps failing its probes",
-  start: ({ place }) => `starting a replica in zone ${place[0].toUpperCase()}`,
-  stop: ({ place }) => `stopping a replica in zone ${place[0].toUpperCase()}`,
+  lost: "A replica has stopped answering.",
+  unhealthy: "A replica keeps failing its probes.",
+  start: "It is starting a replica.",
+  stop: "It is stopping a replica.",
 };
 
 function draw(scene, view) {
-  const { state, constants } = view;
-  const { zones, foot, isCompact } = layout(view);
-  const balancer = around({ x: zones.width / 2, y: 16 }, 128, 30);
-  server(scene, view, balancer, { title: "Load balancer", tone: "accent" });
-  const areas = grid(zones, constants.zones.length, constants.zones.length, 6);
-  for (const [i, zone] of constants.zones.entries()) {
-    const area = areas[i];
-    const nodes = Object.values(state.nodes).filter(({ id }) => id.match(/^(.)\d$/)?.[1] === zone);
-    const isDown = nodes.every(({ status }) => status === "down");
-    const way = wire(scene, side(balancer, "bottom"), side(area, "top"), { bend: "y" });
-    rect(scene, area, { tone: isDown ? "bad" : "wire", radius: 8 });
-    const name = `Zone ${zone.toUpperCase()}`;
-    const title = isDown ? `${name}: down` : isCompact ? `${name} replicas` : name;
-    text(scene, centre(area).x, area.y + 11, title, { size: "small", strong: true });
-    const inside = {
-      x: area.x + 2,
-      y: area.y + 19,
-      width: area.width - 4,
-      height: area.height - 21,
-    };
-    for (const [j, tile] of grid(inside, nodes.length, 1).entries()) {
-      traffic(scene, view, way, "front", nodes[j].id, (kind) => kind === "Request" && { r: 5 });
-      const box = around(centre(tile), Math.min(tile.width, 150), tile.height);
-      replica(scene, view, box, nodes[j], isCompact);
+  drawMachines(scene, view);
+  const { demand, versions } = view.show;
+  const height = !demand && !versions ? 100 : view.narrow ? 118 : 170;
+  const area = { x: 0, y: MACHINES_HEIGHT, width: view.width, height };
+  (demand ? drawRequests : versions ? drawVersions : drawController)(scene, view, area);
+  return MACHINES_HEIGHT + height;
+}
+
+/** The moments of a chart's columns, the newest first, each with its age in seconds. */
+function listColumns({ t_us }) {
+  const last = Math.floor(t_us / STEP_US);
+  const length = Math.min((SPAN_S * 1e6) / STEP_US, last);
+  return Array.from({ length }, (_, i) => [(last - i) * STEP_US, (i * STEP_US) / 1e6]);
+}
+
+function drawColumn(scene, at, age_s, from, to, style) {
+  const [top, bottom] = [at(age_s + STEP_US / 1e6, to), at(age_s, from)];
+  const size = { width: bottom.x - top.x - 1, height: bottom.y - top.y };
+  if (size.height > 0) rect(scene, { ...top, ...size }, { fill: "solid", radius: 1, ...style });
+}
+
+function drawRequests(scene, view, area) {
+  const { store, settings, constants } = view;
+  const at = plot(scene, area, SECONDS_AGO, { title: "Requests/s", ticks: [0, 250, 500] });
+  const perReplica = (constants.workers * 1000) / settings.work_ms;
+  const capacity = [];
+  for (const [at_us, age_s] of listColumns(view)) {
+    const { ok, failed } = outcomesAt(store, at_us, STEP_US);
+    const [served, all] = [ok, ok + failed].map((count) => (count * 1e6) / STEP_US);
+    drawColumn(scene, at, age_s, 0, served, { tone: "info" });
+    // a single failure must not vanish
+    if (failed) drawColumn(scene, at, age_s, served, Math.max(all, served + 15), { tone: "bad" });
+    const ready = at_us < 1e6 ? settings.replicas : fieldAt(store, "control", "ready", at_us);
+    if (ready === undefined) continue;
+    capacity.push(at(age_s, ready * perReplica), at(age_s + STEP_US / 1e6, ready * perReplica));
+  }
+  path(scene, capacity, { tone: "plain", thick: true, layer: "shapes" });
+  legend(scene, area.width - 244, area.y + 8, [
+    { text: "served", tone: "info", square: true },
+    { text: "failed", tone: "bad", square: true },
+    { text: "capacity", tone: "plain", thick: true, line: true },
+  ]);
+}
+
+function drawVersions(scene, view, area) {
+  const at = plot(scene, area, SECONDS_AGO, { title: "Replicas", ticks: [0, 2, 4, SLOTS] });
+  for (const [at_us, age_s] of listColumns(view)) {
+    const places = view.named("places", fieldAt(view.store, "control", "places", at_us) ?? []);
+    const stack = places.toSorted((a, b) => b.ready - a.ready || a.version - b.version);
+    for (const [i, { version, ready }] of stack.entries()) {
+      const style = ready ? { tone: toneOfVersion(view, version) } : { tone: "warn", fill: "soft" };
+      drawColumn(scene, at, age_s, i + 0.08, i + 1, style);
     }
   }
-  (view.show.demand ? demand : controller)(scene, view, foot);
-  return HEIGHT;
+  const versions = [1, 2, 3].map((n) => ({ text: `v${n}`, tone: toneOfVersion(view, n) }));
+  const entries = [...versions, { text: "not ready", tone: "warn", fill: "soft" }];
+  legend(
+    scene,
+    area.width - 240,
+    area.y + 8,
+    entries.map((entry) => ({ ...entry, square: true })),
+  );
 }
 
-/** The chart stands beside the zones where there is room, and otherwise below smaller tiles. */
-function layout({ width, show }) {
-  const zones = { x: 0, y: 52, width, height: 192 };
-  if (!show.demand) return { zones, foot: { x: 2, y: 248, width: width - 4, height: 66 } };
-  if (width < 640)
-    return {
-      zones: { ...zones, height: 126 },
-      foot: { x: 0, y: 180, width, height: HEIGHT - 180 },
-      isCompact: true,
-    };
-  const left = Math.max(372, width / 2);
-  return {
-    zones: { ...zones, width: left, height: HEIGHT - 52 },
-    foot: { x: left + 12, y: 0, width: width - left - 12, height: HEIGHT },
-  };
-}
-
-function replica(scene, view, tile, node, isCompact) {
-  const { role, busy_percent } = node.state;
-  const { version, ready: isReady } =
-    view.state.nodes.control.state.places.find(({ id }) => id === node.id) ?? {};
-  if (node.status === "down") {
-    server(scene, view, tile, { node, title: "Machine" });
-    return;
-  }
-  if (role === "off") {
-    rect(scene, tile, { tone: "wire", fill: "none", dashed: true, radius: 8 });
-    text(scene, centre(tile).x, centre(tile).y, "free machine", CAPTION);
-    return;
-  }
-  const title = view.show.versions ? `Replica v${version || 1}` : "Replica";
-  const looks = {
-    starting: () => ({ tone: "warn", lines: ["starting"], level: booted(view, node.id) }),
-    stopping: () => ({ tone: "muted", lines: ["draining"] }),
-    running: () => {
-      if (version && !isReady) return { tone: "warn", lines: ["not ready"] };
-      if (version === view.settings.broken_version) return { tone: "bad", lines: ["errors"] };
-      const tone = busy_percent > 95 ? "bad" : version > 1 ? "ok" : "info";
-      return { tone, lines: [`${busy_percent} % utilised`], level: busy_percent / 100 };
-    },
-  };
-  const look = looks[role]();
-  if (!isCompact) {
-    server(scene, view, tile, { node, title, ...look });
-    return;
-  }
-  const { x, y } = centre(tile);
-  rect(scene, tile, { tone: look.tone });
-  text(scene, x, y - 4, look.lines[0], SMALL);
-  gauge(scene, around({ x, y: y + 8 }, tile.width - 16, 4), look.level ?? 0, look);
-}
-
-/** How much of its start a replica has behind it. */
-function booted(view, id) {
-  const start_us = 1000 * view.settings.start_ms;
-  const order = recentNotes(view, "start", start_us).findLast(({ fields }) => fields.place === id);
-  return order ? (view.t_us - order.t_us) / start_us : 1;
-}
-
-function controller(scene, view, area) {
-  const { replicas, ready, version } = view.state.nodes.control.state;
+function drawController(scene, view, area) {
+  const { replicas, ready, running } = view.state.nodes.control.state;
+  const box = around({ x: area.width / 2, y: area.y + 51 }, Math.min(area.width - 4, 460), 94);
+  rect(scene, box, { tone: ready < replicas ? "warn" : "wire", radius: 8 });
+  text(scene, box.x + 10, box.y + 16, "Controller", HEADING);
   const news = Object.keys(NEWS)
     .flatMap((name) => recentNotes(view, name, 1000 * view.settings.start_ms))
     .sort((a, b) => a.seq - b.seq)
     .at(-1);
-  const wanted = view.show.versions ? `${replicas} of v${version}` : replicas;
-  server(scene, view, around(centre(area), Math.min(area.width, 340), 62), {
-    title: "Controller",
-    tone: ready < replicas ? "warn" : "plain",
-    lines: [
-      `wants ${wanted}, sees ${ready} ready`,
-      news ? NEWS[news.name](news.fields) : "probing every replica",
-    ],
-  });
-}
-
-function demand(scene, { store, t_us, settings, constants }, area) {
-  const span_s = (STEPS * STEP_US) / 1e6;
-  const at = plot(
-    scene,
-    { ...area, width: area.width - 44 },
-    { title: "Seconds ago", ticks: [0, 5, 10, span_s], reversed: true },
-    { title: "Requests per second", ticks: [0, 250, 500] },
-  );
-  const last = Math.floor(t_us / STEP_US);
-  const steps = Array.from({ length: Math.min(STEPS, last) + 1 }, (_, i) => (last - i) * STEP_US);
-  const arrived = (at_us) => fieldAt(store, "people", "arrived", Math.max(0, at_us)) ?? 0;
-  const lines = [
+  const doing = news ? NEWS[news.name] : "It probes every replica.";
+  text(scene, box.x + box.width - 10, box.y + 16, doing, { ...CAPTION, anchor: "end" });
+  const missing = (i) => (i < running ? { tone: "warn" } : { tone: "bad", dashed: true });
+  const rows = [
+    [`wants ${replicas}`, replicas, () => ({ tone: "muted", fill: "solid" })],
     [
-      "capacity",
-      "ok",
-      (at_us) =>
-        (fieldAt(store, "control", "ready", at_us) || (at_us < 1e6 ? settings.replicas : 0)) *
-        constants.workers *
-        (1000 / settings.work_ms),
-    ],
-    [
-      "demand",
-      "highlight",
-      (at_us) => (at_us < 1e6 ? settings.rate_per_s : arrived(at_us) - arrived(at_us - 1e6)),
+      `sees ${ready} ready`,
+      Math.max(replicas, ready),
+      (i) => (i < ready ? { tone: "info", fill: "solid" } : missing(i)),
     ],
   ];
-  const ends = lines.map(([, , rateAt]) => at(0, rateAt(steps[0])));
-  const gap = ends[1].y - ends[0].y;
-  const apart = (Math.max(0, 15 - Math.abs(gap)) / 2) * (gap < 0 ? -1 : 1); // so that both labels fit
-  for (const [i, [name, tone, rateAt]] of lines.entries()) {
-    const points = steps.map((at_us) => at((steps[0] - at_us) / 1e6, rateAt(at_us)));
-    path(scene, points, { tone, thick: true, dashed: name === "demand" });
-    const y = ends[i].y + (i ? apart : -apart);
-    text(scene, ends[i].x + 7, y, name, { ...LABEL, tone });
+  const pitch = (box.width - 110) / Math.max(SLOTS, replicas, ready);
+  for (const [row, [label, length, styleOf]] of rows.entries()) {
+    const y = box.y + 33 + 28 * row;
+    text(scene, box.x + 10, y + 11, label, NOTE);
+    const items = Array.from({ length }, (_, i) => styleOf(i));
+    cells(scene, { x: box.x + 100, y, width: pitch * length, height: 22 }, items);
   }
 }
 
@@ -180,4 +127,21 @@ function errors({ store, t_us }) {
   return ok + failed ? (100 * failed) / (ok + failed) : null;
 }
 
-export default definePicture(draw, { errors });
+/** What the controller knows, or nothing before it has first counted the replicas. */
+function findCount({ state }) {
+  const known = state.nodes.control.state;
+  return known.running ? known : undefined;
+}
+
+/** The ready replicas that run the version which the controller wants. */
+function updated(view) {
+  const known = findCount(view);
+  return known?.places.filter(({ ready, version }) => ready && version === known.version).length;
+}
+
+export default definePicture(draw, {
+  errors,
+  updated,
+  ready: (view) => findCount(view)?.ready,
+  bill: (view) => findCount(view)?.cost_dollars,
+});

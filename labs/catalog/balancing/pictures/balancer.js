@@ -16,7 +16,6 @@ import {
 
 const BUSY_SPAN_US = 3_000_000;
 const ERROR_US = 500_000; // how long an error stays in sight
-const HEDGED = { tone: "highlight", fill: "soft", thick: true };
 
 function draw(scene, view) {
   const { state, settings } = view;
@@ -33,8 +32,7 @@ function draw(scene, view) {
       bend: plan.bend,
       dashed: isOut,
     });
-    const look = (kind, { attempt }) => kind === "Request" && (attempt > 1 ? HEDGED : {});
-    traffic(scene, view, way, "lb", node.id, look);
+    traffic(scene, view, way, "lb", node.id, (kind) => kind === "Request" && {});
     const waiting = node.status === "down" ? 0 : (node.state.waiting ?? 0);
     const isFull = waiting >= settings.queue_max - 1;
     queue(scene, head, tail, settings.queue_max, waiting, { tone: isFull ? "bad" : "info" });
@@ -56,7 +54,6 @@ function draw(scene, view) {
   }
   legend(scene, 2, plan.height - 10, [
     { text: "request", tone: "info" },
-    ...(view.show.hedging ? [{ text: "hedged request", ...HEDGED }] : []),
     { text: "free queue slot", tone: "empty", fill: "soft" },
   ]);
   return plan.height;
@@ -114,11 +111,4 @@ function lastError(view, id) {
   return status && (status === "refused" ? "dropped" : "error");
 }
 
-/** The hedged requests of the last ten seconds, in percent of the clients' requests. */
-function extra(view) {
-  const sent = messagesIn(view, view.t_us - 10_000_000, view.t_us);
-  const count = (src) => sent.filter((one) => one.src === src && one.type === "Request").length;
-  return count("people") ? Math.max(0, 100 * (count("lb") / count("people") - 1)) : null;
-}
-
-export default definePicture(draw, { extra });
+export default definePicture(draw);

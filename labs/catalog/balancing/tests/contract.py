@@ -7,5 +7,7 @@ UNEVEN = ("slow-server", "unequal-work", "equal-work", "office", "slow-alone", "
 
 CONTRACT = Contract(
     breaks={scenario: {"served", "no-idle"} for scenario in UNEVEN}
-    | {scenario: {"served"} for scenario in ("liar", "connections", "three-with-a-tail")},
+    | {
+        scenario: {"served"} for scenario in ("liar", "connections", "three-with-a-tail", "hedging")
+    },
 )

@@ -150,3 +150,21 @@ def test_a_balancer_accounts_for_what_it_served_refused_and_failed():
     assert Accounted().tick(simulation) is None
     memory.arrived += 1
     assert Accounted().tick(simulation).nodes == ["lb"]
+
+
+def compare_hedging(seed, **parameters):
+    """The p99 latencies without and with hedging, as the figure shows them."""
+    played = play(LAB, 16 * S, (), LAB.scenario("hedging").parameters | parameters, seed)
+    shown = played.run.simulation.processes["people"].node.snapshot()
+    assert sum(shown["plain_bins"]) == sum(shown["hedged_bins"]) == shown["compared"] > 400
+    return shown["plain_p99_ms"], shown["hedged_p99_ms"]
+
+
+@pytest.mark.parametrize("seed", [2, 3])
+def test_hedging_shortens_the_tail_of_the_same_requests_unless_it_overloads_the_servers(seed):
+    plain, hedged = compare_hedging(seed, hedge_ms=0)
+    assert plain == hedged
+    plain, hedged = compare_hedging(seed, hedge_ms=200)
+    assert hedged < 0.6 * plain
+    plain, hedged = compare_hedging(seed, hedge_ms=1, rate_per_s=48)
+    assert hedged > plain

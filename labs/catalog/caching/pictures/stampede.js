@@ -2,9 +2,15 @@
 import {
   around,
   CAPTION,
+  circle,
+  commandsSoFar,
   definePicture,
+  fieldAt,
   legend,
+  messagesIn,
+  plot,
   queue,
+  recentOperations,
   server,
   side,
   text,
@@ -15,6 +21,7 @@ import {
 const READ = { tone: "info", r: 5 };
 const QUERY = { tone: "bad" };
 const LONG_TTL_US = 60_000_000; // its bar would not move
+const SPAN_S = 15; // of the chart
 
 function draw(scene, view) {
   const { width, settings } = view;
@@ -28,8 +35,8 @@ function draw(scene, view) {
   server(scene, view, clients, { title: "Clients", tone: "plain", radius: 22 });
   const reads = wire(scene, side(clients, "right"), side(cache, "left"));
   traffic(scene, view, reads, "c1", "n1", (kind) => kind === "Get" && READ);
-  const queries = wire(scene, side(clients, "bottom"), tail);
-  traffic(scene, view, queries, "c1", "db", () => QUERY);
+  const misses = wire(scene, side(clients, "bottom"), tail);
+  traffic(scene, view, misses, "c1", "db", () => QUERY);
 
   const isHeld = ttlLeft(view) > 0;
   const { parked, ttl_us } = n1.state;
@@ -58,7 +65,40 @@ function draw(scene, view) {
     { text: "query after a miss", ...QUERY },
     ...(ttl_us < LONG_TTL_US ? [{ text: "TTL left", tone: "ok", gauge: true }] : []),
   ]);
-  return 242;
+  if (!view.show.reads) return 242;
+  const chart = { x: 0, y: 244, width, height: view.narrow ? 132 : 170 };
+  drawReads(scene, view, chart);
+  return chart.y + chart.height;
+}
+
+/** A dot for each read that has ended, as high as it took long. */
+function drawReads(scene, view, area) {
+  const at = plot(
+    scene,
+    area,
+    { title: "Seconds ago", ticks: [0, 5, 10, SPAN_S], reversed: true },
+    { title: "Latency of each read in seconds", ticks: [0, 4, 8] },
+  );
+  const from_us = view.t_us - SPAN_S * 1e6 - 1000 * view.settings.timeout_ms;
+  const sent = messagesIn(view, from_us, view.t_us).filter(({ type }) => type === "Read");
+  const queried = new Set(sent.map(({ fields }) => fields.trace));
+  for (const { operation, t_us, invoke } of recentOperations(view, SPAN_S * 1e6)) {
+    const point = at((view.t_us - t_us) / 1e6, (t_us - invoke.t_us) / 1e6);
+    const hasQueried = queried.has(operation);
+    circle(scene, point, hasQueried ? 4.5 : 2, { ...(hasQueried ? QUERY : READ), fill: "solid" });
+  }
+}
+
+/** The queries that have reached the database since the hot key was last removed. */
+function queries(view) {
+  const removal = commandsSoFar(view).findLast(({ action }) => action === "invalidate");
+  if (!removal) return null;
+  const arrivedBy = (t_us) =>
+    ["served", "refused", "busy", "queue"]
+      .map((field) => fieldAt(view.store, "db", field, t_us))
+      .reduce((sum, count) => sum + count);
+  const count = arrivedBy(view.t_us) - arrivedBy(removal.t_us);
+  return Number.isNaN(count) ? null : count; // the removal is too long ago to be loaded
 }
 
 /** The seconds for which the hot key stays in the cache. */
@@ -67,4 +107,4 @@ function ttlLeft({ state, t_us }) {
   return Math.max(0, expires_us - t_us) / 1e6;
 }
 
-export default definePicture(draw, { ttlLeft });
+export default definePicture(draw, { queries, ttlLeft });
