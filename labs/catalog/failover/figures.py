@@ -53,6 +53,7 @@ FIGURES = (
             readout("detection", "Detects a crash within", "s", decimals=1),
         ),
         show={"tally": True},
+        status="none",
     ),
     Figure(
         name="fencing",
@@ -87,6 +88,7 @@ FIGURES = (
             readout("measured", "Measured availability", "%", decimals=1),
             readout("expected", "Expected in the long run", "%", decimals=2),
         ),
+        status="none",
     ),
     Figure(
         name="arrangements",
@@ -105,8 +107,11 @@ FIGURES = (
             ),
         ),
         numbers=(
-            readout("failed", "Requests that fail", "%", source="operations", of="failed_percent"),
+            readout(
+                "failed", "Failed requests, last 4 s", "%", source="operations", of="failed_percent"
+            ),
             readout("rented", "Servers to pay for"),
         ),
+        status="none",
     ),
 )

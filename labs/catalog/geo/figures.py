@@ -138,6 +138,7 @@ FIGURES = (
             readout("largest", "Most voters in one region"),
         ),
         show=on_map(*MACHINES) | {"movable": True},
+        status="none",
     ),
     Figure(
         name="residency",

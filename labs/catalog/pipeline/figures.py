@@ -99,6 +99,7 @@ FIGURES = (
             Number(name="uncommitted", label="Uncommitted"),
         ),
         show={"commits": True},
+        status="none",
     ),
     shop(
         name="calls-or-events",
@@ -151,6 +152,7 @@ FIGURES = (
         parameters={"consumers": 2, "orders_per_minute": 60, "commit_s": 0},
         controls=(SIGN_UP, CONSUMER),
         numbers=(replace(AGE, label="Oldest event (metric)", most=2),),
+        status="none",
     ),
     topic(
         name="ordering",
@@ -177,13 +179,15 @@ FIGURES = (
         ),
         numbers=(Number(name="worst", label="Largest lag", most=3),),
         show={"dead": True},
+        status="none",
     ),
     Figure(
         name="delivery",
         title="At most once, at least once",
         task="Find the settings with which every order is charged once, whatever goes wrong.",
         picture="deliveries",
-        alt="Each order is a row of steps: its delivery, its charge and its acknowledgement.",
+        alt="An order's messages between broker, consumer and bank, and a coin for each charge.",
+        status="guarantees",
         scenario="careless",
         controls=(
             switches.ACK_AFTER_WORK.control(

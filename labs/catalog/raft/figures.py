@@ -15,17 +15,18 @@ def election(*, parameters: dict[str, Any] | None = None, **fields: Any) -> Figu
         scenario="steady",
         parameters={"clients": 0} | (parameters or {}),
         numbers=(LEADERS, TERM),
+        status="none",
         **fields,
     )
 
 
 def replication(*, parameters: dict[str, Any] | None = None, **fields: Any) -> Figure:
     """Unless the parameters say otherwise, the client is idle until the reader writes."""
-    usual = {"scenario": "steady", "numbers": (LEADERS, COMMITS)}
+    usual = {"scenario": "steady", "numbers": (LEADERS, COMMITS), "status": "none"}
     return Figure(
         picture="replicated-log",
         alt="A client and a row for each server, with the committed and other entries of its log.",
-        parameters={"clients": 1, "think_ms": 10_000} | (parameters or {}),
+        parameters={"clients": 1, "think_ms": 600_000} | (parameters or {}),
         **usual | fields,
     )
 
@@ -108,6 +109,8 @@ FIGURES = (
         task="Let two of five servers decide, and cut off the leader's side. Compare the logs.",
         parameters={"think_ms": 200, "reads": "log"},
         controls=(ISOLATE_LEADER, RULES["majority"].control(label="Require a majority")),
+        numbers=(readout("leaders", "Leaders"), COMMITS),
+        status="guarantees",
     ),
     replication(
         name="snapshot",

@@ -18,7 +18,7 @@ SETTINGS = (
     Setting("election_ms_min", "Election timeout from", 150, 10, 10_000, "ms"),
     Setting("election_ms_max", "Election timeout to", 300, 10, 10_000, "ms"),
     Setting("sync_ms", "Disk sync", 1, 0, 200, "ms"),
-    Setting("think_ms", "Client think time", 800, 10, 10_000, "ms"),
+    Setting("think_ms", "Client think time", 800, 10, 600_000, "ms"),
     Setting("reads", "Reads by", "read_index", choices=("log", "read_index", "lease")),
     Setting("batch_entries", "Entries per message", 20, 1, 100),
     Setting("compact_entries", "Compact after", 100, 0, 1000, "entries", "0: never."),

@@ -37,7 +37,8 @@ LOST, DOWN = (
 
 
 def figure(name: str, title: str, task: str, *controls: Control, **more: Any) -> Figure:
-    more = {"picture": "backups", "alt": ALT} | more
+    """There is no status line, which would count seconds beside the shop's clock of days."""
+    more = {"picture": "backups", "alt": ALT, "status": "none"} | more
     return Figure(name=name, title=title, task=task, controls=controls, **more)
 
 
@@ -85,7 +86,8 @@ FIGURES = (
             ),
             readout("stored", "Stored orders that still exist"),
         ),
-        show={"backups": False},
+        picture="stored-orders",
+        alt="The orders that a primary and its replica store, and which new orders were accepted.",
     ),
     figure(
         "point-in-time",
@@ -148,7 +150,7 @@ FIGURES = (
         ),
         ARCHIVE.control(label="What if the log had been archived?"),
         picture="gitlab",
-        alt="GitLab's two databases, its four kinds of backup, and the cost of the outage.",
+        alt="GitLab's two databases, and its backups, lost data and downtime on a line of time.",
         scenario="gitlab-on-call",
         numbers=(LOST, DOWN),
     ),

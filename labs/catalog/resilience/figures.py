@@ -149,5 +149,6 @@ FIGURES = (
             ),
         ),
         numbers=(median(PAGE, 2),),
+        status="none",
     ),
 )

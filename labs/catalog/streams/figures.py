@@ -28,6 +28,7 @@ FIGURES = (
             button("replay", "Replay the log", "rebuild", start=BEGINNING),
         ),
         numbers=(Number(name="missing", label="Error in Ana's balance", unit="€", most=0),),
+        status="none",
     ),
     Figure(
         name="snapshots",
@@ -52,6 +53,7 @@ FIGURES = (
             readout("past", "Ana's past balance", "€"),
         ),
         show={"snapshots": True},
+        status="none",
     ),
     Figure(
         name="watermark",
@@ -59,6 +61,7 @@ FIGURES = (
         task="Ana's payments arrive late from a tunnel. Make the stream agree with the batch job.",
         alt="Payments by event time and processing time, with windows and a rising watermark.",
         scenario="tunnel",
+        status="none",
         controls=(
             ALLOWANCE.control(
                 "allowance", options={1000 * s: f"{s} s" for s in (0, 1, 4, 8)}, kind="choice"

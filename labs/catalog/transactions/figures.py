@@ -82,5 +82,6 @@ FIGURES = (
             make_running_control("payment", "Payment", "payment", "paused"),
         ),
         numbers=(readout("effects", "Steps in effect"), readout("undone", "Compensations")),
+        status="none",
     ),
 )

@@ -27,6 +27,8 @@ const STEPS = [
   ["Re-route", "the clients"],
 ];
 const ORDERS_SHOWN = 2;
+const THRESHOLDS = 6;
+const TRIED_MS = 5000; // a threshold that the slider only passed says nothing
 const CHECK = { tone: "plain", r: 4 };
 
 const detectionOf = ({ state, constants }, threshold) =>
@@ -71,13 +73,14 @@ function draw(scene, view) {
   checks(scene, view, monitor, nodes.monitor.state);
   (view.show.tally ? tally : steps)(scene, view, { x: left, y: 256 - lift, width: span });
   const expiry = view.narrow ? "TTL left" : "time until the DNS cache expires (TTL)";
-  legend(scene, left + 4, 322, [
+  const bottom = view.show.tally ? 364 : 330;
+  legend(scene, left + 4, bottom - 8, [
     { text: "order", tone: 1 },
     { text: "replication", tone: "info", fill: "soft" },
     { text: "check", tone: CHECK.tone },
     ...(isCached ? [{ text: expiry, tone: 1, gauge: true }] : []),
   ]);
-  return 330;
+  return bottom;
 }
 
 function database(scene, view, box, { id, status, state }) {
@@ -151,27 +154,42 @@ function steps(scene, view, { x, y, width }) {
   }
 }
 
-/** What each threshold has done so far, and how long it would take to detect a crash. */
+/** Over each threshold stand the false failovers that it caused. Below hangs its detection time. */
 function tally(scene, view, { x, y, width }) {
-  const { threshold, tally: measured } = view.state.nodes.monitor.state;
-  const column = (width - 104) / 6;
-  const yOf = (row) => y + 12 + 18 * row;
-  const names = ["Threshold", "Tried for", "False failovers", "Detection time"];
-  for (const [row, name] of names.entries()) text(scene, x + 2, yOf(row), name, NOTE);
-  for (let one = 1; one <= 6; one++) {
-    const { used_ms, failovers } = measured.find((row) => row.threshold === one) ?? {};
-    const box = { x: x + 104 + (one - 1) * column, y, width: column - 2, height: 78 };
-    const middle = side(box, "top").x;
-    const detection = Number(detectionOf(view, one).toPrecision(2));
-    rect(scene, box, { tone: one === threshold ? "accent" : "empty", radius: 4 });
-    text(scene, middle, yOf(0), one, { ...SMALL, strong: true });
-    text(scene, middle, yOf(1), used_ms ? `${Math.floor(used_ms / 1000)} s` : "–", SMALL);
-    text(scene, middle, yOf(2), failovers ?? "–", {
-      ...SMALL,
-      strong: true,
-      tone: failovers ? "bad" : undefined,
-    });
-    text(scene, middle, yOf(3), `${detection} s`, SMALL);
+  const { threshold, tally: rows } = view.state.nodes.monitor.state;
+  const measured = rows.filter(({ used_ms }) => used_ms >= TRIED_MS);
+  const [column, axis, reach] = [(width - 92) / THRESHOLDS, y + 56, 30];
+  const rateOf = ({ failovers, used_ms }) => (60_000 * failovers) / used_ms;
+  const highest = Math.max(1, ...measured.map(rateOf));
+  text(scene, x + 2, axis - 40, "False failovers", { ...NOTE, tone: "bad" });
+  text(scene, x + 2, axis - 25, "per minute", { ...NOTE, tone: "bad" });
+  text(scene, x + 2, axis, "Threshold", NOTE);
+  text(scene, x + 2, axis + 25, "Time to detect", { ...NOTE, tone: "warn" });
+  text(scene, x + 2, axis + 40, "a real crash", { ...NOTE, tone: "warn" });
+  for (let one = 1; one <= THRESHOLDS; one++) {
+    const middle = x + 92 + (one - 0.5) * column;
+    const bar = (top, height, tone) =>
+      rect(
+        scene,
+        { x: middle - 12, y: top, width: 24, height },
+        { tone, fill: "solid", radius: 2 },
+      );
+    if (one === threshold)
+      rect(scene, around({ x: middle, y: axis }, column, 114), { tone: "accent", layer: "back" });
+    text(scene, middle, axis, one, { ...SMALL, strong: true });
+    const tried = measured.find((row) => row.threshold === one);
+    const up = tried ? (reach * rateOf(tried)) / highest : 0;
+    bar(axis - 10 - up, up, "bad");
+    text(scene, middle, axis - 18 - up, tried ? Math.round(rateOf(tried)) : "?", SMALL);
+    const down = (reach * detectionOf(view, one)) / detectionOf(view, THRESHOLDS);
+    bar(axis + 10, down, "warn");
+    text(
+      scene,
+      middle,
+      axis + 19 + down,
+      `${Number(detectionOf(view, one).toPrecision(2))} s`,
+      SMALL,
+    );
   }
 }
 

@@ -1,53 +1,95 @@
-// The copies of the data in the shop's building and elsewhere, and the three parts of the 3-2-1 rule.
-import { definePicture, NOTE, rect, SMALL, server, side, text } from "/static/player/drawing.js";
-import { columnOf, database, hasBurned, NUMBERS, site } from "./disaster.js";
+// The copies of the data, as disks and tapes in the shop's building and in another one.
+import {
+  around,
+  CAPTION,
+  circle,
+  cross,
+  definePicture,
+  path,
+  rect,
+  SMALL,
+  text,
+} from "/static/player/drawing.js";
+import { columnOf, hasBurned, NUMBERS } from "./disaster.js";
+
+const [EAVES, MIDDLE, FLOOR] = [62, 112, 200];
 
 function draw(scene, view) {
-  const { nodes } = view.state;
+  const { primary, standby, backups } = view.state.nodes;
   const { left, span } = columnOf(view);
-  const { places, destroyed } = nodes.backups.state;
-  const width = span / 2 - 6;
-  const areas = [left, left + span - width].map((x) => ({ x, y: 2, width, height: 212 }));
-  const slot = (area, y, height) => ({ x: area.x + 10, y, width: width - 20, height });
-  site(scene, areas[0], "The shop's building");
-  site(scene, areas[1], "Offsite");
-  database(scene, view, slot(areas[0], 28, 62), nodes.primary, "Database, on disk", {
-    has: "has the orders",
-  });
-  database(scene, view, slot(areas[1], 28, 62), nodes.standby, "Spare database", {
-    has: "has the orders",
-  });
-  const backups = {
-    disk: [slot(areas[0], 100, 48), "Backup on disk"],
-    tape: [slot(areas[0], 156, 48), "Backup on tape"],
-    offsite: [slot(areas[1], 156, 48), "Backup on tape"],
-  };
-  for (const [place, [box, title]] of Object.entries(backups))
-    if (places.includes(place))
-      server(scene, view, box, { title, tone: "ok", lines: ["✓ intact"] });
-    else if (destroyed.includes(place))
-      server(scene, view, box, {
-        title,
-        tone: "bad",
-        dashed: true,
-        lines: [hasBurned(view) ? "✗ burned" : "✗ failed"],
-      });
-    else server(scene, view, box, { title: "No tape here", tone: "empty", dashed: true });
+  const { places, destroyed } = backups.state;
+  const step = (span - 10) / 5;
+  const xOf = (slot) => left + (slot + 0.5) * step + (slot > 2 ? 10 : 0);
+  const isBurned = hasBurned(view);
+  building(scene, left, 3 * step, "The shop", isBurned);
+  building(scene, left + span - 2 * step, 2 * step, "Offsite", false);
+  const gone = ["bad", isBurned ? "✗ burned" : "✗ failed"];
+  const backup = (place) =>
+    places.includes(place)
+      ? ["ok", "✓ intact"]
+      : destroyed.includes(place)
+        ? gone
+        : ["empty", "none"];
+  const database = ({ state }, otherwise) =>
+    state.step
+      ? ["warn", state.step === "starting" ? "starting" : "restoring"]
+      : state.orders
+        ? ["info", "✓ in use"]
+        : otherwise;
+  const copies = [
+    [disk, "Database", isBurned ? gone : database(primary, gone)],
+    [disk, "Backup", backup("disk")],
+    [tape, "Backup", backup("tape")],
+    [tape, "Backup", backup("offsite")],
+    [disk, "Spare", isBurned ? database(standby, ["bad", "✗ no data"]) : ["empty", "unused"]],
+  ];
+  for (const [slot, [medium, title, [tone, words]]] of copies.entries()) {
+    const at = { x: xOf(slot), y: MIDDLE };
+    medium(scene, at, { tone, dashed: tone === "empty" || tone === "bad", layer: "shapes" });
+    if (tone === "bad") cross(scene, at, { r: 16 });
+    text(scene, at.x, MIDDLE + 40, title, { ...SMALL, strong: true });
+    text(scene, at.x, MIDDLE + 56, medium === disk ? "on disk" : "on tape", CAPTION);
+    text(scene, at.x, MIDDLE + 73, words, { ...SMALL, tone: tone === "empty" ? "muted" : tone });
+  }
   const plan = [...places, ...destroyed];
   const rule = [
     ["3 copies", 3, 1 + plan.length],
     ["2 media", 2, 1 + plan.some((one) => one !== "disk")],
     ["1 offsite", 1, Number(plan.includes("offsite"))],
   ];
-  text(scene, left, 230, "The 3-2-1 rule asks for", NOTE);
   for (const [i, [words, wanted, count]] of rule.entries()) {
-    const box = { x: left + (i * (span + 6)) / 3, y: 242, width: (span - 12) / 3, height: 44 };
+    const x = left + ((i + 0.5) * span) / 3;
     const [tone, mark] = count >= wanted ? ["ok", "✓"] : ["warn", "✗"];
-    rect(scene, box, { tone });
-    text(scene, side(box, "top").x, 256, words, { strong: true });
-    text(scene, side(box, "top").x, 274, `${mark} plan has ${count}`, { ...SMALL, tone });
+    text(scene, x, FLOOR + 20, `Rule: ${words}`, { ...SMALL, strong: true });
+    text(scene, x, FLOOR + 37, `${mark} plan has ${count}`, { ...SMALL, tone });
   }
-  return 288;
+  return FLOOR + 48;
+}
+
+function building(scene, x, width, name, isBurned) {
+  const outline = `M${x} ${FLOOR}V${EAVES}l${width / 2} -36l${width / 2} 36V${FLOOR}z`;
+  path(scene, outline, { tone: isBurned ? "bad" : "wire", fill: "soft" });
+  text(scene, x + width / 2, EAVES - 4, name, { strong: true });
+  if (!isBurned) return;
+  for (const part of [0.15, 0.32, 0.68, 0.85]) {
+    const foot = `M${x + part * width} ${EAVES - 72 * Math.min(part, 1 - part)}`;
+    path(scene, `${foot}c-18 -4 -8 -20 -2 -34c2 10 8 10 8 18l4 -6c6 12 2 20 -10 22z`, {
+      tone: "bad",
+      fill: "solid",
+    });
+  }
+}
+
+function disk(scene, { x, y }, style) {
+  const [rim, back] = ["a23 8 0 0 0 46 0", "a23 8 0 0 0 -46 0"];
+  path(scene, `M${x - 23} ${y - 18}v36${rim}v-36${back}z`, { ...style, fill: "soft" });
+  for (const down of [-18, -6, 6]) path(scene, `M${x - 23} ${y + down}${rim}`, style);
+}
+
+function tape(scene, { x, y }, style) {
+  rect(scene, around({ x, y }, 54, 38), { ...style, radius: 4 });
+  for (const across of [-12, 12]) circle(scene, { x: x + across, y }, 8, style);
+  path(scene, `M${x - 12} ${y + 8}h24`, style);
 }
 
 export default definePicture(draw, NUMBERS);

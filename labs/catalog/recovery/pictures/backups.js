@@ -5,7 +5,6 @@ import {
   cross,
   definePicture,
   HEADING,
-  legend,
   link,
   path,
   rect,
@@ -45,19 +44,11 @@ function draw(scene, view) {
     look: (kind) => kind === "Order" && { r: 4 },
   });
   text(scene, left + span, 12, clock(nowOf(view)), { anchor: "end", strong: true });
-  const isBare = view.show.backups === false;
-  const words = isBare ? { has: "has every order" } : {};
-  database(scene, view, primary, nodes.primary, "Primary", words);
-  database(scene, view, replica, nodes.replica, "Replica", words);
+  database(scene, view, primary, nodes.primary, "Primary");
+  database(scene, view, replica, nodes.replica, "Replica");
   link(scene, view, ["primary", side(primary, "right")], ["replica", side(replica, "left")], {
     look: CHANGE,
   });
-  if (isBare) {
-    legend(scene, left + 4, 130, [
-      { text: "a change, copied to the replica at once", tone: "info" },
-    ]);
-    return 142;
-  }
   const store = { x: left, y: 122, width: span, height: 130 };
   const foot = side(primary, "bottom");
   link(scene, view, ["primary", foot], ["backups", { x: foot.x, y: store.y }], { look: CHANGE });

@@ -12,7 +12,7 @@ import {
   text,
 } from "/static/player/drawing.js";
 
-const DAY = 24 * 60;
+export const DAY = 24 * 60;
 const DAYS = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"];
 const STEPS = {
   starting: "starts servers",

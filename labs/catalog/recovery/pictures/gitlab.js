@@ -1,17 +1,22 @@
 // GitLab's two databases on 31 January 2017, and the four backups that its postmortem lists. Whether
 // one of them works shows only when the reader tries it.
 import {
+  arrow,
+  CAPTION,
+  circle,
+  clamp,
   commandsSoFar,
   definePicture,
   LABEL,
+  legend,
   link,
   NOTE,
+  path,
   rect,
-  SMALL,
   side,
   text,
 } from "/static/player/drawing.js";
-import { clock, columnOf, damage, database, NUMBERS, nowOf, timeOf } from "./disaster.js";
+import { clock, columnOf, DAY, database, NUMBERS, nowOf, timeOf } from "./disaster.js";
 
 function draw(scene, view) {
   const { primary, replica, backups } = view.state.nodes;
@@ -30,19 +35,46 @@ function draw(scene, view) {
   link(scene, view, ["primary", side(first, "right")], ["replica", side(second, "left")], {
     look: () => replica.status === "up" && { r: 4, leg: 0 },
   });
-  for (const [i, [name, about, tone, words]] of sourcesOf(view).entries()) {
-    const y = 94 + 40 * i;
-    rect(scene, { x: left, y, width: span, height: 37 }, { tone });
-    text(scene, left + 8, y + 11, name, { ...LABEL, strong: true });
-    text(scene, left + 8, y + 27, about, NOTE);
-    const style = { ...SMALL, anchor: "end", tone: tone === "plain" ? "muted" : tone };
-    text(scene, left + span - 8, y + 11, words, style);
-  }
-  damage(scene, view, { x: left, y: 260, width: span });
-  return 330;
+  timeline(scene, view, { x: left, y: 96, width: span });
+  return 296;
 }
 
-/** Each backup's name, what is known of it, and the tone and words of its state. */
+/** Tuesday and Wednesday. A snapshot's arrow spans the changes that it lacks. */
+function timeline(scene, view, { x, y, width }) {
+  const { incident_min, back_min, lost_min } = view.state.nodes.primary.state;
+  const from_min = DAY * Math.floor(view.constants.snapshots_min[0] / DAY);
+  const xOf = (minute) => x + width * clamp((minute - from_min) / (2 * DAY));
+  const [now_min, top] = [nowOf(view), y + 142];
+  const wipe = xOf(incident_min || now_min);
+  for (const [i, [name, at_min, tone, words]] of sourcesOf(view).entries()) {
+    const middle = y + 8 + 34 * i;
+    text(scene, x, middle, name, { ...LABEL, strong: true });
+    const style = { ...LABEL, tone: tone === "plain" ? "muted" : tone };
+    text(scene, x + width / 2 + 6, middle + (at_min ? 15 : 0), words, style);
+    if (!at_min) continue;
+    const taken = { x: xOf(at_min), y: middle + 15 };
+    arrow(scene, taken, { ...taken, x: wipe }, { tone: style.tone, dashed: true });
+    circle(scene, taken, 6, { tone: tone === "plain" ? "info" : tone, fill: "solid" });
+  }
+  if (incident_min) path(scene, `M${wipe} ${y + 84}V${top}`, { tone: "bad", thick: true });
+  const band = (start_min, end_min, tone) => {
+    const area = { x: xOf(start_min), y: top, width: xOf(end_min) - xOf(start_min), height: 20 };
+    rect(scene, area, { tone, fill: "solid", radius: 0 });
+  };
+  band(from_min, Infinity, "track");
+  band(from_min, now_min, "ok");
+  if (incident_min) band(incident_min, back_min || now_min, "warn");
+  if (back_min) band(incident_min - lost_min, incident_min, "bad");
+  for (const [i, anchor] of ["start", "middle", "end"].entries())
+    text(scene, x + (i * width) / 2, top + 30, clock(from_min + i * DAY), { ...CAPTION, anchor });
+  legend(scene, x, top + 49, [
+    { text: "data kept", tone: "ok", square: true },
+    { text: "data lost", tone: "bad", square: true },
+    { text: "site down", tone: "warn", square: true },
+  ]);
+}
+
+/** Each backup's name, the minute at which it was taken, and the tone and words of its state. */
 function sourcesOf(view) {
   const { applied, reading_min, step, incident_min } = view.state.nodes.primary.state;
   const { backups } = view.state.nodes.backups.state;
@@ -57,23 +89,12 @@ function sourcesOf(view) {
     if (applied.includes(at_min)) return ["ok", "✓ restored"];
     return ["plain", backups.some((backup) => backup.at_min === at_min) ? "not tried" : "expired"];
   };
+  const dump = isTried && isEmpty ? ["bad", "✗ the bucket is empty"] : ["plain", "not tried"];
   return [
-    [
-      "pg_dump",
-      "uploaded to Amazon S3 each day",
-      ...(isTried && isEmpty ? ["bad", "✗ the bucket is empty"] : ["plain", "not tried"]),
-    ],
-    ["Azure disk snapshots", "never enabled for the database servers", "bad", "✗ none exist"],
-    [
-      "Daily snapshot",
-      `taken on Tuesday at ${timeOf(daily_min)}, for the staging system`,
-      ...snapshot(daily_min),
-    ],
-    [
-      "Manual snapshot",
-      `taken on Tuesday at ${timeOf(manual_min)}, for a test in staging`,
-      ...snapshot(manual_min),
-    ],
+    ["pg_dump, daily to S3", null, ...dump],
+    ["Azure disk snapshots", null, "bad", "✗ never enabled"],
+    [`Daily snapshot, ${timeOf(daily_min)}`, daily_min, ...snapshot(daily_min)],
+    [`Manual snapshot, ${timeOf(manual_min)}`, manual_min, ...snapshot(manual_min)],
   ];
 }
 

@@ -3,9 +3,10 @@
 import {
   around,
   CAPTION,
+  clamp,
   definePicture,
-  HEADING,
   link,
+  path,
   rect,
   SMALL,
   server,
@@ -16,6 +17,7 @@ import {
   activeOf,
   clock,
   columnOf,
+  DAY,
   damageOf,
   database,
   duration,
@@ -24,6 +26,12 @@ import {
   nowOf,
   site,
 } from "./disaster.js";
+
+const TICKS = [
+  [5, "5 min"],
+  [60, "1 h"],
+  [DAY, "1 day"],
+];
 
 function draw(scene, view) {
   const { nodes } = view.state;
@@ -71,33 +79,40 @@ function draw(scene, view) {
   text(scene, there, 156, "standing ready costs", CAPTION);
   text(scene, there, 174, `${price} € a year`, SMALL);
   objectives(scene, view, { x: left, y: 204, width: span });
-  return 296;
+  return 300;
 }
 
+/** Lost data reaches back from the fire, and downtime forwards. Minutes and days must both show. */
 function objectives(scene, view, { x, y, width }) {
   const { lost, down } = damageOf(view);
-  const rows = [
-    ["Data lost", lost, "recovery point objective", "RPO", view.settings.rpo_min],
-    ["Downtime", down, "recovery time objective", "RTO", view.settings.rto_min],
+  const fire = x + width / 2;
+  const isOver = activeOf(view).state.back_min > 0;
+  const sides = [
+    [-1, "Data lost", lost, "RPO", view.settings.rpo_min],
+    [1, "Downtime", down, "RTO", view.settings.rto_min],
   ];
-  const [measured, target] = [x + 0.4 * width, x + width - 10];
-  text(scene, measured, y + 4, "Measured", CAPTION);
-  text(scene, target, y + 4, "Target", { ...CAPTION, anchor: "end" });
-  for (const [i, [name, minutes, meaning, objective, limit]] of rows.entries()) {
-    const middle = y + 34 + 38 * i;
-    const isOver = activeOf(view).state.back_min > 0;
+  rect(scene, { x, y: y + 36, width, height: 22 }, { tone: "track", fill: "solid", radius: 2 });
+  for (const [way, name, minutes, objective, limit] of sides) {
+    const xOf = (span_min) =>
+      fire + ((way * width) / 2) * clamp(Math.log1p(span_min) / Math.log1p(3 * DAY));
     const [tone, mark] =
-      limit && minutes > limit ? ["bad", " ✗"] : isOver ? ["ok", " ✓"] : ["plain", ""];
-    rect(scene, { x, y: middle - 17, width, height: 34 }, { tone });
-    text(scene, x + 10, middle, name, HEADING);
-    text(scene, measured, middle, duration(minutes) + mark, {
+      limit && minutes > limit ? ["bad", " ✗"] : isOver ? ["ok", " ✓"] : ["warn", ""];
+    text(scene, fire + (way * width) / 4, y + 4, `${name}: ${duration(minutes)}${mark}`, {
       strong: true,
-      tone: mark ? tone : "muted",
+      tone: mark ? tone : undefined,
     });
-    const most = limit ? `at most ${duration(limit)}` : "none";
-    text(scene, target, middle - 7, `${objective}: ${most}`, { ...SMALL, anchor: "end" });
-    text(scene, target, middle + 8, meaning, { ...CAPTION, anchor: "end" });
+    const end = xOf(minutes ?? 0);
+    const bar = { x: Math.min(fire, end), y: y + 36, width: Math.abs(end - fire), height: 22 };
+    rect(scene, bar, { tone, fill: "solid", radius: 0 });
+    for (const [span_min, words] of TICKS) text(scene, xOf(span_min), y + 70, words, CAPTION);
+    if (!limit) continue;
+    path(scene, `M${xOf(limit)} ${y + 30}v30`, { layer: "shapes", thick: true });
+    const words = `${objective} ${duration(limit)}`;
+    text(scene, xOf(limit), y + 22, words, SMALL);
   }
+  path(scene, `M${fire} ${y + 32}v30`, { tone: "bad", layer: "shapes", thick: true });
+  text(scene, fire, y + 70, "fire", { ...SMALL, tone: "bad", strong: true });
+  text(scene, fire, y + 86, "time before and after the fire, on a logarithmic scale", CAPTION);
 }
 
 export default definePicture(draw, NUMBERS);

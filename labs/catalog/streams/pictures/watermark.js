@@ -14,19 +14,20 @@ import {
 } from "/static/player/drawing.js";
 
 const [LEFT, TOP, BOTTOM] = [30, 72, 242];
-const SPAN_MS = 16_000;
-const AHEAD_MS = 2000; // of the present, once the picture scrolls
+const [SPAN_MS_MIN, SPAN_MS_MAX] = [8000, 16_000];
+const AHEAD_MS = 2000; // of the present
 
 function draw(scene, view) {
   const { state, width, settings } = view;
   const { arrivals = [], progress = [], watermark_ms = 0 } = state.nodes.stream.state;
   const now_ms = view.t_us / 1000;
-  const from_ms = Math.max(0, now_ms + AHEAD_MS - SPAN_MS);
-  const part = (ms) => clamp((ms - from_ms) / SPAN_MS);
+  const span_ms = clamp(now_ms + AHEAD_MS, SPAN_MS_MIN, SPAN_MS_MAX);
+  const from_ms = Math.max(0, now_ms + AHEAD_MS - span_ms);
+  const part = (ms) => clamp((ms - from_ms) / span_ms);
   const x = (ms) => LEFT + part(ms) * (width - LEFT - 2);
   const y = (ms) => BOTTOM - part(ms) * (BOTTOM - TOP);
   const size_ms = settings.window_s * 1000;
-  for (let ms = from_ms - (from_ms % size_ms); ms < from_ms + SPAN_MS; ms += size_ms) {
+  for (let ms = from_ms - (from_ms % size_ms); ms < from_ms + span_ms; ms += size_ms) {
     column(scene, state, ms, x(ms), x(ms + size_ms));
     if (ms < from_ms || part(ms) > 0.96) continue;
     text(scene, x(ms), BOTTOM + 11, ms / 1000, CAPTION);
