@@ -66,3 +66,19 @@ def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):
     engine_reader.click('.figure [data-action="patch"]')
     engine_reader.advance(500_000)
     assert picture.locator("rect.tone-bad").count()
+
+
+def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
+    picture = play(engine_reader, "access", "stride", ("gateway_checks", "Login"))
+    for threat in ("spoofing", "disclosure"):
+        engine_reader.click(f'[data-target="threat {threat}"]')
+        engine_reader.advance(5_000_000)
+    assert {"S ✓ stopped", "T", "I ✗ worked"} <= set(picture.locator("text").all_text_contents())
+
+
+def test_the_role_figure_can_express_the_solution_of_its_challenge():
+    lab = find("identity")
+    figure = next(one for one in lab.figures if one.name == "role")
+    offered = [(one.action, one.args) for control in figure.controls for one in control.options]
+    challenge = next(one for one in lab.challenges if one.name == "narrow-role")
+    assert [one for one in challenge.solution if one[1:] not in offered] == []

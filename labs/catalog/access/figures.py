@@ -333,9 +333,9 @@ FIGURES = (
             ),
             buttons(
                 "restore",
-                "Restore",
+                "Restore from",
                 option("Latest", "restore", second=600),
-                *(option(f"From {second} s", "restore", second=second) for second in (8, 4, 0)),
+                *(option(f"{second} s", "restore", second=second) for second in (8, 4, 0)),
             ),
         ),
         numbers=LEAKS,
