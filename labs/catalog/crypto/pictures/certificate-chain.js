@@ -87,12 +87,13 @@ function draw(scene, view) {
   const chain = nodes[isImpostor ? "Mallory" : "shop"].state.chain;
   // a verdict on a certificate that has since been replaced would mislead
   const alice = Alice?.chain.length && Alice.chain[0].serial !== chain[0].serial ? null : Alice;
+  const isTight = view.width < 700;
   const gates = Object.entries(CHECKS).map(([name, [title, short, question]]) => {
     const isOff = validation === "off" || (name === "revocation" && revocation === "off");
     return {
-      title: view.narrow ? short : title,
+      title: isTight ? short : title,
       isOff,
-      lines: isOff ? ["off"] : view.narrow ? [] : [question],
+      lines: isOff ? ["off"] : isTight ? [] : [question],
     };
   });
   const stops = [
