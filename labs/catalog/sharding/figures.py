@@ -125,7 +125,6 @@ FIGURES = (
         task="Three shards can serve 30 requests per second. How close to that can you go?",
         parameters={"shards": 3, "spares": 1, "rate_per_s": 15},
         controls=(load(15, 18, 21, 24, 27), ADD),
-        status="none",
     ),
     Figure(
         name="tenth",
