@@ -81,7 +81,6 @@ FIGURES = (
         controls=(
             click("sleep", "node", "Click a server to pause or resume it.", "pause", "resume"),
         ),
-        status="none",
     ),
     replication(
         name="check-quorum",
