@@ -17,7 +17,7 @@ from tests.player.figure_page import advance, open_figure, settle
 
 pytestmark = pytest.mark.slow
 
-SLOW_SERVER = figure_of(find("balancing").info(), "slow-server")
+SLOW_SERVER = figure_of(find("balancing").info(), "slow-server") | {"status": "service"}
 
 
 @pytest.fixture
@@ -110,6 +110,7 @@ def test_the_status_tells_failing_from_recovered(page: Any) -> None:
     settle(page)
     advance(page, 8_000_000)
     expect(status).to_contain_text("Failing now")
+    expect(status).not_to_contain_text("of the last")  # the figure has its own count
     speed.press("Home")
     settle(page)
     advance(page, 12_000_000)

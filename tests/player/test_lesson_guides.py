@@ -265,7 +265,6 @@ def test_a_control_that_was_moved_before_the_prediction_still_makes_its_number_r
     engine_reader.pause(20_000_000)
     engine_reader.click(f"{STRIP} button")
     assert engine_reader.advance(5_000_000, 0)
-    assert not re.search(r"\d of the last", engine_reader.read()["status"])
 
 
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
