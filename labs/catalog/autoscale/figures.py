@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.autoscale.settings import MINIMUM, PROBES, REPLICAS, TARGET
+from labs.catalog.autoscale.settings import MINIMUM, PROBES, RATE, REPLICAS, TARGET
 from labs.engine.figures import Figure, Number, button, choice, click, readout
 
 ALT = "A load balancer above nine machines, on which replicas start, serve requests and stop."
@@ -94,19 +94,16 @@ FIGURES = (
         alt=f"{ALT} The machines stand in three zones. {CHART}",
         scenario="six-replicas",
         controls=(
-            choice(
-                "rate",
-                "Load",
-                {120: "120 requests/s", 260: "260 requests/s"},
-                120,
-                arg="rate_per_s",
+            RATE.control(
+                "rate", "Load", {n: f"{n} requests/s" for n in (120, 260)}, kind="choice", start=120
             ),
-            choice(
+            REPLICAS.control(
                 "replicas",
                 "Replicas",
                 {6: "2 in each zone", 9: "3 in each zone"},
-                6,
-                arg="replicas",
+                kind="choice",
+                restarts=True,
+                start=6,
             ),
             button("outage", "Cut the power of zone A", "zone_down", zone="a"),
         ),

@@ -83,8 +83,9 @@ REPLICAS = Setting(
     12,
     live=Shared("apply_service", "replicas", args=service()),
 )
+RATE = Setting("rate_per_s", "Requests", 100, 1, 400, "/s", "The usual load.")
 SETTINGS = (
-    Setting("rate_per_s", "Requests", 100, 1, 400, "/s", "The usual load."),
+    RATE,
     Setting(
         "load",
         "The load changes",
