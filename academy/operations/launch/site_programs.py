@@ -9,6 +9,7 @@ from academy.operations.launch.processes import Program
 from academy.runtime.paths import ROOT
 
 SITE = "academy.asgi:application"
+PRELOAD = "academy.preload"
 WEBS = ("web", "web-2")  # they share one socket, so one serves while the other is restarted
 # `academy.web.websocket_deflate` explains why frames are deflated. On SIGTERM, websockets are
 # closed with code 1012 and browsers reconnect.

@@ -113,10 +113,8 @@ def site(
         shared = {name: environment[name] for name in services.SHARED if environment.get(name)}
         write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.address}))
         prepare(running, quick)
-        for program in site_programs.all_programs(
-            data, environment, listener.fileno(), application
-        ):
-            supervisor.start(program)
+        programs = site_programs.all_programs(data, environment, listener.fileno(), application)
+        supervisor.start_together(programs, site_programs.PRELOAD)
         readiness.wait_until(
             supervisor,
             "The web process",

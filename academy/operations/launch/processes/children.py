@@ -2,15 +2,18 @@
 
 `start` returns while a program keeps running, `run` waits for a command and captures its output,
 and `foreground` waits for a command that has the terminal. All three go through `_spawn`.
+`start_together` starts several Python programs that share their imports.
 
 Signal handlers only set a flag. `pause` turns it into the exception `Stopped`, so the launcher is
 never interrupted between starting a child and registering it.
 """
 
+import json
 import os
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -18,14 +21,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from academy.operations.launch.errors import Stopped
+from academy.operations.launch.errors import LaunchError, Stopped
 from academy.operations.launch.processes import watchdog
 from academy.operations.launch.processes.account import Account
-from academy.operations.launch.processes.logs import open_log
+from academy.operations.launch.processes.logs import error_message, open_log
 from academy.operations.launch.processes.watchdog import COMMANDS, PROGRAMS
-from academy.runtime import child_process
+from academy.runtime import child_process, preloader
 
-Child = subprocess.Popen[bytes]
 SCRIPT = [sys.executable, "-I", "-S"]  # for scripts that need only the standard library
 
 
@@ -50,6 +52,25 @@ class Program(Command):
     stage: int = PROGRAMS
 
 
+class Adopted:
+    """A child that the preloader has forked, with the part of `Popen` that supervision needs."""
+
+    def __init__(self, pid: int) -> None:
+        self.pid = pid
+        self.returncode: int | None = None
+
+    def poll(self) -> int | None:
+        if self.returncode is None:
+            with suppress(ChildProcessError):  # the launcher was stopped before it adopted it
+                ended, status = os.waitpid(self.pid, os.WNOHANG)
+                self.returncode = os.waitstatus_to_exitcode(status) if ended else None
+        return self.returncode
+
+
+Spawned = subprocess.Popen[bytes]
+Child = Spawned | Adopted
+
+
 class Processes:
     def __init__(self, lock: int | None = None) -> None:
         """`lock` is a descriptor that the watchdog holds until the last child has ended."""
@@ -59,9 +80,47 @@ class Processes:
         self.removals: list[str] = []
         self.watchdog = self._start_watchdog()
 
-    def start(self, program: Program) -> Child:
+    def start(self, program: Program) -> Spawned:
         with open_log(program.log) as log:
             return self._spawn(program, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def start_together(self, programs: Sequence[Program], preload: str) -> list[Child]:
+        """Fork programs of the form `python -m` from one process that has called `load()` of the
+        module `preload`. It has the directory and environment of the first program, to which the
+        others may add variables. Without Linux, each program is started by itself.
+        """
+        children: list[Child] = []
+        first = programs[0]
+        longest = max(
+            (program.command for program in programs), key=lambda words: len(" ".join(words))
+        )
+
+        def note(line: str) -> None:
+            if line.startswith(preloader.FORKED):
+                child = Adopted(int(line.removeprefix(preloader.FORKED)))
+                self._register(child, child.pid, programs[len(children)])
+                children.append(child)
+            elif line:
+                with open_log(first.log) as log:
+                    log.write(f"{line}\n".encode())
+
+        with preloader.adopt_orphans() as able, tempfile.TemporaryFile("w+") as plan:
+            if not able:
+                return [self.start(program) for program in programs]
+            json.dump([describe(program) for program in programs], plan)
+            plan.seek(0)
+            code, output = self.run(
+                [sys.executable, "-m", preloader.__name__, preload, *longest],
+                first.environment,
+                first.directory,
+                stdin=plan.fileno(),
+                descriptors=tuple({one for program in programs for one in program.descriptors}),
+                on_line=note,
+            )
+        if code:
+            why = error_message(output) or f"exit code {code}"
+            raise LaunchError(f"The site's code could not be loaded: {why}. See {first.log}.")
+        return children
 
     def run(
         self,
@@ -71,11 +130,18 @@ class Processes:
         *,
         account: Account | None = None,
         stdin: int = subprocess.DEVNULL,
+        descriptors: tuple[int, ...] = (),
         on_line: Callable[[str], None] = lambda line: None,
     ) -> tuple[int, str]:
         """The command's exit code and output. `on_line` gets each line as it is printed."""
         child = self._spawn(
-            Command(command=command, environment=environment, directory=directory, account=account),
+            Command(
+                command=command,
+                environment=environment,
+                directory=directory,
+                account=account,
+                descriptors=descriptors,
+            ),
             stdin=stdin,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -117,7 +183,7 @@ class Processes:
         self.clear(child)
         return child.returncode if child.returncode >= 0 else 128 - child.returncode
 
-    def _spawn(self, what: Command, own_session: bool = True, **streams: Any) -> Child:
+    def _spawn(self, what: Command, own_session: bool = True, **streams: Any) -> Spawned:
         """In a session of its own, a child is stopped by the watchdog and not by the terminal."""
         account = f"{what.account.uid}:{what.account.gid}" if what.account else "-"
         arguments = (os.getpid(), int(what.stop_signal), account, what.directory, *what.command)
@@ -128,10 +194,12 @@ class Processes:
             start_new_session=own_session,
             **streams,
         )
-        target = child.pid if own_session else -child.pid
+        self._register(child, child.pid if own_session else -child.pid, what)
+        return child
+
+    def _register(self, child: Child, target: int, what: Command) -> None:
         self.children[child] = f"watch {target} {what.stage} {int(what.stop_signal)} {what.grace_s}"
         self._tell_watchdog(self.children[child])
-        return child
 
     def clear(self, child: Child) -> None:
         """Forget a child that has ended, and kill what is left of its process group."""
@@ -168,7 +236,7 @@ class Processes:
             self.watchdog = self._start_watchdog()
             self._tell_watchdog(*self.children.values(), *self.removals)
 
-    def _start_watchdog(self) -> Child:
+    def _start_watchdog(self) -> Spawned:
         return subprocess.Popen(
             [*SCRIPT, watchdog.__file__],
             stdin=subprocess.PIPE,
@@ -184,6 +252,16 @@ class Processes:
         except BrokenPipeError:
             self.watchdog.wait()
             self.revive_watchdog()
+
+
+def describe(program: Program) -> preloader.Entry:
+    return {
+        "command": list(program.command),
+        "environment": dict(program.environment),
+        "log": str(program.log),
+        "descriptors": list(program.descriptors),
+        "stop_signal": int(program.stop_signal),
+    }
 
 
 @contextmanager

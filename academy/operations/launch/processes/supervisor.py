@@ -3,7 +3,7 @@ keeps dying stops the whole site.
 """
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from academy.operations.launch.errors import LaunchError
@@ -35,6 +35,12 @@ class Supervisor:
 
     def start(self, program: Program) -> None:
         self._watch(program, self.processes.start(program))
+
+    def start_together(self, programs: Sequence[Program], preload: str) -> None:
+        """See `Processes.start_together`. One that dies is restarted by itself."""
+        children = self.processes.start_together(programs, preload)
+        for program, child in zip(programs, children, strict=True):
+            self._watch(program, child)
 
     def start_server(self, title: str, program: Program, answers: Callable[[], bool]) -> None:
         """Start a server and wait until it answers. If it dies before that, it is not restarted."""
