@@ -5,6 +5,7 @@ containers run it before they serve.
 import hashlib
 import io
 from collections.abc import Iterable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,8 @@ from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.runtime.paths import COMMAND, HERE
 from labs.runs.versions import archive_own_labs
+from lessons.models import FileFault
+from lessons.publishing import fingerprints
 
 
 class Command(BaseCommand):
@@ -48,14 +51,11 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        quick = ["--quick"] if options["quick"] else []
         require_transactions()
         with advisory_lock("prepare"):  # several containers may start at once
             self.migrate()
             archive_own_labs()
-            call_command(
-                "content", "import", "--keep-going", *quick, stdout=self.stdout, stderr=self.stderr
-            )
+            self.import_course(options["quick"])
         if not options["without_static"]:
             self.collect()
         if options["first_login"]:
@@ -83,6 +83,20 @@ class Command(BaseCommand):
             )
         call_command("migrate", interactive=False, verbosity=0)
         self.stdout.write(f"Database: {len(plan)} migrations applied.")
+
+    def import_course(self, quick: bool) -> None:
+        """An import that was quick or found faults is repeated at the next start."""
+        stamp = Path(settings.LOCAL_DIR) / "course.imported"
+        files = fingerprints.hash_files()
+        with suppress(OSError):
+            if stamp.read_text() == files + fingerprints.hash_database():
+                self.stdout.write("The course is unchanged.")
+                return
+        options = ["--keep-going", *(["--quick"] if quick else [])]
+        call_command("content", "import", *options, stdout=self.stdout, stderr=self.stderr)
+        if not quick and not FileFault.objects.exists():
+            with suppress(OSError):  # a container may have no data directory
+                stamp.write_text(files + fingerprints.hash_database())
 
     def collect(self) -> None:
         """Only when a source changed: hashing and compressing everything takes longer than the rest

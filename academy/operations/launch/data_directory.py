@@ -3,6 +3,7 @@
     secret_key            signs sessions and links; made once
     env.json              how other commands reach the servers; exists only while they run
     lock                  held by the command that runs the servers, and by its watchdog
+    course.imported       lets `prepare` see that the course is unchanged
     postgresql/<major>/   the database, named after the version that made it
     redis/                a configuration, rewritten at each start
     log/  backups/  staticfiles/
