@@ -27,8 +27,6 @@ from django.utils.log import configure_logging
 from academy.runtime.child_process import end_with_parent
 from labs.engine.garbage import collect_seldom
 
-os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
-
 app = Celery("academy")
 app.config_from_object("django.conf:settings", namespace="CELERY")
 # Celery would end connections and their pool before and after each task, and each of them costs

@@ -11,7 +11,6 @@ import io
 from collections.abc import Callable, Sequence
 from decimal import Decimal
 
-import xlsxwriter
 from django.http import HttpRequest, HttpResponse
 
 from academy.tables import export
@@ -60,6 +59,8 @@ def workbook(heads: Heads, rows: Rows) -> bytes:
 
     Text is stored as text, so nothing that somebody wrote is a formula or a link.
     """
+    import xlsxwriter  # slow to import, and seldom needed
+
     out = io.BytesIO()
     with xlsxwriter.Workbook(out, {"in_memory": True}) as book:
         bold, percent = book.add_format({"bold": True}), book.add_format({"num_format": "0.00%"})

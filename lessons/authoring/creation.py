@@ -17,7 +17,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from lessons.access import rights
-from lessons.authoring import drafts, first_texts, uploads
+from lessons.authoring import drafts, first_texts
 from lessons.authoring.admin_pages import build_site_context
 from lessons.content import encoding
 from lessons.content.front_matter import NOTHING, NUMBER
@@ -112,6 +112,8 @@ class UploadForm(forms.Form):
         return upload
 
     def read_document(self, data: bytes, path: PurePath) -> None:
+        from lessons.authoring import uploads  # Django's setup should not load the HTML parser
+
         converted = uploads.import_document(data, path.name, titled=True)
         title = (converted.title or path.stem)[:200]
         self.source = first_texts.write_source(self.number, title, f"{converted.text}\n")

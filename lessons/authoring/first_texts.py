@@ -2,8 +2,6 @@
 
 import json
 
-from lessons.pasting.html import escaped
-
 HEAD = """---
 id: "{number}"
 title: {quoted}
@@ -56,6 +54,8 @@ How many of five servers must vote for a leader?
 
 
 def write_source(number: str, title: str, body: str) -> str:
+    from lessons.pasting.html import escaped  # Django's setup should not load the HTML parser
+
     quoted = json.dumps(title, ensure_ascii=False)
     return HEAD.format(number=number, quoted=quoted, title=escaped(title)) + body
 

@@ -14,12 +14,12 @@ from lessons.banks import outgoing, xml_tree
 from lessons.banks.entries import NAME_MAX, TEXT_MAX, Bank, Entry
 from lessons.banks.readers import gift, moodle_xml, qti
 from lessons.content import charsets, text_limits
-from lessons.conversion import archives, progress
+from lessons.conversion import archives, limits, progress
 from lessons.conversion.refusal import Refused
 from lessons.questions import rendering, written
 from lessons.quizzes import question_store
 
-MEGABYTES_MAX = 20
+MEGABYTES_MAX = limits.FILE_MEGABYTES_MAX
 BYTES_MAX = MEGABYTES_MAX * 1024 * 1024
 PICTURES_MAX = 300
 FORMATS = "Expected: GIFT, Moodle XML, or a QTI 1.2 export of Canvas."

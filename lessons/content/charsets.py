@@ -9,8 +9,6 @@ import codecs
 import re
 from collections.abc import Iterator
 
-from charset_normalizer import from_bytes
-
 MARKS = {  # the mark of UTF-16 begins that of UTF-32
     codecs.BOM_UTF8: "utf-8-sig",
     codecs.BOM_UTF32_LE: "utf-32",
@@ -98,6 +96,8 @@ def checked(text: str) -> str:
 
 
 def guessed(data: bytes, prose: bool) -> tuple[str, str]:
+    from charset_normalizer import from_bytes  # slow to import, and most files are UTF-8
+
     lines = [line for line in data.split(b"\n") if not line.isascii()]
     if any(map(is_utf_8, lines)):
         at = next(at for at, line in enumerate(data.split(b"\n"), 1) if not is_utf_8(line))

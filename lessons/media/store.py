@@ -2,14 +2,19 @@
 only in a conversion's child process.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING
 
 from lessons.content.media import NAME, PICTURE_TYPES, extension_of
 from lessons.conversion import limits, process
 from lessons.conversion.refusal import Refused as Refused
-from lessons.media import pictures
 from lessons.media.names import name_for
 from lessons.models import MediaFile
+
+if TYPE_CHECKING:  # Pillow is slow to import, and only uploads need it
+    from lessons.media import pictures
 
 MEGABYTES_MAX = limits.FILE_MEGABYTES_MAX
 BYTES_MAX = MEGABYTES_MAX * 1024 * 1024
@@ -25,6 +30,8 @@ ATTACHMENTS = {
 
 def picture(data: bytes, filename: str = "picture") -> str:
     """Stores it and returns its name. Raises Refused."""
+    from lessons.media import pictures
+
     require_size(data)
     made = process.run(pictures.encoded, data)
     name = name_for(filename, made.data, made.extension)
@@ -56,6 +63,8 @@ def keep(files: Mapping[str, bytes]) -> None:
 
 def inspect(files: Mapping[str, bytes]) -> dict[str, pictures.Size]:
     """The sizes of those that `keep` would store. Raises Refused, starting with a file's name."""
+    from lessons.media import pictures
+
     new = {}
     for name, data in files.items():
         if (stored := read(name)) != data:

@@ -2,17 +2,14 @@
 otherwise starts the private servers for as long as the command takes.
 """
 
+import gc
 import io
 import os
 import sys
 from pathlib import Path
 
-import psycopg
-
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
-from academy.operations.launch.processes import Supervisor, processes
-from academy.operations.launch.servers import services
 from academy.runtime.paths import HERE, command_line
 from labs.engine.garbage import collect_seldom
 
@@ -29,6 +26,12 @@ WITHOUT_SERVERS = {
     "questions",
     "startapp",
 }
+# These only read a file, so they run without Django's setup. Each names the app that has it.
+WITHOUT_APPS = {
+    ("content", "read"): "lessons",
+    ("itemstats",): "academy.insight",
+    ("questions", "read"): "lessons",
+}
 WITHOUT_TABLES = {"makemigrations", "migrate", "prepare", "restore", "showmigrations", "sqlmigrate"}
 
 
@@ -43,9 +46,16 @@ def run(argv: list[str]) -> int:
     if data.locked():
         return join(data, argv)
     data.path.mkdir(parents=True, exist_ok=True)
-    if name in WITHOUT_SERVERS or argv[1:3] == ["content", "read"]:
+    if name in WITHOUT_SERVERS or find_lone_app(argv):
         os.environ.setdefault("SECRET_KEY", data.secret_key())
         return django(argv)
+    return run_with_servers(data, name, argv)
+
+
+def run_with_servers(data: DataDirectory, name: str, argv: list[str]) -> int:
+    from academy.operations.launch.processes import Supervisor, processes
+    from academy.operations.launch.servers import services
+
     with data.lock(name) as lock, processes(lock) as children:
         environment = services.start(data, Supervisor(children))
         if name not in WITHOUT_TABLES and not has_tables(environment["DATABASE_URL"]):
@@ -56,6 +66,8 @@ def run(argv: list[str]) -> int:
 
 
 def has_tables(database_url: str) -> bool:
+    import psycopg
+
     with psycopg.connect(database_url, connect_timeout=5) as connection:
         return connection.execute("SELECT to_regclass('django_migrations')").fetchone() != (None,)
 
@@ -67,18 +79,24 @@ def join(data: DataDirectory, argv: list[str]) -> int:
             f"The servers of {HERE} are just being started or stopped by another command. "
             "Try again in a moment."
         )
-    for name in services.SHARED:
-        if name in running:
-            os.environ.setdefault(name, running[name])
+    for name in running.keys() - {"ADDRESS"}:  # which is true only while the file exists
+        os.environ.setdefault(name, running[name])
     return django(argv)
 
 
 def django(argv: list[str]) -> int:
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
-    from django.core.management import execute_from_command_line
+    from django.core.management import execute_from_command_line, load_command_class
 
     if isinstance(sys.stdout, io.TextIOWrapper) and sys.stdout.encoding == "ascii":
         sys.stdout.reconfigure(encoding="utf-8")  # commands print people's text in any locale
     collect_seldom()  # imports and migrations make many objects that stay
-    execute_from_command_line(argv)
+    if app := find_lone_app(argv):
+        load_command_class(app, argv[1]).run_from_argv(argv)
+    else:
+        execute_from_command_line(argv)
+    gc.freeze()  # or the interpreter would search all modules for garbage as it exits
     return 0
+
+
+def find_lone_app(argv: list[str]) -> str | None:
+    return WITHOUT_APPS.get(tuple(argv[1:2])) or WITHOUT_APPS.get(tuple(argv[1:3]))

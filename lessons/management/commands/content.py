@@ -1,22 +1,24 @@
 """`manage.py content validate | import | export | diff`: the course's files and the site.
-`content read FILE`: what the editor's import would make of a document. It needs no database.
+`content read FILE`: what the editor's import would make of a document. It needs no database,
+and runs without Django's setup, so the other actions import what they need themselves.
 """
+
+from __future__ import annotations
 
 import json
 import sys
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from lessons.content import course_files
 from lessons.conversion import process
 from lessons.conversion.refusal import Refused
-from lessons.models import Lesson
-from lessons.pasting import documents
-from lessons.publishing import exporting, importing
-from lessons.quizzes import quiz_changes, task_quizzes
-from lessons.search import indexing
+
+if TYPE_CHECKING:
+    from lessons.content import course_files
+    from lessons.models import Lesson
+    from lessons.publishing import importing
 
 
 class Command(BaseCommand):
@@ -34,7 +36,6 @@ class Command(BaseCommand):
             action.add_argument(
                 "--folder",
                 type=Path,
-                default=course_files.FOLDER,
                 help="where the lessons are (default: lessons/text, and LESSONS_DIR)",
             )
             if name == "import":
@@ -86,9 +87,15 @@ class Command(BaseCommand):
         return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if options["action"] != "read":
+            from lessons.content import course_files
+
+            options["folder"] = options["folder"] or course_files.FOLDER
         getattr(self, f"do_{options['action']}")(options)
 
     def do_read(self, options: dict[str, Any]) -> None:
+        from lessons.pasting import documents
+
         file = options["file"]
         try:
             with file.open("rb") as opened:
@@ -105,11 +112,15 @@ class Command(BaseCommand):
         self.stdout.write(document.text + (f"\n\nRemarks:{remarks}" if remarks else ""))
 
     def do_validate(self, options: dict[str, Any]) -> None:
+        from lessons.publishing import importing
+
         files = self.read(options["folder"])
         self.require(files, importing.find_faults(files))
         self.stdout.write(f"{len(files)} lesson{'s' * (len(files) != 1)}, no problems.")
 
     def read(self, folder: Path) -> list[course_files.File]:
+        from lessons.content import course_files
+
         if not folder.is_dir():
             raise CommandError(f"There is no folder {folder}.")
         files = course_files.read_all(folder)
@@ -131,6 +142,11 @@ class Command(BaseCommand):
             )
 
     def do_import(self, options: dict[str, Any]) -> None:
+        from lessons.models import Lesson
+        from lessons.publishing import importing
+        from lessons.quizzes import quiz_changes, task_quizzes
+        from lessons.search import indexing
+
         files = self.read(options["folder"])
         quick = options["quick"] and not Lesson.objects.exists()
         faults = importing.find_faults(files, quick)
@@ -166,6 +182,8 @@ class Command(BaseCommand):
 
     def tell(self, faults: list[importing.Fault]) -> None:
         """Of files that were left out, each once."""
+        from lessons.models import Lesson
+
         for fault in faults:
             shown = (
                 Lesson.objects.filter(number=fault.number).exclude(published=None).exists()
@@ -185,6 +203,8 @@ class Command(BaseCommand):
             )
 
     def do_export(self, options: dict[str, Any]) -> None:
+        from lessons.publishing import exporting
+
         lessons = self.published(options)
         done = [
             exporting.export_lesson(lesson, folder_for(lesson, options), force=options["force"])
@@ -202,6 +222,8 @@ class Command(BaseCommand):
             )
 
     def do_diff(self, options: dict[str, Any]) -> None:
+        from lessons.publishing import exporting
+
         differences = [
             exporting.diff_lesson(lesson, folder_for(lesson, options))
             for lesson in self.published(options)
@@ -212,6 +234,8 @@ class Command(BaseCommand):
             sys.exit(1)
 
     def published(self, options: dict[str, Any]) -> list[Lesson]:
+        from lessons.publishing import exporting
+
         if not options["folder"].is_dir():
             raise CommandError(f"There is no folder {options['folder']}.")
         for lesson in exporting.select_withdrawn(options["numbers"]):
@@ -224,6 +248,8 @@ class Command(BaseCommand):
 
 def folder_for(lesson: Lesson, options: dict[str, Any]) -> Path:
     """The one that was asked for, else where the lesson's file is."""
+    from lessons.content import course_files
+
     folder: Path = options["folder"]
     return course_files.folder_of(lesson.number) if folder == course_files.FOLDER else folder
 

@@ -1,21 +1,24 @@
 """`questions read FILE` shows what an import would make of a question bank, and `questions write
 FILE` exports the quizzes of a lesson's file. Neither needs a database.
+
+`read` runs without Django's setup, which only its child process needs, so whatever imports a model
+is imported where it is used.
 """
+
+from __future__ import annotations
 
 import json
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from lessons.banks import reading, writing
-from lessons.content import course_files
-from lessons.content.blocks import QuizBlock
-from lessons.conversion import process
+from lessons.conversion import limits, process
 from lessons.conversion.refusal import Refused
-from lessons.media import folders
-from lessons.media.album import Album
+
+if TYPE_CHECKING:
+    from lessons.content.blocks import QuizBlock
 
 
 class Command(BaseCommand):
@@ -30,8 +33,7 @@ class Command(BaseCommand):
         )
         parser.add_argument(
             "--format",
-            choices=list(writing.WRITERS),
-            help="With write: the format. qti is a ZIP archive, so redirect it to a file.",
+            help="With write: gift, moodle or qti. qti is a ZIP archive, so redirect it to a file.",
         )
 
     def handle(self, *args: Any, action: str, file: Path, **options: Any) -> None:
@@ -41,7 +43,10 @@ class Command(BaseCommand):
             self.write(file, options["format"])
 
     def write(self, file: Path, format: str | None) -> None:
-        if format is None:
+        from lessons.banks import writing
+        from lessons.media import folders
+
+        if format is None or format not in writing.WRITERS:
             raise CommandError(f"Choose a --format: {', '.join(writing.WRITERS)}.")
         if format == "qti" and self.stdout.isatty():
             raise CommandError("QTI is a ZIP archive. Redirect it to a file, as in > quizzes.zip")
@@ -59,6 +64,8 @@ class Command(BaseCommand):
 
     def load_quizzes(self, file: Path) -> list[QuizBlock]:
         """As in the editor, a problem outside the quizzes does not stop the export."""
+        from lessons.content import course_files
+
         if not file.exists():
             raise CommandError(f"{file} does not exist.")
         lesson = course_files.read(file)
@@ -75,7 +82,7 @@ class Command(BaseCommand):
     def read(self, file: Path, **options: Any) -> None:
         try:
             with file.open("rb") as opened:
-                data = opened.read(reading.BYTES_MAX + 1)
+                data = opened.read(limits.FILE_MEGABYTES_MAX * limits.MEGABYTE + 1)
             kind, remarks, questions = process.run(summarise, data, needs_django=True)
         except OSError as error:
             raise CommandError(f"{file} cannot be read: {error.strerror}.") from error
@@ -92,6 +99,9 @@ class Command(BaseCommand):
 
 def summarise(data: bytes) -> tuple[str, list[str], list[dict[str, Any]]]:
     """The format, the remarks and the questions. Runs in a conversion's child process."""
+    from lessons.banks import reading
+    from lessons.media.album import Album
+
     bank = reading.read(data, Album(reading.PICTURES_MAX).add)
     return bank.format, bank.remarks, [reading.summary(entry) for entry in bank.entries]
 

@@ -7,6 +7,7 @@ from academy.accounts import guests
 
 class Command(BaseCommand):
     help = "Delete guests who have not visited the site for a while, and their runs."
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(

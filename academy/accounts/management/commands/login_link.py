@@ -10,6 +10,7 @@ class Command(BaseCommand):
         "Print the path of a one-time page that logs in the first instructor. The command "
         "prints nothing once a member of staff has logged in."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(

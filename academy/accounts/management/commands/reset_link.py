@@ -13,6 +13,7 @@ class Command(BaseCommand):
         "Print a one-time link (valid 3 days) with which the user sets a new password. Hand "
         "it over in person or by a channel you trust."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

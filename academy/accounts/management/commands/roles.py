@@ -10,6 +10,7 @@ class Command(BaseCommand):
         "Show which rights the groups of the site lack. They can lack some after an upgrade "
         "that adds rights."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(

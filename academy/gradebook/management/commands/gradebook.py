@@ -18,6 +18,7 @@ class Command(BaseCommand):
         "Compute every cell of the gradebooks again from the logs and report each difference. "
         "The exit code is 1 if there is one."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         what = parser.add_mutually_exclusive_group(required=True)

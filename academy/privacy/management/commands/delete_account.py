@@ -16,6 +16,7 @@ class Command(BaseCommand):
         "Show what deleting an account would do. With --yes, delete the account. Running the "
         "command again for the same name changes nothing."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

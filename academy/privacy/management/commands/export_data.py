@@ -15,6 +15,7 @@ class Command(BaseCommand):
         "Write everything that the site keeps about a person, as far as this person may see "
         "it, as JSON. It is the same file as on the page “Your data”."
     )
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

@@ -28,6 +28,7 @@ MODES = RegradeRun.Mode.values
 
 class Command(BaseCommand):
     help = HELP
+    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> CommandParser:
         return super().create_parser(

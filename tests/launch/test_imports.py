@@ -1,0 +1,52 @@
+"""A process imports only what it needs, because imports are most of what a small command costs."""
+
+import subprocess
+import sys
+
+import pytest
+
+from academy.runtime.paths import ROOT
+
+SITE = {"psycopg", "redis", "lessons.models", "academy.urls"}
+SELDOM_NEEDED = {"PIL", "bs4", "charset_normalizer", "mammoth", "xlsxwriter", "academy.urls"}
+
+
+def run_and_list_modules(code):
+    """What the code prints, and the modules that are loaded after it."""
+    script = f"import sys; sys.path[0] = {str(ROOT)!r}; {code}; print(*sys.modules)"
+    ended = subprocess.run([sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True)
+    assert ended.returncode == 0, ended.stderr
+    said, _, modules = ended.stdout.rstrip().rpartition("\n")
+    return said, set(modules.split())
+
+
+@pytest.mark.parametrize(
+    ("command", "content", "expected"),
+    [
+        ("questions read", "Raft has a leader. {T}\n", "GIFT: 1 of 1 can be imported."),
+        ("content read", "Raft has a leader.\n", "Raft has a leader."),
+        ("itemstats", "q1:1,q2:2\n1,2\n0,1\n", '"alpha"'),
+    ],
+)
+def test_a_command_that_reads_a_file_does_not_load_the_site(tmp_path, command, content, expected):
+    (tmp_path / "file.txt").write_text(content)
+    argv = ["manage.py", *command.split(), str(tmp_path / "file.txt")]
+    said, modules = run_and_list_modules(f"from academy.operations.cli import main; main({argv})")
+    assert expected in said
+    assert not modules & SITE
+
+
+def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():
+    _, modules = run_and_list_modules("import academy, django; django.setup()")
+    assert "academy.celery" in modules
+    assert not modules & SELDOM_NEEDED
+
+
+@pytest.mark.slow
+def test_the_preloaded_code_holds_no_thread_and_no_connection_that_a_fork_would_share():
+    said, modules = run_and_list_modules(
+        "import psutil, academy.preload; academy.preload.load(); "
+        "print(psutil.Process().num_threads(), psutil.Process().net_connections('all'))"
+    )
+    assert said == "1 []"
+    assert "academy.urls" in modules
