@@ -5,6 +5,7 @@ them, another import would change nothing, so a restart leaves it out.
 import hashlib
 import os
 import sys
+import sysconfig
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -20,10 +21,11 @@ PROJECT = ("academy", "labs", "lessons", "templates")
 
 def hash_files() -> str:
     """Covers the lessons, the labs and the code that reads them. Installing a package changes the
-    time of a folder in `sys.path`.
+    time of the folder `site-packages`.
     """
     folders = [*(ROOT / name for name in PROJECT), *catalog.__path__[1:], *lesson_folders()]
-    paths = [*sys.path, *(path for folder in folders for path in list_files(folder))]
+    files = (path for folder in folders for path in list_files(folder))
+    paths = [sysconfig.get_path("purelib"), *files]
     return hash_rows([sys.version, *map(str, folders), *map(describe_file, paths)])
 
 

@@ -7,12 +7,13 @@ from django.core.management import call_command
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from academy.management.commands import prepare
 from academy.web.static_files import StaticStorage
 from labs.models import Poster
 from lessons.content import course_files
 from lessons.content.text import parse
-from lessons.models import FileFault, Lesson
-from lessons.publishing import revisions
+from lessons.models import FileFault, Lesson, SearchEntry
+from lessons.publishing import fingerprints, revisions
 from lessons.quizzes import question_store
 
 LESSON = """\
@@ -82,6 +83,35 @@ def test_posters_and_trial_runs_are_left_out_only_while_the_site_has_no_lessons(
 def test_lessons_of_ones_own_are_checked_in_full_before_they_are_published(take):
     assert take("--quick", projects=False) == ["9.1.md"]
     assert not Lesson.objects.exists()
+
+
+def test_a_restart_imports_the_course_only_if_a_file_or_the_database_changed(
+    db, tmp_path, settings, monkeypatch
+):
+    settings.LOCAL_DIR, own = tmp_path, tmp_path / "lessons"
+    own.mkdir()
+    imports = []
+    monkeypatch.setattr(fingerprints, "PROJECT", ())
+    monkeypatch.setattr(fingerprints, "lesson_folders", lambda: [own])
+    monkeypatch.setattr(prepare, "call_command", lambda *args, **options: imports.append(args))
+
+    def count_imports(quick=False):
+        """Of two starts in a row."""
+        imports.clear()
+        for _ in range(2):
+            prepare.Command(stdout=io.StringIO()).import_course(quick)
+        return len(imports)
+
+    assert count_imports(quick=True) == 2
+    assert count_imports() == 1
+    assert count_imports() == 0
+    (own / "9.1.md").write_text("new")
+    assert count_imports() == 1
+    SearchEntry.objects.create(kind="lab", key="restored")
+    assert count_imports() == 1
+    (own / "9.1.md").write_text("broken")
+    FileFault.objects.create(name="9.1.md", problems=[])
+    assert count_imports() == 2
 
 
 def test_publishing_twenty_questions_takes_as_many_queries_as_two(db):
