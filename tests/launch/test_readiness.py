@@ -10,7 +10,7 @@ from academy.operations.launch import readiness, site_programs
 from academy.operations.launch.ports import free_port
 
 # Celery's command line, after a line that breaks something in the worker
-CELERY = "import academy, time; {}; from celery.__main__ import main; main()"
+CELERY = "import academy.celery, time; {}; from celery.__main__ import main; main()"
 HANG = "academy.celery.collect_seldom = lambda: time.sleep(600)"
 NO_LOOP = "import threading; threading.Thread.start = lambda self: None"
 NO_LANDLOCK = "from labs.sandbox.jail import landlock; landlock.abi = lambda: 0"
