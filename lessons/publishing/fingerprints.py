@@ -23,7 +23,11 @@ def hash_files() -> str:
     """Covers the lessons, the labs and the code that reads them. Installing a package changes the
     time of the folder `site-packages`.
     """
-    folders = [*(ROOT / name for name in PROJECT), *catalog.__path__[1:], *lesson_folders()]
+    folders = [
+        *(ROOT / name for name in PROJECT),
+        *map(Path, catalog.__path__[1:]),
+        *lesson_folders(),
+    ]
     files = (path for folder in folders for path in list_files(folder))
     paths = [sysconfig.get_path("purelib"), *files]
     return hash_rows([sys.version, *map(str, folders), *map(describe_file, paths)])
@@ -42,7 +46,7 @@ def hash_database() -> str:
     return hash_rows([list(rows.order_by("pk")) for rows in tables])
 
 
-def list_files(folder: Path | str) -> Iterator[str]:
+def list_files(folder: Path) -> Iterator[str]:
     for parent, children, names in os.walk(folder, followlinks=True):
         children[:] = sorted(one for one in children if not one.startswith((".", "__pycache__")))
         yield from (f"{parent}/{name}" for name in sorted(names))
