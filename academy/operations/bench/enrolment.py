@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from decimal import Decimal
+from typing import Any
 
 PASSWORD = "a-long-walk-to-the-lake"  # noqa: S105 - of accounts on a throw-away site
 QUIZ = "check-8-5"
@@ -32,12 +33,17 @@ def enrol(students: int) -> int:
 
 def instructor_cookie() -> str:
     """The session of the instructor of every class here, as the header `Cookie` has it."""
-    from django.test import Client
-
     from academy.insight.simulation import demonstration
 
+    return make_cookie(demonstration.instructor())
+
+
+def make_cookie(user: Any) -> str:
+    """Opens a session without the cost of a password's hash."""
+    from django.test import Client
+
     client = Client()
-    client.force_login(demonstration.instructor())
+    client.force_login(user)
     return f"sessionid={client.cookies['sessionid'].value}"
 
 

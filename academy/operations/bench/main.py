@@ -1,4 +1,4 @@
-"""`manage.py bench stream|gradebook`: a site with throw-away servers on free ports, what it is
+"""`manage.py bench NAME`: a site with throw-away servers on free ports, what it is
 asked for, and what was measured as JSON. `bench sandbox` needs no site.
 """
 
@@ -21,7 +21,9 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
            [--scenario deadline|rush] [--last S]
        manage.py bench follow [--students N] [--seconds S] [--speed X] [--every S]
        manage.py bench gradebook [--students N] [--columns N] [--times N]
+       manage.py bench reading [--students N] [--within S] [--seconds S]
        manage.py bench real [--lab SLUG] [--times N]
+       manage.py bench requests [--students N] [--times N]
        manage.py bench sandbox [--times N]"""
 
 
@@ -181,6 +183,34 @@ def gradebook() -> argparse.ArgumentParser:
     return parser
 
 
+def reading() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench reading",
+        description="Measure a class that reads the Essentials route and follows its guides.",
+    )
+    parser.add_argument("--students", type=between(int, 1, 2000), default=100)
+    for name, default, meaning in (
+        ("--within", 120, "seconds within which all students arrive; these are not measured"),
+        ("--seconds", 300, "how many seconds are measured"),
+    ):
+        parser.add_argument(name, type=between(float, 1, 3600), default=default, help=meaning)
+    return parser
+
+
+def requests() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench requests",
+        description="Measure the processor time and the queries of each common request.",
+    )
+    parser.add_argument(
+        "--students", type=between(int, 1, 2000), default=300, help="the size of the class"
+    )
+    parser.add_argument(
+        "--times", type=between(int, 1, 300), default=20, help="how many students take a turn"
+    )
+    return parser
+
+
 def real() -> argparse.ArgumentParser:
     from labs.real import registry
 
@@ -226,7 +256,9 @@ PARSERS = {
     "class": classroom,
     "follow": follow,
     "gradebook": gradebook,
+    "reading": reading,
     "real": real,
+    "requests": requests,
     "sandbox": sandbox,
 }
 MODULES = {"class": "classroom"}

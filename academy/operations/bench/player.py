@@ -242,16 +242,19 @@ class Player:
             "revision": None,
             "counts": self.seen.counting,
         }
-        args = {"key": "bench", "value": str(self.revision % 1000)}
+        action, args = self.choose_action()
         sent = {"id": self.command["id"], "at_us": self.command["at_us"], "revision": self.revision}
         self.command["frame"] = {
             "kind": "command",
             **sent,
-            "action": "write",
+            "action": action,
             "args": args,
             "branch": False,
         }
         self.say(**self.command["frame"])
+
+    def choose_action(self) -> tuple[str, dict[str, Any]]:
+        return "write", {"key": "bench", "value": str(self.revision % 1000)}
 
     def say(self, **frame: Any) -> None:
         sockets: Any = [self.socket]
