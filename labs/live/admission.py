@@ -9,6 +9,8 @@
   needs far more is throttled, so that nobody else stalls.
 - Nobody who plays loses a reservation. It ends shortly after the owner's last socket has closed, or
   after some minutes in which nothing was computed.
+- Most who close their last socket have turned the page, and few are reloading it. So newcomers may
+  use such a reservation after a few seconds, although its owner would still get it back.
 - Reservations and the queue are in Redis, shared by all web processes. Each process renews its own
   every second, so those of a dead process expire and an empty Redis is filled again.
 """
@@ -32,6 +34,7 @@ from labs.live.redis_client import NOW, Script
 
 RENEW_SECONDS = 1.0
 GRACE_MS = 15_000  # a reservation and a place in the queue outlast a reload
+AWAY_MS = 3_000  # without a renewal for so long, a reservation takes no measured capacity
 IDLE_SECONDS = 180  # at the slowest speed, a chunk lasts 100 s
 PLAYING_SECONDS = 30  # a run that was not asked for so long is paused, and costs nothing
 STAY_MS = 300_000  # how long a reservation is kept, until that was measured
@@ -60,8 +63,14 @@ for _, owner in ipairs(redis.call('ZRANGEBYSCORE', SEEN, '-inf', now - ARGV[3]))
   redis.call('HDEL', RESERVED, owner)
   redis.call('HDEL', SINCE, owner)
 end
-local taken, waiting = 0, {{}}
+local claims, taken, waiting = cjson.decode(ARGV[1]), 0, {{}}
+for _, claim in ipairs(claims) do redis.call('ZADD', SEEN, now, claim.owner) end
 for _, held in ipairs(redis.call('HVALS', RESERVED)) do taken = taken + held end
+if not fixed then
+  for _, owner in ipairs(redis.call('ZRANGEBYSCORE', SEEN, '-inf', now - {AWAY_MS})) do
+    taken = taken - (redis.call('HGET', RESERVED, owner) or 0)
+  end
+end
 
 -- milliseconds of processor time in each second
 local function need_of(claim)
@@ -89,12 +98,11 @@ end
 
 if {schedule.OVERDUE} > {OVERDUE_MAX} then redis.call('SET', LATE, '', 'PX', {LATE_FOR_MS}) end
 local called, late = 0, redis.call('EXISTS', LATE) == 1
-for _, claim in ipairs(cjson.decode(ARGV[1])) do
+for _, claim in ipairs(claims) do
   local owner, need = claim.owner, need_of(claim)
   local most = math.max(capacity * {SHARE_OF_ONE_MAX}, {FIXED_UNIT_MS})
   local wanted = math.min(math.ceil(need * 8) / 8, most)
   local held = tonumber(redis.call('HGET', RESERVED, owner))
-  redis.call('ZADD', SEEN, now, owner)
   if held then
     wanted = resized(owner, held, need, wanted)
   elseif not claim.admitted then

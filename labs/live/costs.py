@@ -3,6 +3,7 @@
 - A run's cost is its processor time for each virtual second, over the last half minute or so.
 - A run that has hardly begun is taken to cost what others of its kind do. That is a geometric mean,
   so that one run which a command made very expensive does not raise the price of all.
+  Every position of a figure's slider is a kind, so a new kind starts at the mean of its lab.
 - An owner whom admission has limited is throttled after each slice, for as long as the limit
   needs to pay for that slice. The schedule takes no job of a throttled owner.
 """
@@ -19,7 +20,7 @@ from labs.models import Run
 MEMORY_MS = 30_000  # older measurements of a run fade
 KIND_WEIGHT_S = 1  # a kind's cost counts as so many virtual seconds of the run's own
 KIND_STEP = 0.1  # by this share, a kind's mean moves towards a measurement
-UNKNOWN_MS = 40  # for each virtual second of a kind that was never measured
+UNKNOWN_MS = 40  # for each virtual second of a lab that was never measured
 KIND_KEEP_MS = 24 * 3600 * 1000
 THROTTLE_MS_MAX = 60_000
 
@@ -31,9 +32,12 @@ local function spent_on(run)
   return spent[1] * left, spent[2] * left
 end
 
+local function key_of_lab(kind) return 'live:lab-cost:' .. string.match(kind, '^[^:]*') end
+
 local kinds = {{}}
 local function cost_of(run, kind)
-  kinds[kind] = kinds[kind] or redis.call('GET', 'live:cost:' .. kind) or {UNKNOWN_MS}
+  kinds[kind] = kinds[kind] or redis.call('GET', 'live:cost:' .. kind)
+    or redis.call('GET', key_of_lab(kind)) or {UNKNOWN_MS}
   local ms, virtual_s = spent_on(run)
   local per_virtual_s = (ms + kinds[kind] * {KIND_WEIGHT_S}) / (virtual_s + {KIND_WEIGHT_S})
   return per_virtual_s, ms * 1000 / {MEMORY_MS}
@@ -46,9 +50,11 @@ for run, one in pairs(cjson.decode(ARGV[1])) do
   local spent = cjson.encode({{ms + one.ms, virtual_s + one.virtual_s, now}})
   redis.call('SET', 'live:spent:' .. run, spent, 'PX', {10 * MEMORY_MS})
   if one.virtual_s > 0 and one.ms > 0 then
-    local key, cost = 'live:cost:' .. one.kind, one.ms / one.virtual_s
-    local before = redis.call('GET', key) or cost
-    redis.call('SET', key, before * (cost / before) ^ {KIND_STEP}, 'PX', {KIND_KEEP_MS})
+    local cost = one.ms / one.virtual_s
+    for _, key in ipairs({{'live:cost:' .. one.kind, key_of_lab(one.kind)}}) do
+      local before = redis.call('GET', key) or cost
+      redis.call('SET', key, before * (cost / before) ^ {KIND_STEP}, 'PX', {KIND_KEEP_MS})
+    end
   end
   local limit = redis.call('GET', 'live:limit:' .. one.owner)
   if limit then

@@ -124,6 +124,29 @@ async def test_players_are_admitted_by_measured_cost_and_load(
     assert await admitted(webs[0], 40, speed=speed) == pytest.approx(expected, abs=1)
 
 
+async def test_newcomers_use_the_reservations_of_readers_who_have_left(webs, settings):
+    settings.LIVE_SEATS = 0
+    two_workers()
+    spend("somebody", 50)
+    assert await admitted(webs[0], 8) == 8
+    waiting, _ = await comes(webs[1], "alice")
+    assert not waiting.admitted
+    webs[0].leave(next(one for one in webs[0].tickets if one.owner == "guest 0"))
+    stream.connection().zincrby("admission:seen", -admission.AWAY_MS, "guest 0")
+    await webs[1].renew()
+    assert waiting.admitted
+    assert (await comes(webs[0], "guest 0"))[0].admitted  # it was a slow reload after all
+    assert not (await comes(webs[1], "bob"))[0].admitted
+
+
+@pytest.mark.parametrize(("kind", "expected"), [("raft:steady:new", 40), ("paxos:steady:new", 10)])
+async def test_new_parameters_are_priced_like_the_rest_of_their_lab(webs, settings, kind, expected):
+    settings.LIVE_SEATS = 0
+    two_workers()
+    spend("somebody", 5, kind="raft:steady:old")
+    assert await admitted(webs[0], 40, kind=kind) == expected
+
+
 @pytest.mark.parametrize(
     ("reports", "cores"),
     [
