@@ -8,12 +8,12 @@ import os
 import sys
 from importlib import import_module
 
-from django.core.asgi import get_asgi_application
+import django
 
 SWITCH_S = 0.001
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
-http = get_asgi_application()
+django.setup(set_prefix=False)
 
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
@@ -21,12 +21,14 @@ from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E40
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.runtime import open_files  # noqa: E402
 from academy.web.conversions import WatchConversions  # noqa: E402
+from academy.web.handler import Handler  # noqa: E402
 from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
 from academy.web.websocket_user import with_user  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402
 
+http = Handler()
 application = ProtocolTypeRouter(
     {
         "http": BodyLimit(PageQueue(WatchConversions(http)), may_upload=may_upload),
