@@ -17,6 +17,8 @@ from functools import cached_property
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from django.db.models import QuerySet
+
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.planning.catalogue import (
@@ -30,6 +32,7 @@ from academy.planning.catalogue import (
 from academy.planning.models import Item, ItemDates, Plan, Week
 from academy.quizzes.models import PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import placements, policy
+from labs.queries import compile_once
 from lessons.access import readers
 from lessons.content.route_lines import Line
 from lessons.models import Lesson
@@ -174,17 +177,22 @@ def load_term(school_class: SchoolClass, course: Course | None = None) -> Term |
     return read_plan(plan, load_course() if course is None else course)
 
 
-def list_terms(user: Any, course: Course | None = None) -> list[Term]:
-    """The plans of the open classes in which the user is a student, with the user's dates."""
-    if not is_somebody(user):
-        return []
-    enrolments = (
+@compile_once
+def _list_planned_enrolments(user: int) -> QuerySet[Membership]:
+    return (
         Membership.objects.agreed()
         .filter(user=user, role=Role.STUDENT, school_class__archived_at=None)
         .filter(school_class__plan__isnull=False)
         .select_related("school_class__plan")
         .order_by("school_class")
     )
+
+
+def list_terms(user: Any, course: Course | None = None) -> list[Term]:
+    """The plans of the open classes in which the user is a student, with the user's dates."""
+    if not is_somebody(user):
+        return []
+    enrolments = _list_planned_enrolments(user.pk)
     if not enrolments:
         return []
     course = outline_lessons(readers.list_readable(user)) if course is None else course

@@ -15,9 +15,11 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from labs.queries import compile_once, take_first
 from lessons.access.rights import may_write
 from lessons.models import Audience, Lesson
 
@@ -57,19 +59,33 @@ def keep_readable(user: Any, lessons: Iterable[Lesson]) -> list[Lesson]:
     return [lesson for lesson in lessons if may_read(user, lesson)]
 
 
+@compile_once
+def list_published() -> QuerySet[Lesson]:
+    """Whoever may read them, in order and without their texts."""
+    published = Lesson.objects.exclude(published=None).select_related("published")
+    return published.defer("published__source")
+
+
 def list_readable(user: Any) -> list[Lesson]:
     """The published lessons that the user may read, in order and without their texts."""
-    published = Lesson.objects.exclude(published=None).select_related("published")
-    return keep_readable(user, published.defer("published__source"))
+    return keep_readable(user, list_published())
 
 
 def list_numbers(user: Any) -> frozenset[str]:
     """The same as numbers, from a lighter query."""
-    published = Lesson.objects.exclude(published=None).only("number", "audience")
-    return frozenset(lesson.number for lesson in keep_readable(user, published))
+    return frozenset(lesson.number for lesson in keep_readable(user, _list_audiences()))
+
+
+@compile_once
+def _list_audiences() -> QuerySet[Lesson]:
+    return Lesson.objects.exclude(published=None).only("number", "audience")
+
+
+@compile_once
+def _list_numbered(number: str) -> QuerySet[Lesson]:
+    return Lesson.objects.exclude(published=None).select_related("published").filter(number=number)
 
 
 def find_readable(user: Any, number: str) -> Lesson | None:
-    published = Lesson.objects.exclude(published=None).select_related("published")
-    lesson = published.filter(number=number).first()
+    lesson = take_first(_list_numbered(number))
     return lesson if lesson and may_read(user, lesson) else None

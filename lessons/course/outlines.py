@@ -12,6 +12,7 @@ from typing import Any
 
 from django.urls import reverse
 
+from lessons.access import readers
 from lessons.content.blocks import GuideBlock
 from lessons.content.pages import Page, divide, section_at
 from lessons.content.reader_text import minutes_of
@@ -101,8 +102,7 @@ def load_shape(lesson: Lesson) -> Shape:
 
 def load_shapes() -> dict[str, Shape]:
     """Returns the shape of every published lesson, by its number."""
-    lessons = Lesson.objects.exclude(published=None).select_related("published")
-    return {lesson.number: load_shape(lesson) for lesson in lessons.defer("published__source")}
+    return {lesson.number: load_shape(lesson) for lesson in readers.list_published()}
 
 
 @lru_cache(maxsize=256)

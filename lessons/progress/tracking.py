@@ -8,7 +8,6 @@ that it does not have are passed over, since a text may change under an open pag
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
 from typing import Any
 
 from django.db import transaction
@@ -17,6 +16,7 @@ from django.db.models.functions import Concat
 from django.utils import timezone
 
 from labs.models import ChallengePassed, LabTried, Run
+from labs.queries import compile_once, take_first
 from labs.runs import progress as lab_progress
 from lessons.access import readers
 from lessons.concepts import own_concepts
@@ -197,14 +197,16 @@ def find_last_place(user: Any) -> LessonPlace | None:
     """Finds where the reader was last, in a lesson that they have begun and that can still be
     opened. Opening a lesson does not begin it: reading a section or trying one of its labs does.
     """
-    return select_begun_places().filter(user=user).first()
+    return take_first(_list_last_place(user.pk))
 
 
-@cache
+@compile_once
+def _list_last_place(user: int) -> QuerySet[LessonPlace]:
+    return select_begun_places().filter(user=user)[:1]
+
+
 def select_begun_places() -> QuerySet[LessonPlace]:
-    """Selects all readers' places, the newest first. Every page asks, so the query is built only
-    once.
-    """
+    """Selects all readers' places, the newest first."""
     read = SectionRead.objects.filter(user=OuterRef("user"), lesson=OuterRef("lesson"))
     tried = LabTried.objects.filter(
         user=OuterRef("user"), place__startswith=Concat(OuterRef("lesson__number"), Value("#"))
@@ -235,12 +237,9 @@ def list_published(numbers: Collection[str] | None = None) -> list[Lesson]:
     """Lists published lessons without their texts. The caller checks with `readers` who may read
     them.
     """
-    lessons = (
-        Lesson.objects.exclude(published=None)
-        .select_related("published")
-        .defer("published__source")
-    )
-    return list(lessons if numbers is None else lessons.filter(number__in=numbers))
+    if numbers is None:
+        return readers.list_published()
+    return [lesson for lesson in readers.list_published() if lesson.number in numbers]
 
 
 def load_progress(user: Any, lesson: Lesson) -> Progress:
@@ -257,17 +256,32 @@ def load_course_progress(user: Any) -> list[Progress]:
 
 def load_records(user: Any) -> ReaderRecords:
     return ReaderRecords(
-        sections=frozenset(
-            SectionRead.objects.filter(user=user).values_list("lesson_id", "section")
-        ),
-        guides=frozenset(GuideDone.objects.filter(user=user).values_list("lesson_id", "guide")),
-        tried=frozenset(LabTried.objects.filter(user=user).values_list("place", "lab")),
-        passed=list(
-            ChallengePassed.objects.filter(user=user, taken_on=True)
-            .select_related("run")
-            .order_by("passed_at", "pk")
-        ),
+        sections=frozenset(_list_sections(user.pk)),
+        guides=frozenset(_list_guides(user.pk)),
+        tried=frozenset(_list_tried(user.pk)),
+        passed=_list_passed(user.pk),
     )
+
+
+@compile_once
+def _list_sections(user: int) -> QuerySet[SectionRead, tuple[int, str]]:
+    return SectionRead.objects.filter(user=user).values_list("lesson_id", "section")
+
+
+@compile_once
+def _list_guides(user: int) -> QuerySet[GuideDone, tuple[int, str]]:
+    return GuideDone.objects.filter(user=user).values_list("lesson_id", "guide")
+
+
+@compile_once
+def _list_tried(user: int) -> QuerySet[LabTried, tuple[str, str]]:
+    return LabTried.objects.filter(user=user).values_list("place", "lab")
+
+
+@compile_once
+def _list_passed(user: int) -> QuerySet[ChallengePassed]:
+    passed = ChallengePassed.objects.filter(user=user, taken_on=True)
+    return passed.select_related("run").order_by("passed_at", "pk")
 
 
 def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Concept]) -> Progress:

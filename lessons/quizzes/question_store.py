@@ -9,6 +9,9 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
+from django.db.models import QuerySet
+
+from labs.queries import compile_once
 from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
 from lessons.content.problems import Problem
@@ -124,8 +127,12 @@ def build_slots(block: blocks.QuizBlock) -> list[dict[str, Any]]:
 
 def list_quizzes(user: Any) -> list[Quiz]:
     """Those of the lessons that the user may read."""
-    asked = Quiz.objects.filter(is_asked=True, lesson__withdrawn=None).select_related("lesson")
-    return [quiz for quiz in asked if quiz.lesson and readers.may_read(user, quiz.lesson)]
+    return [quiz for quiz in _list_asked() if quiz.lesson and readers.may_read(user, quiz.lesson)]
+
+
+@compile_once
+def _list_asked() -> QuerySet[Quiz]:
+    return Quiz.objects.filter(is_asked=True, lesson__withdrawn=None).select_related("lesson")
 
 
 def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Quiz, int]]:

@@ -267,7 +267,10 @@ def is_repeated(item: AttemptItem, sent: Sent) -> bool:
 
 def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
     """The caller holds the attempt and the item."""
-    if item.draft == sent.answer or logged(item, sent.client_event_id)[1]:
+    if item.draft == sent.answer:
+        return item
+    last_seq, is_logged = logged(item, sent.client_event_id)
+    if is_logged:
         return item
     if item.draft_rev != sent.base_rev and item.draft_event not in sent.follows:
         raise Conflict([item])
@@ -275,7 +278,7 @@ def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
     item.draft_event = sent.client_event_id
     item.save(update_fields=["draft", "draft_rev", "drafted_at", "draft_event"])
     if item.draft_rev <= logged_max(sent.answer):
-        log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id)
+        log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id, last_seq)
     return item
 
 
@@ -289,11 +292,12 @@ def log(
     answer: Any,
     at: datetime,
     client_event_id: uuid.UUID | None = None,
+    last_seq: int | None = None,
 ) -> ResponseEvent:
-    """One more line of an item's log. The caller holds the attempt."""
+    """One more line of an item's log. The caller holds the attempt, and may know `last_seq`."""
     return ResponseEvent.objects.create(
         item=item,
-        seq=logged(item)[0] + 1,
+        seq=(logged(item)[0] if last_seq is None else last_seq) + 1,
         kind=kind,
         answer=answer,
         received_at=at,

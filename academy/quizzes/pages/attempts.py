@@ -11,6 +11,7 @@ from functools import wraps
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -26,6 +27,7 @@ from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.pages import available_quizzes, lost_session, presentation
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
+from labs.queries import compile_once, take_first
 from lessons.questions.model import Unreadable
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
@@ -34,13 +36,16 @@ EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNOR
 
 def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
     """An attempt of the asker. Raises `not_yours` for any other."""
-    rows = Attempt.objects.select_related("quiz__lesson", "school_class")
-    try:
-        found = rows.get(pk=pk, user=request.user.pk)
-    except Attempt.DoesNotExist:
-        raise not_yours(request, pk) from None
+    found = take_first(_list_own(pk, request.user.pk))
+    if found is None:
+        raise not_yours(request, pk)
     found.user = request.user  # type: ignore[assignment]
     return found
+
+
+@compile_once
+def _list_own(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
+    return Attempt.objects.select_related("quiz__lesson", "school_class").filter(pk=pk, user=user)
 
 
 def not_yours(request: HttpRequest, pk: uuid.UUID) -> Http404:

@@ -34,6 +34,7 @@ from academy.quizzes.models import (
     State,
 )
 from labs.models import Run
+from labs.queries import compile_once
 from lessons.access.rights import may_write
 from lessons.models import Quiz
 
@@ -105,7 +106,8 @@ def select_open(rows: QuerySet[QuizSchedule], at: datetime) -> QuerySet[QuizSche
     return rows.annotate(section_closes_at=last).filter(not_over)
 
 
-def schedules(at: datetime) -> list[QuizSchedule]:
+@compile_once
+def schedules(at: datetime) -> QuerySet[QuizSchedule]:
     """Those that impose an embargo now."""
     # practice may have been opened before the quiz became an exam
     rows = QuizSchedule.objects.filter(
@@ -114,13 +116,18 @@ def schedules(at: datetime) -> list[QuizSchedule]:
         ungraded_at=None,
         quiz__task="",
     )
-    return list(select_open(rows, at).select_related("quiz", "school_class").order_by("pk"))
+    return select_open(rows, at).select_related("quiz", "school_class").order_by("pk")
+
+
+@compile_once
+def list_exams() -> QuerySet[Quiz]:
+    taken = QuizSchedule.objects.filter(quiz=OuterRef("pk"), school_class__archived_at=None)
+    return Quiz.objects.filter(Q(is_asked=True) | Exists(taken), is_exam=True).order_by()
 
 
 def embargoed(at: datetime) -> Embargoed:
     """All questions that are under embargo now."""
-    taken = QuizSchedule.objects.filter(quiz=OuterRef("pk"), school_class__archived_at=None)
-    exams = list(Quiz.objects.filter(Q(is_asked=True) | Exists(taken), is_exam=True).order_by())
+    exams = list_exams()
     held = Embargoed({uid: [] for exam in exams for uid in exam.uids})
     held.exams = exams
     for schedule in schedules(at):

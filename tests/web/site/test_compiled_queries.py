@@ -1,0 +1,33 @@
+"""A query that is compiled once gives the rows of the plain queryset."""
+
+import pytest
+from django.db.transaction import TransactionManagementError
+
+from academy.accounts.models import User
+from labs.queries import compile_once
+
+
+@compile_once
+def list_between(low, high):
+    return User.objects.filter(username__lte=high, is_active=True, username__gte=low).order_by("pk")
+
+
+@compile_once
+def lock_name(user):
+    return User.objects.select_for_update().filter(pk=user).values_list("username", flat=True)
+
+
+def test_each_call_has_its_own_arguments_and_reads_the_database(db, django_assert_num_queries):
+    for name in ("ann", "ben", "o'neil %s"):
+        user = User.objects.create(username=name)
+        for bounds in (("a", "b"), ("b", "z"), (name, name)):
+            plain = list(list_between.__wrapped__(*bounds))
+            with django_assert_num_queries(1):
+                assert list_between(*bounds) == plain
+        assert lock_name(user) == lock_name(user.pk) == [name]
+    assert lock_name(None) == []
+
+
+def test_a_lock_still_needs_a_transaction(transactional_db):
+    with pytest.raises(TransactionManagementError):
+        lock_name(1)

@@ -1,0 +1,72 @@
+"""The number of queries of each request that `manage.py bench requests` measures."""
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from academy.accounts.models import User
+from academy.operations.bench.enrolment import QUIZ, enrol
+from academy.operations.bench.student import Student
+from lessons.course.outlines import load_shapes
+from tests.course import put_course
+
+pytestmark = pytest.mark.slow
+
+QUERIES_MAX = {
+    "open a lesson": 25,
+    "read a page": 28,
+    "note what was read": 4,
+    "begin a lab": 5,
+    "begin a quiz": 36,
+    "save an answer": 11,
+    "hand in": 47,
+}
+
+
+class CountedStudent(Student):
+    """Sends its requests through the test client."""
+
+    def __init__(self, name):
+        super().__init__("", [], 0)
+        self.client, self.queries = Client(), 0
+        self.client.force_login(User.objects.get(username=name))
+
+    def ask(self, method, path, body, headers):
+        kind = headers.get("Content-Type", "text/plain")
+        with CaptureQueriesContext(connection) as captured:
+            reply = self.client.generic(method, path, body, kind)
+        self.queries += sum("SAVEPOINT" not in one["sql"] for one in captured)
+        self.location = reply.headers.get("Location", "")
+        return reply.status_code, reply.content
+
+    def count(self, act, *arguments):
+        self.queries = 0
+        act(*arguments)
+        assert not self.visits[-1].failed
+        return self.queries
+
+
+def take_turn(name, school_class):
+    student = CountedStudent(name)
+    student.visit("", "GET", "/healthz")  # the first request of a day is recorded
+    first = load_shapes()["8.5"].pages[0].id
+    page, report = f"/lessons/8.5/page/{first}/", {"lessons": {"8.5": {"sections": [first]}}}
+    return {
+        "open a lesson": student.count(student.visit, "", "GET", "/lessons/8.5/"),
+        "read a page": student.count(student.visit, "", "GET", page),
+        "note what was read": student.count(student.visit_json, "", "/progress/read/", report),
+        "begin a lab": student.count(student.begin_lab, "raft"),
+        "begin a quiz": student.count(student.begin_quiz, QUIZ, school_class),
+        "save an answer": student.count(student.change_an_answer),
+        "hand in": student.count(student.hand_in),
+    }
+
+
+def test_the_common_requests_make_no_more_queries_than_they_did(db):
+    put_course()
+    school_class = enrol(2)
+    take_turn("student-0", school_class)  # fills the caches
+    counts = take_turn("student-1", school_class)
+    print(counts)
+    assert {what: n for what, n in counts.items() if n > QUERIES_MAX[what]} == {}
