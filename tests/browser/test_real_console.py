@@ -18,7 +18,7 @@ def test_a_student_completes_recalls_and_stops_commands(page, live_site, django_
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
     page.goto(f"{live_site}/labs/etcd/")
     press(page, "Start a real cluster")
-    expect(page.locator(".real-badge")).to_contain_text("Live: etcd", **PATIENT)
+    expect(page.locator(".real-badge")).to_contain_text("Live: etcd 3.4", **PATIENT)
     line, output = page.get_by_label("Command for Console"), page.locator(".console-output")
     jobs, hint, keys = (
         page.locator(".console-jobs li"),
@@ -71,7 +71,7 @@ def test_a_statement_typed_on_two_lines_runs_once_it_is_whole(page, live_site, d
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
     page.goto(f"{live_site}/labs/postgresql/")
     press(page, "Start a real cluster")
-    expect(page.locator(".real-badge")).to_contain_text("Live", **PATIENT)
+    expect(page.locator(".real-badge")).to_contain_text("Live: PostgreSQL 18", **PATIENT)
     page.locator(".console textarea").press_sequentially("select 'all'\nwhere false;\n")
     expect(page.locator(".console-output")).to_contain_text("(0 rows)", **PATIENT)
     expect(page.locator(".console-output .typed")).to_have_count(1)
