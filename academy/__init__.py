@@ -7,3 +7,12 @@ if sys.platform == "win32":  # for the installed command; manage.py says the sam
 import labs  # noqa: F401  its old module names include those of the site
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
+
+
+def __getattr__(name: str) -> object:
+    """Celery takes long to import, so `celery_app` waits until somebody asks for it."""
+    if name != "celery_app":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    from academy.celery import app
+
+    return app
