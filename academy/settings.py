@@ -356,6 +356,7 @@ AUDITLOG_USE_FK_STRING_REPRESENTATION = True
 AUDITLOG_DISABLE_REMOTE_ADDR = True
 AUDITLOG_USE_BASE_MANAGER = True  # the default manager of enrolments leaves out dropped students
 PASSWORD_RESET_TIMEOUT = 3 * 24 * 3600
+SESSION_ENGINE = "academy.accounts.sessions"
 SESSION_COOKIE_AGE = 30 * 24 * 3600
 CSRF_FAILURE_VIEW = "academy.site.views.csrf_failed"
 

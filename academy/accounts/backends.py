@@ -5,9 +5,16 @@ from typing import Any
 from allauth.account.auth_backends import AuthenticationBackend
 from django.contrib.auth.hashers import check_password
 from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from academy.accounts.models import User
+from labs.queries import compile_once, take_first
+
+
+@compile_once
+def _list_active(pk: int) -> QuerySet[User]:
+    return User.objects.filter(pk=pk, is_active=True)
 
 
 class PasswordBackend(AuthenticationBackend):
@@ -25,6 +32,9 @@ class PasswordBackend(AuthenticationBackend):
         if user is None:
             raise PermissionDenied  # to Django: ask no other backend
         return user
+
+    def get_user(self, user_id: int) -> User | None:
+        return take_first(_list_active(user_id))
 
     def _mitigate_timing_attack(self, password: str) -> None:
         if self.next is None:

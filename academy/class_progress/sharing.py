@@ -5,13 +5,13 @@ Leaving the class, or switching it off, forgets that the notice was seen, so tha
 visible again without a new one.
 """
 
-from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
 
 from academy.classes import members
 from academy.classes.models import Membership, Role, SchoolClass
+from labs.queries import compile_once
 
 
 def list_students(school_class: SchoolClass) -> QuerySet[Membership]:
@@ -38,11 +38,12 @@ def switch(school_class: SchoolClass, *, on: bool) -> None:
         Membership.with_dropped.filter(school_class=held).update(progress_notice_at=None)
 
 
-def list_uninformed(user: Any) -> QuerySet[Membership]:
+@compile_once
+def list_uninformed(user: int) -> QuerySet[Membership]:
     """The user's enrolments that need the notice. Without a plan there is nothing to see yet."""
     return (
         Membership.objects.agreed()
-        .filter(user=user.pk, role=Role.STUDENT, progress_notice_at=None)
+        .filter(user=user, role=Role.STUDENT, progress_notice_at=None)
         .filter(school_class__shows_progress=True, school_class__archived_at=None)
         .filter(school_class__plan__isnull=False)
         .select_related("school_class")

@@ -154,7 +154,8 @@ def switch(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def confirm_notice(request: HttpRequest, pk: int) -> HttpResponse:
-    for enrolment in sharing.list_uninformed(request.user).filter(school_class=pk):
+    uninformed = sharing.list_uninformed(request.user.pk)
+    for enrolment in (one for one in uninformed if one.school_class_id == pk):
         members.note_progress_notice(enrolment)
     back = request.POST.get("next", "")
     is_ours = back.startswith("/") and url_has_allowed_host_and_scheme(back, None)

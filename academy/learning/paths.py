@@ -19,6 +19,7 @@ from functools import cached_property
 from itertools import pairwise
 from typing import Any
 
+from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from academy.learning import choices
@@ -34,6 +35,7 @@ from academy.learning.results import Results
 from academy.planning.terms import Entry, Term, list_terms
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import embargoes, policy
+from labs.queries import compile_once, take_first
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
@@ -76,6 +78,11 @@ def find_path(request: HttpRequest) -> Path:
     return request.__dict__["learning_path"]
 
 
+@compile_once
+def _list_choices(user: int) -> QuerySet[RouteChoice]:
+    return RouteChoice.objects.filter(user=user)
+
+
 class Path:
     """Of one student or visitor, for one request. Everything is read when first needed."""
 
@@ -88,7 +95,7 @@ class Path:
     @cached_property
     def choice(self) -> RouteChoice | None:
         known = self.user.is_authenticated
-        return RouteChoice.objects.filter(user=self.user).first() if known else None
+        return take_first(_list_choices(self.user.pk)) if known else None
 
     @cached_property
     def now(self) -> datetime:

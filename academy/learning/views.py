@@ -33,18 +33,23 @@ def home(request: HttpRequest) -> HttpResponse:
     """The path for a student who has begun a lesson or has work due, else the first story."""
     if request.user.is_authenticated:
         mine = find_path(request)
-        if mine.has_begun or mine.plan or list_current(mine):
-            return path(request)
+        agendas = list_current(mine)
+        if agendas or mine.has_begun or mine.plan:
+            return show_path(request, mine, agendas)
     return site.home(request)
 
 
 @require_safe
 def path(request: HttpRequest) -> HttpResponse:
     mine = find_path(request)
+    return show_path(request, mine, list_current(mine))
+
+
+def show_path(request: HttpRequest, mine: Path, agendas: list[Agenda]) -> HttpResponse:
     page = {
         "path": mine,
         "summary": sum_up_route(mine, mine.route),
-        "agendas": list_current(mine),
+        "agendas": agendas,
         "review": reviews.offer(request.user, mine.results.answers),
     }
     response = render(request, "learning/path.html", page)

@@ -9,12 +9,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from django.db import connection, transaction
+from django.db.models import QuerySet
 
 from labs import releases
 from labs.engine.commands import Command
 from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import SCHEMA_VERSION
 from labs.models import Poster, Run, RunCommand
+from labs.queries import compile_once, take_first
 from labs.real.definition import RealLab
 from labs.runs import progress, real_queue
 from labs.runs.checks import RunRequestRefused, check_room, check_seed, resolve, resolve_in
@@ -200,7 +202,12 @@ def _beginning_of(
 
 
 def _stored(key: str) -> str | None:
-    return Poster.objects.filter(key=key).values_list("frame", flat=True).first()
+    return take_first(_list_frames(key))
+
+
+@compile_once
+def _list_frames(key: str) -> QuerySet[Poster, str]:
+    return Poster.objects.filter(key=key).values_list("frame", flat=True)
 
 
 def _store(key: str, slug: str, frame: str) -> str:

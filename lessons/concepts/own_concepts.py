@@ -3,6 +3,9 @@
 from collections.abc import Collection
 from typing import Any
 
+from django.db.models import QuerySet
+
+from labs.queries import compile_once
 from lessons.content import concepts
 from lessons.content.concepts import Concept
 from lessons.content.text import Text
@@ -33,16 +36,18 @@ def publish_concepts(lesson: Lesson, text: Text) -> None:
     )
 
 
-def load_stored_concepts(**where: Any) -> list[Concept]:
+@compile_once
+def _list_rows() -> QuerySet[OwnConcept, Any]:
+    return OwnConcept.objects.values_list("slug", "name", "definition", "section", "lesson__number")
+
+
+def load_stored_concepts() -> list[Concept]:
     """Loads them in the order of the course. If a file has the same slug, its concept counts
     instead.
     """
-    rows = OwnConcept.objects.filter(**where).values_list(
-        "slug", "name", "definition", "section", "lesson__number"
-    )
     return [
         Concept(slug=slug, name=name, definition=definition, section=section, lesson=number)
-        for slug, name, definition, section, number in rows
+        for slug, name, definition, section, number in _list_rows()
         if slug not in concepts.by_slug()
     ]
 
@@ -56,13 +61,13 @@ def list_concepts() -> list[Concept]:
 
 
 def list_lesson_concepts(number: str) -> list[Concept]:
-    return [
-        concept for concept in concepts.every() if concept.lesson == number
-    ] + load_stored_concepts(lesson__number=number)
+    known = (*concepts.every(), *load_stored_concepts())
+    return [concept for concept in known if concept.lesson == number]
 
 
 def find_concepts(slugs: Collection[str]) -> list[Concept]:
     """Finds the concepts with these slugs. It needs no query if the files have them all."""
     others = set(slugs) - concepts.by_slug().keys()
     filed = [concept for concept in concepts.every() if concept.slug in slugs]
-    return filed + load_stored_concepts(slug__in=others) if others else filed
+    stored = load_stored_concepts() if others else []
+    return filed + [concept for concept in stored if concept.slug in others]

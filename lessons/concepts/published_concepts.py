@@ -41,8 +41,7 @@ class ConceptLab:
 
 def load_readable_concepts(user: Any = readers.VISITOR) -> Mapping[str, Taught]:
     """Returns the concepts that the user may read, by slug and in the order of the course."""
-    lessons = readers.keep_readable(user, Lesson.objects.exclude(published=None))
-    published = {lesson.number: lesson for lesson in lessons}
+    published = {lesson.number: lesson for lesson in readers.list_readable(user)}
     concepts = [concept for concept in own_concepts.list_concepts() if concept.lesson in published]
     concepts.sort(key=lambda concept: published[concept.lesson].order)
     return {

@@ -8,8 +8,9 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from django.db import transaction
-from django.db.models import Max
+from django.db.models import Max, QuerySet
 
+from labs.queries import compile_once
 from lessons.content import concepts
 from lessons.content.front_matter import order_of
 from lessons.models import Lesson, Module
@@ -22,9 +23,14 @@ def make_built_in_module() -> Module:
     return Module(number=8, title="Distributed systems")
 
 
+@compile_once
+def _list_modules() -> QuerySet[Module]:
+    return Module.objects.all()
+
+
 def load_modules() -> dict[int, Module]:
     """Returns the modules that have a title, by number."""
-    return {module.number: module for module in (make_built_in_module(), *Module.objects.all())}
+    return {module.number: module for module in (make_built_in_module(), *_list_modules())}
 
 
 def find_module(lesson: Lesson) -> Module:

@@ -175,8 +175,11 @@ def apply_splits(lesson: Lesson, sections: Collection[str], applied: int) -> set
 
 def record_visit(user: Any, lesson: Lesson, **changes: Any) -> None:
     """Records that the reader is in this lesson now, and in which `section` if that is known."""
-    LessonPlace.objects.update_or_create(
-        user=user, lesson=lesson, defaults={"seen_at": timezone.now()} | changes
+    LessonPlace.objects.bulk_create(
+        [LessonPlace(user=user, lesson=lesson, seen_at=timezone.now(), **changes)],
+        update_conflicts=True,
+        unique_fields=["user", "lesson"],
+        update_fields=["seen_at", *changes],
     )
     # A lesson without headings has no section to tick, so opening it counts as reading it.
     if not load_shape(lesson).pages[0].sections:
@@ -221,8 +224,8 @@ def select_begun_places() -> QuerySet[LessonPlace]:
 
 def has_read(user: Any, lesson: Lesson) -> bool:
     """Whether every section that is not optional has been read."""
-    ids = [id for id, _ in load_shape(lesson).sections]
-    return SectionRead.objects.filter(user=user, lesson=lesson, section__in=ids).count() == len(ids)
+    read = set(_list_sections(user.pk))
+    return all((lesson.pk, id) in read for id, _ in load_shape(lesson).sections)
 
 
 @transaction.atomic

@@ -5,6 +5,7 @@ from functools import lru_cache
 from typing import Any
 
 from django import template
+from django.db.models import QuerySet
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
@@ -14,6 +15,7 @@ from academy.class_progress.views import choose_section
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, SchoolClass
 from academy.mail.models import Recipient
+from labs.queries import compile_once
 
 register = template.Library()
 PANEL_STUDENTS = 5
@@ -77,13 +79,18 @@ def class_notices(context: template.Context, with_messages: bool = True) -> dict
         return {}
     # The student view cannot confirm the notice, so it shows it only on the class's own page.
     skips_notice = getattr(request, "student_view", None) and "class" not in context
-    classes = Membership.objects.agreed().filter(user=request.user).values("school_class")
-    unread = Recipient.objects.filter(
-        user=request.user, read_at=None, announcement__school_class__in=classes
-    ).select_related("announcement__school_class")
     return {
         "request": request,
         "csrf_token": context.get("csrf_token"),
-        "enrolments": () if skips_notice else sharing.list_uninformed(request.user),
-        "unread": unread.order_by("-pk")[:MESSAGES_MAX] if with_messages else (),
+        "enrolments": () if skips_notice else sharing.list_uninformed(request.user.pk),
+        "unread": _list_unread(request.user.pk) if with_messages else (),
     }
+
+
+@compile_once
+def _list_unread(user: int) -> QuerySet[Recipient]:
+    classes = Membership.objects.agreed().filter(user=user).values("school_class")
+    unread = Recipient.objects.filter(
+        user=user, read_at=None, announcement__school_class__in=classes
+    )
+    return unread.select_related("announcement__school_class").order_by("-pk")[:MESSAGES_MAX]

@@ -21,7 +21,7 @@ from django.db.models import F, Max, Q, QuerySet
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import question_selection
 from academy.quizzes.attempts.endings import end, end_if_due, finalize, handed_in
-from academy.quizzes.attempts.locks import items_held, items_of, keep_rules, lock, lock_enrolment
+from academy.quizzes.attempts.locks import items_of, keep_rules, lock, lock_enrolment, lock_item
 from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
 from academy.quizzes.models import (
     Attempt,
@@ -243,7 +243,7 @@ def save_read(
     with transaction.atomic():
         attempt = lock(pk, user)
         at = read_arrival_time()
-        item = items_held(attempt).get(slot=slot)
+        item = lock_item(attempt, slot)
         sent = read(item)
         if is_repeated(item, sent):  # it has counted, even if the attempt has ended since
             return item
@@ -333,7 +333,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
     """
     with transaction.atomic():
         attempt = lock(pk, user)
-        item = items_held(attempt).get(slot=slot)
+        item = lock_item(attempt, slot)
         if not attempt.practice or attempt.state != State.IN_PROGRESS:
             raise Refused(
                 "You can get a new run only in practice, while the attempt is in progress."

@@ -15,6 +15,7 @@ from django.db.models import QuerySet
 
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.models import Attempt, AttemptItem
+from labs.queries import compile_once
 from lessons.models import Quiz
 
 
@@ -38,16 +39,43 @@ def lock(pk: uuid.UUID, user: Any = None, *, wait: bool = True) -> Attempt:
     """The attempt's row, held. With a user only theirs. Raises Attempt.DoesNotExist, without
     waiting also where somebody holds it.
     """
-    rows = Attempt.objects.select_for_update(
-        no_key=True, of=("self",), skip_locked=not wait
-    ).select_related("school_class")
-    return rows.get(pk=pk) if user is None else rows.get(pk=pk, user=user)
+    if not wait:
+        rows = _select_attempts(skip_locked=True)
+        return rows.get(pk=pk) if user is None else rows.get(pk=pk, user=user)
+    found = _lock_attempt(pk) if user is None else _lock_own_attempt(pk, user)
+    if not found:
+        raise Attempt.DoesNotExist
+    return found[0]
 
 
-def items_held(attempt: Attempt) -> QuerySet[AttemptItem]:
-    """To take some of its items with their questions. The caller holds the attempt."""
-    rows = attempt.items.select_for_update(no_key=True, of=("self",))
-    return rows.select_related("question_version__question")
+def _select_attempts(*, skip_locked: bool = False) -> QuerySet[Attempt]:
+    rows = Attempt.objects.select_for_update(no_key=True, of=("self",), skip_locked=skip_locked)
+    return rows.select_related("school_class").order_by()
+
+
+@compile_once
+def _lock_attempt(pk: uuid.UUID) -> QuerySet[Attempt]:
+    return _select_attempts().filter(pk=pk)
+
+
+@compile_once
+def _lock_own_attempt(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
+    return _select_attempts().filter(pk=pk, user=user)
+
+
+def lock_item(attempt: Attempt, slot: int) -> AttemptItem:
+    """With its question. The caller holds the attempt. Raises AttemptItem.DoesNotExist."""
+    found = _lock_item(attempt, slot)
+    if not found:
+        raise AttemptItem.DoesNotExist
+    found[0].attempt = attempt
+    return found[0]
+
+
+@compile_once
+def _lock_item(attempt: uuid.UUID, slot: int) -> QuerySet[AttemptItem]:
+    rows = AttemptItem.objects.select_for_update(no_key=True, of=("self",))
+    return rows.select_related("question_version__question").filter(attempt=attempt, slot=slot)
 
 
 def items_of(attempts: Iterable[Attempt]) -> dict[uuid.UUID, list[AttemptItem]]:

@@ -6,6 +6,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from academy.accounts.models import User
+from academy.insight.simulation import demonstration
 from academy.operations.bench.enrolment import QUIZ, enrol
 from academy.operations.bench.student import Student
 from lessons.course.outlines import load_shapes
@@ -14,13 +15,14 @@ from tests.course import put_course
 pytestmark = pytest.mark.slow
 
 QUERIES_MAX = {
-    "open a lesson": 25,
-    "read a page": 28,
+    "open a lesson": 22,
+    "read a page": 27,
     "note what was read": 4,
     "begin a lab": 5,
     "begin a quiz": 36,
     "save an answer": 11,
     "hand in": 47,
+    "gradebook": 13,
 }
 
 
@@ -49,7 +51,10 @@ class CountedStudent(Student):
 
 def take_turn(name, school_class):
     student = CountedStudent(name)
-    student.visit("", "GET", "/healthz")  # the first request of a day is recorded
+    instructor = CountedStudent(demonstration.instructor().username)
+    for one in (student, instructor):
+        one.visit("", "GET", "/healthz")  # the first request of a day is recorded
+    gradebook = f"/classes/{school_class}/gradebook/"
     first = load_shapes()["8.5"].pages[0].id
     page, report = f"/lessons/8.5/page/{first}/", {"lessons": {"8.5": {"sections": [first]}}}
     return {
@@ -60,6 +65,7 @@ def take_turn(name, school_class):
         "begin a quiz": student.count(student.begin_quiz, QUIZ, school_class),
         "save an answer": student.count(student.change_an_answer),
         "hand in": student.count(student.hand_in),
+        "gradebook": instructor.count(instructor.visit, "", "GET", gradebook),
     }
 
 
@@ -68,5 +74,4 @@ def test_the_common_requests_make_no_more_queries_than_they_did(db):
     school_class = enrol(2)
     take_turn("student-0", school_class)  # fills the caches
     counts = take_turn("student-1", school_class)
-    print(counts)
     assert {what: n for what, n in counts.items() if n > QUERIES_MAX[what]} == {}
