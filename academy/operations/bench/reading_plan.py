@@ -102,6 +102,9 @@ def choose_move(step: GuideStep, info: Mapping[str, Any], figure: Mapping[str, A
         options = [one for one in control["options"] if {control["name"], one["action"]} & {*words}]
         if options:
             option = next((one for one in options if str(one["value"]) in words), options[-1])
+            if control["kind"] in ("node", "link"):  # a lab's own step knows where to click
+                alike = [one for one in info["steps"] if one["action"] == option["action"]]
+                option = alike[0] if alike else {"action": "", "parameters": {}}
             if option["action"]:
                 return Move(parameters=start, action=option["action"], args=option["args"])
             return Move(parameters=(start or {}) | option["parameters"])
