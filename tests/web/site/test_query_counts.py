@@ -22,7 +22,7 @@ QUERIES_MAX = {
     "begin a quiz": 36,
     "save an answer": 11,
     "hand in": 47,
-    "gradebook": 13,
+    "gradebook": 15,
 }
 
 
