@@ -5,7 +5,6 @@ Leaving the class, or switching it off, forgets that the notice was seen, so tha
 visible again without a new one.
 """
 
-
 from django.db import transaction
 from django.db.models import QuerySet
 
