@@ -26,8 +26,8 @@ class Argument(Expression):
         super().__init__(output_field=Field())
         self.position = position
 
-    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, list[Any]]:
-        return "%s", [self]
+    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
+        return "%s", (self,)
 
 
 def compile_once(select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., list[Row]]:

@@ -74,7 +74,7 @@ def list_guides(lesson: Lesson, page: str) -> Iterator[Guide]:
         info = embeds.find_lab_info(block.lab)
         if info is None or "real" in info:
             continue
-        figure = block.view.of(info) if block.view else {"scenario": block.scenario}
+        figure: dict[str, Any] = block.view.of(info) if block.view else {"scenario": block.scenario}
         scenarios = {one["name"]: one for one in info["scenarios"]}
         scenario = scenarios.get(figure["scenario"], info["scenarios"][0])
         yield Guide(
