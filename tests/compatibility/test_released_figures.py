@@ -44,6 +44,20 @@ def test_a_guide_for_a_removed_part_is_valid_and_left_out(monkeypatch, see, opti
     assert repr(see) in warning.what
 
 
+@pytest.mark.parametrize(
+    ("lab", "figure", "see"),
+    [("capacity", "overload", "service >= 16"), ("balancing", "hedging", "p95 < 200")],
+)
+def test_a_figure_that_the_course_no_longer_shows_keeps_its_guides(lab, figure, see):
+    assert list(check_outdated_guides(write_lesson(see, lab, figure))) == []
+
+
 def test_no_guide_of_the_course_is_outdated():
     for file in course_files.read_all():
         assert list(check_outdated_guides(file.text)) == [], file.number
+
+
+def test_the_name_of_a_removed_figure_leads_to_the_one_that_replaces_it():
+    info = embeds.find_lab_info("balancing")
+    heir = info["figures"][0] | {"replaces": ["gone"]}
+    assert figures.figure_of(info | {"figures": [heir]}, "gone")["name"] == heir["name"]

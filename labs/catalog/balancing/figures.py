@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE, RATE
-from labs.engine.figures import Control, Figure, button, readout, slider
+from labs.engine.figures import Control, Figure, Number, button, readout, slider
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Clients send requests to a load balancer, which passes each to one of three servers' queues."
@@ -65,6 +65,21 @@ FIGURES = (
     Figure(
         name="hedging",
         title="Hedged requests",
+        task="One request in ten is slow. When should the balancer also try a second server?",
+        picture="balancer",
+        alt=ALT,
+        scenario="three-with-a-tail",
+        controls=(HEDGE.control("hedge", "Hedge", HEDGES, restarts=False),),
+        numbers=(
+            make_latency("p95", "p95 latency", 95, most=700, span_s=10),
+            make_latency("p50", "Median latency", 50, span_s=10),
+            Number(name="extra", label="Extra requests", unit="%"),
+        ),
+        show={"hedging": True},
+    ),
+    Figure(
+        name="tail",
+        title="The tail with and without hedging",
         task="One request in ten is slow. When should the balancer also try a second server?",
         picture="tail",
         alt="Two distributions of latency for the same requests, without and with hedging.",

@@ -46,6 +46,21 @@ FIGURES = (
         status="none",
     ),
     Figure(
+        name="overload",
+        title="What fills up first",
+        task="Pages need the database, and images do not. Raise the load, and watch both.",
+        picture="bottleneck",
+        alt=ALT,
+        scenario="small-service",
+        parameters={"connections": 6},
+        controls=(
+            LOAD,
+            size(SERVICE, "worker", (8, 12, 16), 8),
+            size(DATABASE, "worker", (2, 4, 6), 2),
+        ),
+        numbers=NUMBERS,
+    ),
+    Figure(
         name="bottleneck",
         title="The bottleneck moves",
         task="Raise the load, then scale up whichever component is the bottleneck.",
@@ -58,7 +73,6 @@ FIGURES = (
         ),
         numbers=NUMBERS,
         status="none",
-        replaces=("overload",),
     ),
     Figure(
         name="pool",

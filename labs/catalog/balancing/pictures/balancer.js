@@ -16,6 +16,7 @@ import {
 
 const BUSY_SPAN_US = 3_000_000;
 const ERROR_US = 500_000; // how long an error stays in sight
+const HEDGED = { tone: "highlight", fill: "soft", thick: true };
 
 function draw(scene, view) {
   const { state, settings } = view;
@@ -32,7 +33,8 @@ function draw(scene, view) {
       bend: plan.bend,
       dashed: isOut,
     });
-    traffic(scene, view, way, "lb", node.id, (kind) => kind === "Request" && {});
+    const look = (kind, { attempt }) => kind === "Request" && (attempt > 1 ? HEDGED : {});
+    traffic(scene, view, way, "lb", node.id, look);
     const waiting = node.status === "down" ? 0 : (node.state.waiting ?? 0);
     const isFull = waiting >= settings.queue_max - 1;
     queue(scene, head, tail, settings.queue_max, waiting, { tone: isFull ? "bad" : "info" });
@@ -54,6 +56,7 @@ function draw(scene, view) {
   }
   legend(scene, 2, plan.height - 10, [
     { text: "request", tone: "info" },
+    ...(view.show.hedging ? [{ text: "hedged request", ...HEDGED }] : []),
     { text: "free queue slot", tone: "empty", fill: "soft" },
   ]);
   return plan.height;
@@ -111,4 +114,11 @@ function lastError(view, id) {
   return status && (status === "refused" ? "dropped" : "error");
 }
 
-export default definePicture(draw);
+/** The hedged requests of the last ten seconds, in percent of the clients' requests. */
+function extra(view) {
+  const sent = messagesIn(view, view.t_us - 10_000_000, view.t_us);
+  const count = (src) => sent.filter((one) => one.src === src && one.type === "Request").length;
+  return count("people") ? Math.max(0, 100 * (count("lb") / count("people") - 1)) : null;
+}
+
+export default definePicture(draw, { extra });
