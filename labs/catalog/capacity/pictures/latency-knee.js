@@ -123,7 +123,7 @@ function loads(view) {
   const changes = commandsSoFar(view).filter(({ action }) => action === "traffic");
   return [{ t_us: 0, args: { percent: 100 } }, ...changes].map(({ t_us, args }) => ({
     t_us,
-    percent: Math.round((args.percent * rate_per_s * service_ms) / 1000),
+    percent: Math.round((args?.percent * rate_per_s * service_ms) / 1000),
   }));
 }
 
@@ -141,7 +141,7 @@ const latest = new WeakMap(); // by store, because a frame would otherwise read 
  * @param {View} view
  */
 function latenciesByLoad(view) {
-  const key = `${Math.floor(view.t_us / STEP_US)} ${view.store.version}`;
+  const key = `${Math.floor(view.t_us / STEP_US)} ${/** @type {{version: number}} */ (view.store).version}`;
   const known = latest.get(view.store);
   if (known?.key === key) return known.clouds;
   const changes = loads(view);

@@ -36,7 +36,10 @@ function draw(scene, view) {
   const read = receipts.state.ticket === ticket ? receipts.state.read : [];
   const [fieldWidth, slotWidth] = narrow ? [152, 118] : [Math.min(300, width * 0.48), 150];
   const right = width - slotWidth - 1;
-  const schema = change === "unchanged" ? "old schema" : view.lab.labels[change].toLowerCase();
+  const schema =
+    change === "unchanged"
+      ? "old schema"
+      : /** @type {any} */ (view.lab).labels[change].toLowerCase();
   text(scene, 0, 9, "Order service", { anchor: "start", strong: true });
   text(scene, 0, 26, `sends (${schema})`, NOTE);
   text(scene, right, 9, "Receipt service", { anchor: "start", strong: true });

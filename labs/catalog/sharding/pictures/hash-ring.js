@@ -20,7 +20,7 @@ import { catalogueOf, nameOf, shardsOf } from "./keys.js";
 /** @typedef {(degrees: number, r: number) => Point} Polar */
 
 /** @type {Record<string, Tone>} */
-const TONES = { s1: "1", s2: "2", s3: "3", s4: "muted", s5: "accent" };
+const TONES = { s1: 1, s2: 2, s3: 3, s4: "muted", s5: "accent" };
 const LABEL_DEGREES = 10; // what the label of a position needs
 const LABELS_MAX = 20; // with more positions, only those of the newest shard have one
 const LANES = 4; // keys lie at several radii, so that neighbours do not hide each other

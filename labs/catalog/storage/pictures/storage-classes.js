@@ -17,7 +17,7 @@ import {
 
 const [READ_GB_MAX, DOLLARS_MAX] = [32_000, 1500];
 /** @type {Tone[]} */
-const CHARGE_TONES = ["info", "highlight", "3", "muted"];
+const CHARGE_TONES = ["info", "highlight", 3, "muted"];
 
 /**
  * @param {Scene} scene
