@@ -134,7 +134,8 @@ def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | Non
 @cache
 def _lab_json(lab: Lab) -> str:
     info = {**LATER_FIELDS, **lab.info(), "panels": panels_of(lab)}
-    return _for_script(json.dumps({name: info[name] for name in info if name not in UNUSED}))
+    used = {name: info[name] for name in info if name not in UNUSED}
+    return _for_script(json.dumps(used, separators=(",", ":")))
 
 
 def _for_script(text: str) -> str:
