@@ -129,7 +129,7 @@ def wrong_guide(
 def list_outdated_terms(
     guide: blocks.GuideBlock, lab: blocks.LabBlock, info: Mapping[str, Any] | None
 ) -> list[str]:
-    """What the guide waits for, and its figure showed only in an earlier release. That is no
+    """Lists the guide's terms that only an earlier release of its figure had. That is no
     mistake of the author's, so the lesson stays valid, but the guide cannot be played.
     """
     if info is None or lab.view is None or wrong_view(lab, info):

@@ -12,7 +12,7 @@ SELDOM_NEEDED = {"PIL", "bs4", "charset_normalizer", "mammoth", "xlsxwriter", "a
 
 
 def run_and_list_modules(code):
-    """What the code prints, and the modules that are loaded after it."""
+    """Returns the output of the code, and the modules that it has loaded."""
     script = f"import sys; sys.path[0] = {str(ROOT)!r}; {code}; print(*sys.modules)"
     ended = subprocess.run([sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True)
     assert ended.returncode == 0, ended.stderr

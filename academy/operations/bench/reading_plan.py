@@ -1,4 +1,4 @@
-"""What a reader of the Essentials route does on each of its pages, taken from the published
+"""Plans a simulated reader's actions on each page of the Essentials route, from the published
 lessons. The player's JavaScript decides when a guide's step is done, so a simulated reader only
 approximates it: each step gets one action and then some time to watch.
 """

@@ -1,4 +1,4 @@
-"""What each common request costs a web process, beside an empty view. Prints JSON; called by
+"""Measures the cost of each common request against an empty view. Prints JSON; called by
 `academy.operations.bench.main`.
 
 The site's ASGI application runs in this process and serves one request at a time, so the process's
