@@ -20,7 +20,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import blake2b
 from itertools import count
-from math import ceil
+from math import ceil, inf
 
 from msgspec.structs import replace
 
@@ -56,11 +56,13 @@ def judge(
     progress: Callable[[Progress], object] = lambda progress: None,
     cancelled: Callable[[], bool] = never,
     first_seed: int = 1,
+    timed: bool = True,
 ) -> ExerciseVerdict:
     """A text runs in jails. `progress` is called before each run, and what it raises passes
-    through. `cancelled` is asked a few times a second.
+    through. `cancelled` is asked a few times a second. Unless it is `timed`, the phases have no
+    time limits, so the verdict does not depend on the speed of the machine.
     """
-    verdict = _Judge(exercise, source, progress, cancelled, first_seed).verdict()
+    verdict = _Judge(exercise, source, progress, cancelled, first_seed, timed).verdict()
     return replace(verdict, first_seed=first_seed)
 
 
@@ -90,13 +92,17 @@ class _Judge:
     progress: Callable[[Progress], object]
     cancelled: Callable[[], bool]
     first_seed: int
+    timed: bool = True
 
     def __post_init__(self) -> None:
         self.results = tuple(
             TestResult(name=one.name, title=one.title) for one in self.exercise.tests
         )
         self.measured: list[History] = []
-        self.time_limit = TimeLimit(TESTING_S_MAX, self.cancelled)
+        self.time_limit = self._limit(TESTING_S_MAX)
+
+    def _limit(self, seconds: float) -> TimeLimit:
+        return TimeLimit(seconds if self.timed else inf, self.cancelled)
 
     @property
     def seeds(self) -> int:
@@ -148,7 +154,7 @@ class _Judge:
         return None
 
     def _shrink(self, test: Test, violation: RuleViolation) -> Counterexample:
-        time_limit, tries = TimeLimit(SHRINKING_S_MAX, self.cancelled), count()
+        time_limit, tries = self._limit(SHRINKING_S_MAX), count()
 
         def attempt(case: Case) -> RuleViolation | None:
             text, done = f"Shrinking a failing run: {size_of(shrinker.case)}", next(tries)
@@ -175,7 +181,7 @@ class _Judge:
 
     def _repeat(self, found: Counterexample) -> Counterexample:
         """Play the case as the player will show it, so that the verdict points at its events."""
-        time_limit = TimeLimit(REPEATING_S_MAX, self.cancelled)
+        time_limit = self._limit(REPEATING_S_MAX)
         run = CaseRun(self.exercise, self.source, found.case, time_limit, watching=True)
         try:
             events = run.events()
