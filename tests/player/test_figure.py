@@ -117,6 +117,23 @@ def test_the_status_tells_failing_from_recovered(page: Any) -> None:
     expect(status).to_contain_text("Recovered at")
 
 
+def test_a_number_agrees_with_the_picture_in_every_frame(stage: Any) -> None:
+    page = open_figure(stage, "balancing", figure_of(find("balancing").info(), "tail"))
+    page.evaluate("""() => {
+        const read = (selector) => [...document.querySelectorAll(selector)].map(
+            (one) => one.textContent);
+        window.shown = [];
+        document.querySelector("lab-run").viewer.on("drawn", () => shown.push([
+            read(".figure-picture text").filter((words) => words.startsWith("p99 ")),
+            read("[data-number=plain] b, [data-number=hedged] b").map((ms) => `p99 ${ms} ms`),
+        ]));
+    }""")
+    player(page, "p.viewer.engage()")
+    until(page, "new Set(shown.map(([picture]) => String(picture))).size > 5")
+    for picture, numbers in page.evaluate("shown"):
+        assert picture in ([], numbers)
+
+
 def test_a_slider_for_a_parameter_starts_one_run_when_it_is_let_go(stage: Any) -> None:
     lease = slider("lease", "Lease", {s * 1000: f"{s} s" for s in (2, 3, 10)}, 3000, arg="lease_ms")
     figure = figure_of(find("locks").info(), "lease") | {"controls": [asdict(lease)]}

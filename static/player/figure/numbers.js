@@ -92,7 +92,9 @@ export class Readout {
 
   update(moment) {
     const step = Math.floor(moment.t_us / this.step_us);
-    if (step === this.step && moment.playing && !moment.jumped && this.settled) return;
+    // the picture may print a field too, and the two must agree in every frame
+    const canWait = this.number.source !== "field" && moment.playing && !moment.jumped;
+    if (canWait && step === this.step && this.settled) return;
     Object.assign(this, { step, settled: moment.settled });
     const { label, most } = this.number;
     const value = numberAt(this.number, moment, this.figure);
