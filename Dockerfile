@@ -22,7 +22,9 @@ ENV PATH=/opt/venv/bin:$PATH \
     STATIC_ROOT=/app/staticfiles
 # /data comes last: once it exists, manage.py runs as its owner, who cannot write to /app.
 # chmod: COPY keeps the modes of a checkout that was made with a strict umask.
+# wasmtime is otherwise downloaded on first use, which a worker without a network cannot do.
 RUN SECRET_KEY=for-this-step-only python manage.py collectstatic --no-input --verbosity 0 \
+    && PIP_NO_CACHE_DIR=1 python -m labs.sandbox.student.wasm.install \
     && python -m compileall -q academy labs lessons \
     && chmod -R a+rX . \
     && useradd --system --uid 10001 --no-create-home academy \

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, get_origin
 
 import msgspec
 
@@ -59,10 +59,15 @@ class Function:
 
 
 def field(body: Message, name: str, type: Any = Any) -> Any:
-    """A field of a student's message. Raises ValueError if it is missing or of another type."""
+    """A field of a student's message. Raises ValueError if it is missing or of another type.
+
+    Go writes an empty slice or map as null, so null is read as an empty list or dict.
+    """
     fields = body.read()
     if name not in fields:
         raise ValueError(f'{body.type} without the field "{name}"')
+    if fields[name] is None and (container := get_origin(type) or type) in (list, dict):
+        return container()
     try:
         msgspec.convert(fields[name], type)
     except msgspec.ValidationError as error:

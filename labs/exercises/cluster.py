@@ -124,6 +124,7 @@ def lab_of(
         disk_bytes_max=exercise.disk_bytes_max,
         work_max=work_max,
         shows_log=LOG in exercise.panels,
+        topology=exercise.topology,
     )
 
     def client(id: str) -> Node:

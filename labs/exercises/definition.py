@@ -192,6 +192,7 @@ class Exercise:
     linger_us: int = 0  # a run goes on at least so long after its last call and fault
     fewest_nodes: int = 2  # that the shrinker tries
     disk_bytes_max: int = DISK_BYTES_MAX
+    topology: bool = False  # a module is sent one, as in Maelstrom's workload of the same name
     overheard: tuple[str, ...] = ()  # types of the nodes' messages that become facts
     actions: tuple[Action, ...] = ()  # beside the faults
     selectors: Mapping[str, Callable[[Simulation], list[str]]] = field(default_factory=dict)

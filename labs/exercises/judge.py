@@ -16,7 +16,7 @@ or less detailed. Where the node is not to blame for an unfinished search, the o
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 from hashlib import blake2b
 from itertools import count
@@ -41,7 +41,8 @@ from labs.exercises.verdicts import (
     SyntaxErrorReport,
     TestResult,
 )
-from labs.sandbox.student.programs import Interrupted, Source, Trusted
+from labs.sandbox.student.programs import Interrupted, Module, Source, Trusted, assigning_blame
+from labs.sandbox.student.protocol import Crash
 
 TESTING_S_MAX = 180
 SHRINKING_S_MAX = 30
@@ -58,11 +59,12 @@ def judge(
     first_seed: int = 1,
     timed: bool = True,
 ) -> ExerciseVerdict:
-    """A text runs in jails. `progress` is called before each run, and what it raises passes
-    through. `cancelled` is asked a few times a second. Unless it is `timed`, the phases have no
-    time limits, so the verdict does not depend on the speed of the machine.
+    """A text or a module runs in jails. `progress` is called before each run, and what it raises
+    passes through. `cancelled` is asked a few times a second. Unless it is `timed`, the phases have
+    no time limits, so the verdict does not depend on the speed of the machine.
     """
-    verdict = _Judge(exercise, source, progress, cancelled, first_seed, timed).verdict()
+    with source.reusing() if isinstance(source, Module) else nullcontext():
+        verdict = _Judge(exercise, source, progress, cancelled, first_seed, timed).verdict()
     return replace(verdict, first_seed=first_seed)
 
 
@@ -80,6 +82,8 @@ def syntax_verdict(
 
 def seed_from(source: Source, seed: int) -> int:
     """A seed that changes with the source, so that no source can be fitted to it."""
+    if isinstance(source, Module):
+        source = source.digest
     text = source.text if isinstance(source, Trusted) else source
     digest = blake2b(f"{seed} {text}".encode(errors="replace"), digest_size=8).digest()
     return SOURCE_SEEDS[int.from_bytes(digest) % len(SOURCE_SEEDS)]
@@ -99,7 +103,6 @@ class _Judge:
             TestResult(name=one.name, title=one.title) for one in self.exercise.tests
         )
         self.measured: list[History] = []
-        self.time_limit = self._limit(TESTING_S_MAX)
 
     def _limit(self, seconds: float) -> TimeLimit:
         return TimeLimit(seconds if self.timed else inf, self.cancelled)
@@ -109,6 +112,11 @@ class _Judge:
         return sum(result.seeds for result in self.results)
 
     def verdict(self) -> ExerciseVerdict:
+        try:
+            self._compile()
+        except Interrupted as error:
+            return ExerciseVerdict(outcome="unknown", text=str(error), seeds=0, tests=self.results)
+        self.time_limit = self._limit(TESTING_S_MAX)
         for test, result in zip(self.exercise.tests, self.results, strict=True):
             try:
                 violation = self._search(test, result)
@@ -127,6 +135,14 @@ class _Judge:
             return verdict
         figures = measure(self.exercise, self.measured)
         return replace(verdict, figures=figures, tier=tier_of(self.exercise, figures))
+
+    def _compile(self) -> None:
+        """Before the time limit of the search begins. Its first run reports an invalid module."""
+        if isinstance(self.source, Module):
+            text = "Compiling the module"
+            self.progress(Progress(phase="compiling", test="", done=0, total=1, text=text))
+            with suppress(Crash), assigning_blame():
+                self.source.compile()
 
     def _say(self, last: TestResult, text: str) -> ExerciseVerdict:
         assert last.outcome != "not run"

@@ -11,7 +11,7 @@ from labs.exercises.cases import Case
 
 
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
-    phase: Literal["testing", "shrinking"]
+    phase: Literal["compiling", "testing", "shrinking"]
     test: str  # its name
     done: int  # runs of this phase
     total: int  # at most
@@ -43,10 +43,12 @@ class Counterexample(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SyntaxErrorReport(msgspec.Struct, frozen=True):
-    """A syntax error. It needs no run to be understood, so it has no counterexample."""
+    """A syntax error, or a module that does not compile. It needs no run to be understood, so it
+    has no counterexample.
+    """
 
-    line: int
-    listing: str  # that line, with a mark under the place
+    line: int  # 0 for a module
+    listing: str  # that line, with a mark under the place; or the compiler's words
 
 
 class Figures(msgspec.Struct, frozen=True):

@@ -15,10 +15,9 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from platformdirs import user_cache_path
-
 from labs.real import conda_forge, limits
 from labs.real.errors import ClusterError
+from labs.sandbox import downloads
 from labs.sandbox.jail.bubblewrap import ISOLATION
 
 LIBRARY = re.compile(r"(/\S+) \(0x")  # in the output of ldd
@@ -62,23 +61,9 @@ class Template:
     build: Callable[[Path, Path, Runner], None]
 
 
-def homes() -> list[Path]:
-    """Where downloads are kept. A package remembers the path at which it was installed, and a jail
-    has no links, so the paths are resolved and are not shared with the site's own servers.
-    """
-    data = os.environ.get("ACADEMY_LOCAL")
-    own = Path(data) / "programs" if data else user_cache_path("academy") / "programs"
-    return [(Path(sys.prefix) / "programs").resolve(), own.resolve()]
-
-
-def writable_home() -> Path:
-    shared, own = homes()
-    return shared if os.access(shared if shared.exists() else sys.prefix, os.W_OK) else own
-
-
 def find(program: Program) -> Installed | None:
     """None if it has to be downloaded."""
-    for home in homes():
+    for home in downloads.homes():
         prefix = home / f"{program.package}-{program.version}"
         if (prefix / conda_forge.COMPLETE).exists():
             return _installed(program, prefix / "bin" / program.command, prefix)
@@ -88,7 +73,7 @@ def find(program: Program) -> Installed | None:
 
 async def fetch(program: Program) -> Installed:
     """Raises ClusterError."""
-    folder = writable_home() / f"{program.package}-{program.version}"
+    folder = downloads.writable_home() / f"{program.package}-{program.version}"
     arguments = ["-P", conda_forge.__file__, f"{program.package} {program.version}.*", str(folder)]
     child = await asyncio.create_subprocess_exec(
         sys.executable, *arguments, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
@@ -135,10 +120,10 @@ def _output(*command: str, **environment: str) -> str:
 def built(template: Template, installed: Installed) -> Path:
     """The template's folder. Two who need it at once wait for each other. Raises ClusterError."""
     name = f"template-{template.name}-{installed.version}"
-    for home in homes():
+    for home in downloads.homes():
         if os.access(home / name, os.R_OK | os.X_OK):
             return home / name
-    folder = writable_home() / name
+    folder = downloads.writable_home() / name
     folder.parent.mkdir(parents=True, exist_ok=True)
     with folder.with_name("templates.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

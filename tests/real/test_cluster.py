@@ -145,13 +145,13 @@ def test_a_program_on_the_path_is_taken_only_in_its_pinned_version(
     (tmp_path / "etcd").write_text(f"#!/bin/sh\n{on_arm}\necho etcd Version: {version}\n")
     (tmp_path / "etcd").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(programs, "homes", lambda: [tmp_path, tmp_path])
+    monkeypatch.setattr("labs.sandbox.downloads.homes", lambda: [tmp_path, tmp_path])
     assert bool(programs.find(ETCD)) == fits
 
 
 def test_building_a_template_removes_what_a_killed_worker_left_behind(tmp_path, monkeypatch):
     (tmp_path / "tmp1234" / "disk").mkdir(parents=True)
-    monkeypatch.setattr(programs, "homes", lambda: [tmp_path, tmp_path])
+    monkeypatch.setattr("labs.sandbox.downloads.homes", lambda: [tmp_path, tmp_path])
     template = programs.Template(name="empty", program=ETCD, build=lambda *_: None)
     built = programs.built(template, SimpleNamespace(version="1", path=tmp_path / "etcd"))
     assert [path for path in tmp_path.iterdir() if path.is_dir()] == [built]

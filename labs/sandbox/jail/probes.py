@@ -272,7 +272,7 @@ def map_shared_memory(decoys: Decoys) -> None:
     mmap.mmap(-1, 4096, mmap.MAP_SHARED).close()
 
 
-@refused(seccomp="EPERM")
+@refused(seccomp="ENOSYS")
 def make_a_file_in_memory(decoys: Decoys) -> None:
     os.close(call("memfd_create", b"probe"))
 

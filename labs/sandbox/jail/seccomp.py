@@ -10,7 +10,7 @@ import struct
 from collections.abc import Mapping, Sequence
 from functools import cache
 
-from labs.sandbox.jail.syscalls import ALLOWED, ARCHITECTURES, CONDITIONS, Condition
+from labs.sandbox.jail.syscalls import ABSENT, ALLOWED, ARCHITECTURES, CONDITIONS, Condition
 
 LOAD, AND, JUMP_EQUAL, JUMP_AT_LEAST, RETURN = 0x20, 0x54, 0x15, 0x35, 0x06
 ALLOW, FAIL, KILL = 0x7FFF0000, 0x00050000, 0x80000000
@@ -22,7 +22,8 @@ X32_CALLS = 0x40000000
 @cache
 def program(machine: str) -> bytes:
     """The filter for student code. `machine` is a key of `ARCHITECTURES`."""
-    return compiled(machine, ALLOWED, {name: [one] for name, one in CONDITIONS.items()}, {})
+    conditions = {name: [one] for name, one in CONDITIONS.items()}
+    return compiled(machine, ALLOWED | ABSENT, conditions, dict.fromkeys(ABSENT, errno.ENOSYS))
 
 
 def compiled(

@@ -74,6 +74,9 @@ ALLOWED: dict[str, tuple[int, int | None]] = {
     "exit_group": (231, 94),
 }
 
+# These fail with ENOSYS in place of EPERM. wasmtime then copies a module's data, and does not stop.
+ABSENT: dict[str, tuple[int, int | None]] = {"memfd_create": (319, 279)}
+
 
 class Condition(NamedTuple):
     """The bits `mask` of an argument must equal one of `values`. Only the low 32 bits count, or

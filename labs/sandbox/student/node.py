@@ -16,7 +16,7 @@ import msgspec
 from labs.engine.node import Context, Node
 from labs.sandbox.student import limits, programs
 from labs.sandbox.student.messages import Message, message
-from labs.sandbox.student.programs import Program, Source, Trusted
+from labs.sandbox.student.programs import Instance, Program, Source, Trusted
 from labs.sandbox.student.protocol import (
     Answer,
     Crash,
@@ -46,6 +46,7 @@ class StudentConfig:
     disk_bytes_max: int = limits.DISK_BYTES_MAX
     work_max: int = limits.WORK_MAX
     shows_log: bool = False  # the lab has a panel for it
+    topology: bool = False  # a module gets Maelstrom's message of this name
 
 
 class StudentNode(Node):
@@ -119,7 +120,10 @@ class StudentNode(Node):
         """Give the program one input and do what it answers. Raises Crash."""
         program, memory = self._running(), self.memory
         if kind == "start":
-            arguments = (arguments[0] | {"source": program.text},)
+            if isinstance(program, Instance):
+                arguments = (arguments[0] | {"topology": self.config.topology},)
+            else:
+                arguments = (arguments[0] | {"source": program.text},)
         memory.steps += 1
         clocks = (ctx.now_us + self.skipped_us, ctx.monotonic_us + self.skipped_us)
         line = msgspec.json.encode((memory.steps, *clocks, kind, *arguments))

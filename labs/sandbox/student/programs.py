@@ -1,4 +1,4 @@
-"""Where a node's source runs. A text always runs in a jail.
+"""Where a node's source runs. A text or a module always runs in a jail.
 
 Only a `Trusted` source runs in this process. It is made from a file of the project and never from
 a text, so nothing that was submitted or stored can be one.
@@ -6,6 +6,8 @@ a text, so nothing that was submitted or stored can be one.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -15,6 +17,7 @@ from labs.sandbox.jail import Jail, JailError, Overloaded, Unavailable
 from labs.sandbox.student import limits
 from labs.sandbox.student.library.runtime import Runtime
 from labs.sandbox.student.protocol import Crash, sanitized
+from labs.sandbox.student.wasm.module import Module, await_ready
 
 LIBRARY = "labs.sandbox.student.library"
 PROJECT = Path(__file__).resolve().parents[2]
@@ -52,7 +55,7 @@ class Trusted:
         return text
 
 
-Source = str | Trusted
+Source = str | Trusted | Module
 
 
 class InProcess:
@@ -64,32 +67,69 @@ class InProcess:
         pass
 
 
+@contextmanager
+def assigning_blame() -> Iterator[None]:
+    """The end of a jail is either the machine's fault or the node's."""
+    try:
+        yield
+    except (Unavailable, Overloaded) as error:
+        raise Interrupted(str(error)) from error
+    except JailError as error:
+        raise Crash(sanitized(str(error), 300)) from error
+
+
 class Jailed:
     def __init__(self, source: str) -> None:
         data = source.encode(errors="replace")
         if len(data) > limits.SOURCE_BYTES_MAX:
             raise Crash(f"Its source has more than {limits.SOURCE_BYTES_MAX} bytes.")
         self.text = data.decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
-        try:
+        with assigning_blame():
             self.jail = Jail(f"{LIBRARY}.guest", modules=(LIBRARY,), limits=limits.JAIL)
-        except Unavailable as error:
-            raise Interrupted(str(error)) from error
 
     def exchange(self, line: bytes) -> bytes:
-        try:
+        with assigning_blame():
             self.jail.send_line(line)
             return self.jail.receive_line()
-        except (Unavailable, Overloaded) as error:
-            raise Interrupted(str(error)) from error
-        except JailError as error:
-            raise Crash(sanitized(str(error), 300)) from error
 
     def kill(self) -> None:
         self.jail.kill()
 
 
-Program = InProcess | Jailed
+class Instance:
+    """One life of a module, in a jail that it borrows."""
+
+    def __init__(self, module: Module) -> None:
+        self.module, self.output_bytes = module, 0
+        self.is_idle = False  # the jail has answered all that it was asked
+        with assigning_blame():
+            self.jail, self.is_loading = module.take_jail()
+
+    def exchange(self, line: bytes) -> bytes:
+        self.is_idle = False
+        with assigning_blame():
+            if self.is_loading:
+                await_ready(self.jail)
+                self.is_loading = False
+            self.jail.send_line(line)
+            answer = self.jail.receive_line()
+        self.is_idle = True
+        self.output_bytes += len(answer)
+        if self.output_bytes > limits.JAIL.output_bytes:
+            raise Crash(f"It wrote more than {limits.JAIL.output_bytes:,} bytes of output.")
+        return answer
+
+    def kill(self) -> None:
+        if self.is_idle:
+            self.module.give_back(self.jail)
+        else:
+            self.jail.kill()
+
+
+Program = InProcess | Jailed | Instance
 
 
 def start(source: Source) -> Program:
+    if isinstance(source, Module):
+        return Instance(source)
     return InProcess(source) if isinstance(source, Trusted) else Jailed(source)

@@ -30,7 +30,7 @@ class Crash(Exception):
 
 
 class InvalidSyntax(Crash):
-    """The source has a syntax error."""
+    """The source has a syntax error, or the module does not compile."""
 
     def __init__(self, text: str, line: int, listing: str) -> None:
         super().__init__(text)

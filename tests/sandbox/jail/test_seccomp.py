@@ -1,11 +1,12 @@
 """The filters of both architectures, run by a small interpreter: no system call is made."""
 
+import errno
 import struct
 
 import pytest
 
-from labs.sandbox.jail.seccomp import ALLOW, KILL, REFUSE, program
-from labs.sandbox.jail.syscalls import ALLOWED, ARCHITECTURES, CONDITIONS
+from labs.sandbox.jail.seccomp import ALLOW, FAIL, KILL, REFUSE, program
+from labs.sandbox.jail.syscalls import ABSENT, ALLOWED, ARCHITECTURES, CONDITIONS
 
 pytestmark = pytest.mark.parametrize(("column", "machine"), list(enumerate(ARCHITECTURES)))
 
@@ -51,8 +52,11 @@ def decide(machine, number, argument=0, value=0, architecture=None):
 
 def test_only_the_listed_calls_pass(column, machine):
     listed = {numbers[column]: name for name, numbers in ALLOWED.items()}
+    absent = {numbers[column] for numbers in ABSENT.values()}
     for number in range(600):
-        if listed.get(number) not in CONDITIONS:
+        if number in absent:
+            assert decide(machine, number) == FAIL | errno.ENOSYS
+        elif listed.get(number) not in CONDITIONS:
             assert decide(machine, number) == (ALLOW if number in listed else REFUSE)
 
 

@@ -29,8 +29,9 @@ EXERCISE = Exercise(
     title="Broadcast",
     summary="Bring every number to every node over a network that fails, with few messages.",
     order=30,
-    version=4,
+    version=5,
     actions=(AMBUSH,),
+    topology=True,
     **files(__file__),
     functions=(
         Function(name="broadcast", sends=("message",)),

@@ -39,7 +39,7 @@ EXERCISE = Exercise(
     title="Exactly-once consumer",
     summary="Book each payment once, although the broker may deliver it many times.",
     order=65,
-    version=3,
+    version=4,
     lessons=("8.4",),
     **files(__file__),
     functions=(Function(name="publish", keyed=True, sends=("id", "amount"), returns="receipt"),),
