@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.failover import settings
-from labs.engine.figures import Figure, button, buttons, option, readout
+from labs.engine.figures import Control, Figure, Option, button, readout
 
 ALT = "Two clients send orders to a primary database, and a monitor checks it and its standby."
 
@@ -99,11 +99,15 @@ FIGURES = (
         controls=(
             settings.ARRANGEMENT.control(),
             settings.LOAD.control("load", options=(3, 6), kind="choice"),
-            buttons(
-                "power",
-                "",
-                option("Stop server 1", "crash", node="s1"),
-                option("Bring it back", "restart_all"),
+            Control(
+                name="power",
+                kind="choice",
+                label="Server 1",
+                options=(
+                    Option(label="Running", value="running", action="restart_all"),
+                    Option(label="Stopped", value="stopped", action="crash", args={"node": "s1"}),
+                ),
+                start="running",
             ),
         ),
         numbers=(

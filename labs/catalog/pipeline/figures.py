@@ -36,6 +36,20 @@ BACKPRESSURE = Control(
     ),
     start="off",
 )
+CONSUMERS = Control(
+    name="acks",
+    kind="choice",
+    label="Acknowledge",
+    options=tuple(
+        Option(label=label, value=value, parameters={"ack_after_work": late, "idempotent": keys})
+        for value, label, late, keys in (
+            ("first", "First", False, False),
+            ("last", "Last", True, False),
+            ("keys", "Last, with keys", True, True),
+        )
+    ),
+    start="first",
+)
 MISHAPS = buttons(
     "mishap",
     "",
@@ -184,20 +198,11 @@ FIGURES = (
     Figure(
         name="delivery",
         title="At most once, at least once",
-        task="Find the settings with which every order is charged once, whatever goes wrong.",
+        task="Find the consumer that charges every order once, whatever goes wrong.",
         picture="deliveries",
         alt="An order's messages between broker, consumer and bank, and a coin for each charge.",
         status="guarantees",
         scenario="careless",
-        controls=(
-            switches.ACK_AFTER_WORK.control(
-                "late",
-                "Acknowledge",
-                {False: "Before the charge", True: "After the charge"},
-                kind="choice",
-            ),
-            switches.IDEMPOTENT.control("keys", "Idempotency keys"),
-            MISHAPS,
-        ),
+        controls=(CONSUMERS, MISHAPS),
     ),
 )

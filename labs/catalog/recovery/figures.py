@@ -13,7 +13,6 @@ from labs.engine.figures import (
     Number,
     button,
     buttons,
-    click,
     option,
     readout,
     slider,
@@ -66,7 +65,6 @@ FIGURES = (
         "durability",
         "Availability and durability",
         "Stop and start the primary, and then drop the table. Which failure destroys orders?",
-        click("server", "node", "Click a database to stop or start it.", "crash", "restart"),
         buttons(
             "power",
             "",
@@ -105,7 +103,7 @@ FIGURES = (
         ),
         button("to-target", "Replay to the target", "restore_to_target"),
         picture="archived-log",
-        alt="The newest statements of the archived log, and how far a restore replays them.",
+        alt="The newest statements of the archived log, and the table that their replay leaves.",
         scenario="archived",
         numbers=(readout("orders_lost", "Orders lost", most=0), DOWN),
     ),
@@ -141,12 +139,8 @@ FIGURES = (
         buttons(
             "source",
             "Restore from",
-            *(
-                option(label, "restore_from", source=source)
-                for label, source in zip(
-                    ("pg_dump", "Daily snapshot", "Manual snapshot"), SOURCES, strict=True
-                )
-            ),
+            option("pg_dump", "restore_from", source=SOURCES[0]),
+            option("Manual snapshot", "restore_from", source=SOURCES[-1]),
         ),
         ARCHIVE.control(label="What if the log had been archived?"),
         picture="gitlab",

@@ -9,7 +9,7 @@ from labs.engine.figures import Figure, Number, buttons, option, readout
 RACKS = buttons(
     "racks",
     "",
-    *(option(f"Lose rack {n}", "lose_rack", rack=n) for n in (1, 2)),
+    option("Lose rack 1", "lose_rack", rack=1),
     option("Install new machines", "replace"),
 )
 
@@ -54,12 +54,25 @@ FIGURES = (
         status="none",
     ),
     Figure(
+        name="placement",
+        title="Random placement and rack awareness",
+        task="Lose a rack with all its disks. Does every block of the file survive?",
+        alt="A file's 1,000 blocks under two placement policies, and which of them are lost.",
+        scenario="placement",
+        controls=(settings.RACKS_LOST.control("lost", kind="choice"),),
+        numbers=(
+            readout("random_lost", "Blocks lost, random", source="field", most=0),
+            readout("aware_lost", "Blocks lost, rack-aware", source="field", most=0),
+        ),
+        status="none",
+    ),
+    Figure(
         name="racks",
         title="A file on three racks",
-        task="Lose a rack with all its disks. Does every block of the file survive?",
+        task="Lose a rack with all its disks. How does the file get its replicas back?",
         alt="Nine data nodes in three racks hold numbered blocks, which a name node counts.",
-        scenario="unaware",
-        controls=(RACKS, settings.RACK_AWARE.control("aware"), settings.BALANCER.control()),
+        scenario="racks",
+        controls=(RACKS, settings.BALANCER.control()),
         numbers=(
             readout(
                 "short", "Under-replicated blocks", source="field", of="under_replicated", most=0

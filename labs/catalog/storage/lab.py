@@ -18,6 +18,7 @@ from labs.catalog.storage.data_node import (
 )
 from labs.catalog.storage.figures import FIGURES
 from labs.catalog.storage.invariants import INVARIANTS
+from labs.catalog.storage.large_file import CLUSTER, LARGE_BLOCKS, Cluster
 from labs.catalog.storage.measures import GIVENS, MEASURES
 from labs.catalog.storage.name_node import NAME_NODE, NameNode
 from labs.catalog.storage.placement import DATA_NODES, NODES_PER_RACK, RACKS, REPLICAS, rack_of
@@ -36,6 +37,7 @@ from labs.engine.simulation import Simulation
 
 TOPICS: dict[str, dict[str, type[Node]]] = {
     "files": {NAME_NODE: NameNode, **dict.fromkeys(DATA_NODES, DataNode), CLIENT: FileClient},
+    "placement": {CLUSTER: Cluster},
     "tiers": {tiers.SITE: tiers.Site, tiers.BUCKET: tiers.Bucket},
     "models": {models.APP: models.App, models.STORE: models.Store},
 }
@@ -55,6 +57,12 @@ SCENARIOS = (
         "is rare, so this seed was chosen to have such a block in rack 1.",
     ),
     Scenario(
+        name="placement",
+        title="A large file, with and without rack awareness",
+        parameters={"topic": "placement"},
+        why="Among 1,000 blocks on random nodes, about 12 have all their replicas in rack 1.",
+    ),
+    Scenario(
         name="tiers",
         title="Two years of photos in a bucket",
         parameters={"topic": "tiers"},
@@ -69,7 +77,7 @@ SCENARIOS = (
 )
 NO_BUCKET = "This scenario has no bucket."
 PANELS: tuple[dict[str, Any], ...] = (
-    FIGURE | {"like": {"racks": "unaware"}},
+    FIGURE | {"like": {"unaware": "racks"}},
     rows_panel("Blocks", "locations", ["Block", "Data nodes"], empty="No file is stored."),
     rows_panel("Bill", "charges", ["Charge", "Dollars a month"], empty=NO_BUCKET),
     rows_panel("Object", "object", ["Metadata", "Value"], empty=NO_BUCKET),
@@ -104,7 +112,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Storage systems",
-    version=2,
+    version=3,
     summary="See what a query reads in four kinds of database, cut an object store's bill with "
     "lifecycle rules, and watch a distributed file system recover from the loss of a rack.",
     lessons=("8.3",),
@@ -148,6 +156,7 @@ LAB = Lab(
     },
     constants={
         "blocks": BLOCKS,
+        "large_blocks": LARGE_BLOCKS,
         "replicas": REPLICAS,
         "racks": RACKS,
         "per_rack": NODES_PER_RACK,

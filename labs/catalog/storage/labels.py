@@ -26,6 +26,7 @@ NOTES = style_notes(
     ("copying", "copy", "{source} is told to copy block {block} to {target}"),
     ("moving", "move", "The balancer moves block {block} from {source} to {target}"),
     ("restored", "restored", "Every block has three replicas again"),
+    ("checked", "", "Lost blocks: {random} at random, and {aware} with rack awareness"),
     ("billed", "", "Month {month} cost ${dollars}"),
     ("answered", "", "The store read {values} values for the query"),
 )

@@ -23,6 +23,14 @@ BALANCER = Setting(
     choices=OFF_ON,
     live=Change("Start or stop the balancer", topic="files"),
 )
+RACKS_LOST = Setting(
+    "racks_lost",
+    "Racks lost",
+    0,
+    help="What would be left of the large file if so many racks were lost at once?",
+    stops={0: "None", 1: "One", 2: "Two"},
+    live=Change("Choose how many racks are lost", topic="placement"),
+)
 INFREQUENT, GLACIER, ARCHIVE = (
     Setting(
         f"{one.name}_after",
@@ -59,4 +67,4 @@ QUERY = Setting(
     },
     live=Change("Choose the query", topic="models"),
 )
-SETTINGS = (RACK_AWARE, BALANCER, INFREQUENT, GLACIER, ARCHIVE, MODEL, QUERY)
+SETTINGS = (RACK_AWARE, BALANCER, RACKS_LOST, INFREQUENT, GLACIER, ARCHIVE, MODEL, QUERY)

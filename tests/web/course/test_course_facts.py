@@ -35,9 +35,9 @@ def test_a_small_file_usually_survives_without_rack_awareness():
 
     text = read_lesson("8.3")
     assert sum(map(survives, range(60))) / 60 == pytest.approx(0.9, abs=0.05)
-    assert "the file survives in about nine runs out of ten" in text
+    assert "Eight blocks would survive nine times out of ten" in text
     placements = comb(len(placement.DATA_NODES), placement.REPLICAS)
-    assert f"One block in {placements} has all its replicas in rack 1" in text
+    assert f"one block in {placements} has all its replicas in rack 1" in text
 
 
 def test_wait_is_given_a_number_of_replicas_and_a_timeout():

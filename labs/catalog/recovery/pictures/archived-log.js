@@ -1,11 +1,14 @@
-// The backups and the database that is restored from them, above the newest statements of the
-// archived log. A line shows where a replay to the recovery target stops.
+// The newest statements of the archived log as a tape, which a line cuts at the recovery target.
+// Below it is the table that a replay fills, and the backups from which a restore begins.
 import {
+  around,
   arrow,
-  CAPTION,
-  CODE,
+  cells,
+  circle,
+  cross,
   definePicture,
   HEADING,
+  LABEL,
   path,
   rect,
   SMALL,
@@ -15,56 +18,100 @@ import {
 } from "/static/player/drawing.js";
 import { activeOf, columnOf, database, dayOf, NUMBERS } from "./disaster.js";
 
-const ROW = 25;
+const [TAPE, TABLE, MACHINES] = [136, 212, 290];
+const MISTAKE = "DROP TABLE orders";
 
 const secondOf = (time) => time.split(":").reduce((sum, part) => 60 * sum + Number(part), 0);
+const isOrder = ({ statement }) => statement.startsWith("INSERT");
 
 function draw(scene, view) {
   const { left, span } = columnOf(view);
   const active = activeOf(view);
-  const { applied, replayed, target, step } = active.state;
+  const { replayed, target } = active.state;
+  const pitch = (span - 16) / view.constants.statements_kept;
+  const log = replayed.length ? replayed : view.state.nodes.backups.state.log;
+  const entries = log.map(({ time, statement }, i) => ({
+    time,
+    statement,
+    x: left + 8 + (i + 0.5) * pitch,
+    isReplayed: !target || secondOf(time) <= secondOf(target),
+  }));
+  const count = entries.filter(({ isReplayed }) => isReplayed).length;
+  text(scene, left, 10, "The end of the archived log", HEADING);
+  const tape = { x: left + 8, y: TAPE - 28, width: span - 16, height: 56 };
+  rect(scene, tape, { tone: "empty", layer: "back" });
+  rect(scene, { ...tape, width: count * pitch }, { tone: "accent", fill: "tint", layer: "back" });
+  for (const [i, entry] of entries.entries()) drawStatement(scene, entry, i % 2 ? 72 : 36);
+  const x = tape.x + count * pitch;
+  path(scene, `M${x} ${tape.y - 6}V${TAPE + 38}`, { tone: "accent", thick: true, layer: "shapes" });
+  const isBeyond = count && count === entries.length;
+  const words = target
+    ? `${isBeyond ? "no statement" : "stops"} after ${target}`
+    : "replay stops at the end";
+  const anchor = x > left + span / 2 ? "end" : "start";
+  text(scene, x, TAPE + 48, words, { ...SMALL, tone: "accent", strong: true, anchor });
+  drawTable(scene, { x: left, y: TABLE, width: span, height: 58 }, entries, active.state);
+  drawMachines(scene, view, left, span, active);
+  return MACHINES + 64;
+}
+
+function drawStatement(scene, entry, top) {
+  const { x, time, statement, isReplayed } = entry;
+  const tone = isReplayed ? undefined : "muted";
+  const [, verb, object = ""] = /^(DROP TABLE|\S+) ?(.+)?$/.exec(statement);
+  text(scene, x, top, verb, { ...SMALL, tone });
+  text(scene, x, top + 15, object, { ...SMALL, tone, strong: true });
+  path(scene, `M${x} ${top + (object ? 24 : 9)}V${TAPE - 28}`, { tone: "wire" });
+  const at = { x, y: TAPE - 8 };
+  const icon = around(at, 28, 22);
+  if (isOrder(entry)) cells(scene, icon, [{ tone: tone ?? "info", fill: "solid", text: "+1" }]);
+  else if (object) {
+    rect(scene, icon, { tone: tone ?? "warn", radius: 3 });
+    cross(scene, at, { tone: tone ?? "warn" });
+  } else circle(scene, at, 6, { tone: "muted", fill: "solid" });
+  text(scene, x, TAPE + 16, time, { ...SMALL, tone });
+}
+
+/** Each order of the log has its place in the table, below its statement. */
+function drawTable(scene, area, entries, { role, replayed, lost_orders }) {
+  const isDropped = role === "dropped";
+  const tone = role === "ok" ? "info" : isDropped ? "bad" : "warn";
+  rect(scene, area, { tone, dashed: role !== "ok", layer: "back" });
+  const state = { ok: "", dropped: replayed.length ? ": dropped again" : ": dropped" };
+  const title = `Table orders${state[role] ?? ": not restored yet"}`;
+  text(scene, area.x + 8, area.y + 46, title, { ...LABEL, strong: true, tone });
+  const orders = entries.filter(isOrder);
+  for (const [i, { x, statement }] of orders.entries()) {
+    const isLost = role === "ok" && i >= orders.length - lost_orders;
+    const look = role === "ok" && !isLost ? { tone, fill: "solid" } : { tone, dashed: true };
+    const order = isLost ? { tone: "bad", text: "lost" } : { text: statement.split(" ").at(-1) };
+    const card = around({ x, y: area.y + 20 }, 44, 24);
+    cells(scene, card, [role === "ok" ? { ...look, ...order } : look]);
+  }
+  const mistake = entries.findLast(({ statement }) => statement === MISTAKE);
+  if (isDropped && replayed.length && mistake)
+    cross(scene, { x: mistake.x, y: area.y + 20 }, { r: 12 });
+}
+
+function drawMachines(scene, view, left, span, active) {
+  const { applied, step } = active.state;
   const width = Math.min(200, span / 2 - 20);
-  const [store, box] = [left, left + span - width].map((x) => ({ x, y: 2, width, height: 62 }));
-  const restored = applied.length ? `restored up to ${dayOf(applied.at(-1))}` : "one each night";
+  const [store, box] = [left, left + span - width].map((x) => ({
+    x,
+    y: MACHINES,
+    width,
+    height: 62,
+  }));
   server(scene, view, store, {
     title: "Backups",
     tone: step === "reading" ? "warn" : "plain",
-    lines: [restored],
+    lines: [applied.length ? `restored up to ${dayOf(applied.at(-1))}` : "one each night"],
   });
   const lacks = applied.length ? "target not reached" : undefined;
   database(scene, view, box, active, "Database", { lacks });
-  const area = { x: left, y: 92, width: span, height: 62 + view.constants.statements_kept * ROW };
   arrow(scene, side(store, "right"), side(box, "left"), { tone: "muted" });
-  arrow(scene, { x: side(box, "bottom").x, y: area.y }, side(box, "bottom"), { tone: "muted" });
-  rect(scene, area, { radius: 8, tone: step === "replaying" ? "warn" : "plain" });
-  text(scene, left + 10, area.y + 15, "Archived log", HEADING);
-  text(scene, left + span - 10, area.y + 15, "its newest statements", {
-    ...CAPTION,
-    anchor: "end",
-  });
-  const entries = replayed.length ? replayed : view.state.nodes.backups.state.log;
-  const count = entries.filter(({ time }) => !target || secondOf(time) <= secondOf(target)).length;
-  for (const [i, { time, statement }] of entries.entries()) {
-    const y = area.y + 42 + i * ROW + (i < count ? 0 : 22);
-    const style = { ...CODE, tone: i < count ? undefined : "muted" };
-    text(scene, left + 10, y, time, style);
-    text(scene, left + 86, y, statement, { ...style, struck: i >= count });
-  }
-  const y = area.y + 41 + count * ROW;
-  const stop = count && count === entries.length ? "no statement" : "replay stops";
-  const words = target ? `${stop} after ${target}` : "replay stops at the end";
-  path(scene, `M${left + 10} ${y}H${left + span - 190}`, {
-    tone: "accent",
-    thick: true,
-    layer: "shapes",
-  });
-  text(scene, left + span - 10, y, words, {
-    ...SMALL,
-    tone: "accent",
-    strong: true,
-    anchor: "end",
-  });
-  return area.y + area.height + 1;
+  const top = side(box, "top");
+  path(scene, [top, { x: top.x, y: TABLE + 58 }], { tone: "muted" });
 }
 
 export default definePicture(draw, NUMBERS);

@@ -4,7 +4,7 @@ import pytest
 
 from labs.catalog.storage import LAB, models, prices
 from labs.catalog.storage.challenges import lose_rack
-from labs.catalog.storage.settings import BALANCER, GLACIER, QUERY, RACK_AWARE
+from labs.catalog.storage.settings import BALANCER, GLACIER, QUERY, RACK_AWARE, RACKS_LOST
 from labs.engine.events import GoalEvent, MessageEvent
 from labs.engine.testing import Played, agree, look, play
 
@@ -69,6 +69,18 @@ def test_the_balancer_evens_out_the_nodes_and_costs_no_block_a_rack():
 def test_a_block_in_a_single_rack_is_lost_with_it_unless_rack_awareness_moves_it(repair):
     played = play(LAB, 6 * S, [*repair, lose_rack(5, 1)], UNAWARE.parameters, UNAWARE.seed)
     assert set(played.violations()) == (set() if repair else {"no-block-lost"})
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_a_large_file_survives_a_rack_only_with_rack_awareness_whatever_the_seed(seed):
+    """Of the 84 sets of three nodes, 1 lies in rack 1, and 20 lie in racks 1 and 2."""
+    script = [RACKS_LOST.at(1, 1), RACKS_LOST.at(3, 2)]
+    played = Played.start(LAB, script, {"topic": "placement"}, seed)
+    one, two = (played.advance(s * S).simulation.processes["cluster"].snapshot for s in (2, 4))
+    assert one["aware_lost"] == 0 < one["random_lost"] < 25
+    assert {RACK[id] for id in one["random_holders"]} == {1}
+    assert two["random_lost"] == pytest.approx(1000 * 20 / 84, abs=45)
+    assert two["aware_lost"] == pytest.approx(1000 / 3, abs=45)
 
 
 def test_the_table_determines_the_number_of_copies():
