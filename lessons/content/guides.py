@@ -12,6 +12,7 @@ say what happened:
 `{see: ...}` says what the step waits for. Its terms are joined by `then`, and each is one of these:
 
     crash or pause    an action, a note, a violated check or a challenge that was met
+    crash(auth)       an action on this node, and on no other
     p99 < 500         a number or a control of the figure, compared with <, <=, >, >= or =
     p99 falls         a number rises or falls, by 10 % or as in `p99 falls by 30%`
     status = green    the figure's status shows no failure and no violation
@@ -40,6 +41,7 @@ SECONDS = re.compile(r"\d{1,3}(\.\d{1,3})?s")
 COMPARISON = re.compile(rf"(?P<name>{NAME}) (?:[<>]=? -?\d+(?:\.\d+)?|= (?P<value>[\w. -]+))")
 CHANGE = re.compile(rf"(?P<name>{NAME}) (?:rises|falls)(?: by \d{{1,4}}%)?")
 ONE_OF = re.compile(rf"{NAME}( or {NAME}){{0,3}}")
+ON_NODE = re.compile(rf"(?P<name>{NAME})\((?P<node>[\w-]{{1,60}})\)")
 SEE = re.compile(r"\s*\{see: ([^{}]{1,300})\}\s*$")
 START = re.compile(r"\s*\{start: ([^{}]{1,300})\}")
 BUTTON = re.compile(r"\s*\{button: ([^{}]{1,300})\}")
@@ -137,7 +139,7 @@ def take_see(part: Tokens) -> str | None:
     if last is None or found is None:
         return None
     for term in terms(found[1]):
-        if not any(form.fullmatch(term) for form in (SECONDS, COMPARISON, CHANGE, ONE_OF)):
+        if not any(form.fullmatch(term) for form in (SECONDS, COMPARISON, CHANGE, ONE_OF, ON_NODE)):
             raise StepError(
                 f"The step waits for {term[:60]!r}, which cannot be read.",
                 "a name, a comparison such as `p99 < 500` or `p99 falls`, or a time such as `3s`.",

@@ -180,6 +180,9 @@ def unknown_terms(
     values["status"] = {"green"}
     numbers = {number["name"] for number in figure["numbers"]}
     comparable = {*values, *numbers}
+    on_nodes = {
+        one["name"] for one in info["actions"] if any(arg["name"] == "node" for arg in one["args"])
+    }
     for term in guides.terms(see):
         if compared := guides.COMPARISON.fullmatch(term):
             name = compared["name"]
@@ -190,6 +193,9 @@ def unknown_terms(
         elif changed := guides.CHANGE.fullmatch(term):
             if changed["name"] not in numbers:
                 yield term, numbers
+        elif aimed := guides.ON_NODE.fullmatch(term):
+            if aimed["name"] not in on_nodes:
+                yield term, on_nodes
         elif not guides.SECONDS.fullmatch(term) and not set(term.split(" or ")) <= seen_in(info):
             yield term, seen_in(info)
 

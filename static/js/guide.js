@@ -19,7 +19,7 @@ function connect(lab, elements) {
         },
       }),
   );
-  lab.viewer.on("acted", ({ name }) => active()?.acted(name));
+  lab.viewer.on("acted", (command) => active()?.acted(command));
   lab.viewer.on("passed", (passed) => active()?.passed(...passed));
   lab.viewer.on("restart", () => active()?.restarted());
   lab.viewer.on("drawn", (moment) => active()?.look(moment));

@@ -45,6 +45,8 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
         page.keyboard.press("Enter")
 
     assert not Run.objects.filter(lab="etcd").exists()
+    expect(lab.locator(".real-words")).to_contain_text("The first step of the guide starts")
+    expect(lab.locator(".real-head, .figure-controls").get_by_role("button")).to_have_count(0)
     press(strip, "Watch")
     expect(lab.locator(".real-badge")).to_contain_text("Live: etcd 3.4", **PATIENT)
     run("etcdctl put price 20", on="leader")

@@ -60,7 +60,9 @@ def moves_in(step, lab, figure):
     controls = {one["name"]: one for one in figure["controls"]}
     sources = {one["name"]: one["source"] for one in figure["numbers"]}
     for term in guides.terms(step.see):
-        name, names = term.split()[0], term.split(" or ")
+        aimed = guides.ON_NODE.fullmatch(term)
+        names = [aimed["name"]] if aimed else term.split(" or ")
+        name = names[0].split()[0]
         if guides.SECONDS.fullmatch(term):
             yield term, "time", None
         elif guides.COMPARISON.fullmatch(term) and name in controls:
@@ -76,6 +78,8 @@ def moves_in(step, lab, figure):
             yield term, "note" if name in lab.notes else "check or goal", None
         elif links:
             yield term, "link in the text", f'{STRIP} a[data-step="{links.pop(0)}"]'
+        elif aimed:
+            yield term, "click on a named node", f'.target[data-target="node {aimed["node"]}"]'
         else:
             kinds = {o["action"]: one["kind"] for one in controls.values() for o in one["options"]}
             yield term, f"click on {kinds.get(name, 'picture')}", f'.figure [data-action="{name}"]'
@@ -265,6 +269,20 @@ def test_a_control_that_was_moved_before_the_prediction_still_makes_its_number_r
     engine_reader.pause(20_000_000)
     engine_reader.click(f"{STRIP} button")
     assert engine_reader.advance(5_000_000, 0)
+
+
+def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
+    lesson = LESSON.replace("balancing", "request-path").replace(":numbers: p99, errors\n", "")
+    text = parse(
+        lesson.replace("slow-server", "single-point")
+        + "1. Stop it. {see: crash(auth-na)}\n\n   Done.\n:::\n"
+    )
+    block = text.labs[0]
+    engine_reader.open(block.lab, figure_in(block), text.parts[-1], name=block.name)
+    engine_reader.click('.target[data-target="node gateway-na"]')
+    assert not engine_reader.advance(2_000_000, 0)
+    engine_reader.click('.target[data-target="node auth-na"]')
+    assert engine_reader.advance(2_000_000, 0)
 
 
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):

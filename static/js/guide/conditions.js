@@ -75,11 +75,16 @@ function comparison(figure, name, holds) {
   };
 }
 
+/** "crash" for "crash(auth)". */
+const withoutNode = (/** @type {string} */ name) => name.split("(")[0];
+
 function oneOf(names, lab) {
   return {
-    isReaders: lab.actions.some(({ name }) => names.includes(name)),
+    isReaders: lab.actions.some(({ name }) => names.map(withoutNode).includes(name)),
     isMet({ seen, moment }) {
-      const at = seen.findIndex((name) => names.includes(name));
+      const at = seen.findIndex(
+        (name) => names.includes(name) || names.includes(withoutNode(name)),
+      );
       seen.splice(0, at + 1);
       // a check reports only its first violation, which may have come during an earlier step
       return at >= 0 || names.some((name) => moment.state.checks[name]?.holds === false);

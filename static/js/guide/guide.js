@@ -193,9 +193,9 @@ export class Guide {
     if (this.viewer.engaged) this.saw(events.slice(start, end).map(shownBy).filter(Boolean));
   }
 
-  acted(name) {
+  acted({ name, args }) {
     this.hasActed = true;
-    this.saw([name]);
+    this.saw([args?.node ? `${name}(${args.node})` : name]);
   }
 
   saw(names) {

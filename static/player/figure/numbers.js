@@ -8,6 +8,8 @@ import { viewOf } from "./view.js";
 const STEP_US = 250_000; // of watching: nobody reads faster
 const TREND_STEPS = 80;
 const TREND_STEPS_MIN = 8; // fewer values show no trend
+// The picture may print numbers from these sources too, and the two must agree in every frame.
+const ALSO_DRAWN = ["field", "picture"];
 
 const COMBINE = {
   sum: (values) => values.reduce((sum, value) => sum + value, 0),
@@ -92,8 +94,7 @@ export class Readout {
 
   update(moment) {
     const step = Math.floor(moment.t_us / this.step_us);
-    // the picture may print a field too, and the two must agree in every frame
-    const canWait = this.number.source !== "field" && moment.playing && !moment.jumped;
+    const canWait = !ALSO_DRAWN.includes(this.number.source) && moment.playing && !moment.jumped;
     if (canWait && step === this.step && this.settled) return;
     Object.assign(this, { step, settled: moment.settled });
     const { label, most } = this.number;

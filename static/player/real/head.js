@@ -28,7 +28,8 @@ export class Head {
     this.element = el("div", { class: "real-head" }, this.badge, status, buttons, this.words);
   }
 
-  update({ store, playing }) {
+  /** `isUntouched`: a guide waits for its first click, which starts the cluster. */
+  update({ store, playing }, isUntouched) {
     const { session, page, runs } = this;
     const events = this.told.upTo(store, Infinity);
     const healthy = events.find(({ name }) => name === "healthy");
@@ -40,14 +41,15 @@ export class Head {
     const state = session.queued ? "Queued" : isLive ? "Live" : "Recording";
     setText(this.badge, `${state}: ${system}`);
     setAttribute(this.badge, "data-live", state === "Live");
-    setText(this.words, isLive ? this.liveWords(store, events, idle_s) : this.recordedWords());
+    const recorded = this.recordedWords(isUntouched);
+    setText(this.words, isLive ? this.liveWords(store, events, idle_s) : recorded);
     const shown = {
       live: acts && !(playing && runs.following),
       keep: acts && idle_s < WARN_S,
       end: acts,
       leave: Boolean(session.queued),
       link: Boolean(session.ending) && session.rights.act,
-      start: !isLive && !page.whyNot && session.rights.act,
+      start: !isLive && !isUntouched && !page.whyNot && session.rights.act,
     };
     for (const [name, one] of Object.entries(this.buttons)) one.hidden = !shown[name];
   }
@@ -61,11 +63,13 @@ export class Head {
     return `${Math.ceil((this.lab.real.run_s - until_us / 1e6) / 60)} min left`;
   }
 
-  recordedWords() {
+  recordedWords(isUntouched) {
     const { session, page } = this;
     if (session.run) return session.ending;
     const recorded = "This run was recorded on real servers.";
-    return page.whyNot ? `${page.whyNot} ${recorded}` : `${recorded} Start your own to take part.`;
+    if (page.whyNot) return `${page.whyNot} ${recorded}`;
+    if (isUntouched) return "The first step of the guide starts your own servers.";
+    return `${recorded} Start your own to take part.`;
   }
 
   start() {

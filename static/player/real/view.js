@@ -88,7 +88,9 @@ export class RealView extends Figure {
     const shown = { ...moment, status: banner?.kind === "busy" ? null : { banner } };
     super.draw(shown);
     moment.verdict = shown.verdict; // for guides
-    this.head.update(moment);
+    const isUntouched = runs.isPosterHeld && !this.viewer.engaged && !moment.playing;
+    this.element.classList.toggle("untouched", isUntouched);
+    this.head.update(moment, isUntouched);
     setText(this.task, this.taskWords());
     this.timeline.update(moment);
     if (!moment.state) return false;

@@ -53,7 +53,8 @@ export class Verdict {
       .sort((a, b) => (a.t_us ?? 0) - (b.t_us ?? 0));
     const when = (check) => (check.t_us === undefined ? "" : ` at ${seconds(check.t_us)}`);
     const violated = broken.filter((check) => check.safety);
-    const more = violated.length > 1 ? `, and ${violated.length - 1} more` : "";
+    // beside a figure's own count, "1 more" would read as one more case and not as another guarantee
+    const more = violated.length > 1 && !this.brief ? `, and ${violated.length - 1} more` : "";
     if (violated.length)
       return {
         kind: "violated",

@@ -153,6 +153,7 @@ def test_a_step_waits_for_an_action_a_note_a_promise_or_a_challenge(see):
             "cannot be read",
         ),
         (guide("1. Stop it. {see: crash} Now."), 12, "does not say what shows"),
+        (guide("1. Stop it. {see: became_leader(n1)}"), 12, "became_leader(n1)"),
         (guide("1. Stop it."), 12, "does not say what shows"),
         (
             guide("1. Stop it. {see: crash}", name="other"),
