@@ -13,7 +13,7 @@ from inspect import signature
 from typing import Any, TypeVar
 
 from django.db import connections
-from django.db.models import Expression, Field, Model, QuerySet
+from django.db.models import Expression, Field, Func, Model, QuerySet
 from django.db.transaction import TransactionManagementError
 
 Row = TypeVar("Row")
@@ -41,7 +41,10 @@ def compile_once(select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., lis
     def compile_query() -> tuple[Any, Any, str, tuple[Any, ...]]:
         rows = select(*map(Argument, range(len(signature(select).parameters))))
         compiler = rows.query.get_compiler(rows.db)
-        return rows, compiler, *compiler.as_sql()
+        sql, slots = compiler.as_sql()
+        converters = compiler.get_converters([column for column, *_ in compiler.select])
+        compiler.get_converters = lambda columns: converters
+        return rows, compiler, sql, slots
 
     @wraps(select)
     def fetch(*arguments: Any) -> list[Row]:
@@ -59,6 +62,11 @@ def compile_once(select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., lis
         return list(bound)
 
     return fetch
+
+
+def unnest(keys: Any, sql_type: str) -> Func:
+    """Lets `field__in` take an argument that is a list of keys."""
+    return Func(keys, template=f"SELECT unnest(%(expressions)s::{sql_type}[])")
 
 
 def take_first(rows: list[Row]) -> Row | None:

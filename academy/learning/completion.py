@@ -21,6 +21,7 @@ from academy.gradebook.models import GradebookEvent
 from academy.quizzes.models import OVER, Attempt, QuizSchedule
 from academy.studio.models import Judgement
 from labs.models import ChallengePassed, LabTried
+from labs.queries import compile_once, unnest
 from labs.runs import known_labs
 from lessons.course.outlines import Shape
 from lessons.models import SectionRead
@@ -29,8 +30,8 @@ from lessons.routes.steps import Step
 # By user, and then by what was done. A user who has done nothing has an empty dictionary.
 Times = defaultdict[int, dict[Any, datetime]]
 ALWAYS = datetime.min.replace(tzinfo=UTC)  # when a goal without any part was reached
-
 NEVER = datetime.max.replace(tzinfo=UTC)
+OVER_ATTEMPTS = Attempt.objects.filter(state__in=OVER)
 
 
 class Goal(NamedTuple):
@@ -47,69 +48,68 @@ class Goal(NamedTuple):
         return [part for part in self.parts if part not in self.times[user]]
 
 
+def define_first_times(rows: QuerySet[Any], time: str, *names: str) -> cached_property[Times]:
+    """A property of `Completion`: the earliest `time` of these rows, by the fields in `names`."""
+
+    @compile_once
+    def list_first(users: list[int]) -> QuerySet[Any]:
+        own = rows.filter(user__in=unnest(users, "bigint")).order_by()
+        return own.values_list("user", *names).annotate(first=in_seconds(Min(time)))
+
+    def find_first(completion: "Completion") -> Times:
+        found: Times = defaultdict(dict)
+        for user, *key, at_s in list_first(completion.users) if completion.users else ():
+            at = datetime.fromtimestamp(at_s, UTC)
+            found[user][tuple(key) if len(key) > 1 else key[0]] = at
+        return found
+
+    return cached_property(find_first)
+
+
+@compile_once
+def list_sections_read(users: list[int]) -> QuerySet[Any]:
+    rows = SectionRead.objects.filter(user__in=unnest(users, "bigint"))
+    groups = rows.values_list("user", "lesson__number")
+    return groups.annotate(ids=ArrayAgg("section"), at=ArrayAgg(in_seconds("read_at")))
+
+
 class Completion:
     def __init__(self, users: Collection[int]) -> None:
-        self.users = users
+        self.users = list(users)
         self.sections: Times | None = None
 
     @cached_property
     def read(self) -> Times:
         """By lesson number and section id."""
-        seconds = in_seconds("read_at")
-        rows = SectionRead.objects.filter(user__in=self.users).values_list("user", "lesson__number")
         found: Times = defaultdict(dict)
-        for user, number, ids, at_s in rows.annotate(ids=ArrayAgg("section"), at=ArrayAgg(seconds)):
+        for user, number, ids, at_s in list_sections_read(self.users) if self.users else ():
             times = map(datetime.fromtimestamp, at_s, repeat(UTC))
             found[user].update(zip(zip(repeat(number), ids), times, strict=True))
         return found
 
-    @cached_property
-    def answered(self) -> Times:
-        """By the quiz's name, in practice or in any class, and whatever the mark."""
-        over = Attempt.objects.filter(state__in=OVER, is_review=False)
-        return self.find_first(over, "submitted_at", "quiz__name")
-
-    @cached_property
-    def submitted(self) -> Times:
-        """By the ids of a class and a quiz."""
-        over = Attempt.objects.filter(state__in=OVER, school_class__isnull=False)
-        return self.find_first(over, "submitted_at", "school_class", "quiz")
-
-    @cached_property
-    def tried(self) -> Times:
-        """By place and lab."""
-        return self.find_first(LabTried.objects.all(), "tried_at", "place", "lab")
-
-    @cached_property
-    def challenges(self) -> Times:
-        """By lab and challenge."""
-        taken_on = ChallengePassed.objects.filter(taken_on=True)
-        return self.find_first(taken_on, "passed_at", "lab", "challenge")
-
-    @cached_property
-    def exercises(self) -> Times:
-        """By exercise or planted bug."""
-        passed = Achievement.objects.filter(kind=Achievement.Kind.HOLDS)
-        return self.find_first(passed, "reached_at", "slug")
-
-    @cached_property
-    def briefs(self) -> Times:
-        """By brief, for designs that were accepted outside a quiz."""
-        met = Judgement.objects.filter(kind=Judgement.Kind.DESIGN, item=None, verdict__met=True)
-        return self.find_first(met, "created_at", "brief__slug")
-
-    def find_first(self, rows: QuerySet[Any], time: str, *names: str) -> Times:
-        groups = rows.filter(user__in=self.users).order_by().values_list("user", *names)
-        found: Times = defaultdict(dict)
-        for user, *key, at_s in groups.annotate(first=in_seconds(Min(time))):
-            at = datetime.fromtimestamp(at_s, UTC)
-            found[user][tuple(key) if len(key) > 1 else key[0]] = at
-        return found
-
-    @cached_property
-    def labs(self) -> Times:
-        """By lab, wherever it was tried."""
-        return self.find_first(LabTried.objects.all(), "tried_at", "lab")
+    # By the quiz's name, in practice or in any class, and whatever the mark.
+    answered = define_first_times(
+        OVER_ATTEMPTS.filter(is_review=False), "submitted_at", "quiz__name"
+    )
+    # By the ids of a class and a quiz.
+    submitted = define_first_times(
+        OVER_ATTEMPTS.exclude(school_class=None), "submitted_at", "school_class", "quiz"
+    )
+    tried = define_first_times(LabTried.objects.all(), "tried_at", "place", "lab")
+    labs = define_first_times(LabTried.objects.all(), "tried_at", "lab")
+    challenges = define_first_times(
+        ChallengePassed.objects.filter(taken_on=True), "passed_at", "lab", "challenge"
+    )
+    # By exercise or planted bug.
+    exercises = define_first_times(
+        Achievement.objects.filter(kind=Achievement.Kind.HOLDS), "reached_at", "slug"
+    )
+    # For designs that were accepted outside a quiz.
+    briefs = define_first_times(
+        Judgement.objects.filter(kind=Judgement.Kind.DESIGN, item=None, verdict__met=True),
+        "created_at",
+        "brief__slug",
+    )
 
     def find_sections(self, shapes: Mapping[str, Shape]) -> Times:
         """Like `read`. Whoever leaves a section for its quiz may never see its end, so the quiz

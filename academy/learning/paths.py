@@ -91,6 +91,7 @@ class Path:
         self.cookie = cookie
         self.results = Results(user)
         self.completion = self.results.completion
+        self.practice: dict[str, bool] = {}  # by quiz, whether it is open
 
     @cached_property
     def choice(self) -> RouteChoice | None:
@@ -197,14 +198,19 @@ class Path:
     # --- what comes next ---
 
     @cached_property
-    def open_quizzes(self) -> set[str]:
-        found = available_quizzes.open_quizzes(self.user, self.now, embargoes.embargoed(self.now))
-        return {quiz.name for quiz in found}
+    def embargoed(self) -> embargoes.Embargoed:
+        return embargoes.embargoed(self.now)
+
+    def may_practise(self, name: str) -> bool:
+        if name not in self.practice:
+            found = available_quizzes.open_quizzes(self.user, self.now, self.embargoed, name)
+            self.practice[name] = bool(found)
+        return self.practice[name]
 
     def is_open(self, step: Step) -> bool:
         if graded := self.list_graded(step):
             return any(takes_attempts(entry, self.now) for entry in graded)
-        return step.kind != "quiz" or step.name in self.open_quizzes
+        return step.kind != "quiz" or self.may_practise(step.name)
 
     def find_open(self, steps: Iterable[Step]) -> Step | None:
         return next(filter(self.is_open, steps), None)

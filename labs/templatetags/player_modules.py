@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from functools import cache
 from typing import Any
 
 from django import template
@@ -24,9 +25,14 @@ def figure_modules(context: template.Context) -> dict[str, Any]:
     """Must come before the page's first module script, as every import map must."""
     if not bundles.are_served():
         return {"preloaded": with_imports(FIGURE)}
-    imports = dict.fromkeys(map(static, sorted(bundles.list_modules())), static(bundles.SCRIPT))
     return {
         "preloaded": [bundles.SCRIPT, *bundles.OUTSIDE],
-        "import_map": json.dumps({"imports": imports}),
+        "import_map": write_import_map(static(bundles.SCRIPT)),
         "nonce": context.get("CSP_NONCE"),
     }
+
+
+@cache
+def write_import_map(bundle_url: str) -> str:
+    urls = map(static, sorted(bundles.list_modules()))
+    return json.dumps({"imports": dict.fromkeys(urls, bundle_url)})

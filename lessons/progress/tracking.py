@@ -190,10 +190,15 @@ def find_resume_section(user: Any, progress: Progress) -> Part | None:
     """Finds the section where the reader left this lesson, unless it is the first or all
     are read.
     """
-    place = LessonPlace.objects.filter(user=user, lesson=progress.lesson).first()
+    place = take_first(_list_place(user.pk, progress.lesson))
     if place is None or progress.read == len(progress.sections):
         return None
     return next((section for section in progress.sections[1:] if section.id == place.section), None)
+
+
+@compile_once
+def _list_place(user: int, lesson: Lesson) -> QuerySet[LessonPlace]:
+    return LessonPlace.objects.filter(user=user, lesson=lesson)
 
 
 def find_last_place(user: Any) -> LessonPlace | None:

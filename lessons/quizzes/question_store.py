@@ -125,14 +125,22 @@ def build_slots(block: blocks.QuizBlock) -> list[dict[str, Any]]:
     return slots
 
 
-def list_quizzes(user: Any) -> list[Quiz]:
-    """Those of the lessons that the user may read."""
-    return [quiz for quiz in _list_asked() if quiz.lesson and readers.may_read(user, quiz.lesson)]
+def list_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
+    """Those of the lessons that the user may read, or only the one with this name."""
+    asked = _list_asked() if name is None else _list_named(name)
+    return [quiz for quiz in asked if quiz.lesson and readers.may_read(user, quiz.lesson)]
+
+
+def _select_asked() -> QuerySet[Quiz]:
+    return Quiz.objects.filter(is_asked=True, lesson__withdrawn=None).select_related("lesson")
+
+
+_list_asked = compile_once(_select_asked)
 
 
 @compile_once
-def _list_asked() -> QuerySet[Quiz]:
-    return Quiz.objects.filter(is_asked=True, lesson__withdrawn=None).select_related("lesson")
+def _list_named(name: str) -> QuerySet[Quiz]:
+    return _select_asked().filter(name=name)
 
 
 def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Quiz, int]]:

@@ -3,6 +3,7 @@
 from functools import lru_cache
 
 from django import template
+from django.db.models import QuerySet
 from django.utils.html import escape, format_html
 from django.utils.safestring import mark_safe
 from markdown_it import MarkdownIt
@@ -16,6 +17,7 @@ from academy.judging.models import State
 from academy.quizzes.models import Attempt, RegradeRun
 from labs.exercises.definition import counted
 from labs.live import sandbox_workers
+from labs.queries import compile_once, take_first
 
 LEXERS = {"python": PythonLexer(), "diff": DiffLexer()}
 
@@ -47,12 +49,16 @@ def prose(text: str) -> str:
     return mark_safe(html)  # noqa: S308 - raw HTML is turned off
 
 
+@compile_once
+def _list_last_unfinished(attempt: Attempt) -> QuerySet[Submission]:
+    rows = Submission.unfinished().filter(item__attempt=attempt, kind=Submission.Kind.MARK)
+    return rows.reverse()[:1]
+
+
 @register.simple_tag
 def code_in_queue(attempt: Attempt) -> str:
     """What the code of an attempt waits for; nothing if none waits."""
-    submission = (
-        Submission.unfinished().filter(item__attempt=attempt, kind=Submission.Kind.MARK).last()
-    )
+    submission = take_first(_list_last_unfinished(attempt))
     if submission is None:
         return ""
     if not sandbox_workers.status():

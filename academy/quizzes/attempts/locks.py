@@ -15,7 +15,7 @@ from django.db.models import QuerySet
 
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.models import Attempt, AttemptItem
-from labs.queries import compile_once
+from labs.queries import compile_once, unnest
 from lessons.models import Quiz
 
 
@@ -74,16 +74,22 @@ def lock_item(attempt: Attempt, slot: int) -> AttemptItem:
 
 @compile_once
 def _lock_item(attempt: uuid.UUID, slot: int) -> QuerySet[AttemptItem]:
-    rows = AttemptItem.objects.select_for_update(no_key=True, of=("self",))
-    return rows.select_related("question_version__question").filter(attempt=attempt, slot=slot)
+    return _select_items().filter(attempt=attempt, slot=slot)
 
 
 def items_of(attempts: Iterable[Attempt]) -> dict[uuid.UUID, list[AttemptItem]]:
     """The items by attempt and slot, held, with their questions. The caller holds the attempts."""
     found: dict[uuid.UUID, list[AttemptItem]] = {attempt.pk: [] for attempt in attempts}
-    rows = AttemptItem.objects.select_for_update(no_key=True, of=("self",)).select_related(
-        "question_version__question"
-    )
-    for item in rows.filter(attempt__in=list(found)).order_by("attempt", "slot"):
+    for item in _lock_items(list(found)):
         found[item.attempt_id].append(item)
     return found
+
+
+@compile_once
+def _lock_items(attempts: list[uuid.UUID]) -> QuerySet[AttemptItem]:
+    return _select_items().filter(attempt__in=unnest(attempts, "uuid")).order_by("attempt", "slot")
+
+
+def _select_items() -> QuerySet[AttemptItem]:
+    rows = AttemptItem.objects.select_for_update(no_key=True, of=("self",))
+    return rows.select_related("question_version__question")

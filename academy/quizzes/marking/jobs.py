@@ -11,13 +11,14 @@ import uuid
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.jobs.retry_policy import TRIES_MAX, Failed
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, ResponseEvent, State
+from labs.queries import compile_once, unnest
 
 # The judge enqueues the job again when it is done. This covers a request that was deleted.
 JUDGE_POLL_S = 60
@@ -56,10 +57,15 @@ SLOW = job_kind("slow_marking", queue="grading", give_up=give_up)(mark)
 
 def enqueue(sender: Any, attempts: Sequence[uuid.UUID], **kwargs: Any) -> None:
     """Receives `signals.marks_wanted`. A class needs its marks even if the account is deleted."""
-    waiting = Attempt.objects.filter(pk__in=attempts, state=State.SUBMITTED).order_by("pk")
-    found = list(waiting.annotate(is_slow=needs_replay()))
+    found = _list_waiting(list(attempts))
     for kind, is_slow in ((QUICK, False), (SLOW, True)):
         kind.enqueue_all([job_of(one) for one in found if one.is_slow == is_slow])
+
+
+@compile_once
+def _list_waiting(attempts: list[uuid.UUID]) -> QuerySet[Any]:
+    waiting = Attempt.objects.filter(pk__in=unnest(attempts, "uuid"), state=State.SUBMITTED)
+    return waiting.order_by("pk").annotate(is_slow=needs_replay())
 
 
 def job_of(attempt: Attempt) -> Job:

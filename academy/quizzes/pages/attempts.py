@@ -126,26 +126,34 @@ def asks(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
 
 def over(request: HttpRequest, found: Attempt) -> HttpResponse:
-    rules, embargo = policy.of_attempt(found), policy.embargo_of(found)
-    shows = presentation.released(rules)
-    rows, score = presentation.looked_back(found, shows)
-    receipt = getattr(found, "receipt", None)
-    credit = rules.credit(found.counts_as_of) if found.counts_as_of else None
+    embargo, receipt = policy.embargo_of(found), getattr(found, "receipt", None)
     page = {
         "attempt": found,
-        "rows": [] if embargo is not None and embargo.hides else rows,
+        "rows": [],
+        "receipt": receipt,
+        "embargo": embargo,
+        "waits": presentation.waits(found),
+        "late": find_late_slots(found) if found.has_timed_out else [],
+        "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
+    }
+    if not page["waits"]:
+        page |= describe_result(found, hides_rows=embargo is not None and embargo.hides)
+    return render(request, "quizzes/over.html", page)
+
+
+def describe_result(found: Attempt, hides_rows: bool) -> dict[str, Any]:
+    rules = policy.of_attempt(found)
+    shows = presentation.released(rules)
+    rows, score = presentation.looked_back(found, shows)
+    credit = rules.credit(found.counts_as_of) if found.counts_as_of else None
+    return {
+        "rows": [] if hides_rows else rows,
         "score": score,
         "percent": presentation.percent(score),
         "shows": shows,
-        "receipt": receipt,
-        "embargo": embargo,
         "credit": None if credit == 1 else credit,
-        "waits": presentation.waits(found),
         "rules": rules,
-        "late": find_late_slots(found) if found.has_timed_out else [],
-        "answered": sum(row.answered for row in rows),
     }
-    return render(request, "quizzes/over.html", page)
 
 
 def find_late_slots(found: Attempt) -> list[int]:
@@ -196,8 +204,7 @@ def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
 
 
 def items_of(found: Attempt) -> dict[int, AttemptItem]:
-    rows = found.items.select_related("question_version__question", "attempt")
-    return {item.slot: item for item in rows}
+    return {item.slot: item for item in presentation.list_items(found)}
 
 
 def in_form(

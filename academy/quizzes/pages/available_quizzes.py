@@ -135,9 +135,11 @@ def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     }
 
 
-def open_quizzes(user: Any, at: datetime, known: embargoes.Embargoed) -> list[Quiz]:
-    """Those that this user can practise."""
-    asked = question_store.list_quizzes(user)
+def open_quizzes(
+    user: Any, at: datetime, known: embargoes.Embargoed, name: str | None = None
+) -> list[Quiz]:
+    """Those that this user can practise, or only the one with this name."""
+    asked = question_store.list_quizzes(user, name)
     embargo = {quiz.pk: embargoes.of(quiz.uids, user, at, known) for quiz in asked}
     return [quiz for quiz in asked if (held := embargo[quiz.pk]) is None or not held.hides]
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
@@ -16,6 +17,7 @@ from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
 from academy.quizzes.schedules import policy
+from labs.queries import compile_once
 from lessons.questions.model import Feedback, Mark, Question, QuestionType
 from lessons.quizzes import question_store
 
@@ -157,8 +159,21 @@ def as_sent(row: Row, fields: Mapping[str, Sequence[str]]) -> Mapping[str, Any]:
 
 
 def rows(attempt: Attempt) -> list[Row]:
-    items = attempt.items.select_related("question_version__question", "attempt")
-    return [asked(item) for item in items]
+    return [asked(item) for item in list_items(attempt)]
+
+
+def list_items(attempt: Attempt) -> list[AttemptItem]:
+    """By slot, with their questions."""
+    items = _list_items(attempt)
+    for item in items:
+        item.attempt = attempt
+    return items
+
+
+@compile_once
+def _list_items(attempt: Attempt) -> QuerySet[AttemptItem]:
+    rows = AttemptItem.objects.select_related("question_version__question")
+    return rows.filter(attempt=attempt).order_by("slot")
 
 
 def releases(attempt: Attempt) -> dict[str, bool]:

@@ -1,9 +1,11 @@
 """Numbers and rules of quizzes in words."""
 
+from datetime import datetime
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 from django import template
+from django.utils import timezone
 
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.pages.presentation import SHOWN
@@ -23,6 +25,13 @@ def duration(seconds: int) -> str:
     """In the largest units that fit: 1 h 30 min."""
     parts = ((seconds // 3600, "h"), (seconds % 3600 // 60, "min"), (seconds % 60, "s"))
     return " ".join(f"{n} {unit}" for n, unit in parts if n) or "0 s"
+
+
+@register.filter
+def poll_delay(waiting_since: datetime) -> str:
+    """A third of the wait so far. A class that polls quickly would take the markers' time."""
+    waited_s = (timezone.now() - waiting_since).total_seconds()
+    return f"{round(1000 * min(max(waited_s / 3, 0.7), 5))}ms"
 
 
 @register.filter

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import template
 from django.core.exceptions import ValidationError
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
@@ -15,6 +16,7 @@ from academy.studio.models import Design, Judgement
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import HOURS
 from labs.engine import regions
+from labs.queries import compile_once, take_first
 
 register = template.Library()
 
@@ -52,10 +54,15 @@ def way_to_studio(user: Any, lab: str, place: str) -> str:
     return format_html(' · <a href="{}">Back to “{}”</a>', design.get_absolute_url(), design)
 
 
+@compile_once
+def _list_last_unfinished(attempt: Attempt) -> QuerySet[Judgement]:
+    return Judgement.unfinished().filter(item__attempt=attempt).reverse()[:1]
+
+
 @register.simple_tag
 def design_in_queue(attempt: Attempt) -> str:
     """What the design of an attempt waits for; nothing if none waits."""
-    judgement = Judgement.unfinished().filter(item__attempt=attempt).last()
+    judgement = take_first(_list_last_unfinished(attempt))
     if judgement is None:
         return ""
     if judgement.state == State.WAITING:

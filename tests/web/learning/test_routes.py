@@ -131,7 +131,7 @@ def test_the_route_costs_a_page_few_queries(as_user, alice, lessons, monkeypatch
         client.get(address)
     count = len(asked)
     known = Path(alice)
-    assert known.steps and known.open_quizzes
+    assert list(filter(known.is_open, known.steps))
     monkeypatch.setattr("academy.learning.templatetags.learning.find_path", lambda request: known)
     with CaptureQueriesContext(connection) as asked:
         client.get(address)

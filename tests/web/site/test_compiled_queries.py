@@ -4,7 +4,7 @@ import pytest
 from django.db.transaction import TransactionManagementError
 
 from academy.accounts.models import User
-from labs.queries import compile_once
+from labs.queries import compile_once, unnest
 
 
 @compile_once
@@ -26,6 +26,18 @@ def test_each_call_has_its_own_arguments_and_reads_the_database(db, django_asser
                 assert list_between(*bounds) == plain
         assert lock_name(user) == lock_name(user.pk) == [name]
     assert lock_name(None) == []
+
+
+def test_an_argument_can_be_a_list_of_keys(db):
+    @compile_once
+    def list_names(users):
+        rows = User.objects.filter(pk__in=unnest(users, "bigint")).order_by("pk")
+        return rows.values_list("username", flat=True)
+
+    ann, ben, cy = (User.objects.create(username=name).pk for name in ("ann", "ben", "cy"))
+    assert list_names([cy, ann, cy]) == ["ann", "cy"]
+    assert list_names([ben]) == ["ben"]
+    assert list_names([]) == []
 
 
 def test_a_lock_still_needs_a_transaction(transactional_db):

@@ -21,7 +21,7 @@ QUERIES_MAX = {
     "begin a lab": 5,
     "begin a quiz": 36,
     "save an answer": 11,
-    "hand in": 47,
+    "hand in": 37,
     "gradebook": 15,
 }
 
