@@ -336,6 +336,7 @@ ACCOUNT_RATE_LIMITS = {
     "class_link": "600/m/ip",
     "mail_reset": "20/m/ip,200/h/ip",
     "export_data": "3/m/user,20/h/user",
+    "upload_code": "20/m/user,120/h/user",
 }
 # how many proxies in front write X-Forwarded-For
 ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)

@@ -12,17 +12,18 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST
 
 from academy.accounts.guests import ensure_user
-from academy.exercises import progress, versions
+from academy.exercises import progress, uploads, versions
 from academy.exercises.access import in_workspace
 from academy.exercises.models import Submission, Version
 from academy.exercises.submissions import submit
 from academy.exercises.views import editor_context
 from academy.exercises.workspaces import Workspace
 from academy.judging import requests
+from academy.quizzes.pages.assignments import PRACTICE
 from academy.site.refusals import Refused
 from labs.models import Run
 from lessons.questions.model import Unreadable
-from lessons.questions.programs import read_source
+from lessons.questions.programs import find_module, read_source
 
 OTHER_PAGE = "Different code was saved in another tab or window. It is under Versions."
 OTHER_USER = "You are no longer logged in as before. Log in again, then reload this page."
@@ -66,11 +67,26 @@ def act(workspace: Workspace, source: str, fields: QueryDict) -> dict[str, Any]:
         if "restore" in fields:
             version = versions.restore(workspace, fields.get("restore", ""))
             answer["source"] = version.source
+            answer["is_module"] = bool(find_module(version.source))
         elif "run" in fields:
             answer["result"] = result_url(workspace, run(workspace, version, fields.get("run", "")))
     except Refused as refused:
         answer["text"] = str(refused)
     return answer | {"base": versions.digest(version.source), "number": version.number}
+
+
+@require_POST
+@in_workspace
+def upload(request: HttpRequest, workspace: Workspace) -> HttpResponse:
+    """Field: `files`. They become the code of the editor, and the tests run on it."""
+    workspace = replace(workspace, user=ensure_user(request))
+    try:
+        version = uploads.save(workspace, uploads.read_code(request, workspace))
+        messages.success(request, f"Your upload is saved as version {version.number}.")
+        run(workspace, version, "")
+    except Refused as refused:
+        messages.error(request, str(refused))
+    return redirect(workspace.url if workspace.item else f"{workspace.url}?{PRACTICE}")
 
 
 def run(workspace: Workspace, version: Version, test: str) -> Submission:

@@ -6,11 +6,14 @@ class ExercisesConfig(AppConfig):
 
     def ready(self) -> None:
         # These need the models. Importing `jobs` registers its kind of job.
-        from academy.exercises import jobs, submissions, workspaces  # noqa: F401
+        from academy.exercises import jobs, submissions, uploads, workspaces  # noqa: F401
         from academy.quizzes.marking.judges import JUDGES
         from academy.quizzes.pages.assignments import PRACTICE_WORK
+        from academy.quizzes.pages.uploaders import UPLOADERS
         from academy.quizzes.signals import reopened
 
         reopened.connect(workspaces.move_to_reopened)
         JUDGES["program"] = submissions.verdict_for_mark
         PRACTICE_WORK["exercise"] = workspaces.find_practice
+        UPLOADERS["exercises:upload"] = uploads.has_account
+        UPLOADERS["exercises:receive"] = uploads.has_token

@@ -35,6 +35,7 @@ class Version(Code):
         SAVED = "saved", "saved"
         SUBMITTED = "submitted", "run"
         RESTORED = "restored", "restored"
+        UPLOADED = "uploaded", "uploaded"
 
     number = models.PositiveIntegerField()
     kind = models.CharField(max_length=9, choices=Kind.choices)
@@ -84,6 +85,40 @@ class Submission(Code, JudgeRequest):
     def can_be_watched(self) -> bool:
         """One run streams into the player. A counterexample opens when its moment is known."""
         return bool(self.run_id) and (self.kind == self.Kind.ONCE or self.state == State.DONE)
+
+
+class StoredModule(models.Model):
+    """A WebAssembly module that a student's code names by its digest. See `modules`."""
+
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    digest = models.CharField(max_length=64)
+    data = models.BinaryField()  # compressed with zlib
+    uploaded_at = models.DateTimeField(default=timezone.now)
+
+    class Meta:
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["user", "digest"], name="module_once")]
+
+    def __str__(self) -> str:
+        return f"module {self.digest[:12]}"
+
+
+class Token(models.Model):
+    """It lets a command line submit code for its user. See `tokens`."""
+
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    name = models.CharField(max_length=60)
+    digest = models.CharField(max_length=64, unique=True)  # of the secret
+    session_hash = models.CharField(max_length=64)  # of the user, when the token was created
+    created_at = models.DateTimeField(auto_now_add=True)
+    used_at = models.DateTimeField(null=True)
+
+    class Meta:
+        ordering = ["created_at"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"token of account {self.user_id}"
 
 
 class Achievement(models.Model):

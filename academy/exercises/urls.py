@@ -1,12 +1,14 @@
 from django.urls import include, path
 
-from academy.exercises import actions, views
+from academy.exercises import actions, remote, tokens, views
 
 app_name = "exercises"
 
 workspace = [
     path("", views.editor, name="editor"),
     path("save/", actions.save, name="save"),
+    path("upload/", actions.upload, name="upload"),
+    path("submit/upload/", remote.receive, name="receive"),
     path("versions/", views.version_list, name="versions"),
     path("versions/<uuid:id>/", views.difference, name="difference"),
     path("submissions/<uuid:id>/", views.result, name="result"),
@@ -19,5 +21,8 @@ urlpatterns = [
     path("exercises/<slug:slug>/", include(workspace)),
     path("exercises/<slug:slug>/schedule/", actions.check_schedule, name="schedule"),
     path("exercises/<slug:slug>/solution/", views.solution, name="solution"),
+    path("exercises/<slug:slug>/submit/", remote.choose, name="choose"),
+    path("accounts/tokens/", tokens.page, name="tokens"),
+    path("accounts/tokens/<int:pk>/revoke/", tokens.revoke, name="revoke_token"),
     path("attempts/<uuid:pk>/<int:slot>/code/", include(workspace)),
 ]

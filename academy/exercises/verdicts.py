@@ -9,6 +9,7 @@ from typing import Any
 from django.utils.crypto import salted_hmac
 from msgspec import to_builtins
 
+from academy.exercises import modules
 from academy.exercises.models import Submission
 from labs.engine.events import CheckEvent, NoteEvent
 from labs.exercises import case_run, registry
@@ -18,7 +19,7 @@ from labs.exercises.rules import Undecided
 from labs.models import Run
 from labs.replay import challenges
 from labs.runs import recordings
-from labs.sandbox.student.programs import Interrupted
+from labs.sandbox.student.programs import Interrupted, Source
 
 MARK_SEEDS = range(SOURCE_SEEDS.stop, 2 * SOURCE_SEEDS.stop)
 
@@ -33,10 +34,10 @@ def first_seed(submission: Submission) -> int:
 
 def run_tests(submission: Submission) -> dict[str, Any]:
     """The counterexample of a mark is not recorded: the student could watch it before release."""
-    exercise = registry.find(submission.slug)
+    exercise, source = registry.find(submission.slug), modules.load_program(submission)
     found = judge(
         exercise,
-        submission.source,
+        source,
         progress=lambda progress: submission.while_open.update(progress=to_builtins(progress)),
         cancelled=lambda: not submission.while_open.exists(),
         first_seed=first_seed(submission),
@@ -49,20 +50,20 @@ def run_tests(submission: Submission) -> dict[str, Any]:
         }
         if submission.kind != Submission.Kind.MARK and submission.while_open.exists():
             with suppress(Undecided):  # the verdict stands without a whole recording
-                record(submission, example.case)
+                record(submission, source, example.case)
     return verdict
 
 
 def run_once(submission: Submission) -> dict[str, Any]:
-    exercise = registry.find(submission.slug)
+    exercise, source = registry.find(submission.slug), modules.load_program(submission)
     test = next(one for one in exercise.tests if one.name == submission.test)
     try:
-        start = case_run.CaseRun(exercise, submission.source, Case(seed=1, nodes=1)).violation()
+        start = case_run.CaseRun(exercise, source, Case(seed=1, nodes=1)).violation()
     except Interrupted as error:
         raise Undecided(str(error)) from error
     if start and (misspelled := syntax_verdict(start)):
         return dict(to_builtins(misspelled))
-    run = record(submission, test.case(1))
+    run = record(submission, source, test.case(1))
     events = [event for span in recordings.spans(run.pk) for event in span.events]
     check = next((one for one in events if isinstance(one, CheckEvent) and not one.holds), None)
     if check is None:
@@ -79,14 +80,12 @@ def run_once(submission: Submission) -> dict[str, Any]:
     return {"outcome": "violated", "text": check.text, "counterexample": example}
 
 
-def record(submission: Submission, case: Case) -> Run:
+def record(submission: Submission, source: Source, case: Case) -> Run:
     """The page can play the run while it is made. Raises Undecided."""
     exercise, row = registry.find(submission.slug), submission.while_open
     run = recordings.create(submission.user, exercise.lab, parameters={}, seed=case.seed)
     row.update(run=run)
-    recordings.record(
-        run, case_run.chunks(exercise, submission.source, case, lambda: not row.exists())
-    )
+    recordings.record(run, case_run.chunks(exercise, source, case, lambda: not row.exists()))
     recording = recordings.current(run.pk)
     if recording is None or recording.ending != recordings.COMPLETE:
         raise Undecided(recording.ending if recording else "The recording was deleted.")

@@ -16,6 +16,7 @@ from django.db import transaction
 from django.db.models import Max, Q
 from django.utils import timezone
 
+from academy.exercises import modules
 from academy.exercises.models import Submission, Version
 from academy.exercises.workspaces import Workspace
 from academy.judging.models import State
@@ -57,6 +58,8 @@ def restore(workspace: Workspace, id: str) -> Version:
         source = workspace.versions.get(pk=id).source if id else workspace.exercise.starter.text
     except (Version.DoesNotExist, ValidationError) as error:
         raise Refused("This version is no longer stored.") from error
+    if modules.is_missing(workspace.user, source):
+        raise Refused(modules.GONE)
     return save(workspace, source, Kind.RESTORED)
 
 

@@ -12,17 +12,18 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from academy.exercises import progress, versions
+from academy.exercises import modules, progress, versions
 from academy.exercises.access import exercise_or_404, in_workspace, may_read_solutions
 from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.quizzes.attempts import challenges, endings
 from academy.quizzes.pages import assignments
-from labs.exercises import registry
+from labs.exercises import program_files, registry, starters
 from labs.live import sandbox_workers
 from labs.pages.cards import Card, in_course_order
 from labs.pages.player import player_context
 from labs.sandbox.student import INTERFACE
+from lessons.questions.programs import find_module
 
 
 @require_safe
@@ -70,6 +71,10 @@ def editor_context(workspace: Workspace) -> dict[str, Any]:
         "source": source,
         "base": versions.digest(source),
         "interface": INTERFACE,
+        "is_module": bool(find_module(source)),
+        "takes_modules": modules.is_accepted(workspace.exercise),
+        "go": starters.LANGUAGES["go"],
+        "upload_bytes_max": program_files.FILE_BYTES_MAX,
         "submission": workspace.submissions.exclude(kind=schedule).first(),
         "may_read_solutions": may_read_solutions(workspace.user),
     }

@@ -18,6 +18,7 @@ OWN = {
     "test": "run the tests, with throw-away servers",
     "start-lab": "write a small working lab into a new folder",
     "test-lab": "check the lab in a folder, and run its tests",
+    "exercise": "start, test or submit an exercise from your own editor",
     "drill": "end parts of a throw-away site while a class works, and report what was lost",
     "bench": "measure a throw-away site under load",
     "maelstrom": "test your own program, which speaks Maelstrom's protocol, as a cluster",
@@ -25,6 +26,7 @@ OWN = {
     "replay": "play an exported run of any release, without a site",
     "remove": "list what the site keeps on this machine; with --yes, delete it",
 }
+WITHOUT_A_SITE = ("exercise", "maelstrom", "replay", "start-lab", "--version")
 DATA = "where the site keeps its data"
 HELP = ("help", "--help", "-h")
 
@@ -41,8 +43,7 @@ def main(argv: list[str]) -> int:
     try:
         argv = [*argv[:1], *take_data(argv[1:])]
         settle_own_folders()
-        # these need no site
-        if argv[1:2] not in (["maelstrom"], ["replay"], ["start-lab"], ["--version"]):
+        if "".join(argv[1:2]) not in WITHOUT_A_SITE:
             work_as_owner(data_directory())
     except LaunchError as error:
         complain(f"{COMMAND}: {error}")
@@ -91,6 +92,10 @@ def dispatch(name: str, rest: list[str], argv: list[str]) -> int:
         from academy.operations.testing import lab_test
 
         return lab_test.main(rest)
+    if name == "exercise":
+        from academy.operations.exercise import main as exercise
+
+        return exercise.main(rest)
     if name == "bench":
         from academy.operations.bench import main as bench
 

@@ -36,6 +36,7 @@ from academy.accounts.models import User
 from academy.audit.models import Entry
 from academy.classes import member_details, members
 from academy.classes.models import Invitation, Membership, Role, SchoolClass, SectionAssistant
+from academy.exercises import modules
 from academy.gradebook.models import GradebookEvent
 from academy.mail.models import Announcement, Recipient
 from academy.privacy import personal_data
@@ -200,13 +201,18 @@ def emptied(user: User) -> str:
     return ""
 
 
+def select_kept(classes: set[int]) -> QuerySet[Attempt]:
+    return Attempt.objects.filter(school_class__in=classes, state__in=(*OVER, State.VOIDED))
+
+
 # Of the rows of a model that classes may keep, those that they need not.
 NOT_KEPT: dict[str, Callable[[QuerySet[Any], set[int]], QuerySet[Any]]] = {
     "classes.Membership": lambda rows, kept: rows.exclude(school_class__in=kept, role=Role.STUDENT),
-    "gradebook.GradebookEvent": lambda rows, kept: rows.none(),
-    "quizzes.Attempt": lambda rows, kept: rows.exclude(
-        school_class__in=kept, state__in=(*OVER, State.VOIDED)
+    "exercises.StoredModule": lambda rows, kept: rows.exclude(
+        digest__in=modules.list_answered(select_kept(kept).filter(user__in=rows.values("user")))
     ),
+    "gradebook.GradebookEvent": lambda rows, kept: rows.none(),
+    "quizzes.Attempt": lambda rows, kept: rows.exclude(pk__in=select_kept(kept)),
     "quizzes.PolicyOverride": lambda rows, kept: rows.exclude(schedule__school_class__in=kept),
 }
 

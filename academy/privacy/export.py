@@ -29,7 +29,8 @@ from django.db.models import Prefetch, Q, prefetch_related_objects
 from academy.accounts.models import User
 from academy.audit.models import Entry
 from academy.classes.models import Invitation, Membership
-from academy.exercises.models import Submission
+from academy.exercises.models import StoredModule, Submission
+from academy.exercises.modules import unpack
 from academy.gradebook import consistency
 from academy.gradebook.models import GradebookEvent
 from academy.lti.models import Identity, Score
@@ -221,6 +222,11 @@ def submissions(user: User) -> Rows:
     return map(row, found.select_related("run").iterator(ROWS))
 
 
+def modules(user: User) -> Rows:
+    for one in StoredModule.objects.filter(user=user).order_by("pk").iterator(1):
+        yield row(one) | {"wasm_base64": base64.b64encode(unpack(one)).decode()}
+
+
 def judgements(user: User) -> Rows:
     """Without those behind marks, like `submissions`."""
     return map(row, Judgement.objects.filter(user=user, item=None).iterator(ROWS))
@@ -366,6 +372,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "single_sign_on": partial(simple, "socialaccount.SocialAccount", "user"),
     "lms_identities": lms_identities,
     "calendar_feeds": partial(simple, "calendars.Feed", "user"),
+    "tokens": partial(simple, "exercises.Token", "user"),
     "mail_preferences": partial(simple, "mail.Preferences", "user"),
     "mails": partial(simple, "mail.Message", "user"),
     "announcements": partial(simple, "mail.Announcement", "author"),
@@ -383,6 +390,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "challenges_passed": partial(simple, "labs.ChallengePassed", "user"),
     "runs": runs,
     "code_versions": partial(simple, "exercises.Version", "user"),
+    "modules": modules,
     "submissions": submissions,
     "achievements": partial(simple, "exercises.Achievement", "user"),
     "designs": partial(simple, "studio.Design", "user"),

@@ -139,6 +139,13 @@ SHAPES: dict[str, ExportedColumns] = {
         told=("slug", "kind", "test", "source", "state", "verdict", "run", "created_at"),
         left=dict.fromkeys(("id", "progress"), OURS),
     ),
+    "exercises.StoredModule": ExportedColumns(
+        told=("digest", "uploaded_at"), left={"id": OURS, "data": "told as `wasm_base64`"}
+    ),
+    "exercises.Token": ExportedColumns(
+        told=("name", "created_at", "used_at"),
+        left={"id": OURS, "digest": OPENS, "session_hash": OPENS},
+    ),
     "exercises.Version": ExportedColumns(
         told=("slug", "number", "kind", "source", "created_at", "saved_at"), left={"id": OURS}
     ),

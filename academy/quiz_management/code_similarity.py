@@ -3,12 +3,17 @@
 A program is the set of its n-grams of tokens, in which all names are the same token. The n-grams of
 the starter file do not count. The measure is the Jaccard index of two such sets. The code is only
 split by a regular expression, and never parsed or run.
+
+A WebAssembly module is compared by the Go source that came with it. Nothing proves that it was
+built from that source, so two equal modules are the same code, whatever came with them.
 """
 
 from __future__ import annotations
 
 import re
-from keyword import iskeyword
+from functools import lru_cache
+from keyword import kwlist
+from typing import NamedTuple
 
 from lessons.questions.model import Program
 
@@ -22,23 +27,54 @@ TOKEN = re.compile(
     |[^\s,]""",
     re.DOTALL | re.VERBOSE,
 )
+GO_TOKEN = re.compile(
+    r"""(?P<comment>//[^\n]*|/\*.*?(?:\*/|\Z))
+    |(?P<literal>"[^"\n]*"|'[^'\n]*'|`[^`]*`|\d[\w.]*)
+    |(?P<name>\w+)
+    |[^\s,;]""",
+    re.DOTALL | re.VERBOSE,
+)
+GO_KEYWORDS = """break case chan const continue default defer else fallthrough for func go goto if
+import interface map package range return select struct switch type var"""
 
 
-def fingerprint(program: Program) -> set[int]:
-    """Empty where the student wrote too little. It can be compared only within this process."""
-    own = grams(program.source) - grams(program.starter)
-    return own if len(own) >= GRAMS_MIN else set()
+class Syntax(NamedTuple):
+    token: re.Pattern[str]
+    keywords: frozenset[str]
 
 
-def grams(source: str) -> set[int]:
+class Fingerprint(NamedTuple):
+    """It can be compared only within this process."""
+
+    grams: set[int]  # empty where the student wrote too little
+    module: str
+
+
+PYTHON, GO = Syntax(TOKEN, frozenset(kwlist)), Syntax(GO_TOKEN, frozenset(GO_KEYWORDS.split()))
+
+
+def fingerprint(program: Program) -> Fingerprint:
+    syntax = GO if program.module else PYTHON
+    own = grams(program.source, syntax) - starter_grams(program.starter, syntax)
+    return Fingerprint(own if len(own) >= GRAMS_MIN else set(), program.module)
+
+
+@lru_cache(maxsize=64)
+def starter_grams(starter: str, syntax: Syntax) -> set[int]:
+    return grams(starter, syntax)
+
+
+def grams(source: str, syntax: Syntax) -> set[int]:
     tokens = [
-        found[0] if iskeyword(found[0]) else found.lastgroup or found[0]
-        for found in TOKEN.finditer(source)
+        found[0] if found[0] in syntax.keywords else found.lastgroup or found[0]
+        for found in syntax.token.finditer(source)
         if found.lastgroup != "comment"
     ]
     return set(map(hash, zip(*(tokens[start:] for start in range(GRAM_TOKENS)), strict=False)))
 
 
-def percent(one: set[int], other: set[int]) -> int:
-    shared = len(one & other)
-    return shared and 100 * shared // (len(one) + len(other) - shared)
+def percent(one: Fingerprint, other: Fingerprint) -> int:
+    if one.module and one.module == other.module:
+        return 100
+    shared = len(one.grams & other.grams)
+    return shared and 100 * shared // (len(one.grams) + len(other.grams) - shared)

@@ -49,7 +49,7 @@ def alike(found: Sequence[Attempt]) -> dict[uuid.UUID, list[SimilarAnswers]]:
     return likes
 
 
-def fingerprints(found: Sequence[Attempt]) -> dict[AttemptItem, set[int]]:
+def fingerprints(found: Sequence[Attempt]) -> dict[AttemptItem, code_similarity.Fingerprint]:
     """Of all code that the class handed in for the quizzes of these attempts."""
     finals = judges.handed_in(
         item__attempt__school_class__in={one.school_class_id for one in found},
@@ -63,7 +63,7 @@ def fingerprints(found: Sequence[Attempt]) -> dict[AttemptItem, set[int]]:
 
 
 def similar_code(
-    item: AttemptItem, prints: Mapping[AttemptItem, set[int]]
+    item: AttemptItem, prints: Mapping[AttemptItem, code_similarity.Fingerprint]
 ) -> Iterator[SimilarAnswers]:
     shares = Counter(
         {

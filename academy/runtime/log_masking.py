@@ -1,5 +1,5 @@
 """What may stand in no log: one-time links, share keys, codes of classes, passwords, cookies,
-calendar addresses, and the tokens of LTI and single sign-on.
+calendar addresses, personal tokens, and the tokens of LTI and single sign-on.
 
 Whoever holds such an address may do what it stands for, so its secret part is replaced wherever
 text goes to a log or a terminal: also where the address is part of another one
@@ -30,6 +30,7 @@ MASKS = (
     re.compile(rf"({BEGIN}(?:{QUERIES})(?:=|%(?:25)*3D))[^\s&\"'%]+", re.IGNORECASE),
     re.compile(rf"\b((?:{COOKIES})=)[^\s;\"']+"),
     re.compile(r"(\w://[^\s/:@]*:)[^\s@]+(?=@)"),  # user:password@ of a server's address
+    re.compile(r"\b(academy_)[\w-]{32}(?![\w-])"),  # a personal token
     re.compile(r"^(DETAIL: ).*", re.MULTILINE),  # PostgreSQL shows all of a row that it refuses
 )
 

@@ -21,12 +21,14 @@ ORDINARY = Priority(2, 50)
 RETRIED = Priority(2, 3)  # the browser asks again by itself, so a quick refusal costs nothing
 
 ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
-ANSWERS = re.compile(ATTEMPT + r"(?:submit|\d+/(?:draft|upload|lab/choose|code/save|design/save))/")
+SAVES = "draft|upload|lab/choose|code/(?:save|upload|submit/upload)|design/save"
+ANSWERS = re.compile(ATTEMPT + rf"(?:submit|\d+/(?:{SAVES}))/")
 POLLS = re.compile(ATTEMPT + "clock/")
 NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
 # The pages on which students reach and take an exam, and on which staff give extra time.
 EXAM_PAGES = re.compile(
     r"/$|/(?:static|accounts|form-drafts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
+    r"|/exercises/[^/]+/submit/$"
 )
 
 

@@ -4,22 +4,15 @@ from __future__ import annotations
 
 import argparse
 import sys
-import tokenize
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from pathlib import Path
 
 import msgspec
 
-from labs.engine import text_log
-from labs.engine.events import TimerEvent
-from labs.exercises import registry
-from labs.exercises.case_run import CaseRun
-from labs.exercises.definition import Exercise, counted
-from labs.exercises.judge import judge, size_of
-from labs.exercises.verdicts import ExerciseVerdict
+from labs.exercises import program_files, registry, report
+from labs.exercises.definition import Exercise
+from labs.exercises.judge import judge
 from labs.sandbox.student.programs import Source
-from labs.sandbox.student.protocol import sanitized
-
-STATUS = {"holds": 0, "violated": 1, "unknown": 3}
 
 
 def arguments() -> argparse.ArgumentParser:
@@ -37,35 +30,12 @@ def arguments() -> argparse.ArgumentParser:
 
 def source_of(exercise: Exercise, options: argparse.Namespace) -> Source:
     if options.file:
-        with tokenize.open(options.file) as file:
-            return file.read()
+        return program_files.load(Path(options.file))
     own = {"starter": exercise.starter, "reference": exercise.reference}
     own |= {one.name: exercise.reference.replaced(one.replacements) for one in exercise.wrong}
     if options.own not in own:
         raise ValueError(f"--own is one of {', '.join(own)}")
     return own[options.own].text if options.jail else own[options.own]
-
-
-def report(verdict: ExerciseVerdict) -> Iterator[str]:
-    if error := verdict.syntax_error:
-        yield from (verdict.text, error.listing)
-        return
-    for test in verdict.tests:
-        yield f"{test.outcome:9} {test.title}"
-    yield f"\n{verdict.text}"
-    if figures := verdict.figures:
-        yield (
-            f"{figures.messages_per_operation:g} messages per operation, latency "
-            f"{figures.latency_ms} ms: {verdict.tier or 'no tier'}."
-        )
-    if found := verdict.counterexample:
-        yield (
-            f"The rule {found.rule} breaks at {found.at_us / 1e6:.3f} s with seed "
-            f"{found.case.seed}, {size_of(found.case)} "
-            f"(shrunk from {counted(found.shrunk_from[0], 'operation')})."
-        )
-        for line in (*found.faults, *found.operations, *found.traceback.splitlines()):
-            yield f"  {line}"
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -84,15 +54,13 @@ def main(argv: Sequence[str] | None = None) -> int:
         return 0
     try:
         source = source_of(exercise, options)
-    except (OSError, SyntaxError, ValueError) as error:
+    except (OSError, program_files.UnreadableFile, ValueError) as error:
         parser.error(str(error))
     verdict = judge(exercise, source, first_seed=options.first_seed)
     if options.trace and (found := verdict.counterexample):
-        for event in CaseRun(exercise, source, found.case, watching=True).events():
-            if not isinstance(event, TimerEvent) and event.t_us <= found.at_us:
-                print(sanitized(text_log.line(exercise.lab, event)))
-    print(msgspec.json.encode(verdict).decode() if options.json else "\n".join(report(verdict)))
-    return STATUS[verdict.outcome]
+        print(*report.trace(exercise, source, found), sep="\n")
+    print(msgspec.json.encode(verdict).decode() if options.json else report.describe(verdict))
+    return report.STATUS[verdict.outcome]
 
 
 if __name__ == "__main__":

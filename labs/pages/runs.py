@@ -21,6 +21,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from labs import runs
 from labs.engine import limits
+from labs.exercises import recording_file
 from labs.models import Run
 from labs.pages.json_api import body_of, json_view, seen
 from labs.pages.player import player_context
@@ -144,8 +145,12 @@ def import_file(request: HttpRequest) -> HttpResponse:
             request, "Choose the file of a run first: one that was exported from this page."
         )
         return redirect("labs:runs")
+    data = sent.read(files.FILE_BYTES_MAX + 1)
     try:
-        run = files.read(request.user, sent.read(files.FILE_BYTES_MAX + 1))
+        if recording_file.is_one(data):
+            run, at_us = files.read_recording(request.user, data)
+            return redirect(f"{reverse('labs:run', args=[run.pk])}#t={at_us / 1e6:.6f}")
+        run = files.read(request.user, data)
     except RunRequestRefused as refused:
         messages.error(request, f"{str(sent.name)[:80]} was not imported. {refused.text}")
         return redirect("labs:runs")

@@ -1,5 +1,6 @@
 """Export and import of runs. `labs.releases.run_file` has the format. A file is small, because
-what was seen is computed again.
+what was seen is computed again. The exception is a run of a student's own node, which comes as a
+`labs.exercises.recording_file`.
 """
 
 from __future__ import annotations
@@ -12,11 +13,13 @@ from django.db import transaction
 from labs import runs
 from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.errors import ParameterError
+from labs.exercises import recording_file, registry
 from labs.models import Run, RunCommand
 from labs.releases import run_file
 from labs.releases.run_file import FILE_BYTES_MAX, FORMAT_VERSION
-from labs.runs import RunRequestRefused, known_labs
+from labs.runs import RunRequestRefused, known_labs, recordings
 
+CUT_SHORT = "The recording ends early, because the rest did not fit into its file."
 LAYOUTS: tuple[dict[str, Any], ...] = ({"indent": 1}, {"separators": (",", ":")})
 
 
@@ -80,15 +83,37 @@ def read(user: Any, data: bytes) -> Run:
     return run
 
 
+@transaction.atomic
+def read_recording(user: Any, data: bytes) -> tuple[Run, int]:
+    """A recording of the user's own, and the moment to open it at. Raises RunRequestRefused."""
+    try:
+        file = recording_file.decode(data)
+        lab = registry.find(file.exercise).lab
+    except recording_file.Malformed as error:
+        raise RunRequestRefused("malformed", str(error)) from error
+    except KeyError as error:
+        raise RunRequestRefused("bad_args", f"This site has no exercise {error}.") from error
+    _check_not_newer(file, lab)
+    run = recordings.create(user, lab, parameters={}, seed=runs.check_seed(file.case.seed))
+    with recordings.Recorder(run) as recorder:
+        if all(map(recorder.add, file.list_chunks())) and not file.is_whole:
+            recordings.end(run.pk, CUT_SHORT)
+    return run, file.at_us
+
+
 def _stand_in(file: run_file.File) -> Lab:
     """The installed lab checks a file of an older version whose code is gone. Such a run keeps its
     log, but cannot be played.
     """
     lab, _, _ = runs.resolve(file.lab, None, None)
+    _check_not_newer(file, lab)
+    return lab
+
+
+def _check_not_newer(file: run_file.File | recording_file.File, lab: Lab) -> None:
     if file.lab_version > lab.version or file.engine_version > ENGINE_VERSION:
         raise RunRequestRefused(
             "unavailable",
             f"This file was made with version {file.lab_version} of {lab.title} (engine "
             f"{file.engine_version}); here is version {lab.version} (engine {ENGINE_VERSION}).",
         )
-    return lab

@@ -105,6 +105,7 @@ class Program:
     slug: str
     source: str
     starter: str
+    module: str = ""  # the digest of the WebAssembly module that was built from the source
 
 
 @dataclass(slots=True, kw_only=True)

@@ -1,4 +1,8 @@
-"""What questions share whose answer holds the code of a node: `{"source": text}`."""
+"""What questions share whose answer holds the code of a node: `{"source": text}`.
+
+The text is Python, unless its first line names a WebAssembly module that the student has uploaded.
+The rest is then the module's source, which is only read and compared.
+"""
 
 import re
 from collections.abc import Collection, Mapping
@@ -8,8 +12,9 @@ from typing import Any
 from django.utils.html import format_html
 
 from labs.engine.errors import LabError
-from labs.exercises import registry
+from labs.exercises import registry, starters
 from labs.sandbox.student.limits import SOURCE_BYTES_MAX
+from labs.sandbox.student.programs import Module
 from lessons.questions import answer_fields
 from lessons.questions.answer_statistics import Given, Way
 from lessons.questions.model import (
@@ -24,6 +29,18 @@ from lessons.questions.model import (
 )
 
 NOT_STORABLE = re.compile("[\0\ud800-\udfff]")
+MODULE_LINE = re.compile(r"// WebAssembly module of [\d,]{1,15} bytes, SHA-256 ([0-9a-f]{64})")
+MODULE_LINE_MAX = 128  # characters
+
+
+def name_module(module: Module) -> str:
+    return f"// WebAssembly module of {len(module.data):,} bytes, SHA-256 {module.digest}\n"
+
+
+def find_module(source: str) -> str:
+    """The digest of the module that the code names; "" for Python."""
+    found = MODULE_LINE.match(source)
+    return found[1] if found else ""
 
 
 def read_source(text: str) -> str:
@@ -65,6 +82,7 @@ class Programs(QuestionType):
         return {
             "node": {"title": exercise.title, "summary": exercise.summary},
             "source": (answer or {}).get("source", exercise.starter.text),
+            "is_module": bool(find_module((answer or {}).get("source", ""))),
             "written": "source" in (answer or {}),
         }
 
@@ -84,8 +102,10 @@ class Programs(QuestionType):
     def program(self, question: Question, answer: Any) -> Program | None:
         if "source" not in answer:
             return None
-        slug = question.spec["slug"]
-        return Program(slug=slug, source=answer["source"], starter=registry.find(slug).starter.text)
+        exercise, module = registry.find(question.spec["slug"]), find_module(answer["source"])
+        language = "go" if module and "go" in starters.languages(exercise) else "python"
+        starter = "\n".join(starters.files(exercise, language).values())
+        return Program(slug=exercise.slug, source=answer["source"], starter=starter, module=module)
 
     def fits(self, question: Question, asked: Question, answer: Any) -> None:
         if question.spec["slug"] != asked.spec["slug"]:

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from academy.operations.exercise.main import main as exercise
 from tests.browser.test_axe import violations
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -70,4 +71,42 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     expect(page.locator(".ace_content")).to_contain_text("1 / 0", **JUDGED)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     assert violations(page, "a passed exercise") == []
+    assert errors == []
+
+
+def test_from_ones_own_editor_to_the_player_and_back(page, live_site, tmp_path, monkeypatch):
+    errors = []
+    page.on("pageerror", lambda error: errors.append(error))
+    monkeypatch.chdir(tmp_path)
+    assert exercise(["start", "echo"]) == 0
+    assert exercise(["test", "echo", "echo/node.py"]) == 1
+
+    page.goto(f"{live_site}/accounts/signup/")
+    page.locator("[name=username]").fill("edith")
+    for field in page.locator("[type=password]").all():
+        field.fill("correct-horse-9")
+    field.press("Enter")
+    page.get_by_text("edith").first.wait_for()
+    page.goto(f"{live_site}/runs/")
+    page.get_by_label("The file of an exported run").set_input_files("echo/echo-failure.run")
+    page.get_by_role("button", name="Import").click()
+    page.get_by_role("tab", name="Output").click()
+    expect(page.locator(".output")).to_contain_text("c1 sent Hello", **JUDGED)
+
+    page.goto(f"{live_site}/accounts/tokens/")
+    page.get_by_role("button", name="Create a token").click()
+    monkeypatch.setenv("ACADEMY_TOKEN", page.locator(".link-list code").inner_text())
+    assert violations(page, "a new token") == []
+    large = tmp_path / "node.wasm"  # above the limit of ordinary requests
+    large.write_bytes(b"\0asm\1\0\0\0" + bytes(3_000_000))
+    assert exercise(["submit", "echo", str(large), "--site", live_site]) == 0
+
+    page.goto(f"{live_site}/exercises/echo/")
+    expect(page.get_by_text("you cannot edit it here")).to_be_visible()
+    assert violations(page, "a module") == []
+    (tmp_path / "node.py").write_text(f"{HEAD}    msg.reply(echo=msg.echo)\n")
+    page.get_by_label("A .py file").set_input_files("node.py")
+    page.get_by_role("button", name="Upload and test").click()
+    expect(page.locator("#standing")).to_contain_text("Passed", **JUDGED)
+    expect(page.get_by_text("you cannot edit it here")).to_be_hidden()
     assert errors == []

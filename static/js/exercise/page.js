@@ -5,6 +5,7 @@ import { sourceOf } from "../editor/source.js";
 import { startCountdown } from "../quiz/countdown.js";
 import { CodeDraft } from "./code_draft.js";
 import { makeTabs } from "./tabs.js";
+import { watchUpload } from "./upload.js";
 
 const [form, result, stage, versions] = ["code", "result", "stage", "versions"].map((id) =>
   document.getElementById(id),
@@ -12,7 +13,6 @@ const [form, result, stage, versions] = ["code", "result", "stage", "versions"].
 
 globalThis.ace?.config.set("useStrictCSP", true); // the page links Ace's style sheet itself
 const source = sourceOf(form.elements.source, () => ({
-  mode: "ace/mode/python",
   tabSize: 4,
   fontSize: 14,
   indentedSoftWrap: true,
@@ -20,6 +20,8 @@ const source = sourceOf(form.elements.source, () => ({
   textInputAriaLabel: "Your code",
 }));
 const autosave = new CodeDraft(form, source);
+watchUpload(document.getElementById("upload"), () => autosave.flush());
+showAsModule(form.elements.source.readOnly);
 makeTabs(document.querySelector(".handbook"));
 
 const load = (url, target) => htmx.ajax("GET", url, { source: target, target });
@@ -33,6 +35,7 @@ form.addEventListener("submit", async (event) => {
   if (answer?.source !== undefined) {
     autosave.saved = answer.source;
     source.value = answer.source;
+    showAsModule(answer.is_module);
   }
   if (answer?.result) await load(answer.result, result);
   (answer?.result ? result : autosave.notice).scrollIntoView({ block: "nearest" });
@@ -62,6 +65,16 @@ document.addEventListener("click", async (event) => {
   await autosave.flush();
   location.assign(link.href);
 });
+
+/** The text of a module only shows its source, so there is nothing to edit. */
+function showAsModule(isModule) {
+  form.querySelector("[data-module]").hidden = !isModule;
+  form.elements.source.readOnly = isModule;
+  source.editor?.setOptions({
+    readOnly: isModule,
+    mode: `ace/mode/${isModule ? "text" : "python"}`,
+  });
+}
 
 /** The player, the editor and screen readers follow the result. */
 function follow() {

@@ -27,6 +27,7 @@ from academy.audit.models import Entry
 from academy.calendars.models import Feed
 from academy.classes import members
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
+from academy.exercises import modules, tokens
 from academy.exercises.models import Achievement, Submission, Version
 from academy.form_drafts.models import FormDraft
 from academy.gradebook import cell_values, columns, consistency, grid
@@ -64,6 +65,7 @@ from academy.studio.models import Design, Exhibit, Judgement
 from labs import runs
 from labs.models import ChallengePassed, LabTried, Run
 from labs.runs import copies, recordings
+from labs.sandbox.student.programs import Module
 from lessons.models import (
     Draft,
     GuideDone,
@@ -76,6 +78,7 @@ from lessons.models import (
     SectionRead,
 )
 from lessons.publishing import revisions
+from lessons.questions.programs import name_module
 from tests.quiz_source import ELECT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -298,6 +301,10 @@ def plant_classes(user, scheduled, alice):
         take(user, schedule, answers)
     take(alice, first, {"q-votes": "b"})
     done = Attempt.objects.filter(user=user, school_class=first.school_class).last()
+    module = Module(b"planted-module")
+    modules.store(user, module)
+    lifecycle.log(done.items.first(), "late", {"source": name_module(module)}, timezone.now())
+    tokens.create(user, f"planted-token of {NAME}")
     note(user, done)
     override(user, second, reason="planted-arrangement")
     override(user, empty, reason="nothing was taken there")
@@ -582,6 +589,8 @@ MARKERS = {
     "removals": ["planted-removal"],
     "opened_classes": ["planted-opened"],
     "code_versions": ["planted-code"],
+    "modules": ["cGxhbnRlZC1tb2R1bGU="],
+    "tokens": ["planted-token"],
     "submissions": ["planted-code"],
     "achievements": ["planted-tier"],
     "designs": ["planted-drawing"],

@@ -1,0 +1,166 @@
+"""The two requests of `exercise submit`, which carry a token and ignore cookies.
+
+1. `choose` finds the assignment, begins an attempt if none is in progress, and names an address.
+2. `receive` takes the files at that address. It has the attempt in it, so a busy site serves the
+   request first and dates it by its arrival, like a save of the editor.
+
+Both answer with `text` and `path`, or with `text` alone if they refuse. Both are safe to repeat.
+No answer contains code, a verdict or a mark, so a token cannot read any of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import wraps
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_POST
+
+from academy.exercises import actions, tokens, uploads
+from academy.exercises.access import View, exercise_or_404, in_workspace
+from academy.exercises.models import Token
+from academy.exercises.workspaces import Workspace
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.models import Attempt, AttemptItem, Receipt, State
+from academy.quizzes.pages import assignments
+from academy.quizzes.pages.available_quizzes import Offer
+from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
+from lessons.content.route_lines import Line
+
+PRACTICE = "practice"
+UNKNOWN = "The site does not know this token. It may have been revoked. Create another at"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Destination:
+    name: str  # for `--to`
+    title: str
+    open: Callable[[], AttemptItem]  # may begin an attempt
+
+
+def with_token(view: View) -> View:
+    @csrf_exempt
+    @never_cache
+    @require_POST
+    @wraps(view)
+    def authorised(request: HttpRequest, **arguments: Any) -> HttpResponse:
+        token = tokens.find(request)
+        if token is None:
+            text = f"{UNKNOWN} {request.build_absolute_uri(reverse('exercises:tokens'))}"
+            return JsonResponse({"text": text}, status=401, headers={"WWW-Authenticate": "Bearer"})
+        Token.objects.filter(pk=token.pk).update(used_at=timezone.now())
+        request.user = token.user
+        try:
+            return view(request, **arguments)
+        except (Refused, Http404) as error:
+            status = 404 if isinstance(error, Http404) else 422
+            return JsonResponse({"text": str(error)}, status=status)
+
+    return authorised
+
+
+@with_token
+def choose(request: HttpRequest, slug: str) -> HttpResponse:
+    """Field: `to`, which is needed where more than one assignment takes this exercise."""
+    exercise, wanted = exercise_or_404(slug), request.POST.get("to", "")
+    item = None if wanted == PRACTICE else find_item(request, slug, wanted)
+    workspace = Workspace(user=request.user, exercise=exercise, item=item)
+    return JsonResponse({"path": f"{workspace.url}submit/upload/"})
+
+
+def find_item(request: HttpRequest, slug: str, wanted: str) -> AttemptItem | None:
+    """None if no class of the student grades the exercise. Raises Refused."""
+    offers = assignments.list_offers(request, Line("exercise", slug))
+    found = [to_assignment(request.user, one) for one in offers if not one.refused]
+    found += map(to_question, list_questions(request.user, slug))
+    chosen = [one for one in found if wanted in ("", one.name)]
+    if len(chosen) == 1:
+        return chosen[0].open()
+    if not (found or offers or wanted):
+        return None
+    lines = [f"{one.schedule.school_class}: {one.refused}" for one in offers if one.refused]
+    lines.append("Nothing was submitted. Choose where your code should go:")
+    lines += [f"    --to {one.name}  ({one.title})" for one in found]
+    raise Refused("\n".join([*lines, f"    --to {PRACTICE}  (without a mark)"]))
+
+
+def to_assignment(user: Any, offer: Offer) -> Destination:
+    quiz, school_class = offer.schedule.quiz, offer.schedule.school_class
+
+    def begin() -> AttemptItem:
+        attempt = lifecycle.begin(user, quiz, school_class)
+        assignments.carry_work_over(attempt)
+        return attempt.items.get()
+
+    return Destination(name=f"class-{school_class.pk}", title=str(school_class), open=begin)
+
+
+def list_questions(user: Any, slug: str) -> list[AttemptItem]:
+    """Those that ask for the exercise in a class's quiz, which the student has begun."""
+    running = Attempt.objects.filter(user=user, state=State.IN_PROGRESS, quiz__task="")
+    items = AttemptItem.objects.filter(
+        attempt__in=running.exclude(school_class=None), dealt__program=slug
+    )
+    return list(items.select_related("attempt__quiz", "attempt__school_class").order_by("pk"))
+
+
+def to_question(item: AttemptItem) -> Destination:
+    attempt = item.attempt
+    return Destination(
+        name=f"class-{attempt.school_class_id}/{attempt.quiz.name}/{item.slot}",
+        title=f"{attempt.school_class}: {attempt.quiz}, question {item.slot}",
+        open=lambda: item,
+    )
+
+
+@with_token
+@in_workspace
+def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
+    """Field: `files`. The attempt is handed in if the code is all that it asks for."""
+    source = uploads.read_code(request, workspace)
+    if workspace.item is None:
+        return practise(workspace, source)
+    attempt = workspace.item.attempt
+    is_repeated = attempt.is_over and workspace.source == source
+    if not is_repeated:
+        uploads.save(workspace, source)
+    if is_repeated or (attempt.quiz.task and workspace.bug is None):
+        receipt = lifecycle.submit(attempt.pk, workspace.user, attempt.submit_key, {})
+        text = describe_receipt(receipt)
+    else:
+        text = (
+            f"Saved as your answer to question {workspace.item.slot} of {attempt.quiz}. The "
+            "attempt asks for more than this code, so it is still open. Submit it at"
+        )
+    return JsonResponse({"text": text, "path": reverse("quizzes:attempt", args=[attempt.pk])})
+
+
+def practise(workspace: Workspace, source: str) -> HttpResponse:
+    version = uploads.save(workspace, source)
+    text = f"Saved as version {version.number}. This is practice, so it earns no mark."
+    try:
+        actions.run(workspace, version, "")
+    except Refused as refused:
+        raise Refused(f"{text} {refused}") from refused
+    path = f"{workspace.url}?{assignments.PRACTICE}"
+    return JsonResponse({"text": f"{text} The site is testing it at", "path": path})
+
+
+def describe_receipt(receipt: Receipt) -> str:
+    attempt = receipt.attempt
+    rules, user = policy.of_attempt(attempt), attempt.user
+    assert attempt.counts_as_of
+    lines = [f"Submitted attempt {attempt.number} in {attempt.school_class}, as {user}."]
+    if rules.attempts_max is not None and attempt.school_class:
+        used = lifecycle.counted(user, attempt.quiz, attempt.school_class)
+        lines.append(f"You have used {used} of {rules.attempts_max} attempts.")
+    if (credit := rules.credit(attempt.counts_as_of)) < 1:
+        lines.append(f"It is late, so it keeps {float(credit * 100):g} % of its points.")
+    return "\n".join([*lines, f"Your receipt is {receipt.code}. The mark will appear at"])

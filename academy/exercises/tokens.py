@@ -1,0 +1,84 @@
+"""Personal tokens, with which `exercise submit` hands in code. Only `remote` accepts them.
+
+A token is shown once, and the site keeps only its hash. Like a session, it ends when the password
+changes or the account is switched off.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.db import transaction
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from academy.classes import codes
+from academy.exercises.models import Token
+from academy.judging.requests import lock_user
+from academy.site.refusals import Refused
+
+PREFIX = "academy_"  # by which logs mask it, and scanners for secrets find it
+TOKENS_MAX = 10  # of one user
+NAME_LENGTH_MAX = 60
+
+
+def list_valid(user: Any) -> QuerySet[Token]:
+    return Token.objects.filter(user=user, session_hash=user.get_session_auth_hash())
+
+
+@transaction.atomic
+def create(user: Any, name: str) -> str:
+    """The secret of a new token. Raises Refused."""
+    if user.is_guest:
+        raise Refused("A guest cannot have a token. Sign up first.")
+    lock_user(user.pk)
+    Token.objects.filter(user=user).exclude(pk__in=list_valid(user)).delete()
+    if list_valid(user).count() >= TOKENS_MAX:
+        raise Refused(f"You have {TOKENS_MAX} tokens, which is the limit. Revoke one first.")
+    secret = PREFIX + codes.new_token()
+    Token.objects.create(
+        user=user,
+        name=" ".join(name.split())[:NAME_LENGTH_MAX] or "Token",
+        digest=codes.token_hash(secret),
+        session_hash=user.get_session_auth_hash(),
+    )
+    return secret
+
+
+def find(request: HttpRequest) -> Token | None:
+    """The valid token in the header `Authorization`."""
+    scheme, _, secret = request.headers.get("Authorization", "").partition(" ")
+    if scheme.lower() != "bearer" or not secret.isascii():
+        return None
+    active = Token.objects.select_related("user").filter(user__is_active=True)
+    token = active.filter(digest=codes.token_hash(secret.strip())).first()
+    return token if token and token.session_hash == token.user.get_session_auth_hash() else None
+
+
+@never_cache
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+def page(request: HttpRequest) -> HttpResponse:
+    """A new secret is in this one response, since a redirect would have to store it."""
+    secret = refusal = ""
+    if request.method == "POST":
+        try:
+            secret = create(request.user, request.POST.get("name", ""))
+        except Refused as refused:
+            refusal = str(refused)
+    context = {"tokens": list_valid(request.user), "secret": secret, "refusal": refusal}
+    return render(request, "exercises/tokens.html", context, status=422 if refusal else 200)
+
+
+@login_required
+@require_POST
+def revoke(request: HttpRequest, pk: int) -> HttpResponse:
+    token = get_object_or_404(Token, pk=pk, user=request.user.pk)
+    token.delete()
+    messages.success(request, f"“{token.name}” no longer works.")
+    return redirect("exercises:tokens")

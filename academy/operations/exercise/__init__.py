@@ -1,0 +1,1 @@
+"""`manage.py exercise`: an exercise in one's own editor (docs/teaching/own-editor.md)."""

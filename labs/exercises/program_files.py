@@ -1,0 +1,104 @@
+"""Reads a node from a file that a student brings, alike on the command line and on the site.
+
+Some seeds derive from the text, so one file must give the same text in both places.
+"""
+
+from __future__ import annotations
+
+import codecs
+import io
+import re
+import tokenize
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from labs.engine.errors import LabError
+from labs.sandbox.student.limits import MODULE_BYTES_MAX, SOURCE_BYTES_MAX
+from labs.sandbox.student.programs import Module
+
+FILE_BYTES_MAX = MODULE_BYTES_MAX
+MODULE_SOURCE_BYTES_MAX = SOURCE_BYTES_MAX - 1000  # the site adds a line that names the module
+BYTE_ORDER_MARKS = {
+    codecs.BOM_UTF32_LE: "utf-32",  # first, because it begins like the mark of UTF-16
+    codecs.BOM_UTF32_BE: "utf-32",
+    codecs.BOM_UTF16_LE: "utf-16",
+    codecs.BOM_UTF16_BE: "utf-16",
+}
+
+
+class UnreadableFile(LabError):
+    """Its text says what to bring instead."""
+
+
+def load(path: Path) -> str | Module:
+    """Raises UnreadableFile and OSError."""
+    return read(path.name, read_bytes(path))
+
+
+def read_bytes(path: Path) -> bytes:
+    """Enough of the file to see that it is too large."""
+    with path.open("rb") as file:
+        return file.read(FILE_BYTES_MAX + 1)
+
+
+def read_all(files: Sequence[tuple[str, bytes]]) -> tuple[str, Module | None]:
+    """Of (name, content) pairs that are handed in together: the source, and the module if there is
+    one. A module's source is its other files, each under its name. Raises UnreadableFile.
+    """
+    modules = [one for one in files if Module.is_one(one[1]) or one[0].lower().endswith(".wasm")]
+    programs = [read(*one) for one in modules or files]
+    if len(programs) != 1:
+        raise UnreadableFile("Choose one .py file, or one .wasm module with its source files.")
+    if isinstance(programs[0], str):
+        return programs[0], None
+    others = sorted(one for one in files if one not in modules)
+    source = "".join(f"\n// File {name}\n{decode(name, data)}" for name, data in others)
+    if len(source.encode()) > MODULE_SOURCE_BYTES_MAX:
+        raise UnreadableFile(
+            f"The source files have more than {MODULE_SOURCE_BYTES_MAX:,} bytes together. "
+            "Leave out the libraries."
+        )
+    return source, programs[0]
+
+
+def read(name: str, data: bytes) -> str | Module:
+    """A WebAssembly module, or Python source. Raises UnreadableFile."""
+    if len(data) > FILE_BYTES_MAX:
+        raise UnreadableFile(f"{name} is too large. The limit is {FILE_BYTES_MAX:,} bytes.")
+    if Module.is_one(data):
+        return Module(data)
+    if name.lower().endswith(".wasm"):
+        raise UnreadableFile(
+            f"{name} is not a WebAssembly module. Build it with GOOS=wasip1 GOARCH=wasm."
+        )
+    if name.lower().endswith(".go"):
+        raise UnreadableFile(f"{name} is Go source. Build it first, and use the .wasm file.")
+    text = decode(name, data)
+    if not text.strip():
+        raise UnreadableFile(f"{name} is empty.")
+    return text
+
+
+def decode(name: str, data: bytes) -> str:
+    """Source code with plain line ends. Raises UnreadableFile."""
+    text = re.sub("\r\n?", "\n", _decode_any(data))
+    if re.search("[\0\ud800-\udfff]", text):
+        raise UnreadableFile(f"{name} is neither source code nor a WebAssembly module.")
+    if (size := len(text.encode())) > SOURCE_BYTES_MAX:
+        raise UnreadableFile(f"{name} has {size:,} bytes, and the limit is {SOURCE_BYTES_MAX:,}.")
+    return text
+
+
+def _decode_any(data: bytes) -> str:
+    """By its byte order mark or Python's `coding` line, else as UTF-8, else as Windows saves it."""
+    for mark, encoding in BYTE_ORDER_MARKS.items():
+        if data.startswith(mark):
+            return data.decode(encoding, errors="replace")
+    with suppress(SyntaxError, UnicodeError, LookupError):
+        declared, _ = tokenize.detect_encoding(io.BytesIO(data).readline)
+        if codecs.lookup(declared).name not in ("punycode", "idna"):  # they take quadratic time
+            return data.decode(declared)
+    with suppress(UnicodeError):
+        return data.decode("utf-8-sig")
+    return data.removeprefix(codecs.BOM_UTF8).decode("cp1252", errors="replace")

@@ -1,0 +1,51 @@
+"""A verdict as lines for a terminal. They hold no timings, so equal verdicts give equal lines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from labs.engine import text_log
+from labs.engine.events import TimerEvent
+from labs.exercises.case_run import CaseRun
+from labs.exercises.definition import Exercise, counted
+from labs.exercises.judge import size_of
+from labs.exercises.verdicts import Counterexample, ExerciseVerdict
+from labs.sandbox.student.programs import Source
+from labs.sandbox.student.protocol import sanitized
+
+STATUS = {"holds": 0, "violated": 1, "unknown": 3}
+LINE_CHARACTERS_MAX = 10_000
+
+
+def describe(verdict: ExerciseVerdict) -> str:
+    """Without control characters, because a verdict quotes the node."""
+    return "\n".join(sanitized(line, LINE_CHARACTERS_MAX) for line in _list_lines(verdict))
+
+
+def _list_lines(verdict: ExerciseVerdict) -> Iterator[str]:
+    if error := verdict.syntax_error:
+        yield from filter(None, (verdict.text, error.listing))
+        return
+    for test in verdict.tests:
+        yield f"{test.outcome:9} {test.title}"
+    yield f"\n{verdict.text}"
+    if figures := verdict.figures:
+        yield (
+            f"{figures.messages_per_operation:g} messages per operation, latency "
+            f"{figures.latency_ms} ms: {verdict.tier or 'no tier'}."
+        )
+    if found := verdict.counterexample:
+        yield (
+            f"The rule {found.rule} breaks at {found.at_us / 1e6:.3f} s with seed "
+            f"{found.case.seed}, {size_of(found.case)} "
+            f"(shrunk from {counted(found.shrunk_from[0], 'operation')})."
+        )
+        for line in (*found.faults, *found.operations, *found.traceback.splitlines()):
+            yield f"  {line}"
+
+
+def trace(exercise: Exercise, source: Source, found: Counterexample) -> Iterator[str]:
+    """The events that lead to the violation."""
+    for event in CaseRun(exercise, source, found.case, watching=True).events():
+        if not isinstance(event, TimerEvent) and event.t_us <= found.at_us:
+            yield sanitized(text_log.line(exercise.lab, event))

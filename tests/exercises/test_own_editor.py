@@ -1,0 +1,216 @@
+"""`manage.py exercise` without a site. `submit` talks to a stand-in on the loopback interface."""
+
+import gzip
+import io
+import json
+import os
+import shlex
+import subprocess
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pytest
+
+from academy.operations.exercise import submitting, tokens
+from academy.operations.exercise.main import main
+from academy.runtime.paths import ROOT
+from labs.exercises import case_run, judge, program_files, recording_file, registry, starters
+from labs.sandbox.jail import Availability
+
+ECHO = registry.find("echo")
+TOKEN = "academy_" + "t" * 32
+MODULE = b"\0asm\1\0\0\0"
+ACCEPTED = (200, {"path": "/there/", "text": "Submitted."})
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(tokens, "locate_file", lambda: tmp_path / "config" / "tokens.json")
+    monkeypatch.setattr(submitting, "RETRY_S", (0,))
+    monkeypatch.setattr(sys, "stdin", io.StringIO(f"{TOKEN}\r\n"))
+    monkeypatch.setenv("NO_PROXY", "127.0.0.1")
+    for name in ("ACADEMY_TOKEN", "ACADEMY_SITE"):
+        monkeypatch.delenv(name, raising=False)
+    Path("node.py").write_text(ECHO.starter.text)
+
+
+@pytest.fixture
+def site():
+    """It answers with its `replies`, and keeps the requests in `heard`."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self):
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            server.heard.append((self.path, self.headers["Authorization"], body))
+            status, answer = server.replies.pop(0)
+            self.send_response(status)
+            self.send_header("Location", "/elsewhere/")
+            self.end_headers()
+            self.wfile.write(json.dumps(answer).encode())
+
+        def log_message(self, *arguments):
+            pass
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.heard, server.url = [], f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        yield server
+        server.shutdown()
+
+
+def test_every_exercise_starts_in_each_of_its_languages(capsys):
+    for slug in (*registry.exercises(), *registry.bugs()):
+        exercise = registry.find(slug)
+        for language in starters.languages(exercise):
+            folder = Path(language, slug)
+            assert main(["start", slug, str(folder), "--language", language]) == 0
+            task = (folder / "README.md").read_text()
+            assert exercise.brief.strip() in task and starters.LANGUAGES[language].build in task
+            for name, text in starters.files(exercise, language).items():
+                assert (folder / name).read_text() == text
+
+
+@pytest.mark.parametrize(
+    ("arguments", "words"),
+    [
+        ("start echo .", "already exists"),
+        ("start echo node.py", "already exists"),
+        ("start echo --language cobol", "not 'cobol'"),
+        ("start ech", "Choose from echo,"),
+        ("test echo missing.py", "No such file"),
+        ("test echo node.py --repeat node.py", "not a run"),
+        ("submit echo node.py", "--site"),
+        ("submit echo node.py --site ftp://127.0.0.1", "--site needs"),
+    ],
+)
+def test_bad_input_has_a_status_of_its_own_and_writes_nothing(arguments, words, capsys):
+    assert main(arguments.split()) == 2
+    out, err = capsys.readouterr()
+    assert words in err and out == "" and list(Path().iterdir()) == [Path("node.py")]
+
+
+def test_a_failure_gives_one_report_in_any_process_and_needs_no_site():
+    def run(hash_seed):
+        program = [sys.executable, "-X", "importtime", "-m", "academy.operations"]
+        settings = {"PYTHONHASHSEED": hash_seed, "PYTHONPATH": str(ROOT), "ACADEMY_LOCAL": "site"}
+        done = subprocess.run(
+            [*program, "exercise", "test", "echo", "node.py"],
+            capture_output=True,
+            text=True,
+            env=os.environ | settings,
+        )
+        assert done.returncode == 1 and "run 1 of" in done.stderr and "run 1 of" not in done.stdout
+        assert not {"django", "redis", "psycopg"} & set(done.stderr.split())
+        return done.stdout, Path("echo-failure.run").read_bytes()
+
+    first = run("1")
+    assert first == run("2") and "1 node, 1 operation and 0 faults" in first[0]
+    assert not Path("site").exists()
+
+
+def test_the_printed_command_repeats_the_failure_until_the_node_is_repaired(capsys, monkeypatch):
+    monkeypatch.setattr(judge, "TESTING_S_MAX", 0)  # a slow machine changes nothing
+    file = Path("node.py").rename("my node.py")
+    assert main(["test", "echo", str(file)]) == 1
+    report = capsys.readouterr().out.splitlines()
+    words = shlex.split(report[-1])
+    repeat = words[words.index("exercise") + 1 :]
+    assert main([*repeat, "--trace"]) == 1
+    again = capsys.readouterr().out
+    assert report[len(ECHO.tests) + 1] in again and "n1 printed: c1 sent Hello" in again
+    assert main(["test", "counter", *repeat[2:]]) == 2
+    file.write_text(ECHO.reference.text)
+    assert main(repeat) == 0
+    assert "only one run" in capsys.readouterr().out
+    assert recording_file.decode(Path("echo-failure.run").read_bytes()).at_us > 0
+
+
+def test_without_a_sandbox_there_is_no_verdict(monkeypatch, capsys):
+    monkeypatch.setattr("labs.sandbox.jail.availability", lambda: Availability(None, "No Linux."))
+    assert main(["test", "echo", "node.py"]) == 3
+    assert "--to practice" in capsys.readouterr().err
+
+
+def test_a_run_that_is_too_long_for_a_file_keeps_its_beginning(monkeypatch):
+    case = ECHO.tests[-1].case(1)
+    chunks = list(case_run.chunks(ECHO, ECHO.reference, case))
+    data, is_whole = recording_file.encode(ECHO, case, 0, chunks)
+    assert is_whole and list(recording_file.decode(data).list_chunks()) == chunks
+    monkeypatch.setattr(recording_file, "UNPACKED_BYTES_MAX", len(gzip.decompress(data)) - 1)
+    with pytest.raises(recording_file.Malformed):
+        recording_file.decode(data)
+    shorter, is_whole = recording_file.encode(ECHO, case, 0, chunks)
+    kept = list(recording_file.decode(shorter).list_chunks())
+    assert not is_whole and kept == chunks[: len(kept)] != chunks
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-32", "cp1252"])
+def test_a_file_is_read_as_it_was_typed(encoding, newline):
+    text = "# café “€”\nx = 1\n"
+    assert program_files.read("a.py", text.replace("\n", newline).encode(encoding)) == text
+
+
+def test_a_file_may_declare_its_encoding():
+    text = "# coding: koi8-r\n# узел\n"
+    assert program_files.read("a.py", text.encode("koi8-r")) == text
+
+
+@pytest.mark.parametrize(
+    ("files", "words"),
+    [
+        ({}, "Choose one"),
+        ({"a.py": b"x", "b.py": b"y"}, "Choose one"),
+        ({"a.wasm": MODULE, "b.wasm": MODULE}, "Choose one"),
+        ({"a.py": b"\xef\xbb\xbf\r\n"}, "is empty"),
+        ({"a.py": b"x" * 100_001}, "the limit is 100,000"),
+        ({"a.wasm": MODULE + bytes(program_files.FILE_BYTES_MAX)}, "too large"),
+        ({"a.wasm": b"\x7fELF\0", "main.go": b"x"}, "GOOS=wasip1"),
+        ({"node": b"\x7fELF\0"}, "neither source code"),
+        ({"main.go": b"package main"}, "Build it first"),
+        ({"a.wasm": MODULE, "a.go": b"x" * 50_000, "b.go": b"x" * 50_000}, "together"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_wrong_files_are_refused_with_the_reason(files, words):
+    with pytest.raises(program_files.UnreadableFile, match=words):
+        program_files.read_all(list(files.items()))
+
+
+def test_a_token_is_asked_for_once_kept_private_and_forgotten_when_it_is_revoked(site, capsys):
+    site.replies = [ACCEPTED] * 4 + [(401, {"text": "Revoked.\x1b[2J"})]
+    assert main(["submit", "echo", "node.py", "--site", f"{site.url}/exercises/echo/"]) == 0
+    assert tokens.locate_file().stat().st_mode & 0o777 == 0o600
+    assert main(["submit", "echo", "node.py"]) == 0
+    assert [path for path, *_ in site.heard] == ["/exercises/echo/submit/", "/there/"] * 2
+    assert {header for _, header, _ in site.heard} == {f"Bearer {TOKEN}"}
+    assert main(["submit", "echo", "node.py"]) == 1
+    said = "".join(capsys.readouterr())
+    assert "Revoked." in said and "\x1b" not in said
+    assert TOKEN not in said + tokens.locate_file().read_text()
+
+
+def test_a_module_goes_with_its_source_and_a_busy_site_is_asked_again(site, monkeypatch, capsys):
+    monkeypatch.setenv("ACADEMY_TOKEN", TOKEN)
+    for name in ("node.wasm", "main.go", "main_test.go"):
+        Path(name).write_bytes(MODULE if name == "node.wasm" else b"package main")
+    os.utime("node.wasm", (0, 0))
+    site.replies = [ACCEPTED, (503, {}), ACCEPTED]
+    assert main(["submit", "echo", "node.wasm", "--site", site.url]) == 0
+    body = site.heard[-1][2]
+    assert MODULE in body and b'"main.go"' in body and b"main_test" not in body
+    assert "main.go has changed since" in capsys.readouterr().err
+    assert not tokens.locate_file().exists()
+
+
+@pytest.mark.parametrize(
+    ("replies", "status"),
+    [([(307, {})], 1), ([(200, {"path": "there"})], 1), ([(200, [])], 3), ([(503, {})] * 2, 3)],
+)
+def test_the_token_follows_no_redirect_and_only_a_receipt_is_a_success(site, replies, status):
+    site.replies = list(replies)
+    assert main(["submit", "echo", "node.py", "--site", site.url]) == status
+    assert len(site.heard) == len(replies)
