@@ -174,7 +174,7 @@ FIGURES = (
         status="none",
         parameters=QUIET,
         controls=(buttons("webhook", "", *WEBHOOK_ATTACKS), shop.WEBHOOKS.control()),
-        show={"topic": "records", "records": [CREDIT]},
+        show={"topic": "records", "records": [CREDIT], "anonymous": True},
     ),
     Figure(
         name="sessions",

@@ -27,7 +27,10 @@ const describeUrl = (words, url) => [
   [{ text: shorten(url), mono: true, tone: "accent" }],
 ];
 
-/** `at` is a position on the main road, and `out` one on the road to the image host. */
+/**
+ * `at` is a position on the main road, and `out` one on the road to the image host. `wasOut` says
+ * that the request has come back from there with a redirect.
+ */
 function traceFetch(view, exchange) {
   if (!exchange) return { at: 0, cargo: [[{ text: "“My profile picture is at this URL”" }]] };
   const url = exchange.request.split(" url=")[1];
@@ -45,7 +48,7 @@ function traceFetch(view, exchange) {
     const returned = hop
       ? 1 - positionOf(hop, { ...INWARDS, orders: SERVICE, invoices: INVOICES }) / INVOICES
       : 1;
-    return { at: INVOICES, cargo: inside, returned, token: response.text };
+    return { at: INVOICES, cargo: inside, returned, token: response.text, wasOut: Boolean(target) };
   }
   if (response?.status >= 400) return { at: CHECK, blocked: "ok", cargo: asked };
   if (!hop) return { at: 0, cargo: asked };
@@ -53,6 +56,7 @@ function traceFetch(view, exchange) {
     return {
       at: positionOf(hop, { orders: target ? SERVICE : CHECK, invoices: INVOICES }),
       cargo: inside,
+      wasOut: Boolean(target),
     };
   if (response) return { out: Math.max(0.5, positionOf(hop, OUTWARDS) || 0), cargo: redirect };
   return hop.dst in INWARDS
@@ -61,14 +65,14 @@ function traceFetch(view, exchange) {
 }
 
 /** A second road leaves the first behind the service, and leads back out to the image host. */
-function drawWayOut(scene, view, road, { out, ...request }, isFollowing) {
+function drawWayOut(scene, view, road, { out, wasOut, ...request }, isFollowing) {
   const fork = road.pointAt(2.5);
   const y = road.bottom + (view.narrow ? 30 : 50);
   const [corner, gate, host] = [fork.x, road.pointAt(CHECK).x, road.pointAt(0).x].map((x) => ({
     x,
     y,
   }));
-  path(scene, [fork, corner, host], { tone: "empty", thick: true });
+  path(scene, [fork, corner, host], { tone: wasOut ? "accent" : "empty", thick: true });
   drawStop(scene, view, host, {
     title: view.narrow ? "Image host" : view.constants.image_host,
     icon: "server",

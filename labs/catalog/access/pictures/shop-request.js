@@ -41,7 +41,7 @@ function describeOrderRequest(_view, settings, exchange) {
 }
 
 /** From the service on, the card shows the query, with the caller's own text in a box. */
-function describeSearch(_view, settings, exchange, trace) {
+function describeSearch(view, settings, exchange, trace) {
   const gates = { gateway: LOGIN, service: QUERIES[settings.queries] };
   const typed = exchange?.request.split(" q=")[1];
   const query = trace.query ?? trace.response?.statement;
@@ -64,7 +64,8 @@ function describeTampering(view, { validation, webhooks }, exchange) {
     webhooks === "expiring" && "expiry",
   ];
   const [first, ...others] = checks.filter(Boolean);
-  const gates = { gateway: LOGIN, service: first && [`checks ${first}`, others.join(", ")] };
+  const gateway = !view.show.anonymous && LOGIN;
+  const gates = { gateway, service: first && [`checks ${first}`, others.join(", ")] };
   if (!exchange) return { ...gates, cargo: [[{ text: "Mallory's next request" }]] };
   const [method, path, ...fields] = exchange.request.split(" ");
   if (path !== "/webhook") {
