@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 )
 
 // Fields are the contents of a message: any values that encoding/json can write.
@@ -56,13 +55,12 @@ func (msg Message) Bool(name string) (value bool) {
 
 // Reply answers with the type of the message plus "_ok".
 func (msg Message) Reply(fields Fields) {
-	write(msg.dest, msg.Src, fields, Fields{"type": msg.Type + "_ok", "in_reply_to": msg.ID})
+	write(msg.dest, msg.Src, msg.Type+"_ok", fields, 0, msg.ID)
 }
 
 // Fail answers with an error.
 func (msg Message) Fail(code int, text string) {
-	fields := Fields{"code": code, "text": text}
-	write(msg.dest, msg.Src, fields, Fields{"type": "error", "in_reply_to": msg.ID})
+	write(msg.dest, msg.Src, "error", Fields{"code": code, "text": text}, 0, msg.ID)
 }
 
 // The codes of errors. After Timeout and Crash the request may still take effect. All others are
@@ -100,20 +98,17 @@ func Code(err error) int {
 	return Crash
 }
 
-// write sends one message in one write, so that the lines of two goroutines cannot mix.
-func write(src, dest string, fields, header Fields) {
-	for name, value := range fields {
-		if name != "type" && name != "msg_id" && name != "in_reply_to" {
-			header[name] = value
+// write sends one message in one write, so that the lines of two goroutines cannot mix. Its header
+// comes after the fields and overrides them, so that a whole body can be passed on. An id of 0 is none.
+func write(src, dest, kind string, fields Fields, id, inReplyTo int) {
+	body := []byte("{")
+	if len(fields) > 0 {
+		var err error
+		if body, err = json.Marshal(fields); err != nil {
+			panic(fmt.Sprintf("sending %s: %v", kind, err))
 		}
+		body[len(body)-1] = ','
 	}
-	line, err := json.Marshal(struct {
-		Src  string `json:"src"`
-		Dest string `json:"dest"`
-		Body Fields `json:"body"`
-	}{src, dest, header})
-	if err != nil {
-		panic(err)
-	}
-	os.Stdout.Write(append(line, '\n'))
+	const line = `{"src":%q,"dest":%q,"body":%s"type":%q,"msg_id":%d,"in_reply_to":%d}}` + "\n"
+	fmt.Printf(line, src, dest, body, kind, id, inReplyTo)
 }

@@ -75,7 +75,7 @@ func (node *Node) Run() {
 
 // Send sends a message and does not wait. A reply goes to the handler of kind + "_ok".
 func (node *Node) Send(dest, kind string, fields Fields) {
-	write(node.ID, dest, fields, Fields{"type": kind})
+	write(node.ID, dest, kind, fields, 0, 0)
 }
 
 // Call sends a request once and waits up to 500 ms for the reply. The error is an *Error.
@@ -92,7 +92,7 @@ func (node *Node) CallWithin(timeout time.Duration, dest, kind string, fields Fi
 	node.calls[id] = replies
 	node.mutex.Unlock()
 
-	write(node.ID, dest, fields, Fields{"type": kind, "msg_id": id})
+	write(node.ID, dest, kind, fields, id, 0)
 	timer := time.NewTimer(timeout)
 	defer timer.Stop()
 	select {
@@ -130,7 +130,7 @@ func (node *Node) receive() Message {
 
 func refuse(msg Message) {
 	text := fmt.Sprintf("No function handles the message %q.", msg.Type)
-	write("", "player", nil, Fields{"type": "hint", "text": text})
+	write("", "player", "hint", Fields{"text": text}, 0, 0)
 	if msg.ID != 0 {
 		msg.Fail(NotSupported, text)
 	} else {

@@ -33,7 +33,7 @@ func Save(name string, value any) {
 	diskMutex.Lock()
 	defer diskMutex.Unlock()
 	disk[name] = text
-	write("", "disk", nil, Fields{"type": "save", "values": Fields{name: disk[name]}})
+	write("", "disk", "save", Fields{"values": Fields{name: disk[name]}}, 0, 0)
 }
 
 // Load decodes a saved value into a pointer. If there is none, it changes nothing and returns false.
@@ -52,7 +52,7 @@ func Load(name string, into any) bool {
 // Show puts a value under State in the player. The first one also stands at the node, and "role"
 // with "leader", "candidate" or "follower" changes the node's shape.
 func Show(name string, value any) {
-	write("", "player", nil, Fields{"type": "show", "values": Fields{name: value}})
+	write("", "player", "show", Fields{"values": Fields{name: value}}, 0, 0)
 }
 
 // LogEntry is an entry as the player draws it.
@@ -65,5 +65,5 @@ type LogEntry struct {
 // last committed one.
 func ShowLog(entries []LogEntry, first, committed int) {
 	fields := Fields{"entries": entries, "first": first, "committed": committed}
-	write("", "player", fields, Fields{"type": "show_log"})
+	write("", "player", "show_log", fields, 0, 0)
 }

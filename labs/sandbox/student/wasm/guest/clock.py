@@ -1,13 +1,14 @@
 """The system call `clock_time_get`, in WebAssembly.
 
-Go's scheduler reads the clock several times for every message, and a call into Python costs about
-as much as handling that message.
+Go's scheduler reads the clock several times for every message, and a call into Python is slow.
 
 The function must exist before the node is instantiated, but writes to the node's memory, which
 exists only afterwards. So `FRONT` calls through a table, into which `BACK` later puts the function.
 """
 
 from wasmtime import Engine, Func, Global, Instance, Memory, Module, Store, Table
+
+from labs.sandbox.student.wasm.guest.bindings import set_i64
 
 FRONT = """(module
   (table (export "table") 1 funcref)
@@ -44,5 +45,5 @@ class Clock:
         Instance(self.store, self.back, [self.table, memory])
 
     def set(self, realtime_ns: int, monotonic_ns: int) -> None:
-        self.realtime.set_value(self.store, realtime_ns)
-        self.monotonic.set_value(self.store, monotonic_ns)
+        set_i64(self.store, self.realtime, realtime_ns)
+        set_i64(self.store, self.monotonic, monotonic_ns)

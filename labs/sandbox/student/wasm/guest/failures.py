@@ -8,22 +8,23 @@ from labs.sandbox.student.wasm.guest import MEMORY_BYTES_MAX, Failed
 
 FRAMES_MAX = 12
 PANIC = re.compile(r"^(?:panic|fatal error): .*", re.M)
-PLACE = re.compile(r"^main\..*\n\t(?:.*/)?(\S+\.go:\d+)", re.M)  # a frame of the student's package
+# A frame of the student's own: in the package main, or elsewhere in a starter's module.
+PLACE = re.compile(r"^(?:main\.|node/(?!cluster\.)).*\n\t(?:.*/)?(\S+\.go:\d+)", re.M)
 OFFSET = re.compile(r" \+0x[0-9a-f]+(?: fp=.*)?$", re.M)
 
 
-def explain_exit(status: int, stderr: str) -> tuple[Failed, str]:
-    """Go prints a panic and then exits. Also returns what the node had printed before that."""
-    panic = PANIC.search(stderr)
-    if panic is None:
+def explain_exit(status: int, stderr: str) -> Failed:
+    """Go prints a panic and then exits with status 2."""
+    panics = list(PANIC.finditer(stderr)) if status == 2 else []
+    if not panics:
         last = stderr.strip().rpartition("\n")[2][:200]
         said = f" Its last output was: {last}" if last else " A node must keep reading its input."
-        return Failed(f"It exited with status {status}.{said}"), stderr
-    summary, trace = panic[0], OFFSET.sub("", stderr[panic.start() :]).strip()
+        return Failed(f"It exited with status {status}.{said}")
+    summary, trace = panics[-1][0], OFFSET.sub("", stderr[panics[-1].start() :]).strip()
     if "out of memory" in summary:
         summary = f"It needed more than {MEMORY_BYTES_MAX >> 20} MiB of memory."
     place = PLACE.search(trace)
-    return Failed(f"{place[1]}: {summary}" if place else summary, trace), stderr[: panic.start()]
+    return Failed(f"{place[1]}: {summary}" if place else summary, trace)
 
 
 def explain_trap(trap: Trap, fuel: int) -> Failed:

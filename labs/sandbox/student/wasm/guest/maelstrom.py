@@ -27,6 +27,7 @@ class Adapter:
         # reply never fits a call of the next life.
         self.msg_id_offset = start["msg_id"]
         self.input, self.output = bytearray(), bytearray()
+        self.is_cut_off = False  # by a fast-forward, in which every message is lost
         self.sends: list[tuple[Any, ...]] = []
         self.saved: dict[str, str] = {}
         self.shown: dict[str, str] = {}
@@ -88,7 +89,7 @@ class Adapter:
             self._keep(dest, type, body)
             if msg_id is not None:
                 self.deliver(dest, f"{type}_ok", {}, in_reply_to=msg_id)
-        else:
+        elif not self.is_cut_off:
             self.sends.append(("send", dest, type, encode(body), msg_id, in_reply_to))
 
     def _set_up(self, type: str, body: dict[str, Any], in_reply_to: int | None) -> None:

@@ -12,7 +12,7 @@ import json
 import sys
 from base64 import b64decode
 from functools import partial
-from typing import Any
+from typing import Any, NoReturn
 
 from wasmtime import Func, Linker, Memory, Module, Store, Trap, WasmtimeError
 
@@ -25,6 +25,7 @@ from labs.sandbox.student.wasm.guest import (
     Failed,
     wasi,
 )
+from labs.sandbox.student.wasm.guest.bindings import HostFunctions
 from labs.sandbox.student.wasm.guest.clock import Clock, compile_clock
 from labs.sandbox.student.wasm.guest.engine import WASI, make_engine
 from labs.sandbox.student.wasm.guest.failures import explain_exit, explain_trap
@@ -64,12 +65,12 @@ class Runner:
         code = sys.stdin.buffer.readline().removeprefix(COMPILED)
         self.module = Module.deserialize(self.engine, b64decode(code))
         self.clock = compile_clock(self.engine)
-        self.linker = Linker(self.engine)
-        self.linker.allow_shadowing = True
+        self.functions = HostFunctions(Linker(self.engine))
+        self.functions.linker.allow_shadowing = True  # for the clock of each life
         for name, type in {one.name: one.type for one in self.module.imports}.items():
-            self.linker.define_func(WASI, name, type, partial(self._perform, name))
+            self.functions.define(WASI, name, type, partial(self._perform, name))
 
-    def _perform(self, name: str, *arguments: int) -> int | None:
+    def _perform(self, name: str, *arguments: int) -> int:
         return wasi.perform(self.life.system, name, *arguments)
 
     def serve(self) -> None:
@@ -78,7 +79,7 @@ class Runner:
             with Store(self.engine) as store:
                 self.life = Life(store, Clock(store, self.clock), start)
                 try:
-                    self.life.run(self.linker, self.module)
+                    self.life.run(self.functions, self.module)
                     start = receive()
                 except Replaced as replaced:
                     start = replaced.start
@@ -98,8 +99,23 @@ class Life:
         self.alone: tuple[int, int] | None = None  # the end of a fast-forward, and timers left
         self._begin_step(*start[:3])
 
-    def run(self, linker: Linker, module: Module) -> None:
+    def run(self, functions: HostFunctions, module: Module) -> None:
         """Returns when the node has failed, and has said so. Raises Replaced."""
+        try:
+            self._run_main(functions, module)
+        except wasi.Exit as exit:
+            failed = explain_exit(exit.args[0], self.system.stderr.decode(errors="replace"))
+        except Failed as error:
+            failed = error
+        except Trap as trap:
+            failed = explain_trap(trap, STEP_FUEL if self.fuel == STEP_FUEL else LIFE_FUEL)
+        except (WasmtimeError, TypeError) as error:  # too much memory, or a wrong signature
+            failed = Failed(f"It could not be run: {' '.join(str(error).split())}")
+        trace = (failed.trace or failed.summary)[:TEXT_CHARACTERS_MAX]
+        self._answer([], (failed.summary[:TEXT_CHARACTERS_MAX], trace, 0))
+
+    def _run_main(self, functions: HostFunctions, module: Module) -> NoReturn:
+        linker = functions.linker
         try:
             linker.define(self.store, WASI, "clock_time_get", self.clock.read)
             exports = linker.instantiate(self.store, module).exports(self.store)
@@ -108,18 +124,10 @@ class Life:
             self.memory = memory
             self.clock.attach(memory)
             main(self.store)
-            raise wasi.Exit(0)
-        except wasi.Exit as exit:
-            failed, printed = explain_exit(exit.args[0], self._take_stderr())
-        except Failed as error:
-            failed, printed = error, self._take_stderr()
-        except Trap as trap:
-            limit = STEP_FUEL if self.fuel == STEP_FUEL else LIFE_FUEL
-            failed, printed = explain_trap(trap, limit), self._take_stderr()
-        except (WasmtimeError, TypeError) as error:  # too much memory, or a wrong signature
-            failed, printed = Failed(f"It could not be run: {' '.join(str(error).split())}"), ""
-        trace = (failed.trace or failed.summary)[:TEXT_CHARACTERS_MAX]
-        self._answer([], printed, (failed.summary[:TEXT_CHARACTERS_MAX], trace, 0))
+        except (Trap, WasmtimeError):
+            functions.reraise()
+            raise
+        raise wasi.Exit(0)
 
     def wait(self, until_ns: int | None) -> None:
         """The module has nothing to do before this moment, unless a message comes."""
@@ -138,12 +146,12 @@ class Life:
             self.armed_us = None
         else:
             self.alone = (monotonic_us + arguments[0], arguments[1])
+        self.adapter.is_cut_off = self.alone is not None
 
     def _run_timer_alone(self, until_us: int | None) -> bool:
-        """In a fast-forward the clocks move to the next timer, and every message is lost."""
+        """In a fast-forward the clocks move to the next timer without asking the engine."""
         if self.alone is None:
             return False
-        self.adapter.sends.clear()
         end_us, timers_left = self.alone
         if until_us is None or until_us > end_us or not timers_left:
             return False
@@ -171,12 +179,12 @@ class Life:
             from_us = self.alone[0] if self.alone else self.monotonic_us
             delay_us = until_us and min(max(DELAY_US_MIN, until_us - from_us), DELAY_US_MAX)
             effects.append(("timer", TIMER, delay_us))
-        self._answer(effects, self._take_stderr(), None)
+        self._answer(effects, None)
         self.armed_us, self.alone = until_us, None
         adapter.sends, adapter.saved, adapter.shown, adapter.log = [], {}, {}, None
 
-    def _answer(self, effects: list[Any], printed: str, failure: tuple[Any, ...] | None) -> None:
-        adapter, printed = self.adapter, printed[:TEXT_CHARACTERS_MAX]
+    def _answer(self, effects: list[Any], failure: tuple[Any, ...] | None) -> None:
+        adapter, printed = self.adapter, self._take_stderr()[:TEXT_CHARACTERS_MAX]
         answer = (
             self.step,
             effects,
@@ -189,9 +197,8 @@ class Life:
         send(encode(answer).encode(errors="replace"))
 
     def _take_stderr(self) -> str:
-        text = self.system.stderr.decode(errors="replace")
-        self.system.stderr.clear()
-        return text
+        size, self.system.unread_bytes = self.system.unread_bytes, 0
+        return self.system.stderr[-size:].decode(errors="replace") if size else ""
 
     def _view(self) -> memoryview:
         if self.memory is None or not self.memory.data_len(self.store):

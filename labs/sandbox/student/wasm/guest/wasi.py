@@ -52,7 +52,8 @@ class System:
         self.wait, self.view_memory = wait, view_memory
         self.memory = memoryview(bytearray())
         self.realtime_ns = self.monotonic_ns = 0
-        self.stderr = bytearray()
+        self.stderr = bytearray()  # its end, which a panic may reach over several steps
+        self.unread_bytes = 0  # of that
         self.calls = self.transferred_bytes = 0  # since it last waited
         self.may_block = True  # until it has been told otherwise
 
@@ -117,6 +118,7 @@ class System:
             self.adapter.write(data)
         else:
             self.stderr += data
+            self.unread_bytes += len(data)
             del self.stderr[:-STDERR_KEPT_BYTES]
         return self._put(result, len(data))
 
@@ -141,29 +143,28 @@ class System:
     def poll_oneoff(self, subscriptions: int, events: int, count: int, result: int) -> int:
         if not 0 < count <= LIST_MAX:
             return EINVAL
-        listed = self._span(subscriptions, SUBSCRIPTION.size * count)
-        wanted = [
-            (userdata, kind, self._deadline_ns(*clock) if kind == CLOCK else None)
-            for userdata, kind, *clock in SUBSCRIPTION.iter_unpack(listed)
-        ]
-        until_ns = min((due_ns for _, _, due_ns in wanted if due_ns is not None), default=None)
-        while not (ready := [one for one in wanted if self._is_ready(*one[1:])]):
+        wanted = list(
+            SUBSCRIPTION.iter_unpack(self._span(subscriptions, SUBSCRIPTION.size * count))
+        )
+        began_ns, realtime_ns = self.monotonic_ns, self.realtime_ns
+        while True:
+            ready, until_ns = b"", None
+            for userdata, kind, clock, due_ns, flags in wanted:
+                if kind == CLOCK:
+                    if not flags & ABSOLUTE:
+                        due_ns += began_ns
+                    elif clock == REALTIME:
+                        due_ns += began_ns - realtime_ns
+                    if due_ns > self.monotonic_ns:
+                        until_ns = due_ns if until_ns is None else min(until_ns, due_ns)
+                        continue
+                elif kind == FD_READ and not self.adapter.input:
+                    continue
+                ready += EVENT.pack(userdata, OK, kind, len(self.adapter.input))
+            if ready:
+                self._span(events, len(ready))[:] = ready
+                return self._put(result, len(ready) // EVENT.size)
             self._wait(until_ns)
-        size = len(self.adapter.input)
-        packed = b"".join(EVENT.pack(userdata, OK, kind, size) for userdata, kind, _ in ready)
-        self._span(events, len(packed))[:] = packed
-        return self._put(result, len(ready))
-
-    def _deadline_ns(self, clock: int, timeout_ns: int, flags: int) -> int:
-        """By the monotonic clock."""
-        if flags & ABSOLUTE:
-            timeout_ns -= self.realtime_ns if clock == REALTIME else self.monotonic_ns
-        return self.monotonic_ns + timeout_ns
-
-    def _is_ready(self, kind: int, due_ns: int | None) -> bool:
-        if due_ns is not None:
-            return due_ns <= self.monotonic_ns
-        return kind != FD_READ or bool(self.adapter.input)
 
     def sched_yield(self) -> int:
         return OK
@@ -195,17 +196,17 @@ class System:
         self._span(text, len(string) + 1)[:] = string + b"\0"
         return self._put(pointers, text & U32)
 
-    def proc_exit(self, status: int) -> None:
+    def proc_exit(self, status: int) -> int:
         raise Exit(status)
 
 
-def perform(system: System, name: str, *arguments: int) -> int | None:
+def perform(system: System, name: str, *arguments: int) -> int:
     """Makes the system call that a module imports under this name."""
     system._count()
     call = CALLS.get(name)
     return ENOSYS if call is None else call(system, *arguments)
 
 
-CALLS: dict[str, Callable[..., int | None]] = {
+CALLS: dict[str, Callable[..., int]] = {
     name: call for name, call in vars(System).items() if not name.startswith("_")
 }
