@@ -13,7 +13,7 @@ TASK = "academy.jobs.tasks.work"
 WAKE_UPS_MAX = 2  # in one Celery queue, because more would only hold up its other tasks
 LOOKED_AT = 100  # of the newest messages
 # Jobs have their own limits. These end a worker that hangs.
-TIME_LIMITS_S = {"default": 300, "grading": 300, "sandbox": 1800}
+TIME_LIMITS_S = {"default": 300, "grading": 300, "live": 300, "sandbox": 1800}
 
 
 @cache

@@ -18,6 +18,7 @@ from django.db.models import FloatField, Func, Min, QuerySet, Value
 from academy.classes.models import SchoolClass
 from academy.exercises.models import Achievement
 from academy.gradebook.models import GradebookEvent
+from academy.oncall.models import SOLVED, Shift
 from academy.quizzes.models import OVER, Attempt, QuizSchedule
 from academy.studio.models import Judgement
 from labs.models import ChallengePassed, LabTried
@@ -110,6 +111,8 @@ class Completion:
         "created_at",
         "brief__slug",
     )
+    # For incidents that were solved outside a quiz.
+    incidents = define_first_times(Shift.objects.filter(SOLVED, attempt=None), "asked_at", "slug")
 
     def find_sections(self, shapes: Mapping[str, Shape]) -> Times:
         """Like `read`. Whoever leaves a section for its quiz may never see its end, so the quiz
@@ -139,6 +142,8 @@ class Completion:
         if step.kind == "lab":
             wanted = [(step.name, one.name) for one in known_labs.find(step.name).challenges]
             return Goal(self.challenges, wanted) if wanted else Goal(self.labs, [step.name])
+        if step.kind == "incident":
+            return Goal(self.incidents, [step.name])
         return Goal(self.briefs if step.kind == "brief" else self.exercises, [step.name])
 
     def find_graded_goal(self, schedule: QuizSchedule) -> Goal:

@@ -22,6 +22,7 @@ KINDS: dict[Kind, tuple[str, str, str]] = {
     "lab": ("lab", "labs", "completed"),
     "exercise": ("exercise", "exercises", "passed"),
     "brief": ("design", "designs", "accepted"),
+    "incident": ("incident", "incidents", "solved"),
 }
 
 

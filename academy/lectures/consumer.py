@@ -73,7 +73,7 @@ class LectureConsumer(AsyncWebsocketConsumer):
 
     async def _cue(self, cue: Cue) -> None:
         lecture = self.room.lecture
-        if lecture is None or lecture.pk != cue.lecture:
+        if lecture is None or lecture.run is None or lecture.pk != cue.lecture:
             return  # it was sent before the page heard of the end
         if lecture.run.owner_id != self.scope["user"].pk:
             await self._dismiss(DENIED)

@@ -9,6 +9,7 @@ from django.utils.timesince import timesince
 
 from labs.models import Run
 from labs.runs import known_labs
+from labs.studio.incidents.files import load_library
 
 RUNS_MAX = 30  # of those without a name
 
@@ -37,9 +38,11 @@ class PresentForm(forms.Form):
             (lab.title, [(f"{slug}/{one.name}", one.title) for one in lab.scenarios])
             for slug, lab in labs.items()
         ]
+        incidents = [(f"/{slug}", one.title) for slug, one in load_library().items()]
+        scenarios.append(("Incidents on call", incidents))
         field: Any = self.fields["what"]
         field.choices = [("", "Choose…"), *([("Your runs", played)] if played else []), *scenarios]
 
-    def clean_what(self) -> Run | tuple[str, str]:
+    def clean_what(self) -> Run | tuple[str, str] | str:
         slug, _, scenario = self.cleaned_data["what"].partition("/")
-        return self.runs.get(slug, (slug, scenario))
+        return self.runs.get(slug, (slug, scenario)) if slug else str(scenario)

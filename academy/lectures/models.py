@@ -1,4 +1,4 @@
-"""Which run a class is shown now. The row exists while the lecture lasts."""
+"""Which run or night on call a class is shown now. The row exists while the lecture lasts."""
 
 from __future__ import annotations
 
@@ -13,11 +13,12 @@ PLACE = "lecture:"
 
 
 class Lecture(models.Model):
-    """The owner of the run is the presenter."""
+    """It has a run or a shift, whose owner is the presenter."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     school_class = models.OneToOneField(SchoolClass, on_delete=models.CASCADE, related_name="+")
-    run = models.ForeignKey(Run, on_delete=models.CASCADE, related_name="+")
+    run = models.ForeignKey(Run, null=True, on_delete=models.CASCADE, related_name="+")
+    shift = models.ForeignKey("oncall.Shift", null=True, on_delete=models.CASCADE, related_name="+")
     # The figure in which the run is shown, as `figure_of` describes it. None: the workbench.
     figure = models.JSONField(null=True, blank=True)
 

@@ -7,15 +7,18 @@ presenter's runs that have the lecture's place, and no others.
 from __future__ import annotations
 
 import uuid
+from functools import partial
 from typing import Any
 
 from django.db import transaction
 from django.db.models import F, QuerySet
+from django.db.models.functions import Coalesce
 
 from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
 from academy.lectures import cues
 from academy.lectures.models import PLACE, Lecture
+from academy.oncall import shifts
 from academy.quizzes.attempts import challenges
 from labs import runs
 from labs.models import Run
@@ -27,9 +30,10 @@ from lessons.content.lab_references import values_of
 
 def ongoing() -> QuerySet[Lecture]:
     """A lecture is over when its class is archived, or its presenter is no longer staff."""
-    return Lecture.objects.select_related("run").filter(
+    lectures = Lecture.objects.alias(presenter=Coalesce("run__owner", "shift__user"))
+    return lectures.select_related("run").filter(
         school_class__archived_at=None,
-        school_class__memberships__user=F("run__owner"),
+        school_class__memberships__user=F("presenter"),
         school_class__memberships__role__in=access.STAFF,
         school_class__memberships__agreed_at__isnull=False,
     )
@@ -38,7 +42,7 @@ def ongoing() -> QuerySet[Lecture]:
 def lecture_of(class_id: int) -> Lecture | None:
     """None also where an upgrade has replaced the lab of a lecture that nobody ended."""
     found = ongoing().filter(school_class=class_id).first()
-    return found if found and runs.is_current(found.run) else None
+    return found if found and (found.run is None or runs.is_current(found.run)) else None
 
 
 def roles_in(class_id: int, **only: Any) -> dict[int, str]:
@@ -50,9 +54,11 @@ def roles_in(class_id: int, **only: Any) -> dict[int, str]:
 
 
 @transaction.atomic
-def begin(user: Any, school_class: SchoolClass, what: Run | tuple[str, str] | LabBlock) -> Lecture:
-    """Present a copy of a run, a lab's scenario or a lesson's figure, in place of what the class
-    was shown. Raises Refused.
+def begin(
+    user: Any, school_class: SchoolClass, what: Run | tuple[str, str] | LabBlock | str
+) -> Lecture:
+    """Present a copy of a run, a lab's scenario, a lesson's figure or the incident with this
+    slug, in place of what the class was shown. Raises Refused.
     """
     end(SchoolClass.objects.select_for_update(no_key=True).get(pk=school_class.pk))
     lecture = Lecture(school_class=school_class)
@@ -62,6 +68,8 @@ def begin(user: Any, school_class: SchoolClass, what: Run | tuple[str, str] | La
         lecture.run = copies.copy(user, what)
         lecture.run.place, lecture.run.parent = lecture.place, None
         lecture.run.save(update_fields=["place", "parent"])
+    elif isinstance(what, str):
+        lecture.shift = shifts.start(user, what)
     elif isinstance(what, LabBlock):
         info = runs.lab(what.lab).info()
         scenario, parameters = what.scenario, values_of(what.parameters, info)
@@ -81,8 +89,15 @@ def end(school_class: SchoolClass) -> None:
     transaction.on_commit(lambda: cues.clear(school_class.pk))
 
 
+def cue_followers(sender: Any, shift: uuid.UUID, **kwargs: Any) -> None:
+    """A night has no playhead, so any cue makes its followers fetch their page again."""
+    for class_id in Lecture.objects.filter(shift=shift).values_list("school_class", flat=True):
+        transaction.on_commit(partial(cues.clear, class_id))
+
+
 def turn_to(lecture: Lecture, run_id: uuid.UUID) -> Run | None:
     """The presenter has branched or started again. None if this is not a run of the lecture."""
+    assert lecture.run
     same = {"owner": lecture.run.owner_id, "lab": lecture.run.lab, "place": lecture.place}
     run = Run.objects.filter(pk=run_id, **same).first()
     if run is not None:

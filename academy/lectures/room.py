@@ -74,6 +74,8 @@ class Room:
         """The cue. Until the presenter gives one, the run stands at its start."""
         if self.lecture is None:
             return '{"kind": "cue", "lecture": null}'
+        if self.lecture.run is None:
+            return msgspec.json.encode({"kind": "cue", "lecture": self.lecture.pk}).decode()
         if self.cue is not None and self.cue.lecture == self.lecture.pk:
             age_ms = round((time.monotonic() - self.cued_at) * 1000)
             cue = msgspec.structs.replace(self.cue, age_ms=age_ms)

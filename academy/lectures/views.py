@@ -16,6 +16,8 @@ from academy.classes.models import SchoolClass
 from academy.classes.views import seen
 from academy.lectures import presenting
 from academy.lectures.forms import PresentForm
+from academy.oncall.pages import render_night
+from academy.site.refusals import Refused
 from labs import runs
 from labs.pages.player import player_context
 
@@ -28,11 +30,12 @@ def lecture(request: HttpRequest, pk: int) -> HttpResponse:
     if not may.role:
         raise PermissionDenied("Only the members of a class attend its lectures.")
     found = presenting.lecture_of(pk)
+    if found is not None and (shift := found.shift):
+        return redirect(shift) if shift.user == request.user else render_night(request, shift)
     page: dict[str, Any] = {"class": school_class, "may": may, "lecture": found}
     if may.runs:
         page["form"] = PresentForm(request.user)
-    if found is not None:
-        run = found.run
+    if found is not None and (run := found.run):
         page |= player_context(
             request.user, run.lab, run.scenario, place=found.place, run=run, figure=found.figure
         )
@@ -56,6 +59,8 @@ def begin(request: HttpRequest, pk: int) -> HttpResponse:
             messages.error(request, str(form.errors["what"][0]))
     except runs.RunRequestRefused as refused:
         messages.error(request, refused.text)
+    except Refused as refused:
+        messages.error(request, str(refused))
     return redirect("lectures:lecture", pk)
 
 

@@ -3,101 +3,98 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import takewhile
 from string import ascii_uppercase
 from typing import Any
 
 from academy.oncall import forms
+from academy.oncall.charts import draw_chart, format_clock
 from academy.oncall.models import Shift
 from labs.catalog.studio.design import Design
 from labs.studio.incidents import judge
 from labs.studio.incidents.actions import ARRIVAL, HANDOVER, MINUTES, Action, write_script
-from labs.studio.incidents.files import GATEWAY, USERS, Setting
+from labs.studio.incidents.files import GATEWAY, MINUTES_OF_CHANGES, USERS, Setting
 
-BEGINS = 2 * 60 + 45  # the clock at minute 0
 PAGE_PERCENT, PAGE_MINUTES = 5, 2
 BUDGET_PERCENT_MINUTES = 30 * 24 * 60 * 0.05  # of a month with 99.95 % availability
 SIGNALS = {  # title, unit, and the least that a chart's axis reaches
     "requests": ("Requests", "per second", 30),
-    "errors": ("Errors", "%", 100),
+    "errors": ("Errors", "%", 30),
     "latency": ("Latency, p99", "ms", 500),
-    "cpu": ("CPU", "%", 100),
     "queue": ("Queue", "waiting", 20),
-    "machines": ("Machines up", "", 4),
+    "cpu": ("CPU", "%", 100),
+    "machines": ("Machines", "up", 4),
 }
 TABS = ("metrics", "logs", "traces", "configuration")
-Marks = Sequence[tuple[int, str]]
 
 
-def format_clock(minute: int) -> str:
-    return "{:02}:{:02}".format(*divmod(BEGINS + minute, 60))
-
-
-def draw_chart(title: str, unit: str, least: int, values: list[int], marks: Marks = ()) -> Any:
-    top, step = max(least, *values), 280 / len(values)
-    points = (
-        f"{10 + step * (at + 0.5):.1f},{96 - 76 * one / top:.1f}" for at, one in enumerate(values)
-    )
-    return {
-        "title": title,
-        "unit": unit,
-        "top": top,
-        "first": values[0],
-        "last": values[-1],
-        "points": " ".join(points),
-        "begins": format_clock(0),
-        "ends": format_clock(len(values)),
-        "marks": [(round(10 + step * minute), label) for minute, label in marks],
-    }
+def sum_up_health(signals: dict[str, list[int]]) -> tuple[str, str]:
+    """The colour and the words of a component on the map."""
+    now = {name: values[-1] for name, values in signals.items()}
+    if now["errors"] >= PAGE_PERCENT:
+        return "bad", f"{now['errors']} % errors"
+    if "machines" in now and now["machines"] < signals["machines"][0]:
+        return "slow", f"{now['machines']} of {signals['machines'][0]} up"
+    if now["latency"] > max(500, 3 * max(signals["latency"][: MINUTES_OF_CHANGES[0]])):
+        return "slow", f"p99 {now['latency']:,} ms"
+    if not now["answers"] and now["requests"] > 2:
+        return "slow", "no answers"
+    return "ok", "healthy" if now["requests"] else "idle"
 
 
 def draw_map(design: Design, metrics: dict[str, Any]) -> dict[str, Any]:
     boxes: dict[str, dict[str, Any]] = {}
     for box in design.boxes:
-        errors, latency = (metrics[box.id][name] for name in ("errors", "latency"))
-        state, text = "ok", f"{latency[-1]:,} ms"
-        if errors[-1] >= PAGE_PERCENT:
-            state, text = "bad", f"{errors[-1]} % errors"
-        elif not metrics[box.id]["answers"][-1]:
-            state, text = "slow", "no answers"
-        elif latency[-1] > max(500, 3 * max(latency[:6])):
-            state = "slow"
-        x, y = 180 + box.y * 3 // 4, 28 + box.x // 3
+        state, text = sum_up_health(metrics[box.id])
+        x, y = 180 + box.y * 3 // 4, 30 + box.x * 3 // 8
         boxes[box.id] = {"id": box.id, "x": x, "y": y, "state": state, "text": text}
-    wires = [
-        (boxes[one.source], boxes[one.target], metrics[one.target]["requests"][-1])
-        for one in design.wires
-    ]
-    return {
-        "boxes": boxes.values(),
-        "wires": wires,
-        "height": max(b["y"] for b in boxes.values()) + 30,
-    }
+    wires = []
+    for wire in design.wires:
+        rates = metrics[wire.target]["requests"]
+        is_heavy = rates[-1] > 2 * max(5, *rates[1 : MINUTES_OF_CHANGES[0]])
+        wires.append((boxes[wire.source], boxes[wire.target], rates[-1], is_heavy))
+    height = max(box["y"] for box in boxes.values()) + 32
+    return {"boxes": boxes.values(), "wires": wires, "height": height}
 
 
 def describe_settings(settings: Sequence[Setting], design: Design) -> str:
-    labels = {
-        field["key"]: f"{group['title']}: {field['about'].label.lower()}"
+    fields = {
+        field["key"]: (group["title"], field["about"])
         for group in forms.list_settings(design)
         for field in group["fields"]
     }
-    words = {"True": "on", "False": "off"}
-    return "; ".join(
-        f"{labels[f'{one.of}.{one.name}']} = {words.get(str(one.value), one.value)}"
-        for one in settings
-    )
+    by_place: dict[str, list[str]] = {}
+    for one in settings:
+        place, about = fields.get(f"{one.of}.{one.name}", (one.of, None))
+        words = forms.describe_value(about, one.value) if about else f"{one.name} {one.value}"
+        by_place.setdefault(place, []).append(words)
+    return " ".join(f"{place}: {', '.join(words)}." for place, words in by_place.items())
 
 
-def _describe(action: Action, design: Design) -> str:
+def describe_action(action: Action, design: Design) -> str:
     match action.what:
         case "rollback":
-            return f"You rolled back change {ascii_uppercase[action.value]}."
+            return f"Rolled back change {ascii_uppercase[action.value]}."
         case "restart":
-            return f"You restarted {action.of}."
+            return f"Restarted {action.of}."
         case "shed":
-            return f"You set load shedding to {action.value} %."
+            return f"Shed {action.value} % of the load." if action.value else "Stopped shedding."
         case "wait":
-            return "You waited."
-    return f"{describe_settings(action.settings, design)}."
+            return "Waited."
+    return describe_settings(action.settings, design)
+
+
+def list_actions(taken: Sequence[Action], design: Design, errors: list[int]) -> list[Any]:
+    """Each with the users' errors in the minute before it and in its last minute."""
+    done, minute = [], ARRIVAL
+    for action in taken:
+        began, minute = minute, minute + MINUTES[action.what]
+        done.append(
+            {"clock": format_clock(began), "text": describe_action(action, design)}
+            | {"before": errors[began - 1], "after": errors[minute - 1]}
+            | {"effect": None if action.what == "wait" else minute - 1}
+        )
+    return done
 
 
 def list_changes(shift: Shift) -> list[dict[str, Any]]:
@@ -125,14 +122,11 @@ def build(shift: Shift, at: str, tab: str) -> dict[str, Any]:
     metrics, taken = readings["metrics"], shift.taken[: readings["turns"]]
     design, errors = write_script(variant, taken).design, metrics[USERS]["errors"]
     box = next((one for one in design.boxes if one.id == at), design.boxes[0])
-    changes, done, minute = list_changes(shift), [], ARRIVAL
-    labels: dict[int, str] = {}
-    for change in changes:
-        labels[change["minute"]] = labels.get(change["minute"], "") + change["label"]
-    for action in taken:
-        began, minute = minute, minute + MINUTES[action.what]
-        done.append((format_clock(began), _describe(action, design), errors[minute - 1]))
+    changes, done = list_changes(shift), list_actions(taken, design, errors)
+    marks = [(one["minute"], one["label"]) for one in changes]
+    marks += [(one["effect"], "▾") for one in done if one["effect"]]
     pages = judge.find_alarms(errors[:ARRIVAL], PAGE_PERCENT, PAGE_MINUTES)
+    paged = pages[0] if pages else ARRIVAL
     traces = [
         _draw_trace(trace)
         for trace in readings["traces"]
@@ -141,7 +135,8 @@ def build(shift: Shift, at: str, tab: str) -> dict[str, Any]:
     ]
     return {
         "clock": format_clock(len(errors)),
-        "paged": format_clock(pages[0] if pages else ARRIVAL),
+        "paged": format_clock(paged),
+        "bad_minutes": len([*takewhile(lambda one: one > PAGE_PERCENT, reversed(errors))]),
         "failing": errors[-1],
         "is_calm": max(errors[-2:]) <= PAGE_PERCENT,
         "is_over": len(errors) >= HANDOVER,
@@ -152,15 +147,26 @@ def build(shift: Shift, at: str, tab: str) -> dict[str, Any]:
         "tabs": TABS,
         "tab": tab if tab in TABS else TABS[0],
         "charts": [
-            draw_chart(*about, metrics[box.id][name], [*labels.items()])
-            for name, about in SIGNALS.items()
+            draw_chart(
+                title,
+                unit,
+                metrics[box.id][name],
+                tone=name,
+                axis=(0, top),
+                marks=marks,
+                threshold=PAGE_PERCENT if name == "errors" else None,
+            )
+            for name, (title, unit, top) in SIGNALS.items()
             if name in metrics[box.id]
         ],
         "logs": [(format_clock(at), *line) for at, *line in reversed(readings["logs"][box.id])],
         "traces": traces,
         "groups": forms.list_settings(design, box.id),
-        "changes": changes,
+        "changes": sorted([*changes, {"minute": paged}], key=lambda one: one["minute"]),
+        "is_shedding": design.boxes[1]["per"] == "gateway",
         "done": done,
         "minutes": MINUTES,
+        "more_percent": judge.BUDGET_PERCENT - 100,
+        "has_post_mortem": bool(shift.post_mortem),
         "hints": variant.incident.hints,
     }

@@ -6,10 +6,12 @@ from typing import Any
 
 from django import forms
 
-from academy.oncall.console import SIGNALS, describe_settings, draw_chart
+from academy.oncall.charts import draw_chart
+from academy.oncall.console import SIGNALS, describe_settings
 from academy.oncall.models import Shift
 from labs.catalog.studio.design import read
 from labs.studio.incidents import judge
+from labs.studio.incidents.files import Variant
 
 
 class AlertForm(forms.Form):
@@ -21,8 +23,8 @@ class AlertForm(forms.Form):
             ("queue", "Longest queue"),
         ]
     )
-    threshold = forms.IntegerField(label="Above", min_value=0, max_value=10_000)
-    window = forms.IntegerField(label="For minutes", min_value=1, max_value=15)
+    threshold = forms.IntegerField(label="Threshold", min_value=0, max_value=10_000)
+    window = forms.IntegerField(label="Window, in minutes", min_value=1, max_value=15)
 
 
 def try_alert(shift: Shift, signal: str, threshold: int, window: int) -> dict[str, Any]:
@@ -39,46 +41,79 @@ def try_alert(shift: Shift, signal: str, threshold: int, window: int) -> dict[st
         "false": sum(map(len, alarms.values())) - len(true),
         "charts": [
             draw_chart(
-                title, SIGNALS[signal][1], top, values[name], [(m, "!") for m in alarms[name]]
+                title,
+                SIGNALS[signal][1],
+                values[name],
+                tone=signal,
+                axis=(0, top),
+                marks=[(minute, "alarm") for minute in alarms[name]],
+                threshold=threshold,
             )
             for name, title in nights.items()
         ],
     }
 
 
+def draw_replay(title: str, errors: list[int], low: int, text: str = "") -> dict[str, Any]:
+    is_good = not judge.is_outage({"errors": errors})
+    bad = sum(percent >= judge.OUTAGE_PERCENT for percent in errors)
+    result = f"over after {bad} bad min" if bad else "no outage"
+    tone, served = "ok" if is_good else "bad", [100 - one for one in errors]
+    return {
+        "chart": draw_chart(title, "%", served, tone=tone, axis=(low, 100)),
+        "result": result if is_good else "a lasting outage",
+        "tone": tone,
+        "text": text,
+    }
+
+
+def draw_answers(
+    variant: Variant, answer: judge.PostMortem, errors: dict[str, list[int]], low: int, whose: str
+) -> dict[str, dict[str, Any]]:
+    """By part, for those whose replays are in `errors`. A fix shows its worst night."""
+    amplifiers = {one: label for label, one in judge.list_amplifiers(variant.design).items()}
+    texts = {
+        "trigger": variant.events[answer.trigger].text,
+        "amplifier": f"{amplifiers.get(answer.amplifier, answer.amplifier.of)}.",
+        "fix": describe_settings(answer.fix, variant.design),
+    }
+    drawn = {}
+    for part, text in texts.items():
+        if nights := [errors[name] for name in errors if name.startswith(part)]:
+            title = f"{'With' if part == 'fix' else 'Without'} {whose} {part}"
+            worst = max(nights, key=lambda one: sum(one[-judge.LASTING :]))
+            drawn[part] = draw_replay(title, worst, low, text)
+    return drawn
+
+
 def build(shift: Shift, query: Any) -> dict[str, Any]:
     variant, answer = shift.variant, read(shift.post_mortem, judge.PostMortem)
     diagnosis, restoration = shift.verdict["diagnosis"], shift.verdict["restoration"]
     errors = {name: series["errors"] for name, series in shift.replays.items()}
-    fixes = [errors[name] for name in errors if name.startswith("fix")]
-    amplifiers = {one: label for label, one in judge.list_amplifiers(variant.design).items()}
-    trigger, amplifier = variant.events[answer.trigger].text, amplifiers.get(answer.amplifier, "")
-    fix = describe_settings(answer.fix, variant.design)
-    held = f"held on {diagnosis['held']} of {len(fixes)} other nights"
-    held += "" if diagnosis["affordable"] else ", but over budget"
-    rows = (
-        (
-            "If nobody had acted",
-            "",
-            errors["happened"],
-            not judge.is_outage(shift.replays["happened"]),
-            "",
-        ),
-        ("Your night", "", restoration["errors"], restoration["restored"], ""),
-        ("Without your trigger", trigger, errors["trigger"], diagnosis["trigger"], ""),
-        ("Without your amplifier", amplifier, errors["amplifier"], diagnosis["amplifier"], ""),
-        ("With your fix", fix, max(fixes, key=sum), diagnosis["fix"], held),
-    )
+    low = max(0, 90 - max(map(max, (restoration["errors"], *errors.values()))) // 10 * 10)
+    own = draw_answers(variant, answer, errors, low, "your")
+    for part, drawn in own.items():
+        drawn["marks"] = (judge.PARTS[part] * diagnosis[part], judge.PARTS[part])
+        drawn["is_waived"] = diagnosis[part] and drawn["tone"] == "bad"
+    own["fix"]["result"] = f"holds on {diagnosis['held']} of {judge.OTHER_NIGHTS} other nights"
+    if not diagnosis["affordable"]:
+        own["fix"] |= {"result": "over budget", "tone": "bad"}
+    ours = {
+        name.removeprefix(judge.REFERENCE): values
+        for name, values in errors.items()
+        if name.startswith(judge.REFERENCE)
+    }
     form = AlertForm(query if "signal" in query else None, label_suffix="")
     return {
         "replays": [
-            {"chart": draw_chart(title, "% served", 100, [100 - one for one in values])}
-            | {"text": text, "good": good}
-            | {"result": result or ("no lasting outage" if good else "a lasting outage")}
-            for title, text, values, good, result in rows
+            draw_replay("If nobody had acted", errors["happened"], low),
+            draw_replay("Your night", restoration["errors"], low),
+            *own.values(),
         ],
+        "references": draw_answers(variant, judge.write_reference(variant), ours, low, "our"),
         "diagnosis": diagnosis,
         "restoration": restoration,
+        "grace": judge.GRACE,
         "story": variant.incident.debrief,
         "form": form,
         "alert": try_alert(shift, **form.cleaned_data) if form.is_valid() else None,

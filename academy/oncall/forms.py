@@ -8,11 +8,12 @@ from typing import Any
 from labs.catalog.studio.design import Component, Design, Wire, read
 from labs.catalog.studio.palette import CORES, WIRE
 from labs.engine.errors import ParameterError
-from labs.studio.incidents.actions import Action
-from labs.studio.incidents.files import USERS, Setting, Variant, configure
+from labs.studio.incidents.actions import Action, write_script
+from labs.studio.incidents.files import GATEWAY, USERS, Setting, Variant, configure
 from labs.studio.incidents.judge import PostMortem, list_amplifiers
 
 FIXED = ("carries", "provider", "weight", "shards", "replicas", "synchronous", "replica_reads")
+SUMMED_UP = ("machines", "size", "requests", "timeout_ms", "attempts", "checks")
 SETTINGS_MAX = 3  # in one action or one fix
 
 
@@ -30,7 +31,28 @@ def list_settings(design: Design, of: str = "") -> list[dict[str, Any]]:
                 for one in design.wires
                 if one.source == box.id
             ]
-    return [group for group in groups if group["fields"]]
+    return [group | {"summary": _sum_up(group["fields"])} for group in groups if group["fields"]]
+
+
+def _sum_up(fields: Any) -> str:
+    shown = (field for field in fields if field["about"].name in SUMMED_UP)
+    return ", ".join(describe_value(field["about"], field["value"]) for field in shown)
+
+
+def describe_value(about: Any, value: bool | int | str) -> str:
+    words = ("on" if value else "off") if isinstance(value, bool) else value
+    return f"{about.label.lower()} {words} {about.unit}".strip()
+
+
+def fill_settings(design: Design, form: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """With the values of a form that was refused. A group in which one differs is `open`."""
+    groups = list_settings(design)
+    for group in groups:
+        for field in group["fields"]:
+            sent = form.get(field["key"], field["value"])
+            group["open"] = group.get("open") or sent != field["value"]
+            field["value"] = sent
+    return groups
 
 
 def _fields(part: Component | Wire, known: Any) -> Iterator[dict[str, Any]]:
@@ -94,4 +116,14 @@ def read_post_mortem(form: Mapping[str, Any], variant: Variant) -> PostMortem:
     if amplifier is None or form.get("trigger") not in [*map(str, range(len(variant.events)))]:
         raise ParameterError("Choose a trigger and an amplifier.")
     fix = read_settings(form, variant.design)
+    write_script(variant, (Action(what="scale", settings=fix),))  # checks the quota of machines
+    if _count_services(fix, variant.design) > 1:
+        raise ParameterError("Your fix changes several services. Choose the one that failed.")
     return PostMortem(trigger=int(form["trigger"]), amplifier=amplifier, fix=fix)
+
+
+def _count_services(settings: tuple[Setting, ...], design: Design) -> int:
+    """A service shares its row of the drawing with its stores, and owns the wires into that row."""
+    rows = {box.id: box.y for box in design.boxes if box.id != GATEWAY}
+    rows |= {wire.id: rows[wire.target] for wire in design.wires if wire.target in rows}
+    return len({rows[one.of] for one in settings if one.of in rows})

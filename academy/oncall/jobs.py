@@ -1,55 +1,97 @@
-"""The job of a shift: it plays a turn, or the next replays of a post-mortem."""
+"""The jobs of a shift. A student waits for each turn, so turns run beside the live labs, while the
+judge runs in the background. Both store only results that a replay can compute again.
+"""
 
 from __future__ import annotations
 
 import time
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.dispatch import Signal
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.oncall.models import Shift
+from academy.quizzes.attempts.endings import ask_for_marks
 from labs.catalog.studio.design import read
 from labs.engine.errors import ParameterError
 from labs.studio.incidents import judge, monitoring
 from labs.studio.incidents.actions import write_script
 
-TURN_S = 1.0  # after so long, other jobs get their turn
+TURN_S = 1.0  # after so long, the judge lets other jobs run
+FAILED = "The night could not be simulated."
+
+moved = Signal()  # `shift`, an id: its page has new readings, or a verdict
 
 
-def give_up(job: Job, reason: str) -> None:
-    Shift.objects.filter(pk=job.key).update(error="The night could not be simulated.")
+def give_up_turn(job: Job, reason: str) -> None:
+    """The judge needs no readings, so a shift that it has is left to it."""
+    Shift.objects.filter(pk=job.key, asked_at=None).update(error=FAILED)
 
 
-@job_kind("shifts", queue="default", give_up=give_up)
-def advance(job: Job) -> Again | None:
+@job_kind("turns", queue="live", give_up=give_up_turn)
+def play_turn(job: Job) -> None:
     shift = Shift.objects.filter(pk=job.key).first()
-    if shift is None or not shift.is_busy:
-        return None
-    try:
-        return play_turn(shift) if shift.is_behind else judge_shift(shift)
-    except ParameterError as error:
-        Shift.objects.filter(pk=shift.pk).update(error=str(error))
-        return None
-
-
-def play_turn(shift: Shift) -> Again | None:
+    if shift is None or not shift.is_behind:
+        return
     script = write_script(shift.variant, shift.taken)
-    readings = monitoring.play(shift.variant, script.commands, script.now)
-    Shift.objects.filter(pk=shift.pk).update(readings=readings | {"turns": len(shift.actions)})
+    try:
+        readings = monitoring.play(shift.variant, script.commands, script.now)
+    except ParameterError as error:
+        give_up_turn(job, str(error))
+    else:
+        Shift.objects.filter(pk=shift.pk).update(readings=readings | {"turns": len(shift.actions)})
+        moved.send(Shift, shift=shift.pk)
+
+
+def give_up_verdict(job: Job, reason: str) -> None:
+    if shift := Shift.objects.filter(pk=job.key).first():
+        finish(shift, error=FAILED)
+
+
+@job_kind("shifts", queue="default", give_up=give_up_verdict)
+def judge_shift(job: Job) -> Again | None:
+    shift = Shift.objects.filter(pk=job.key).first()
+    if shift is None or not shift.waits_for_judge:
+        return None
+    variant, verdict = shift.variant, {}
+    try:
+        if shift.post_mortem:
+            answer = read(shift.post_mortem, judge.PostMortem)
+            if not replay_for_a_while(shift, answer):
+                return Again(keep_place=True)
+            verdict["diagnosis"] = judge.mark_diagnosis(variant, answer, shift.replays)
+        verdict["restoration"] = judge.mark_restoration(variant, shift.taken)
+    except ParameterError as error:
+        finish(shift, error=str(error))
+    else:
+        finish(shift, verdict=verdict)
     return None
 
 
-def judge_shift(shift: Shift) -> Again | None:
-    answer, row = read(shift.post_mortem, judge.PostMortem), Shift.objects.filter(pk=shift.pk)
+def replay_for_a_while(shift: Shift, answer: judge.PostMortem) -> bool:
+    """Returns whether all replays are there."""
     until = time.monotonic() + TURN_S
-    for name, variant in judge.plan_replays(shift.variant, answer):
+    for name, variant in judge.plan_replays(shift.variant, answer, shift.replays):
         if name not in shift.replays:
             shift.replays[name] = judge.replay(variant)
-            row.update(replays=shift.replays)
+            if not select_unchanged(shift).update(replays=shift.replays):
+                return False
             if time.monotonic() > until:
-                return Again()
-    verdict = {
-        "restoration": judge.mark_restoration(shift.variant, shift.taken),
-        "diagnosis": judge.mark_diagnosis(shift.variant, answer, shift.replays),
-    }
-    row.update(verdict=verdict)
-    return None
+                return False
+    return True
+
+
+def select_unchanged(shift: Shift) -> QuerySet[Shift]:
+    """The shift's row, unless the judge has been asked again since it was read."""
+    return Shift.objects.filter(pk=shift.pk, asked_at=shift.asked_at)
+
+
+@transaction.atomic
+def finish(shift: Shift, **result: Any) -> None:
+    if select_unchanged(shift).update(**result):
+        moved.send(Shift, shift=shift.pk)
+        if attempt := Shift.objects.get(pk=shift.pk).attempt_id:
+            ask_for_marks([attempt])

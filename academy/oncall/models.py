@@ -12,31 +12,44 @@ from labs.catalog.studio.design import read
 from labs.studio.incidents.actions import Action
 from labs.studio.incidents.files import Variant
 
+# The shifts that count as solved in a route: two of the three answers are enough.
+SOLVED = models.Q(verdict__restoration__restored=True, verdict__diagnosis__mark__gte=65)
+
 
 class Shift(models.Model):
-    """One student's night with one incident. A job derives `readings` and `verdict` by replay."""
+    """One student's night with one incident. Jobs derive `readings` and `verdict` by replay."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    attempt = models.ForeignKey(
+        "quizzes.Attempt", null=True, blank=True, on_delete=models.CASCADE, related_name="+"
+    )
     slug = models.CharField(max_length=40)
     night = models.JSONField()  # the whole variant, so a changed file leaves the shift as it was
     actions = models.JSONField(default=list)
     readings = models.JSONField(default=dict)  # `turns`: how many of the actions they include
     post_mortem = models.JSONField(default=dict)
+    asked_at = models.DateTimeField(null=True, blank=True)  # when the judge was asked
     replays = models.JSONField(default=dict)  # so far; any worker can go on from them
-    verdict = models.JSONField(default=dict)
-    error = models.TextField(default="")
+    verdict = models.JSONField(default=dict)  # `restoration`, and `diagnosis` for a post-mortem
+    error = models.TextField(default="")  # why a job gave up
     created_at = models.DateTimeField(default=timezone.now)
 
     class Meta:
         ordering = ["-created_at"]
         default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(fields=["attempt", "slug"], name="one_shift_for_an_incident")
+        ]
 
     def __str__(self) -> str:
         return f"A shift with {self.slug}"
 
     def get_absolute_url(self) -> str:
-        return reverse("oncall:shift", args=[self.pk])
+        """That of an answer names its attempt, so that a busy site serves it first."""
+        if self.attempt_id:
+            return reverse("oncall:shift", kwargs={"pk": self.attempt_id, "id": self.pk})
+        return reverse("oncall:shift", kwargs={"id": self.pk})
 
     @cached_property
     def variant(self) -> Variant:
@@ -51,5 +64,5 @@ class Shift(models.Model):
         return bool(self.readings.get("turns") != len(self.actions))
 
     @property
-    def is_busy(self) -> bool:
-        return not self.error and (self.is_behind or bool(self.post_mortem and not self.verdict))
+    def waits_for_judge(self) -> bool:
+        return self.asked_at is not None and not self.verdict and not self.error

@@ -1,14 +1,21 @@
-from django.urls import path
+from django.urls import include, path
 
 from academy.oncall import views
 
 app_name = "oncall"
 
+of_a_shift = [
+    path("", views.show_shift, name="shift"),
+    path("act/", views.act, name="act"),
+    path("post-mortem/", views.write_post_mortem, name="post_mortem"),
+    path("watch/", views.watch, name="watch"),
+]
+
 urlpatterns = [
     path("on-call/", views.show_incidents, name="incidents"),
     path("on-call/start/", views.start, name="start"),
-    path("on-call/<uuid:id>/", views.show_shift, name="shift"),
-    path("on-call/<uuid:id>/act/", views.act, name="act"),
-    path("on-call/<uuid:id>/post-mortem/", views.write_post_mortem, name="post_mortem"),
-    path("on-call/<uuid:id>/watch/", views.watch, name="watch"),
+    path("on-call/incidents/<slug:slug>/", views.show_incident, name="incident"),
+    path("on-call/<uuid:id>/", include(of_a_shift)),
+    path("attempts/<uuid:pk>/on-call/<uuid:id>/", include(of_a_shift)),
+    path("attempts/<uuid:pk>/<int:slot>/on-call/", views.open_answer, name="answer"),
 ]

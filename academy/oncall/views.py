@@ -1,152 +1,184 @@
-"""The list of incidents, and the pages and forms of a shift. Only its student can open a shift."""
+"""The gallery of incidents, and the pages and forms of a shift. In their addresses, `id` is the
+shift and `pk` is its attempt, if it has one.
+"""
 
 from __future__ import annotations
 
-import secrets
 import uuid
-from datetime import timedelta
 from typing import Any
 
 from django.contrib import messages
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils import timezone
+from django.urls import reverse
 from django.utils.http import urlencode
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from academy.accounts.guests import ensure_user
-from academy.oncall import console, debrief, forms
-from academy.oncall.jobs import advance
-from academy.oncall.models import Shift
+from academy.classes.access import access, is_somebody
+from academy.oncall import console, forms, pages, shifts
+from academy.oncall.models import SOLVED, Shift
+from academy.quizzes.models import Attempt, AttemptItem, State
+from academy.quizzes.pages import assignments
+from academy.quizzes.pages.lost_session import LoginNeeded
+from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
 from labs import runs
 from labs.catalog.studio import LAB, board
-from labs.catalog.studio.design import plain
 from labs.engine.errors import ParameterError
+from labs.pages.cards import Card, in_course_order
 from labs.studio.incidents import files, judge
 from labs.studio.incidents.actions import split_by_machine, write_script
 
-SHIFTS_PER_DAY = 40
+NOT_YOURS = "This night does not exist, or it is not yours."
+LISTED_MAX = 10  # of a student's nights with one incident
 
 
-def draw_seed() -> int:
-    return secrets.randbelow(10**9)
+def check_attempt(user: Any, attempt: Attempt, or_staff: bool) -> None:
+    """The staff of its class can look at an attempt that is over."""
+    if attempt.user_id == user.pk:
+        if (embargo := policy.embargo_of(attempt)) and embargo.hides:
+            raise Http404(str(embargo))
+        return
+    if not is_somebody(user):
+        raise LoginNeeded(attempt.pk)
+    school_class = attempt.school_class
+    if not (or_staff and attempt.is_over and school_class and access(user, school_class).roster):
+        raise Http404(NOT_YOURS)
 
 
-def find_own(request: HttpRequest, id: uuid.UUID, lock: bool = False) -> Shift:
-    shifts = Shift.objects.select_for_update() if lock else Shift.objects.all()
-    return get_object_or_404(shifts, pk=id, user=request.user.pk)
+def find_shift(user: Any, id: uuid.UUID, pk: uuid.UUID | None, or_staff: bool = False) -> Shift:
+    shift = get_object_or_404(Shift, pk=id, attempt=pk)
+    if shift.attempt:
+        check_attempt(user, shift.attempt, or_staff)
+    elif shift.user_id != user.pk:
+        raise Http404(NOT_YOURS)
+    return shift
 
 
 @require_safe
 @never_cache
 def show_incidents(request: HttpRequest) -> HttpResponse:
-    own = Shift.objects.filter(user=request.user.pk).only("slug", "verdict")
-    newest = {shift.slug: shift for shift in own.order_by("created_at")}
-    rows = [
-        {"slug": slug, "title": one.title, "level": one.level, "shift": newest.get(slug)}
+    own = Shift.objects.filter(user=request.user.pk, attempt=None).values_list("slug", flat=True)
+    started, solved = set(own), set(own.filter(SOLVED))
+    cards = (
+        Card(
+            kind="incident",
+            slug=slug,
+            url=reverse("oncall:incident", args=[slug]),
+            title=one.title,
+            summary=one.summary,
+            state="Solved" if slug in solved else "Started" if slug in started else "",
+            done=slug in solved,
+        )
         for slug, one in files.load_library().items()
-    ]
-    return render(request, "oncall/incidents.html", {"incidents": rows})
+    )
+    return render(request, "oncall/incidents.html", {"cards": in_course_order(cards)})
+
+
+def find_incident(slug: str) -> files.Incident:
+    if slug not in files.load_library():
+        raise Http404("There is no such incident.")
+    return files.load_library()[slug]
+
+
+@require_safe
+@never_cache
+def show_incident(request: HttpRequest, slug: str) -> HttpResponse:
+    incident = find_incident(slug)
+    if graded := assignments.divert(request, "incident", slug):
+        return graded
+    own = Shift.objects.filter(user=request.user.pk, slug=slug, attempt=None)
+    nights = own.values("id", "created_at", "verdict")[:LISTED_MAX]
+    page = {"slug": slug, "title": incident.title, "summary": incident.summary, "nights": nights}
+    return render(request, "oncall/incident.html", page)
 
 
 @require_POST
 def start(request: HttpRequest) -> HttpResponse:
     slug = request.POST.get("incident", "")
-    if slug not in files.load_library():
-        raise Http404("There is no such incident.")
-    user, since = ensure_user(request), timezone.now() - timedelta(days=1)
-    if Shift.objects.filter(user=user, created_at__gt=since).count() >= SHIFTS_PER_DAY:
-        messages.error(request, f"You can start {SHIFTS_PER_DAY} incidents a day.")
+    find_incident(slug)
+    try:
+        return redirect(shifts.start(ensure_user(request), slug))
+    except Refused as refused:
+        messages.error(request, str(refused))
         return redirect("oncall:incidents")
-    incident = files.load_library()[slug]
-    variant = files.pick_variant(incident, draw_seed())
-    with transaction.atomic():
-        shift = Shift.objects.create(user=user, slug=slug, night=plain(variant))
-        advance.enqueue(shift.pk, user=user.pk)
-    return redirect(shift)
-
-
-def render_shift(
-    request: HttpRequest, name: str, shift: Shift, page: dict[str, Any]
-) -> HttpResponse:
-    """A template never gets the shift itself, which has the cause."""
-    facts = {"id": shift.pk, "title": shift.variant.incident.title, "turn": len(shift.actions)}
-    state = {"busy": shift.is_busy, "error": shift.error}
-    return render(request, f"oncall/{name}.html", page | facts | state)
 
 
 @require_safe
 @never_cache
-def show_shift(request: HttpRequest, id: uuid.UUID) -> HttpResponse:
-    shift = find_own(request, id)
-    if shift.verdict:
-        return render_shift(request, "debrief", shift, debrief.build(shift, request.GET))
-    if shift.post_mortem or not shift.readings:
-        progress = {"replayed": len(shift.replays), "replays": 4 + 2 * judge.OTHER_NIGHTS}
-        return render_shift(request, "waiting", shift, progress if shift.post_mortem else {})
-    page = console.build(shift, request.GET.get("at", ""), request.GET.get("tab", ""))
-    return render_shift(request, "console", shift, page)
+def open_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
+    """Leads from a question of an attempt to its night."""
+    item = get_object_or_404(AttemptItem, attempt=pk, slot=slot, dealt__has_key="incident")
+    attempt, slug = item.attempt, item.dealt["incident"]
+    check_attempt(request.user, attempt, or_staff=True)
+    if attempt.state != State.IN_PROGRESS:
+        return redirect(get_object_or_404(Shift, attempt=attempt, slug=slug))
+    try:
+        return redirect(shifts.start(request.user, slug, attempt))
+    except Refused as refused:
+        messages.error(request, str(refused))
+        return redirect("quizzes:attempt", pk)
+
+
+@require_safe
+@never_cache
+def show_shift(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> HttpResponse:
+    return pages.render_night(request, find_shift(request.user, id, pk, or_staff=True))
 
 
 @require_POST
-@transaction.atomic
-def act(request: HttpRequest, id: uuid.UUID) -> HttpResponse:
-    shift, form = find_own(request, id, lock=True), request.POST
+def act(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> HttpResponse:
+    shift, form = find_shift(request.user, id, pk), request.POST
     try:
-        if shift.post_mortem or shift.is_behind or form.get("turn") != str(len(shift.actions)):
-            raise ParameterError("The night had already moved on, so nothing was done.")
-        action = forms.read_action(form, write_script(shift.variant, shift.taken).design)
-        write_script(shift.variant, (*shift.taken, action))
-    except ParameterError as error:
+        if form.get("what") == "again":
+            shifts.try_again(shift)
+        else:
+            shifts.act(shift, form)
+    except (ParameterError, Refused) as error:
         messages.error(request, str(error))
-    else:
-        shift.actions.append(plain(action))
-        shift.save(update_fields=["actions"])
-        advance.enqueue(shift.pk, user=shift.user_id)
     return redirect(f"{shift.get_absolute_url()}?{urlencode({'at': form.get('of', '')[:40]})}")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@transaction.atomic
-def write_post_mortem(request: HttpRequest, id: uuid.UUID) -> HttpResponse:
-    shift, refusal = find_own(request, id, lock=True), ""
-    if shift.post_mortem or shift.is_behind:
-        return redirect(shift)
+def write_post_mortem(
+    request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None
+) -> HttpResponse:
+    shift, refusal = find_shift(request.user, id, pk), ""
     if request.method == "POST":
         try:
-            shift.post_mortem = plain(forms.read_post_mortem(request.POST, shift.variant))
+            shifts.hand_in(shift, request.POST)
         except ParameterError as error:
             refusal = str(error)
-        else:
-            shift.save(update_fields=["post_mortem"])
-            advance.enqueue(shift.pk, user=shift.user_id)
+        except Refused as refused:
+            messages.error(request, str(refused))
+        if not refusal:
             return redirect(shift)
-    groups = forms.list_settings(shift.variant.design)
-    for group in groups:
-        for field in group["fields"]:
-            sent = request.POST.get(field["key"], field["value"])
-            group["open"] = group.get("open") or sent != field["value"]
-            field["value"] = sent
+    elif not pages.is_open(shift):
+        return redirect(shift)
+    design = shift.variant.design
     page = {
         "changes": console.list_changes(shift),
-        "amplifiers": list(judge.list_amplifiers(shift.variant.design)),
-        "groups": groups,
+        "done": [console.describe_action(one, design) for one in shift.taken if one.what != "wait"],
+        "amplifiers": [label.split(": ") for label in judge.list_amplifiers(design)],
+        "groups": forms.fill_settings(design, request.POST),
         "sent": request.POST,
         "refusal": refusal,
+        "points": judge.PARTS,
         "more_percent": judge.BUDGET_PERCENT - 100,
     }
-    return render_shift(request, "post_mortem", shift, page)
+    return pages.render_page(request, "post_mortem", shift, page)
 
 
 @require_POST
-def watch(request: HttpRequest, id: uuid.UUID) -> HttpResponse:
-    """The night becomes an ordinary run, which shows everything. So it needs the verdict."""
-    shift = find_own(request, id)
-    if not shift.verdict:
-        raise Http404("The night opens after the post-mortem.")
+def watch(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> HttpResponse:
+    """The night becomes an ordinary run, which shows everything. So it needs the debrief."""
+    shift = find_shift(request.user, id, pk, or_staff=True)
+    if not (shift.verdict and pages.may_see_debrief(request.user, shift)):
+        raise Http404("The night opens with the debrief.")
     variant, user = shift.variant, request.user
     commands = split_by_machine(write_script(variant, shift.taken).commands)
     parameters = board.parameters(variant.design, variant.brief)

@@ -27,7 +27,7 @@ from lessons.routes.steps import (
 )
 
 Course = tuple[Outline, ...]
-TASKS: tuple[CardKind, ...] = ("lab", "exercise", "brief")
+TASKS: tuple[CardKind, ...] = ("lab", "exercise", "brief", "incident")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -218,7 +218,9 @@ def set_status(school_class: SchoolClass, keys: str | Collection[str], status: s
     term = lock_term(school_class)
     entries = get_entries(term, [keys] if isinstance(keys, str) else keys)
     if status == "graded" and not (entries := list(filter(can_grade, entries))):
-        raise Refused("Only quizzes, exercises, briefs and labs with challenges can be graded.")
+        raise Refused(
+            "Only quizzes, exercises, briefs, incidents and labs with challenges can be graded."
+        )
     for entry in entries if status == "graded" else add_quizzes(term, entries):
         if status == "graded" and not entry.schedule:
             grade(term, entry)

@@ -63,7 +63,9 @@ def list_offers(term: Term, course: Course, lessons: Iterable[Lesson]) -> list[G
         if card.listing.lesson not in outlines
     ]
     groups.sort(key=lambda group: not group.is_own)
-    return groups + [Group(title="Other labs, exercises and briefs", offers=others)] * bool(others)
+    return groups + [
+        Group(title="Other labs, exercises, briefs and incidents", offers=others)
+    ] * bool(others)
 
 
 def list_contents(lesson: Outline, course: Course) -> Iterator[tuple[str, str, str, int]]:

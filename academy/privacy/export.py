@@ -34,6 +34,7 @@ from academy.exercises.modules import unpack
 from academy.gradebook import consistency
 from academy.gradebook.models import GradebookEvent
 from academy.lti.models import Identity, Score
+from academy.oncall.models import Shift
 from academy.privacy.exported_columns import row
 from academy.quizzes.attempts import files
 from academy.quizzes.marking import marks
@@ -232,6 +233,11 @@ def judgements(user: User) -> Rows:
     return map(row, Judgement.objects.filter(user=user, item=None).iterator(ROWS))
 
 
+def shifts(user: User) -> Rows:
+    """Without those behind marks, whose actions and post-mortems are among the answers."""
+    return map(row, Shift.objects.filter(user=user, attempt=None).iterator(ROWS))
+
+
 def attempts(user: User) -> Rows:
     found = (
         Attempt.objects.filter(user=user)
@@ -396,7 +402,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "designs": partial(simple, "studio.Design", "user"),
     "judgements": judgements,
     "exhibits": partial(simple, "studio.Exhibit", "user"),
-    "shifts": partial(simple, "oncall.Shift", "user"),
+    "shifts": shifts,
     "pending_jobs": partial(simple, "jobs.Job", "user"),
     "attempts": attempts,
     "arrangements": arrangements,

@@ -348,7 +348,7 @@ SHAPES: dict[str, ExportedColumns] = {
         left={"id": OURS, "extra_data": "empty here"},
     ),
     "oncall.Shift": ExportedColumns(
-        told=("slug", "actions", "post_mortem", "verdict", "created_at"),
+        told=("slug", "actions", "post_mortem", "asked_at", "verdict", "created_at"),
         left=dict.fromkeys(("id", "readings", "replays", "error"), OURS)
         | {"night": "has the hidden cause"},
     ),

@@ -35,6 +35,8 @@ WEIGHT = Decimal(1)
 QUIZ_RULES: dict[str, Any] = {"feedback_when": When.CLOSED}
 # Anybody can run the same tests outside the class, so a limit or a delay would hide nothing.
 TASK_RULES: dict[str, Any] = {"attempts_max": None, "shuffle": False, "key_when": When.AT_ONCE}
+# Every night is a new one, and the best counts, so without a limit a guess would be right at last.
+INCIDENT_RULES: dict[str, Any] = TASK_RULES | {"attempts_max": 2}
 
 
 def can_grade(line: Line) -> bool:
@@ -56,10 +58,11 @@ def grade(
     quiz = Quiz.objects.filter(name=name).first() if is_quiz else task_quizzes.publish_quiz(line)
     if quiz is None:
         raise Refused(
-            "Only a quiz, an exercise, a design brief or a lab with challenges can be graded."
+            "Only a quiz, an exercise, a design brief, an incident or a lab with challenges can "
+            "be graded."
         )
     dates = {"opens_at": opens_at, "due_at": due_at, "closes_at": due_at}
-    rules = (QUIZ_RULES if is_quiz else TASK_RULES) | dates
+    rules = {"quiz": QUIZ_RULES, "incident": INCIDENT_RULES}.get(line.kind, TASK_RULES) | dates
     return scheduling.set_quiz(school_class, quiz, rules=rules, points=POINTS, weight=WEIGHT)
 
 

@@ -22,7 +22,8 @@ RETRIED = Priority(2, 3)  # the browser asks again by itself, so a quick refusal
 
 ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
 SAVES = "draft|upload|lab/choose|code/(?:save|upload|submit/upload)|design/save"
-ANSWERS = re.compile(ATTEMPT + rf"(?:submit|\d+/(?:{SAVES}))/")
+ON_CALL = "on-call/[0-9a-f-]{36}/(?:act|post-mortem)"
+ANSWERS = re.compile(ATTEMPT + rf"(?:submit|\d+/(?:{SAVES})|{ON_CALL})/")
 POLLS = re.compile(ATTEMPT + "clock/")
 NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
 # The pages on which students reach and take an exam, and on which staff give extra time.

@@ -1,7 +1,7 @@
-"""The card that shows a lab, an exercise or a brief in a gallery.
+"""The card that shows a lab, an exercise, a brief or an incident in a gallery.
 
 A lab's place in the course, difficulty and duration are in `card.yaml` in its folder, so that they
-can change without a new version of the lab, and its drawing is `card.svg`. Exercises and briefs
+can change without a new version of the lab, and its drawing is `card.svg`. The other kinds
 have theirs in `cards.yaml` and in the templates `pictures/KIND/SLUG.svg`. Whatever is missing gets
 the default of its kind.
 """
@@ -26,8 +26,8 @@ from labs.pages.pictures import list_lab_folders
 
 log = logging.getLogger(__name__)
 
-Kind = Literal["lab", "exercise", "brief"]
-MINUTES: dict[Kind, int] = {"lab": 30, "exercise": 60, "brief": 45}  # the defaults
+Kind = Literal["lab", "exercise", "brief", "incident"]
+MINUTES: dict[Kind, int] = {"lab": 30, "exercise": 60, "brief": 45, "incident": 20}  # the defaults
 
 
 class Listing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

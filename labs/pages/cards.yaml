@@ -37,3 +37,10 @@ brief:
   bank: {lesson: "8.10", difficulty: hard, minutes: 45}
   messenger: {lesson: "8.10", difficulty: hard, minutes: 60}
   free-play: {difficulty: easy, minutes: 15}
+incident:
+  first-night: {lesson: "8.6", difficulty: easy, minutes: 15}
+  bank: {lesson: "8.6", difficulty: easy, minutes: 15}
+  travel: {lesson: "8.6", difficulty: medium, minutes: 20}
+  shop: {lesson: "8.6", difficulty: hard, minutes: 25}
+  music: {lesson: "8.8", difficulty: medium, minutes: 20}
+  messenger: {lesson: "8.9", difficulty: hard, minutes: 25}

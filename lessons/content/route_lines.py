@@ -2,7 +2,7 @@
 
 from typing import Literal, NamedTuple
 
-Kind = Literal["page", "quiz", "lab", "exercise", "brief"]
+Kind = Literal["page", "quiz", "lab", "exercise", "brief", "incident"]
 
 
 class Line(NamedTuple):

@@ -1,4 +1,4 @@
-"""The quizzes that the site writes itself, so that a class can grade a lab, an exercise or a brief.
+"""The quizzes that the site writes itself, so that a class can grade a task, such as an exercise.
 
 Each task has one such quiz, which all classes share and no lesson contains. Its questions are
 stored like any others. Their ids contain an underscore, which an author's ids cannot.
@@ -19,7 +19,11 @@ from lessons.quizzes import question_store
 from lessons.routes.steps import list_cards
 
 ID_LENGTH_MAX = 40
-KINDS = {"lab": "Lab", "exercise": "Exercise", "brief": "Design brief"}
+KINDS = {"lab": "Lab", "exercise": "Exercise", "brief": "Design brief", "incident": "Incident"}
+ON_CALL = {
+    "restoration": "Restore the service.",
+    "diagnosis": "Write the post-mortem, with the trigger, the amplifier and a lasting fix.",
+}
 
 
 def name_quiz(line: Line) -> str:
@@ -51,6 +55,13 @@ def write_questions(line: Line) -> dict[str, str]:
             )
             for challenge in lab.challenges
             if not known_labs.is_real(slug)
+        }
+    if kind == "incident":
+        return {
+            make_id(kind, slug, mark): write_question(
+                prompt, type="oncall", incident=slug, mark=mark
+            )
+            for mark, prompt in ON_CALL.items()
         }
     if kind == "brief":
         if slug == FREE_PLAY.slug:

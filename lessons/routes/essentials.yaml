@@ -1,5 +1,5 @@
 title: Essentials
-summary: The central ideas of every lesson, with live labs, one real system and one design.
+summary: The central ideas of every lesson, with live labs, one real system, one night on call and one design.
 other_lessons: main
 steps:
   # 8.0
@@ -44,6 +44,7 @@ steps:
   - page: 8.6/input
   - page: 8.6/timeouts
   - page: 8.6/breaker
+  - incident: travel
 
   # 8.7
   - page: 8.7/cloud

@@ -16,6 +16,7 @@ from labs.pages.cards import Card, in_course_order
 from labs.pages.cards import Kind as CardKind
 from labs.runs import known_labs
 from labs.studio import library
+from labs.studio.incidents.files import load_library
 from lessons.content.pages import Page
 from lessons.content.reader_text import QUESTION_S
 from lessons.content.route_lines import Kind, Line
@@ -123,7 +124,7 @@ def list_whole_lesson(lesson: Outline, optional: bool) -> Iterator[Step]:
     for page in lesson.shape.pages:
         if optional or not page.optional:
             yield from list_page_steps(lesson, page, quick_only=False)
-    for kind in ("lab", "exercise", "brief"):
+    for kind in ("lab", "exercise", "brief", "incident"):
         for card in list_cards(kind).values():
             if card.listing.lesson == lesson.number:
                 yield replace(make_card_step(card), lesson=lesson.number)
@@ -181,6 +182,11 @@ def list_cards(kind: CardKind) -> dict[str, Card]:
     elif kind == "exercise":
         found = map(registry.find, (*registry.exercises(), *registry.bugs()))
         view, rows = "exercises:editor", [(one.slug, one.title, one.lessons) for one in found]
+    elif kind == "incident":
+        view, rows = (
+            "oncall:incident",
+            [(slug, one.title, ()) for slug, one in load_library().items()],
+        )
     else:
         view, rows = (
             "studio:brief",

@@ -1,9 +1,11 @@
 """The way to a lecture from the pages of classes."""
 
+import uuid
 from typing import Any
 
 from django import template
 
+from academy.classes.access import access
 from academy.classes.models import Membership, SchoolClass
 from academy.lectures.presenting import ongoing
 
@@ -17,3 +19,13 @@ def ongoing_lectures(user: Any, school_class: SchoolClass | None = None) -> dict
         enrolments = enrolments.filter(school_class=school_class)
     found = ongoing().filter(school_class__in=enrolments.values("school_class"))
     return {"lectures": found.select_related("school_class")}
+
+
+@register.inclusion_tag("lectures/night.html", takes_context=True)
+def night_in_lecture(context: Any, shift: uuid.UUID) -> dict[str, Any]:
+    """The bar above a night on call, if it is being presented."""
+    lecture, user = ongoing().filter(shift=shift).first(), context.request.user
+    if lecture is None:
+        return {}
+    may = access(user, lecture.school_class)
+    return {"lecture": lecture, "may": may, "presents": context["is_own"]}

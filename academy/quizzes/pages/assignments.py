@@ -1,4 +1,4 @@
-"""A lab, an exercise or a brief that one of the student's classes grades.
+"""A lab, an exercise, a brief or an incident that one of the student's classes grades.
 
 Only work in an attempt earns a mark. So the task's public page leads to the assignment while it is
 open, and a new attempt starts from the code or the design that the student already has.
@@ -68,12 +68,12 @@ def divert(request: HttpRequest, kind: Kind, slug: str) -> HttpResponse | None:
 
 
 def locate_work(attempt: Attempt) -> str:
-    """The editor or the board if the attempt needs nothing else, and otherwise its own page."""
+    """The page of the task if the attempt needs nothing else, and otherwise its own page."""
     item = attempt.items.first() if attempt.quiz.task else None
     if item is None or "challenge" in item.dealt:
         return reverse("quizzes:attempt", args=[attempt.pk])
-    view = "exercises:editor" if "program" in item.dealt else "studio:answer"
-    return reverse(view, args=[attempt.pk, item.slot])
+    views = {"exercise": "exercises:editor", "brief": "studio:answer", "incident": "oncall:answer"}
+    return reverse(views[attempt.quiz.line.kind], args=[attempt.pk, item.slot])
 
 
 def find_task(quiz: Quiz) -> Step | None:

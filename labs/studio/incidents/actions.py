@@ -35,6 +35,7 @@ class Script(NamedTuple):
     commands: list[Command]
     design: Design  # after the last action
     now: int
+    cores_max: int  # at any time of the night
 
 
 def list_machines(variant: Variant, design: Design, id: str) -> list[str]:
@@ -76,6 +77,7 @@ def _shed(variant: Variant, percent: int) -> tuple[Setting, ...]:
 def write_script(variant: Variant, actions: tuple[Action, ...] = ()) -> Script:
     """An action takes effect a minute before its time is up. Raises ParameterError."""
     design, now, commands = variant.design, ARRIVAL, []
+    cores_max = count_cores(variant, design)
     for event in variant.events:
         begin, end = _begin_and_end(variant, design, event)
         commands.append(Command(event.at, *begin))
@@ -100,12 +102,13 @@ def write_script(variant: Variant, actions: tuple[Action, ...] = ()) -> Script:
             before, design = design, configure(design, settings)
             if sum(len(placements_of(box, variant.brief)) for box in design.boxes) > MACHINES_MAX:
                 raise ParameterError(f"Your quota is {MACHINES_MAX} machines.")
+            cores_max = max(cores_max, count_cores(variant, design))
             change = Change(
                 boxes=tuple(one for one in design.boxes if one not in before.boxes),
                 wires=tuple(one for one in design.wires if one not in before.wires),
             )
             commands.append(Command(now - 1, "edit", {"change": plain(change)}))
-    return Script(sorted(commands, key=lambda command: command.minute), design, now)
+    return Script(sorted(commands, key=lambda command: command.minute), design, now, cores_max)
 
 
 def split_by_machine(commands: list[Command]) -> list[Command]:

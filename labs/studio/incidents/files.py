@@ -6,6 +6,7 @@ A second of the simulation is a minute on the clock of the night.
 from __future__ import annotations
 
 import json
+import re
 from functools import cache
 from pathlib import Path
 from string import Template
@@ -15,6 +16,7 @@ import yaml
 from msgspec import Meta
 from msgspec.structs import replace
 
+from labs.catalog.own_folders import own_folders
 from labs.catalog.studio.brief import HOURS, Brief
 from labs.catalog.studio.design import Change, Design, Document, changed, plain, read
 from labs.engine.errors import ParameterError
@@ -22,7 +24,8 @@ from labs.engine.rng import seed_of
 
 LIBRARY = Path(__file__).with_name("library")
 USERS, GATEWAY = "users", "gateway"
-DECOYS = 4  # of those in the file, in one variant
+MINUTES_OF_CHANGES = (6, 7, 8, 9, 10)  # one for the trigger, and the others for decoys
+FILE_NAME = re.compile(r"(?:\d+-)?([a-z][a-z0-9-]{0,39})")
 
 
 class Setting(Document, frozen=True):
@@ -57,11 +60,12 @@ class Incident(Document, frozen=True, kw_only=True):
     """`service` has the request, providers, boxes and wires that each of `names` gets, as `$x`."""
 
     title: str
-    level: str
+    summary: str
     names: Annotated[tuple[str, ...], Meta(min_length=3, max_length=3)]
     service: dict[str, Any]
     settings: tuple[Setting, ...] = ()
     trigger: Event
+    lookalikes: tuple[Event, ...] = ()  # decoys that every variant has
     decoys: tuple[Event, ...]
     amplifier: Setting
     fix: tuple[Setting, ...]
@@ -84,12 +88,47 @@ class Variant(Document, frozen=True, kw_only=True):
 
 
 def load(path: Path) -> Incident:
-    return read(yaml.safe_load(path.read_text(encoding="utf-8")), Incident)
+    """Raises ParameterError, with the file's name, unless a night can be made of it."""
+    try:
+        incident = read(yaml.safe_load(path.read_bytes()), Incident)
+        _check_names(pick_variant(incident, 0))
+    except KeyError as error:
+        raise ParameterError(f"{path}: the service lacks the field {error}.") from None
+    except (OSError, ParameterError, RecursionError, TypeError, yaml.YAMLError) as error:
+        raise ParameterError(f"{path}: {' '.join(str(error).split())}") from None
+    return incident
+
+
+def _check_names(variant: Variant) -> None:
+    incident, ids = variant.incident, [box.id for box in variant.design.boxes]
+    events = (incident.trigger, *incident.lookalikes, *incident.decoys)
+    configure(variant.design, (incident.amplifier, *incident.fix))
+    if len({event.text for event in events}) < len(events):
+        raise ParameterError("Two changes have the same text.")
+    for event in events:
+        if event.of not in ids:
+            raise ParameterError(f"There is no component called {event.of:.40}.")
 
 
 @cache
+def read_folders() -> tuple[dict[str, Incident], tuple[str, ...]]:
+    """The incidents by slug, and a sentence for each file that is not one. A site's own file
+    replaces the built-in one of that name.
+    """
+    own = (folder / "incidents" for folder in own_folders("LESSONS_DIR", "academy.lessons"))
+    incidents, faults = {}, []
+    for path in (path for folder in (LIBRARY, *own) for path in sorted(folder.glob("*.yaml"))):
+        try:
+            if not (name := FILE_NAME.fullmatch(path.stem)):
+                raise ParameterError(f"{path}: name it in lower case, like 7-my-incident.yaml.")
+            incidents[name[1]] = load(path)
+        except ParameterError as error:
+            faults.append(str(error))
+    return incidents, tuple(faults)
+
+
 def load_library() -> dict[str, Incident]:
-    return {path.stem.partition("-")[2]: load(path) for path in sorted(LIBRARY.glob("*.yaml"))}
+    return read_folders()[0]
 
 
 def _fill(data: Any, **names: str) -> Any:
@@ -104,9 +143,9 @@ def pick_variant(incident: Incident, seed: int) -> Variant:
 
     a, b, c = sorted(incident.names, key=draw)
     incident = read(_fill(plain(incident), a=a, b=b, c=c), Incident)
-    decoys = sorted(incident.decoys, key=lambda event: draw(event.text))[:DECOYS]
-    events = [replace(one, at=6 + draw(f"at {one.text}") % 6) for one in decoys]
-    events.append(replace(incident.trigger, at=7 + draw("trigger") % 4))
+    decoys = sorted(incident.decoys, key=lambda event: draw(event.text))
+    events = [incident.trigger, *incident.lookalikes, *decoys][: len(MINUTES_OF_CHANGES)]
+    events.sort(key=lambda event: draw(f"at {event.text}"))
     services = [_fill(incident.service, x=name) for name in sorted(incident.names)]
 
     def gather(key: str) -> list[Any]:
@@ -141,7 +180,7 @@ def pick_variant(incident: Incident, seed: int) -> Variant:
         seed=seed,
         design=configure(read(design, Design), incident.settings),
         brief=read(brief, Brief),
-        events=tuple(sorted(events, key=lambda event: (event.at, draw(event.text)))),
+        events=tuple(replace(one, at=MINUTES_OF_CHANGES[n]) for n, one in enumerate(events)),
     )
 
 

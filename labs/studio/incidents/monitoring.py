@@ -86,7 +86,8 @@ def play(variant: Variant, commands: list[Command], minutes: int) -> Readings:
             for signal, value in _measure(simulation, id).items():
                 series.setdefault(signal, []).append(value)
         for (machine, error), count in sorted(simulation.errors.items()):
-            logs[_box(machine)].append((minute, machine, f"{count} failed: {error}"))
+            what = "request" if count == 1 else "requests"
+            logs[_box(machine)].append((minute, machine, f"{count} {what} failed: {error}"))
         for tally in (simulation.counts, simulation.errors, simulation.took_ms):
             tally.clear()
     return {

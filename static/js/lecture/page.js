@@ -32,6 +32,7 @@ if (player) document.addEventListener("visibilitychange", look);
 function hear(cue) {
   if ((cue.lecture ?? "") !== page.dataset.lecture) return moveOn(cue);
   if (role) return role.hear(cue);
+  page.dispatchEvent(new Event("cued", { bubbles: true })); // a night on call fetches its page
   const Role = page.dataset.presents ? Presenter : Follower;
   if (player) role = new Role(player, connection, cue, page.dataset.presenter);
   return undefined;

@@ -1,4 +1,4 @@
-// The lab of a challenge shows the time that its attempt has left.
+// The lab of a challenge, or a night on call, shows the time that its attempt has left.
 
 import { startCountdown } from "./countdown.js";
 

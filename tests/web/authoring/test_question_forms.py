@@ -105,6 +105,7 @@ def test_every_type_has_a_form_and_a_preview_without_the_key(ask, lesson_source)
         "predict": ":lab: raft\n:script: 2s crash-leader\n:measure: leader at 4s",
         "exercise": ":exercise: echo",
         "design": ":brief: ticket-sale",
+        "oncall": ":incident: shop\n:mark: diagnosis",
     }
     bug = ask("check", question=json.dumps({"options": {"type": "bug"}})).json()
     more["bug"] = f":bug: {bug['form']['fields'][0]['choices'][1][0]}"

@@ -17,6 +17,7 @@ from labs.models import ChallengePassed, LabTried
 from labs.pages.cards import Card, find_drawing, in_course_order, listings, read_lab_listing
 from labs.runs import known_labs
 from labs.studio import library
+from labs.studio.incidents.files import load_library
 from lessons.authoring import checklist, drafts
 from lessons.content import concepts, reader_text
 from lessons.content.text import parse
@@ -43,6 +44,7 @@ def test_everything_in_the_course_has_a_listing_and_a_picture_of_its_own():
         "lab": {one.slug for one in known_labs.listed()},
         "exercise": {*registry.exercises(), *registry.bugs()},
         "brief": {*library.briefs()},
+        "incident": {*load_library()},
     }
     lessons = {"", *(one.lesson for one in concepts.every())}
     for kind, listed in listings().items():

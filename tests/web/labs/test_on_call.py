@@ -2,16 +2,22 @@
 
 import json
 import re
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.core.management import CommandError, call_command
 
-from academy.oncall import console, views
+from academy.jobs.models import Job
+from academy.learning.completion import Completion
+from academy.oncall import console, shifts
 from academy.oncall.models import Shift
 from academy.privacy import export
 from labs.models import Run
-from labs.studio.incidents import files, judge
-from tests.job_cases import work_off
+from labs.studio.incidents import files, judge, monitoring
+from lessons.content.route_lines import Line
+from lessons.routes import steps
+from tests.job_cases import retry_to_the_end, work_off
 
 pytestmark = pytest.mark.slow
 
@@ -23,25 +29,38 @@ def hers(as_user, alice):
 
 @pytest.fixture
 def shift(hers, monkeypatch):
-    monkeypatch.setattr(views, "draw_seed", lambda: 1)
+    monkeypatch.setattr(shifts, "draw_seed", lambda: 1)
     assert "about to ring" in hers.post("/on-call/start/", {"incident": "shop"}, follow=True).text
-    work_off("default")
+    work_off("live")
     return Shift.objects.get()
 
 
-def test_a_night_is_restored_explained_and_replayed(hers, shift):
+def test_a_night_is_restored_explained_and_replayed(hers, alice, shift, monkeypatch):
     url, variant = shift.get_absolute_url(), shift.variant
     wire = variant.incident.amplifier.of
     for _ in range(2):  # a double click acts once
         hers.post(f"{url}act/", {"turn": 0, "what": "set", f"{wire}.attempts": "1"})
-        work_off("default")
-    assert hers.get(url).text.count("attempts = 1") == 1
+        work_off("live")
+    assert hers.get(url).text.count("-db: attempts 1") == 1
     labels = {one: label for label, one in judge.list_amplifiers(variant.design).items()}
     answer = {"trigger": variant.trigger, "amplifier": labels[variant.incident.amplifier]}
     assert "at least one setting" in hers.post(f"{url}post-mortem/", answer).text
+    everywhere = {f"{one}-to-{one}-db.attempts": "1" for one in variant.incident.names}
+    assert "several services" in hers.post(f"{url}post-mortem/", answer | everywhere).text
     hers.post(f"{url}post-mortem/", answer | {f"{wire}.budget_percent": "10"})
-    work_off("default")
+    replay, replayed = judge.replay, []
+
+    def die_once(night):
+        replayed.append(night)
+        assert len(replayed) != 3, "the worker is lost"
+        return replay(night)
+
+    monkeypatch.setattr(judge, "replay", die_once)
+    retry_to_the_end("default")
     shift.refresh_from_db()
+    assert len(replayed) == len(shift.replays) + 1
+    step = steps.find_step(Line("incident", "shop"), ())
+    assert Completion([alice.pk]).find_goal(step, {}).reached_at(alice.pk)
     assert shift.verdict["diagnosis"]["mark"] == 100
     assert shift.verdict["restoration"]["mark"] >= 80
     calm, jumpy = (
@@ -58,13 +77,17 @@ def test_nothing_tells_the_trigger_from_a_decoy_before_the_debrief(hers, alice, 
     url = shift.get_absolute_url()
     places = [box.id for box in shift.variant.design.boxes]
     paths = [f"{url}?at={at}&tab={tab}" for at in places for tab in console.TABS]
+    galleries = ("/on-call/", "/on-call/incidents/shop/")
 
     def look():
-        pages = [hers.get(path) for path in (*paths, f"{url}post-mortem/", "/on-call/")]
+        pages = [hers.get(path) for path in (*paths, f"{url}post-mortem/", *galleries)]
         assert {page.status_code for page in pages} == {200}
         texts = [page.text.partition("<main")[2].partition("</main>")[0] for page in pages]
-        rows = json.dumps(list(export.simple("oncall.Shift", "user", alice)), default=str)
-        return [re.sub(r'csrfmiddlewaretoken" value="\w+', "", text) for text in (*texts, rows)]
+        rows = json.dumps(list(export.shifts(alice)), default=str)
+        return [
+            re.sub(r'csrfmiddlewaretoken" value="\w+|began .* ago', "", text)
+            for text in (*texts, rows)
+        ]
 
     before, night = look(), shift.night
     other = {"of": "gateway", "name": "burst", "value": 9}
@@ -102,3 +125,73 @@ def test_the_check_refuses_an_incident_whose_trigger_is_harmless(tmp_path, capsy
     with pytest.raises(CommandError):
         call_command("incidents", tmp_path / "mild.yaml", "--check", "--json")
     assert json.loads(capsys.readouterr().out)["outage"] is False
+
+
+def test_a_turn_that_was_given_up_can_be_tried_again(hers, shift, monkeypatch):
+    url = shift.get_absolute_url()
+    hers.post(f"{url}act/", {"turn": 0, "what": "wait"})
+    assert hers.get(url, {"poll": ""}).status_code == 204
+    with monkeypatch.context() as broken:
+        broken.setattr(monitoring, "play", None)
+        retry_to_the_end("live")
+    assert "Try again" in hers.get(url, {"poll": ""}).text
+    hers.post(f"{url}act/", {"what": "again"})
+    work_off("live")
+    assert hers.get(url).context["clock"] == "03:04"
+
+
+def test_a_night_from_before_an_upgrade_goes_on_without_its_file(hers, shift, monkeypatch):
+    hers.post(f"{shift.get_absolute_url()}act/", {"turn": 0, "what": "wait"})
+    incident = shift.night["incident"]
+    incident["level"] = incident.pop("summary")
+    del incident["lookalikes"]
+    shift.save(update_fields=["night"])
+    Job.objects.update(kind="shifts")
+    import_module("academy.oncall.migrations.0003_stored_nights").convert_shifts(apps, None)
+    monkeypatch.setattr(files, "load_library", dict)
+    work_off("live")
+    assert hers.get(shift.get_absolute_url()).context["clock"] == "03:04"
+
+
+@pytest.fixture
+def own_folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("LESSONS_DIR", str(tmp_path))
+    (tmp_path / "incidents").mkdir()
+    files.read_folders.cache_clear()
+    yield tmp_path / "incidents"
+    files.read_folders.cache_clear()
+    steps.list_cards.cache_clear()
+
+
+def test_a_site_adds_an_incident_in_its_own_folder(hers, own_folder):
+    text = (files.LIBRARY / "2-bank.yaml").read_text().replace("The bank", "The café")
+    (own_folder / "7-cafe.yaml").write_text(text, encoding="utf-8-sig", newline="\r\n")
+    (own_folder / "typo.yaml").write_text(text.replace("crash, of: $a", "crash, of: $d"))
+    steps.list_cards.cache_clear()
+    assert steps.find_step(Line("incident", "cafe"), ()).title == "The café"
+    assert "typo" not in hers.get("/on-call/").text
+    assert "The café" in hers.post("/on-call/start/", {"incident": "cafe"}, follow=True).text
+    with pytest.raises(CommandError, match=r"typo\.yaml: There is no component called \$d"):
+        call_command("incidents")
+
+
+def test_a_class_follows_the_night_that_its_instructor_presents(
+    taught, instructor, alice, bob, hers, as_user, monkeypatch, django_capture_on_commit_callbacks
+):
+    school, staff, cued = taught(alice), as_user(instructor), []
+    lecture = f"/classes/{school.pk}/lecture/"
+    assert hers.post(f"{lecture}begin/", {"what": "/bank"}).status_code == 403
+    staff.post(f"{lecture}begin/", {"what": "/bank"})
+    url = Shift.objects.get(user=instructor).get_absolute_url()
+    assert staff.get(lecture).url == url
+    staff.post(f"{url}act/", {"turn": 0, "what": "wait"})
+    monkeypatch.setattr("academy.lectures.cues.clear", cued.append)
+    with django_capture_on_commit_callbacks(execute=True):
+        work_off("live")
+    assert cued == [school.pk]
+    followed = hers.get(lecture, {"at": "cards", "tab": "logs"}).text
+    assert ("Waited." in followed, "Write the post-mortem" in followed) == (True, False)
+    assert hers.post(f"{url}act/", {"turn": 1, "what": "wait"}).status_code == 404
+    assert as_user(bob).get(lecture).status_code in (403, 404)
+    staff.post(f"{lecture}end/")
+    assert "Nobody is presenting" in hers.get(lecture).text

@@ -288,8 +288,8 @@ def plant_classes(user, scheduled, alice):
         brief={},
         **drawn,
     )
-    Shift.objects.create(user=user, slug="planted-incident", night={})
-    Lecture.objects.create(school_class=first.school_class, run=user.runs.first())
+    shift = Shift.objects.create(user=user, slug="planted-incident", night={})
+    Lecture.objects.create(school_class=first.school_class, run=user.runs.first(), shift=shift)
     Invitation.objects.create(
         school_class=first.school_class, email=ADDRESS.upper(), token_hash="kept-link"
     )
@@ -306,6 +306,7 @@ def plant_classes(user, scheduled, alice):
     lifecycle.log(done.items.first(), "late", {"source": name_module(module)}, timezone.now())
     tokens.create(user, f"planted-token of {NAME}")
     note(user, done)
+    Shift.objects.create(user=user, attempt=done, slug="graded-incident", night={})
     override(user, second, reason="planted-arrangement")
     override(user, empty, reason="nothing was taken there")
     cell_values.record_decision(

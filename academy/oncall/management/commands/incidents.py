@@ -3,7 +3,6 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-import yaml
 from django.core.management.base import BaseCommand, CommandError
 
 from labs.engine.errors import ParameterError
@@ -25,8 +24,10 @@ class Command(BaseCommand):
             own = {path.stem: files.load(path) for path in options["files"]}
             incidents = own or files.load_library()
             passed = [self.report(slug, one, options) for slug, one in incidents.items()]
-        except (OSError, ParameterError, yaml.YAMLError) as error:
+        except ParameterError as error:
             raise CommandError(error) from None
+        if not own and (faults := files.read_folders()[1]):
+            raise CommandError("\n".join(faults))
         if not all(passed):
             raise CommandError(f"{passed.count(False)} of the incidents failed the check.")
 

@@ -1,5 +1,5 @@
 title: Your first night
-level: Easy, with hints
+summary: Three teams have shipped tonight, and now some requests fail. Hints show you the way.
 names: [checkout, search, profile]
 service:
   request: {name: $x, work_ms: 20, data_ms: 15}
@@ -11,9 +11,10 @@ service:
     - {source: $x, target: $x-db}
 trigger: {text: A new version of $a was deployed to one machine., what: fail, of: $a, amount: 100,
           one_machine: true, reversible: true}
-decoys:
+lookalikes:
   - {text: A new version of $b was deployed to one machine., what: slow, of: $b, one_machine: true, reversible: true}
   - {text: A new version of $c was deployed to one machine., what: slow, of: $c, one_machine: true, reversible: true}
+decoys:
   - {text: A backup of $a-db began., what: slow, of: $a-db, minutes: 3}
   - {text: A backup of $b-db began., what: slow, of: $b-db, minutes: 3}
   - {text: An index of $c-db was rebuilt., what: slow, of: $c-db, minutes: 2}

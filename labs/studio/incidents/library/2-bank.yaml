@@ -1,5 +1,5 @@
 title: The bank
-level: Easy
+summary: Some customers get no answer, although no service has logged an error.
 names: [cards, payments, statements]
 service:
   request: {name: $x, work_ms: 20, data_ms: 15}
@@ -10,12 +10,13 @@ service:
     - {source: gateway, target: $x, settings: {carries: $x, timeout_ms: 1000, checks: false}}
     - {source: $x, target: $x-db}
 trigger: {text: The hosting company began work on a host of $a., what: crash, of: $a, one_machine: true}
-decoys:
+lookalikes:
   - {text: The hosting company began work on a host of $b., what: slow, of: $b, one_machine: true}
   - {text: The hosting company began work on a host of $c., what: slow, of: $c, one_machine: true}
-  - {text: The hosting company began work on a host of $a-db., what: slow, of: $a-db}
+decoys:
   - {text: A new version of $a was deployed., what: slow, of: $a, reversible: true}
   - {text: A new version of $b was deployed., what: slow, of: $b, reversible: true}
+  - {text: A new version of $c was deployed., what: slow, of: $c, reversible: true}
 amplifier: {of: gateway-to-$a, name: checks, value: true}
 fix: [{of: gateway-to-$a, name: checks, value: true}]
 hints: [A machine that is down writes no logs. Look at what its callers saw.]

@@ -1,5 +1,5 @@
 title: The travel site
-level: Medium
+summary: Searches for trips time out, while every processor is almost idle.
 names: [flights, hotels, trains]
 service:
   request: {name: $x, work_ms: 20, providers: [$x-ads]}
@@ -11,9 +11,10 @@ service:
     - {source: gateway, target: $x, settings: {carries: $x}}
     - {source: $x, target: $x-ads, settings: {timeout_ms: 8000, fallback: true, passes_deadline: false}}
 trigger: {text: The provider $a-ads announced maintenance., what: slow, of: $a-ads, amount: 40}
-decoys:
+lookalikes:
   - {text: The provider $b-ads announced maintenance., what: slow, of: $b-ads}
   - {text: The provider $c-ads announced maintenance., what: slow, of: $c-ads}
+decoys:
   - {text: A new version of $a was deployed., what: slow, of: $a, reversible: true}
   - {text: A new version of $b was deployed., what: slow, of: $b, reversible: true}
   - {text: A new version of $c was deployed., what: slow, of: $c, reversible: true}

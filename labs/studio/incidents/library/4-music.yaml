@@ -1,5 +1,5 @@
 title: The music service
-level: Medium
+summary: Everything has become slow, and some listeners are turned away.
 names: [albums, playlists, radio]
 service:
   request: {name: $x, work_ms: 20, data_ms: 70}
@@ -10,10 +10,11 @@ service:
     - {source: gateway, target: $x, settings: {carries: $x}}
     - {source: $x, target: $x-db}
 settings: [{of: $a-db, name: size, value: small}, {of: $b-db, name: size, value: large}, {of: $c-db, name: size, value: large}]
-trigger: {text: Two partners were given access to the API., what: flood, amount: 3}
+trigger: {text: The $b team gave a partner access to the API., what: flood, amount: 3}
+lookalikes:
+  - {text: The $a team gave a partner access to the API., what: slow, of: $a, amount: 1}
+  - {text: The $c team gave a partner access to the API., what: slow, of: $c, amount: 1}
 decoys:
-  - {text: A backup of $b-db began., what: slow, of: $b-db, minutes: 3}
-  - {text: A backup of $c-db began., what: slow, of: $c-db, minutes: 3}
   - {text: A new version of $a was deployed., what: slow, of: $a, reversible: true}
   - {text: A new version of $b was deployed., what: slow, of: $b, reversible: true}
   - {text: A new version of $c was deployed., what: slow, of: $c, reversible: true}
@@ -21,8 +22,9 @@ amplifier: {of: gateway, name: requests, value: 2}
 fix: [{of: gateway, name: requests, value: 2}]
 debrief:
   text: >-
-    Two clients sent three times as many requests as all other users together, and the limit per
-    user was too high to stop them. The smallest database, $a-db, was the first to be overloaded.
+    The clients of the $b team's partner sent three times as many requests as all other users
+    together, and the limit per user was too high to stop them. The smallest database, $a-db, was
+    the first to be overloaded.
   lesson: 8.8/page/rate-limiting
   report: Spotify, 2013, where the company's own clients overloaded a service
   url: https://engineering.atspotify.com/2013/06/incident-management-at-spotify/

@@ -1,5 +1,5 @@
 title: The shop
-level: Hard
+summary: A third of the shop is down, and it shows no sign of recovering by itself.
 names: [basket, checkout, search]
 service:
   request: {name: $x, work_ms: 20, data_ms: 65}
@@ -10,9 +10,10 @@ service:
     - {source: gateway, target: $x, settings: {carries: $x, timeout_ms: 4000}}
     - {source: $x, target: $x-db, settings: {timeout_ms: 700, attempts: 4}}
 trigger: {text: A report ran on $a-db for three minutes., what: slow, of: $a-db, amount: 10, minutes: 3}
+lookalikes:
+  - {text: A report ran on $b-db for three minutes., what: slow, of: $b-db, amount: 1, minutes: 3}
+  - {text: A report ran on $c-db for three minutes., what: slow, of: $c-db, amount: 1, minutes: 3}
 decoys:
-  - {text: A report ran on $b for three minutes., what: slow, of: $b, amount: 3, minutes: 3}
-  - {text: A report ran on $a for three minutes., what: slow, of: $a, amount: 3, minutes: 3}
   - {text: A new version of $a was deployed., what: slow, of: $a, reversible: true}
   - {text: A new version of $b was deployed., what: slow, of: $b, reversible: true}
   - {text: A new version of $c was deployed., what: slow, of: $c, reversible: true}
@@ -23,6 +24,6 @@ debrief:
     The report slowed $a-db for only three minutes. Calls timed out and were retried, and the
     retries alone kept the database overloaded after the report had ended. This is a metastable
     failure: removing the trigger does not end it.
-  lesson: 8.6/page/timeouts
+  lesson: 8.6/page/retries
   report: Amazon DynamoDB, September 2015, where retries kept a service overloaded
   url: https://aws.amazon.com/message/5467D2/

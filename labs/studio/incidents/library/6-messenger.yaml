@@ -1,5 +1,5 @@
 title: The messenger
-level: Hard
+summary: After a night of routine upgrades, many requests time out, yet every machine is up.
 names: [channels, contacts, history]
 service:
   request: {name: $x, work_ms: 20, data_ms: 280, keys: 250, stale_s: 3600}
@@ -12,10 +12,12 @@ service:
     - {source: $x, target: $x-cache}
     - {source: $x-cache, target: $x-db, settings: {timeout_ms: 600, attempts: 2}}
 trigger: {text: An agent was upgraded on $a-cache., what: crash, of: $a-cache, minutes: 1}
+lookalikes:
+  - {text: An agent was upgraded on $b-cache., what: slow, of: $b-cache, amount: 10, minutes: 1}
+  - {text: An agent was upgraded on $c-cache., what: slow, of: $c-cache, amount: 10, minutes: 1}
 decoys:
   - {text: An agent was upgraded on $a-db., what: slow, of: $a-db, minutes: 1}
   - {text: An agent was upgraded on $b-db., what: slow, of: $b-db, minutes: 1}
-  - {text: An agent was upgraded on $a., what: slow, of: $a, minutes: 1}
   - {text: A new version of $a was deployed., what: slow, of: $a, reversible: true}
   - {text: A new version of $c was deployed., what: slow, of: $c, reversible: true}
 amplifier: {of: $a-db, name: order, value: newest-first}

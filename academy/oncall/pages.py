@@ -1,0 +1,69 @@
+"""Which page a shift shows, and to whom. No template gets the shift itself, which has the cause."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from academy.oncall import console, debrief
+from academy.oncall.models import Shift
+from academy.quizzes.models import State
+from academy.quizzes.pages import presentation
+from labs.studio.incidents import judge
+
+
+def is_open(shift: Shift) -> bool:
+    """Whether its student can still act."""
+    is_running = shift.attempt is None or shift.attempt.state == State.IN_PROGRESS
+    return is_running and not shift.post_mortem
+
+
+def may_see_debrief(user: Any, shift: Shift) -> bool:
+    """A night without a post-mortem has none, because its attempt may be reopened. In an attempt,
+    the debrief gives away the score, the feedback and the key.
+    """
+    if not shift.post_mortem or shift.attempt is None:
+        return bool(shift.post_mortem)
+    is_staff = user.pk != shift.user_id
+    return shift.attempt.is_over and (
+        is_staff or all(presentation.releases(shift.attempt).values())
+    )
+
+
+def render_night(request: HttpRequest, shift: Shift) -> HttpResponse:
+    """The caller has checked that the user may see this shift."""
+    query, has_debrief = request.GET, may_see_debrief(request.user, shift)
+    if has_debrief and shift.verdict:
+        return render_page(request, "debrief", shift, debrief.build(shift, query))
+    if has_debrief:
+        progress = {"replayed": len(shift.replays), "replays": 4 + 2 * judge.OTHER_NIGHTS}
+        return render_page(request, "waiting", shift, progress | {"busy": not shift.error})
+    busy = shift.is_behind and not shift.error
+    if busy and "poll" in query:
+        return HttpResponse(status=204)  # which leaves the page and its focus alone
+    if not shift.readings:
+        return render_page(request, "waiting", shift, {"busy": busy})
+    page = console.build(shift, query.get("at", ""), query.get("tab", ""))
+    return render_page(request, "console", shift, page | {"busy": busy})
+
+
+def render_page(
+    request: HttpRequest, name: str, shift: Shift, page: dict[str, Any]
+) -> HttpResponse:
+    is_own = request.user.pk == shift.user_id
+    facts = {
+        "id": shift.pk,
+        "url": shift.get_absolute_url(),
+        "slug": shift.slug,
+        "title": shift.variant.incident.title,
+        "turn": len(shift.actions),
+        "error": shift.error,
+        "attempt": shift.attempt,
+        "is_own": is_own,
+        "is_open": is_open(shift),
+        "can_act": is_own and is_open(shift),
+        "follows": not is_own and shift.attempt is None,  # in a lecture
+    }
+    return render(request, f"oncall/{name}.html", page | facts)
