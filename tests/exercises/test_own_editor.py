@@ -181,11 +181,11 @@ def test_wrong_files_are_refused_with_the_reason(files, words):
 
 
 def test_a_token_is_asked_for_once_kept_private_and_forgotten_when_it_is_revoked(site, capsys):
-    site.replies = [ACCEPTED] * 4 + [(401, {"text": "Revoked.\x1b[2J"})]
-    assert main(["submit", "echo", "node.py", "--site", f"{site.url}/exercises/echo/"]) == 0
+    site.replies = [(422, {"text": "No."}), ACCEPTED, ACCEPTED, (401, {"text": "Revoked.\x1b[2J"})]
+    assert main(["submit", "echo", "node.py", "--site", f"{site.url}/exercises/echo/"]) == 1
     assert tokens.locate_file().stat().st_mode & 0o777 == 0o600
     assert main(["submit", "echo", "node.py"]) == 0
-    assert [path for path, *_ in site.heard] == ["/exercises/echo/submit/", "/there/"] * 2
+    assert [path for path, *_ in site.heard] == ["/exercises/echo/submit/"] * 2 + ["/there/"]
     assert {header for _, header, _ in site.heard} == {f"Bearer {TOKEN}"}
     assert main(["submit", "echo", "node.py"]) == 1
     said = "".join(capsys.readouterr())

@@ -55,7 +55,7 @@ def write_task(exercise: Exercise, language: starters.Language, folder: Path) ->
     yield "## Commands"
     yield "INTERFACE.md explains what a node can do. To test yours, run this in the folder:"
     yield indent(list_steps(exercise, language, folder))
-    yield "To submit it, create a token on the exercise's page of your site, and run:"
+    yield "To submit it, create a token under Your tokens on your site, and run:"
     yield indent([f"{submit} --site URL"])
     yield "## Requirements"
     yield "\n".join(f"- **{rule.title}.** {rule.text}" for rule in exercise.all_rules)

@@ -37,7 +37,6 @@ def run(options: argparse.Namespace) -> int:
     address = f"/exercises/{quote(options.slug, safe='')}/submit/"
     try:
         place = post(site, token, address, data={"to": options.to})
-        tokens.remember(site, token)
         complain(f"Sending {', '.join(name for name, _ in files)} to {site}")
         receipt = post(site, token, place["path"], files=[("files", one) for one in files])
     except NotAccepted as error:
@@ -80,8 +79,8 @@ def post(site: str, token: str, path: str, **content: Any) -> dict[str, str]:
     """The site's `text` and `path`. Raises NotAccepted."""
     reply = send(site, token, path, content)
     answer = read_answer(reply)
-    if reply.status_code == 401:
-        tokens.remember(site, "")
+    if answer:  # also after a refusal, because the site shows a token only once
+        tokens.remember(site, "" if reply.status_code == 401 else token)
     if reply.ok and answer.get("path", "").startswith("/"):  # so it cannot name another host
         return {"text": ""} | answer
     if reply.is_redirect:

@@ -72,6 +72,7 @@ function showAsModule(isModule) {
   form.elements.source.readOnly = isModule;
   source.editor?.setOptions({
     readOnly: isModule,
+    showLineNumbers: !isModule, // they would differ from those of a stack trace
     mode: `ace/mode/${isModule ? "text" : "python"}`,
   });
 }
