@@ -22,6 +22,8 @@ from labs.runs import recordings
 from labs.sandbox.student.programs import Interrupted, Source
 
 MARK_SEEDS = range(SOURCE_SEEDS.stop, 2 * SOURCE_SEEDS.stop)
+# A busy machine must not cost a mark, and each retry would run into the same time limit.
+MARK_TIME_FACTOR = 4
 
 
 def first_seed(submission: Submission) -> int:
@@ -41,6 +43,7 @@ def run_tests(submission: Submission) -> dict[str, Any]:
         progress=lambda progress: submission.while_open.update(progress=to_builtins(progress)),
         cancelled=lambda: not submission.while_open.exists(),
         first_seed=first_seed(submission),
+        search_time_factor=MARK_TIME_FACTOR if submission.kind == Submission.Kind.MARK else 1,
     )
     verdict = to_builtins(found) | {"version": exercise.version}
     if example := found.counterexample:

@@ -58,13 +58,16 @@ def judge(
     cancelled: Callable[[], bool] = never,
     first_seed: int = 1,
     timed: bool = True,
+    search_time_factor: int = 1,
 ) -> ExerciseVerdict:
     """A text or a module runs in jails. `progress` is called before each run, and what it raises
     passes through. `cancelled` is asked a few times a second. Unless it is `timed`, the phases have
     no time limits, so the verdict does not depend on the speed of the machine.
     """
+    search_s_max = TESTING_S_MAX * search_time_factor
+    judging = _Judge(exercise, source, progress, cancelled, first_seed, timed, search_s_max)
     with source.reusing() if isinstance(source, Module) else nullcontext():
-        verdict = _Judge(exercise, source, progress, cancelled, first_seed, timed).verdict()
+        verdict = judging.verdict()
     return replace(verdict, first_seed=first_seed)
 
 
@@ -96,7 +99,8 @@ class _Judge:
     progress: Callable[[Progress], object]
     cancelled: Callable[[], bool]
     first_seed: int
-    timed: bool = True
+    timed: bool
+    search_s_max: float
 
     def __post_init__(self) -> None:
         self.results = tuple(
@@ -116,7 +120,7 @@ class _Judge:
             self._compile()
         except Interrupted as error:
             return ExerciseVerdict(outcome="unknown", text=str(error), seeds=0, tests=self.results)
-        self.time_limit = self._limit(TESTING_S_MAX)
+        self.time_limit = self._limit(self.search_s_max)
         for test, result in zip(self.exercise.tests, self.results, strict=True):
             try:
                 violation = self._search(test, result)

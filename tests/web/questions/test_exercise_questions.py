@@ -120,6 +120,17 @@ def test_an_answer_waits_for_the_sandbox_and_is_out_of_the_students_reach(begin,
     assert json.loads("".join(export.pieces(alice)))["submissions"] == []
 
 
+def test_the_tests_for_a_mark_get_more_time_than_those_in_the_editor(begin, as_user, monkeypatch):
+    hers, _ = begin()
+    monkeypatch.setattr("labs.exercises.judge.TESTING_S_MAX", 1e-9)
+    monkeypatch.setattr(verdicts, "MARK_TIME_FACTOR", 10**12)
+    save(as_user(hers.user), RIGHT, editor(hers), run="")
+    work_off("sandbox")
+    assert Submission.objects.get().verdict["outcome"] == "unknown"
+    hand_in(hers, RIGHT)
+    assert points(hers) == 4
+
+
 def test_an_unknown_verdict_goes_to_an_instructor(begin, instructor, monkeypatch):
     hers, _ = begin()
     hand_in(hers, RIGHT)
