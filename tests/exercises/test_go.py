@@ -15,8 +15,10 @@ from labs.engine.events import MessageEvent, NoteEvent
 from labs.exercises import registry, starters
 from labs.exercises.case_run import CaseRun, chunks
 from labs.exercises.cases import Call, Case, Fault
+from labs.exercises.clients import field
 from labs.exercises.judge import judge
 from labs.sandbox.student import limits
+from labs.sandbox.student.messages import message
 from labs.sandbox.student.node import StudentNode
 from labs.sandbox.student.programs import Module
 from labs.sandbox.student.wasm import guest
@@ -233,6 +235,27 @@ def test_a_node_reaches_itself_the_disk_and_the_player(program):
     assert {one.src for one in events if isinstance(one, MessageEvent)} == {"c1", "c2", "n1"}
     memory = run.nodes[0].memory
     assert (memory.shown, memory.log.entries) == ({"kept": "ää"}, ((3, "x=1"),))
+
+
+def test_only_broadcast_sends_a_topology(program):
+    module, case = program("tricks"), Case(seed=1, nodes=2)
+    with module.reusing():
+        told = [
+            prints(CaseRun(one, module, case).events()) for one in (ECHO, EXERCISES["broadcast"])
+        ]
+    assert told == [[], [(0, '{"n1":["n2"],"n2":["n1"]}')]]
+
+
+@pytest.mark.quick
+def test_null_is_an_empty_list_or_dict_and_nothing_else():
+    body = message("read_ok", {"x": None})
+    assert [field(body, "x", type) for type in (list[int], dict[str, int], int | None)] == [
+        [],
+        {},
+        None,
+    ]
+    with pytest.raises(ValueError, match="got null"):
+        field(body, "x", int)
 
 
 def test_an_error_without_a_code_is_a_timeout(program):

@@ -148,6 +148,13 @@ def test_the_output_of_a_life_is_limited(monkeypatch):
     assert "more than 5,000 bytes of output" in failure_of(chatty, calls)
 
 
+def test_two_messages_may_share_a_line():
+    text = line("player", type="hint", text="One.")[:-1] + line("player", type="hint", text="Two.")
+    run = CaseRun(ECHO, node(WRITE + LISTEN, text), Case(seed=1, nodes=1))
+    assert run.violation() is None
+    assert run.history.hinted("") == " One. Two."
+
+
 def test_the_next_node_in_a_jail_finds_nothing_of_the_one_before():
     once = "(if (i32.load (i32.const 500)) (then unreachable)) (i32.store (i32.const 500) (i32.const 1))"  # noqa: E501
     module, jails = node(once + LISTEN), set()
@@ -167,6 +174,10 @@ INVALID = {
     "for-a-browser": (
         lambda: assemble('(module (import "gojs" "debug" (func)))'),
         "needs more than WASI",
+    ),
+    "many-imports": (
+        lambda: assemble("(module" + '(import "wasi_snapshot_preview1" "x" (func))' * 201 + ")"),
+        "more than 200 imports",
     ),
     "library": (lambda: assemble("(module)"), "does not export _start"),
     "two-memories": (lambda: node(LISTEN, more="(memory 1)"), "not valid"),

@@ -36,6 +36,7 @@ func draw() {
 
 func main() {
 	node := cluster.Start()
+	node.On("topology", func(msg cluster.Message) { log.Printf("%s", msg.Body["topology"]) })
 	node.On("slowly", func(msg cluster.Message) {
 		time.Sleep(300 * time.Millisecond)
 		msg.Reply(cluster.Fields{"echo": msg.Text("client")})

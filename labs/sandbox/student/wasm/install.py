@@ -52,13 +52,22 @@ def is_installed() -> bool:
 def fetch() -> Path:
     """The folder appears complete or not at all, so two processes may fetch at the same time."""
     folder = downloads.writable_home() / f"wasmtime-{VERSION}"
-    pip = (sys.executable, "-m", "pip", "install", "--no-input", "--no-user", "--no-deps")
+    pip: tuple[str, ...] = (
+        sys.executable,
+        "-m",
+        "pip",
+        "install",
+        "--no-input",
+        "--no-user",
+        "--no-deps",
+    )
+    pip += ("--retries", "1", "--only-binary", ":all:")
     with suppress(OSError, subprocess.SubprocessError):
         folder.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix="wasmtime-", dir=folder.parent) as scratch:
             draft = Path(scratch) / "draft"
             subprocess.run(  # noqa: S603
-                [*pip, "--only-binary", ":all:", "--target", draft, f"wasmtime=={VERSION}"],
+                [*pip, "--target", draft, f"wasmtime=={VERSION}"],
                 stdin=subprocess.DEVNULL,
                 capture_output=True,
                 check=True,

@@ -8,6 +8,7 @@ from wasmtime import Engine, FuncType, MemoryType, Module, WasmtimeError
 from labs.sandbox.student.wasm.guest import COMPILED, READY, Failed
 from labs.sandbox.student.wasm.guest.engine import WASI, make_engine
 
+IMPORTS_MAX = 200  # WASI has 46 functions
 BUILD_IT = "Build a program for WASI preview 1, in Go with GOOS=wasip1 GOARCH=wasm."
 
 
@@ -19,6 +20,8 @@ def compile_module(engine: Engine, data: bytes) -> bytearray:
         module = Module(engine, data)
     except WasmtimeError as error:
         raise Failed(f"The module is not valid. {BUILD_IT}", str(error)) from None
+    if len(module.imports) > IMPORTS_MAX:
+        raise Failed(f"The module has more than {IMPORTS_MAX} imports. {BUILD_IT}")
     for one in module.imports:
         if one.module != WASI or not isinstance(one.type, FuncType):
             raise Failed(f"The module needs more than WASI. {BUILD_IT}", f"{one.module}.{one.name}")
