@@ -3,6 +3,7 @@
 // A cluster is expensive, so it starts only when the viewer asks for one. Until then, and where the
 // site cannot run one, the player shows the recording that is shipped with the figure. A cluster
 // never waits for the playhead: commands take effect now, and the playhead follows the recording.
+import { eventsIn } from "../figure/history.js";
 import { ask } from "../page/api.js";
 import { Commands } from "./commands.js";
 import { Runs } from "./runs.js";
@@ -123,8 +124,18 @@ export class RealRuns extends Runs {
 }
 
 export class RealCommands extends Commands {
+  /** A guide would miss a command that the log has before the start of the servers. */
+  async waitForServers() {
+    const { session, viewer } = this;
+    const isHealthy = ({ store }) =>
+      eventsIn(store, "note", 0, store.until_us).some(({ name }) => name === "healthy");
+    while (session.takesCommands && !session.queued && !isHealthy(session))
+      await new Promise((go) => viewer.addEventListener("invalidate", go, { once: true }));
+  }
+
   async act(action, args, answer = (text, kind) => this.viewer.tell(text, kind)) {
     const { session, runs } = this;
+    await this.waitForServers();
     if (!session.takesCommands) {
       if (runs.page.whyNot && !session.run) this.transport.play();
       const mayStart = !runs.page.whyNot && session.rights.act;
