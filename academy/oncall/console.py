@@ -90,9 +90,13 @@ def list_actions(taken: Sequence[Action], design: Design, errors: list[int]) -> 
     for action in taken:
         began, minute = minute, minute + MINUTES[action.what]
         done.append(
-            {"clock": format_clock(began), "text": describe_action(action, design)}
-            | {"before": errors[began - 1], "after": errors[minute - 1]}
-            | {"effect": None if action.what == "wait" else minute - 1}
+            {
+                "clock": format_clock(began),
+                "text": describe_action(action, design),
+                "before": errors[began - 1],
+                "after": errors[minute - 1],
+                "effect": None if action.what == "wait" else minute - 1,
+            }
         )
     return done
 
