@@ -193,4 +193,9 @@ def watch(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> H
     except runs.RunRequestRefused as refused:
         messages.error(request, refused.text)
         return redirect(shift)
+    messages.info(
+        request,
+        f"This is the night of “{variant.incident.title}”, with its changes and your actions. "
+        "Each second here is a minute of the night.",
+    )
     return redirect("labs:run", run.pk)

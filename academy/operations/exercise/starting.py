@@ -66,8 +66,8 @@ def write_task(exercise: Exercise, language: starters.Language, folder: Path) ->
             f"the time {exercise.latency_text}."
         )
         yield "\n".join(
-            f"- {tier.name}: at most {tier.messages_per_operation:g} messages per operation, "
-            f"and {tier.latency_ms} ms"
+            f"- {tier.name}: messages per operation up to {tier.messages_per_operation:g}, "
+            f"latency up to {tier.latency_ms} ms"
             for tier in exercise.tiers
         )
     yield "## Tests"

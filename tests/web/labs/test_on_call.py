@@ -140,6 +140,12 @@ def test_a_turn_that_was_given_up_can_be_tried_again(hers, shift, monkeypatch):
     assert hers.get(url).context["clock"] == "03:04"
 
 
+def test_the_address_that_a_page_polls_does_not_grow(hers, shift):
+    Shift.objects.update(post_mortem={"trigger": 0})
+    url = shift.get_absolute_url()
+    assert f'hx-get="{url}?at=users"' in hers.get(url, {"at": "users", "poll": ""}).text
+
+
 def test_a_night_from_before_an_upgrade_goes_on_without_its_file(hers, shift, monkeypatch):
     hers.post(f"{shift.get_absolute_url()}act/", {"turn": 0, "what": "wait"})
     incident = shift.night["incident"]

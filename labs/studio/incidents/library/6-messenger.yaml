@@ -25,8 +25,9 @@ fix: [{of: $a-db, name: order, value: newest-first}]
 debrief:
   text: >-
     The upgrade restarted $a-cache, which came back empty. Its misses overloaded $a-db, which then
-    spent all its time on old requests whose callers had given up. No answer arrived in time to
-    fill the cache, so the overload sustained itself.
+    served its oldest requests first. No answer arrived in time to fill the cache, so the overload
+    sustained itself. A database that skips expired requests still works on those that are about to
+    expire, while one that serves the newest first gets some answers through.
   lesson: 8.9/page/stampede
   report: Slack, February 2022, where an upgrade emptied caches
   url: https://slack.engineering/slacks-incident-on-2-22-22/
