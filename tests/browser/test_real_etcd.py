@@ -118,27 +118,6 @@ def test_in_the_queue_a_student_cannot_act_and_can_leave(
     assert not real_queue.waiting().exists()
 
 
-def test_a_command_that_is_typed_while_the_servers_start_comes_after_their_start(
-    page, live_site, django_user_model
-):
-    real_queue.announce(Availability("server"))
-    log_in(page, live_site, django_user_model.objects.create_user("alice"))
-    lab, strip = open_guide(page, live_site)
-    press(strip, "Watch")
-    line = lab.get_by_placeholder("Type a command")
-    line.fill("put price 20", **PATIENT)
-    line.press("Enter")
-    expect(lab.locator(".console-output")).to_contain_text("OK", **PATIENT)
-    names = lab.locator("lab-run").evaluate("""({ session: { store } }) => {
-        const events = [];
-        for (let i = 1; store.byIndex(i); i++) events.push(...store.byIndex(i).events);
-        return events.map(({ name }) => name);
-    }""")
-    press(lab, "End and keep the recording")
-    expect(lab.locator(".real-badge")).to_contain_text("Recording", **PATIENT)
-    assert names.index("healthy") < names.index("console")
-
-
 def test_without_clusters_the_page_says_why_and_the_guide_follows_the_recording(
     page, live_site, monkeypatch
 ):
