@@ -261,6 +261,7 @@ def test_narrow_screens_have_a_menu_with_all_the_bar_leaves_out(client, as_user,
         "/runs/",
         "/classes/",
         "/calendar/",
+        "/accounts/tokens/",
         "/accounts/data/",
         "/accounts/password/change/",
     ]
