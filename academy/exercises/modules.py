@@ -85,7 +85,7 @@ def is_missing(user: Any, source: str) -> bool:
 
 
 def load_program(submission: Submission) -> Source:
-    """What the judge runs. A module compiles once, so use one result for a whole job. Raises
+    """The program to judge. A module compiles once, so use one result for a whole job. Raises
     Undecided.
     """
     digest = find_module(submission.source)

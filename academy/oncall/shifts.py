@@ -1,4 +1,4 @@
-"""What a student does with a shift, and what marking asks of it.
+"""A student's actions on a shift, and its verdict for marking.
 
 In an attempt, the actions and the post-mortem are also saved as the answers to its questions, so
 deadlines, extensions and late work need nothing of their own. The attempt is locked first.

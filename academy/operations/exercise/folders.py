@@ -1,4 +1,4 @@
-"""What the subcommands know about a student's folder."""
+"""The student's folder, as the subcommands use it."""
 
 import shlex
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What a student sees between handing in and getting the marks."""
+"""The page of an attempt that is handed in and not marked yet."""
 
 import datetime
 import re
