@@ -24,6 +24,7 @@ function connect(lab, elements) {
   lab.viewer.on("restart", () => active()?.restarted());
   lab.viewer.on("drawn", (moment) => active()?.look(moment));
   strip.show(active());
+  lab.classList.toggle("without-console", !guides.some((guide) => guide.mayNeedConsole));
   if (active()?.runsAhead) lab.runs.holdPoster();
 }
 

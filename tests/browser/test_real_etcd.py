@@ -12,17 +12,27 @@ from labs.runs import real_queue
 from labs.sandbox.jail import Availability
 from tests.course import address_of
 from tests.lab_page import log_in
+from tests.player.figure_page import PHONE_HEIGHT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 PATIENT = {"timeout": 60_000}
+PHONE = {"width": 390, "height": 844}
 
 
 def open_guide(page, site):
+    page.set_viewport_size(PHONE)
     page.goto(site + address_of("8.5", "lab-etcd-stale"))
     lab = page.locator("#lab-etcd-stale")
-    expect(lab.locator(".real-badge")).to_contain_text("Recording", **PATIENT)
+    expect(lab.locator(".real-badge")).to_contain_text("etcd", **PATIENT)
     lab.scroll_into_view_if_needed()
     return lab, lab.locator(".guide-strip")
+
+
+def check_height(lab, name):
+    player = lab.locator("lab-run")
+    if shots := os.environ.get("FIGURE_SHOTS"):
+        player.screenshot(path=f"{shots}/{name}.png")
+    assert player.bounding_box()["height"] <= PHONE_HEIGHT
 
 
 def press(within, name):
@@ -45,18 +55,20 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
         page.keyboard.press("Enter")
 
     assert not Run.objects.filter(lab="etcd").exists()
-    expect(lab.locator(".real-words")).to_contain_text("The first step of the guide starts")
-    expect(lab.locator(".real-head, .figure-controls").get_by_role("button")).to_have_count(0)
-    press(strip, "Watch")
-    expect(lab.locator(".real-badge")).to_contain_text("Live: etcd 3.4", **PATIENT)
+    expect(lab.locator(".real-words")).to_contain_text("The guide starts real servers")
+    lab.locator(".figure-picture").click()  # as a finger does that scrolls the page
+    expect(lab.locator("lab-run button:visible")).to_have_text(["Start", "Open in the workbench"])
+    press(strip, "Start")
+    expect(lab.locator(".real-badge")).to_contain_text("Live: etcd", **PATIENT)
     run("etcdctl put price 20", on="leader")
     press(strip, "Next")
     press(lab, "Cut off the leader")
     expect(server).to_contain_text("cut off", **PATIENT)
-    expect(strip).to_contain_text("Watch what happens.", **PATIENT)
+    guide = page.locator('[data-guide="etcd-stale"]')
+    expect(guide).not_to_have_attribute("data-waiting", "5", **PATIENT)
     page.reload()
     lab.scroll_into_view_if_needed()
-    expect(lab.locator(".real-badge")).to_contain_text("Live: etcd 3.4", **PATIENT)
+    expect(lab.locator(".real-badge")).to_contain_text("Live: etcd", **PATIENT)
     lab.get_by_label("Command for Console").fill("put a " + "x" * 300_000)
     page.keyboard.press("Enter")
     expect(lab.locator(".figure-notice")).to_contain_text("at most 3000 characters")
@@ -68,9 +80,10 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
     expect(output).to_contain_text("context deadline exceeded", **PATIENT)
     run("etcdctl get price --consistency=s", on="cut off")
     expect(strip).to_contain_text("You predicted it.", **PATIENT)
-    expect(lab.locator(".real-evidence")).to_contain_text("returned 20")
-    if shots := os.environ.get("FIGURE_SHOTS"):
-        lab.screenshot(path=f"{shots}/etcd-guide.png")
+    check_height(lab, "etcd-stale-3")
+    press(lab, "Open in the workbench")
+    expect(lab.locator(".real-evidence:visible")).to_contain_text("returned 20")
+    press(lab, "Back to the figure")
     press(strip, "Next")
     press(lab, "Heal the network")
     press(strip, "Finish")
@@ -125,7 +138,8 @@ def test_without_clusters_the_page_says_why_and_the_guide_follows_the_recording(
     lab, strip = open_guide(page, live_site)
     expect(lab.locator(".real-words")).to_contain_text(real_queue.NO_WORKER.reason)
     expect(lab.get_by_role("button", name="Start a real cluster")).to_be_hidden()
-    press(strip, "Watch")
+    press(strip, "Watch the recording")
+    press(lab, "Open in the workbench")
     lab.get_by_label("Speed").select_option("5")
     press(strip, "Next")
     press(lab, "Cut off the leader")

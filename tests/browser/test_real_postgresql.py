@@ -3,7 +3,6 @@
 With FIGURE_SHOTS=folder, the tests leave a screenshot of every step there.
 """
 
-import os
 import re
 
 import pytest
@@ -14,7 +13,7 @@ from labs.real.systems.postgresql.replication import scripts as replication
 from labs.real.systems.postgresql.transactions import scripts as sql
 from labs.runs import real_queue
 from labs.sandbox.jail import Availability
-from tests.browser.test_real_etcd import PATIENT, press
+from tests.browser.test_real_etcd import PATIENT, PHONE, check_height, press
 from tests.course import address_of
 from tests.lab_page import log_in
 
@@ -28,7 +27,14 @@ def run(line, console="psql", on="", waits=False):
         answers = own.locator(".took").count()
         if on:
             own.locator("select").select_option(on)
-        own.get_by_role("button", name=line, exact=True).click()
+        if console in BOTH:
+            lab.locator(".console-titles button", has_text=console).click()
+        if (code := lab.locator(".guide-strip").get_by_text(line, exact=True)).count():
+            code.click()
+        else:
+            expect(lab.locator(".guide-strip")).to_contain_text("Examples")
+            press(own, "Examples")
+            press(own, line)
         own.locator("textarea").press("Enter")
         if waits:
             see("waiting for a lock")(lab)
@@ -44,6 +50,10 @@ def see(words):
 
 def button(name):
     return lambda lab: press(lab, name)
+
+
+def choose(name):
+    return lambda lab: lab.get_by_role("radio", name=name, exact=True).click()
 
 
 def sales(level):
@@ -102,9 +112,9 @@ GUIDES = {
         "8.3",
         [
             [ORDERS, lambda lab: lab.get_by_label("Delay each way").fill("3")],
-            [lambda lab: lab.get_by_role("radio", name="on", exact=True).click()],
-            [button("Kill the standby")],
-            [button("Restart the standby")],
+            [choose("on")],
+            [choose("Killed")],
+            [choose("Running")],
         ],
         "Recovered",
     ),
@@ -126,15 +136,15 @@ GUIDES = {
                 run(sql.GIVE.format("Ben"), "Ana", waits=True),
             ],
             [run(sql.GIVE.format("Ana"), "Ben")],
-            COMMITS,
+            COMMITS[:1],
         ],
         "Recovered|No guarantee violated",
     ),
-    "pg-indexes": ("8.3", typed("indexes", 1, 1, 1, 1), "Recovered"),
-    "pg-joins": ("8.3", typed("joins", 1, 2, 1, 1), "Recovered"),
-    "pg-view": ("8.3", typed("materialised-view", 2, 1, 1), "Recovered"),
-    "pg-index-kinds": ("8.3", typed("index-kinds", 1, 2, 1), "Recovered"),
-    "pg-pagination": ("8.3", typed("pagination", 1, 1), "Recovered"),
+    "pg-indexes": ("8.3", typed("indexes", 1, 1, 1, 1), "^$"),
+    "pg-joins": ("8.3", typed("joins", 1, 2, 1, 1), "^$"),
+    "pg-view": ("8.3", typed("materialised-view", 2, 1, 1), "^$"),
+    "pg-index-kinds": ("8.3", typed("index-kinds", 1, 2, 1), "^$"),
+    "pg-pagination": ("8.3", typed("pagination", 1, 1), "^$"),
 }
 
 
@@ -151,21 +161,21 @@ def test_a_student_follows_the_guide(page, live_site, django_user_model, name):
     page.on("pageerror", lambda error: errors.append(str(error)))
     real_queue.announce(Availability("server"))  # Redis was emptied since the last heartbeat
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
+    page.set_viewport_size(PHONE)
     page.goto(live_site + address_of(lesson, f"lab-{name}"))
     lab = page.locator(f"#lab-{name}")
-    expect(lab.locator(".real-badge")).to_contain_text("Recording", **PATIENT)
+    expect(lab.locator(".real-badge")).to_contain_text("Real", **PATIENT)
     lab.scroll_into_view_if_needed()
     strip = lab.locator(".guide-strip")
     for number, actions in enumerate(steps, 1):
         expect(strip).to_contain_text(f"{number} of {len(steps)}")
-        if strip.get_attribute("data-phase") != "watch":  # Watch, or a prediction
+        if strip.get_attribute("data-phase") != "watch":  # Start, or a prediction
             strip.get_by_role("button").first.click()
-        expect(lab.locator(".real-badge")).to_contain_text("Live: PostgreSQL 18", **PATIENT)
+        expect(lab.locator(".real-badge")).to_contain_text("Live: PostgreSQL", **PATIENT)
         for act in actions:
             act(lab)
         expect(strip).to_have_attribute("data-phase", "result", **PATIENT)
-        if shots := os.environ.get("FIGURE_SHOTS"):
-            lab.screenshot(path=f"{shots}/{name}-{number}.png")
+        check_height(lab, f"{name}-{number}")
         if number == len(steps):
             expect(lab.locator(".figure-status")).to_contain_text(re.compile(status))
         strip.get_by_role("button").click()

@@ -1,13 +1,11 @@
 """A student follows the guides on real Valkey. All but the first are soak tests."""
 
-import os
-
 import pytest
 from playwright.sync_api import expect
 
 from labs.runs import real_queue
 from labs.sandbox.jail import Availability
-from tests.browser.test_real_etcd import PATIENT, press
+from tests.browser.test_real_etcd import PATIENT, PHONE, check_height, press
 from tests.course import address_of
 from tests.lab_page import log_in
 
@@ -65,20 +63,20 @@ def test_a_student_follows_the_guide(page, live_site, django_user_model, lesson,
     page.on("pageerror", lambda error: errors.append(str(error)))
     real_queue.announce(Availability("server"))  # Redis was emptied since the last heartbeat
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
+    page.set_viewport_size(PHONE)
     page.goto(live_site + address_of(lesson, f"lab-{name}"))
     lab = page.locator(f"#lab-{name}")
     strip, badge = lab.locator(".guide-strip"), lab.locator(".real-badge")
-    expect(badge).to_contain_text("Recording", **PATIENT)
+    expect(badge).to_contain_text("Real", **PATIENT)
     lab.scroll_into_view_if_needed()
-    press(strip, "Watch")
-    expect(badge).to_contain_text("Live: Valkey 9", **PATIENT)
+    press(strip, "Start")
+    expect(badge).to_contain_text("Live: Valkey", **PATIENT)
     steps = GUIDES[lesson, name]
     for number, step in enumerate(steps, 1):
         for what in step:
             act(lab, what)
         expect(strip).to_have_attribute("data-phase", "result", **PATIENT)
-        if shots := os.environ.get("FIGURE_SHOTS"):
-            lab.screenshot(path=f"{shots}/guide-{name}-{number}.png")
+        check_height(lab, f"{name}-{number}")
         press(strip, "Next" if number < len(steps) else "Finish")
     press(lab, "End and keep the recording")
     expect(badge).to_contain_text("Recording", **PATIENT)

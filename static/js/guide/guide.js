@@ -106,6 +106,11 @@ export class Guide {
     return this.done === 0 && !this.finished && (Boolean(this.lab.real) || !this.waitsForReader);
   }
 
+  get mayNeedConsole() {
+    const { steps } = this;
+    return !steps.length || steps.some(({ dataset }) => /\bconsole\b/.test(dataset.see));
+  }
+
   enter(done) {
     this.done = done;
     this.met = 0; // how many of the step's terms
@@ -137,7 +142,7 @@ export class Guide {
     else if (!this.waitsForReader || (this.runsAhead && !runs.session.run)) {
       if (this.done === 0) runs.startOver();
       this.transport.play();
-    }
+    } else if (this.lab.real && runs.session.takesCommands) runs.goLive();
     // a new run that the step itself begins is not the reader's doing
     this.hasActed = hasActed && !this.start;
     this.changed();

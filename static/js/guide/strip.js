@@ -50,18 +50,22 @@ const PHASES = {
       button(choice.textContent, () => guide.predict(choice)),
     ),
   ],
-  ready: (guide) => [
-    copyOf(guide.step, ".guide-words"),
-    [button(guide.waitsForReader ? "Start" : "Watch", () => guide.watch(), "primary")],
-  ],
+  ready(guide) {
+    const begin = (label) => [button(label, () => guide.watch(), "primary")];
+    // The instruction would name controls that do nothing until the servers run.
+    if (guide.lab.real && guide.done === 0)
+      return [[guide.title], begin(guide.runs.page.whyNot ? "Watch the recording" : "Start")];
+    return [copyOf(guide.step, ".guide-words"), begin(guide.waitsForReader ? "Start" : "Watch")];
+  },
   watch(guide) {
     const words = copyOf(guide.step, ".guide-words");
     if (guide.button) return [words, [button(guide.button.title, () => guide.press(), "primary")]];
     if (guide.waitsForReader) return [words, []];
-    const wait = guide.isOverdue
-      ? button("This run does not show it. Skip the step", () => guide.next())
-      : el("span", { class: "strip-wait" }, "Watch what happens.");
-    return [words, [wait, ...retry(guide)]];
+    const skip = button("Skip this step", () => guide.next());
+    // A step in a console can take several commands, so it may still be the reader's turn.
+    const isTyped = guide.lab.real && guide.step.querySelector(".guide-words code");
+    const hint = isTyped ? "" : el("span", { class: "strip-wait" }, "Watch what happens.");
+    return [words, [guide.isOverdue ? skip : hint, ...retry(guide)]];
   },
   result(guide) {
     const { step, prediction, done, steps } = guide;

@@ -6,7 +6,7 @@ import { EventList, Scrollback } from "./event_list.js";
 const NOTES = ["typed", "printed", "detached", "answered"];
 const HINTS = {
   idle: "Tab completes, and Shift+Enter adds a line.",
-  statement: "End a statement with a semicolon or an empty line. Tab completes.",
+  statement: "End with a semicolon. Tab completes.",
   running: "Running… Ctrl-C interrupts it.",
   reading: "An empty line ends this part, and Ctrl-C cancels.",
   detached: "You can type on. Ctrl-C stops the newest.",
@@ -36,23 +36,44 @@ function planStep({ depth, label, detail, share }) {
 
 export function consolesPanel(parts) {
   const { consoles } = parts.lab.real;
-  const all = consoles.map((spec) => new Console(spec, parts, consoles.length > 1));
-  let current = all[0];
-  for (const one of all)
-    one.element.addEventListener("focusin", () => {
-      current = one;
-    });
+  const all = consoles.map((spec) => new Console(spec, parts, choose));
+  const titles = all.map((one) => button(one.spec.title, () => choose(one)));
+  let current = null;
+
+  /** The current console receives a guide's commands, and is the only one that a phone shows. */
+  function choose(chosen) {
+    if (chosen === current) return;
+    current = chosen;
+    for (const [i, one] of all.entries()) {
+      one.element.classList.toggle("current", one === chosen);
+      titles[i].setAttribute("aria-pressed", String(one === chosen));
+    }
+    chosen.scrollToEnd();
+  }
+
+  function offer(line) {
+    const owners = all.filter(({ lines }) => lines.includes(line));
+    if (owners.length === 1) choose(owners[0]);
+    current.offer(line);
+  }
+
+  choose(all[0]);
   return {
-    element: el("div", { class: "consoles" }, ...all.map(({ element }) => element)),
+    element: el(
+      "div",
+      { class: "console-panel" },
+      all.length > 1 && el("div", { class: "console-titles" }, ...titles),
+      el("div", { class: "consoles" }, ...all.map(({ element }) => element)),
+    ),
     update: (view) => all.map((one) => one.update(view)),
-    offer: (line) => current.offer(line),
+    offer,
     pointAt: (id) => current.pointAt(id),
   };
 }
 
 class Console {
-  constructor(spec, { lab, figure, session, viewer, commands }, isOneOfSeveral) {
-    Object.assign(this, { spec, lab, session, viewer, commands });
+  constructor(spec, { lab, figure, session, viewer, commands }, choose) {
+    Object.assign(this, { spec, lab, session, viewer, commands, choose });
     const isOwn = ({ kind, name, fields }) =>
       kind === "note" && NOTES.includes(name) && fields.console === spec.name;
     this.notes = new EventList(isOwn);
@@ -69,21 +90,35 @@ class Console {
     this.run = el("button", { type: "submit" }, "Run");
     this.stop = button("Interrupt", () => this.act("interrupt", {}));
     const { examples = [] } = figure.show;
-    const lines = Array.isArray(examples) ? examples : (examples[spec.name] ?? []);
+    this.lines = Array.isArray(examples) ? examples : (examples[spec.name] ?? []);
     const chip = (kind) => (line) => button(line, () => this.offer(line), kind);
-    const chips = [...lines.map(chip("of-figure")), ...spec.examples.map(chip(""))];
+    const chips = [...this.lines.map(chip("of-figure")), ...spec.examples.map(chip(""))];
+    this.more = button("Examples", () => this.showExamples(this.more.ariaExpanded !== "true"));
+    const hint = el("p", { class: "console-hint" }, this.line.suggestions, this.hint);
     const form = el("form", { onsubmit: (event) => this.submit(event) });
     form.append(this.server, this.input, this.run, this.stop);
     this.element = el(
       "div",
       { class: "console", "data-console": spec.name, onkeydown: (event) => this.key(event) },
-      isOneOfSeveral && el("p", { class: "console-title" }, spec.title),
       this.output.element,
       this.jobs,
       form,
-      el("p", { class: "console-hint" }, this.line.suggestions, this.hint),
+      el("div", { class: "console-foot" }, hint, this.more),
       el("div", { class: "console-examples", role: "group", "aria-label": "Examples" }, ...chips),
     );
+    this.element.addEventListener("focusin", () => choose(this));
+    this.showExamples(false);
+  }
+
+  /** Only a compact view folds them away. */
+  showExamples(isShown) {
+    this.element.classList.toggle("with-examples", isShown);
+    this.more.setAttribute("aria-expanded", String(isShown));
+  }
+
+  scrollToEnd() {
+    const { element } = this.output;
+    element.scrollTop = element.scrollHeight;
   }
 
   rowOf(note) {
@@ -115,6 +150,7 @@ class Console {
       Object.assign(this, { shown: notes, isLive: takesCommands });
       this.showActivity(takesCommands ? notes : []);
       this.output.show(notes);
+      if (!takesCommands && notes.length) this.choose(this);
     }
     const hint = takesCommands && !queued ? "Type a command" : "You can only watch";
     if (this.input.placeholder !== hint) this.input.placeholder = hint;
@@ -173,6 +209,7 @@ class Console {
   }
 
   offer(line) {
+    this.showExamples(false);
     this.line.value = line;
     this.input.focus({ preventScroll: true });
   }
@@ -189,8 +226,7 @@ class Console {
       return;
     }
     this.line.value = "";
-    const { element } = this.output;
-    element.scrollTop = element.scrollHeight;
+    this.scrollToEnd();
     const args = { node: this.server.value, line: line || "\n" };
     if (!(await this.act("console", args))) this.line.value ||= line;
   }

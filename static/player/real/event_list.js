@@ -3,6 +3,7 @@ import { el } from "../dom.js";
 import { positionAt } from "../state/events.js";
 
 const ROWS_MAX = 300;
+const END_PX = 40;
 
 /** A recording only grows, so each chunk is searched once. */
 export class EventList {
@@ -29,13 +30,20 @@ export class Scrollback {
     this.rowOf = rowOf;
     this.rows = new Map(); // event -> its element
     this.element = el("div", { tabindex: 0, ...attributes });
+    // A longer command or step of a guide takes room from the list, which would cover its end.
+    let height = 0;
+    new ResizeObserver(() => {
+      const { scrollHeight, scrollTop, clientHeight } = this.element;
+      if (scrollHeight - scrollTop - height < END_PX) this.element.scrollTop = scrollHeight;
+      height = clientHeight;
+    }).observe(this.element);
   }
 
   show(events) {
     if (events === this.events) return;
     this.events = events;
     const { element, rows } = this;
-    const atEnd = element.scrollHeight - element.scrollTop - element.clientHeight < 40;
+    const atEnd = element.scrollHeight - element.scrollTop - element.clientHeight < END_PX;
     const wanted = new Set(events.slice(-ROWS_MAX));
     for (const [event, row] of rows)
       if (!wanted.has(event)) {

@@ -1,10 +1,11 @@
-// The line above a real lab: whether this is a cluster or a recording, and how to start or end one.
+// The head of a real lab: whether this is a cluster or a recording, and how to start or end one.
 
 import { button, el, setAttribute, setText } from "../dom.js";
 import { sentence } from "../text/descriptions.js";
 import { EventList } from "./event_list.js";
 
 const WARN_S = 60; // before an idle cluster stops
+const WARN_MIN = 5; // before a cluster has used up its time
 const TROUBLE_US = 8_000_000;
 const TOLD = ["fetching", "healthy", "trouble"];
 
@@ -24,12 +25,12 @@ export class Head {
       link: button("Copy link for staff", () => this.copyLink()),
       start: button("Start a real cluster", () => this.start(), "primary"),
     };
-    const buttons = el("div", { class: "real-buttons" }, ...Object.values(this.buttons));
-    this.element = el("div", { class: "real-head" }, this.badge, status, buttons, this.words);
+    this.bar = el("div", { class: "real-buttons" }, ...Object.values(this.buttons));
+    this.element = el("div", { class: "real-head" }, this.badge, status, this.bar, this.words);
   }
 
   /** `isUntouched`: a guide waits for its first click, which starts the cluster. */
-  update({ store, playing }, isUntouched) {
+  update({ store, playing }, { isUntouched, isGuided, isCompact }) {
     const { session, page, runs } = this;
     const events = this.told.upTo(store, Infinity);
     const healthy = events.find(({ name }) => name === "healthy");
@@ -37,18 +38,22 @@ export class Head {
     const used_us = events.findLast((one) => one.kind === "fault" || one === healthy)?.t_us;
     const idle_s = healthy ? this.lab.real.idle_s - (store.until_us - used_us) / 1e6 : Infinity;
     const isLive = session.creating || (session.run && !session.ending);
-    const system = healthy?.fields.versions ?? this.lab.real.system;
+    const system = (!isCompact && healthy?.fields.versions) || this.lab.real.system;
     const state = session.queued ? "Queued" : isLive ? "Live" : "Recording";
-    setText(this.badge, `${state}: ${system}`);
+    const isOffer = isUntouched && !page.whyNot;
+    setText(this.badge, isOffer ? `Real ${system}` : `${state}: ${system}`);
     setAttribute(this.badge, "data-live", state === "Live");
     const recorded = this.recordedWords(isUntouched);
-    setText(this.words, isLive ? this.liveWords(store, events, idle_s) : recorded);
+    const left_min = Math.ceil((this.lab.real.run_s - store.until_us / 1e6) / 60);
+    const left = isCompact && left_min > WARN_MIN ? "" : `${left_min} min left`;
+    setText(this.words, isLive ? this.liveWords(store, events, idle_s) || left : recorded);
+    const isLed = isCompact && isGuided; // no button may compete with the guide's
     const shown = {
-      live: acts && !(playing && runs.following),
+      live: acts && !isLed && !(playing && runs.following),
       keep: acts && idle_s < WARN_S,
-      end: acts,
+      end: acts && !isLed,
       leave: Boolean(session.queued),
-      link: Boolean(session.ending) && session.rights.act,
+      link: Boolean(session.ending) && !isCompact && session.rights.act,
       start: !isLive && !isUntouched && !page.whyNot && session.rights.act,
     };
     for (const [name, one] of Object.entries(this.buttons)) one.hidden = !shown[name];
@@ -60,7 +65,7 @@ export class Head {
     if (last.name === "fetching" || (last.name === "trouble" && until_us - last.t_us < TROUBLE_US))
       return sentence(last, this.lab);
     if (idle_s < WARN_S) return "The cluster stops within a minute unless you use it.";
-    return `${Math.ceil((this.lab.real.run_s - until_us / 1e6) / 60)} min left`;
+    return "";
   }
 
   recordedWords(isUntouched) {
@@ -68,7 +73,7 @@ export class Head {
     if (session.run) return session.ending;
     const recorded = "This run was recorded on real servers.";
     if (page.whyNot) return `${page.whyNot} ${recorded}`;
-    if (isUntouched) return "The first step of the guide starts your own servers.";
+    if (isUntouched) return "The guide starts real servers for you.";
     return `${recorded} Start your own to take part.`;
   }
 

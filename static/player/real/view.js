@@ -1,5 +1,6 @@
 // The view of a lab on real servers: a figure, with consoles and logs beside it and a timeline below.
-import { el, setText } from "../dom.js";
+// In a lesson it is compact, like any figure, until the reader opens the workbench.
+import { button, el, setText } from "../dom.js";
 import { Figure } from "../figure/figure.js";
 import { add } from "../page/registry.js";
 import { Timeline } from "../widgets/timeline.js";
@@ -22,7 +23,7 @@ export class RealView extends Figure {
   constructor(host, parts, signal) {
     super(host, parts, signal);
     const { lab, session, viewer, transport } = parts;
-    this.session = session;
+    Object.assign(this, { host, session });
     this.task = this.element.querySelector(".figure-task");
     this.head = new Head(parts, this.status);
     this.selection = new Selection(parts, (id) => this.consoles?.pointAt(id));
@@ -34,7 +35,11 @@ export class RealView extends Figure {
     this.tabs = new Tabs(specs, () => viewer.invalidate());
     for (const [i, title] of titles.entries()) this.tabs.fill(i, PANELS[title](parts));
     if (lab.real.consoles.length) [this.consoles] = this.tabs.panels;
+    this.bench = button("", () => this.setCompact(!this.isCompact), "link");
+    this.bench.hidden = Boolean(parts.page.own);
     this.arrange(lab.real.consoles.length > 1);
+    this.element.classList.toggle("without-console", !this.consoles);
+    this.setCompact(!parts.page.own);
     const size = new ResizeObserver(() => this.timeline.measure());
     size.observe(this.timeline.element);
     signal.addEventListener("abort", () => size.disconnect());
@@ -46,8 +51,8 @@ export class RealView extends Figure {
     const part = (name) => this.element.querySelector(name);
     const left = [part(".figure-stage"), this.selection.element, this.controls.element];
     this.element.classList.add("real");
+    this.head.bar.append(this.pause, this.bench);
     this.element.replaceChildren(
-      this.head.element,
       this.task,
       part(".notices"),
       el(
@@ -64,9 +69,20 @@ export class RealView extends Figure {
     );
   }
 
+  /** A compact view has its head where other figures have their foot. */
+  setCompact(isCompact) {
+    const hadFocus = document.activeElement === this.bench;
+    this.isCompact = isCompact;
+    this.element.classList.toggle("compact", isCompact);
+    this.element[isCompact ? "append" : "prepend"](this.head.element);
+    setText(this.bench, isCompact ? "Open in the workbench" : "Back to the figure");
+    this.tabs.show(0);
+    if (hadFocus) this.bench.focus();
+  }
+
   /** A click on a command in the step of a guide copies it into the console. */
   takeCode(target) {
-    const code = target.closest?.(".guide-strip code");
+    const code = target.closest?.(".guide-strip[data-phase=watch] code");
     if (!code || !this.consoles) return;
     this.tabs.show(0);
     this.consoles.offer(code.textContent);
@@ -74,6 +90,7 @@ export class RealView extends Figure {
 
   /** A click selects a server or a link, and the bar below the picture offers its actions. */
   clickable(state, thing, area, name) {
+    if (this.isCompact) return;
     if (thing.type === "node" && state.nodes[thing.id]?.kind !== "server") return;
     const key = Object.values(thing).join(" ");
     const onclick = () => this.selection.select(thing, name);
@@ -88,9 +105,12 @@ export class RealView extends Figure {
     const shown = { ...moment, status: banner?.kind === "busy" ? null : { banner } };
     super.draw(shown);
     moment.verdict = shown.verdict; // for guides
-    const isUntouched = runs.isPosterHeld && !this.viewer.engaged && !moment.playing;
+    const isGuided = Boolean(this.host.querySelector(".guide-strip:not([hidden])"));
+    const isRecording = !session.run && !session.creating;
+    const isUntouched = isGuided && isRecording && !moment.playing && moment.t_us === 0;
     this.element.classList.toggle("untouched", isUntouched);
-    this.head.update(moment, isUntouched);
+    this.head.update(moment, { isUntouched, isGuided, isCompact: this.isCompact });
+    this.pause.hidden = !this.isCompact || isUntouched || session.takesCommands;
     setText(this.task, this.taskWords());
     this.timeline.update(moment);
     if (!moment.state) return false;

@@ -13,6 +13,7 @@ const LAG_US_MAX = 1_200_000;
 
 export class RealRuns extends Runs {
   following = true; // false once the viewer has gone to another moment
+  isPosterHeld = true; // a recording would carry out the reader's task
 
   constructor(parts) {
     super(parts);

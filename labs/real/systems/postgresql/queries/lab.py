@@ -32,7 +32,7 @@ def figure(name: str, title: str, task: str, strips: list[int], second: Number =
         picture="blocks-read",
         alt="Each query of the page, with the blocks that it touched in each table and index.",
         scenario=page,
-        controls=(),
+        status="none",
         numbers=(BUFFERS, second, PROBLEMS),
         show={
             "strips": strips,

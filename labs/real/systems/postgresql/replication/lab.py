@@ -122,7 +122,7 @@ def buttons(*options: tuple[str, str, dict[str, Any]]) -> Control:
 
 
 def figure(*examples: str, teapot: bool = False, scenario: str = "free", **fields: Any) -> Figure:
-    without = ["synchronous_commit", *([] if scenario == "archiving" else RECOVERY)]
+    without = [] if scenario == "archiving" else list(RECOVERY)
     return Figure(
         picture="wal-streaming",
         alt="A shop writes numbered orders to the primary, which streams its WAL to the standby.",
@@ -143,6 +143,16 @@ LEVEL = choice(
     "local",
     action="synchronous_commit",
     arg="level",
+)
+STANDBY = Control(
+    name="standby",
+    kind="choice",
+    label="Standby",
+    options=(
+        Option(label="Running", value="running", action="restart", args={"node": "pg-2"}),
+        Option(label="Killed", value="killed", action="crash", args={"node": "pg-2"}),
+    ),
+    start="running",
 )
 PROMOTE = ("Promote the standby", "promote", {"node": "standby"})
 LAST_ORDER = "SELECT max(id) FROM orders"
@@ -165,10 +175,7 @@ FIGURES = (
                 args=challenges.LINK,
             ),
             LEVEL,
-            buttons(
-                ("Kill the standby", "crash", {"node": "other"}),
-                ("Restart the standby", "restart", {"node": "other"}),
-            ),
+            STANDBY,
         ),
         numbers=(LATENCY, LAG),
     ),
@@ -184,7 +191,6 @@ FIGURES = (
                 ("Kill the primary", "crash", {"node": "primary"}),
                 PROMOTE,
             ),
-            LEVEL,
         ),
         numbers=(LATENCY, LAG, MISSING),
     ),

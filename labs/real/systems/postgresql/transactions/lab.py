@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from labs.engine.definition import Scenario
-from labs.engine.figures import Figure, readout
+from labs.engine.figures import Figure, button, readout
 from labs.real.actions import action
 from labs.real.console import Console
 from labs.real.definition import RealLab, Twin
@@ -59,7 +59,7 @@ def figure(table: str, column: str, examples: Callable[[str], list[str]], **fiel
     return Figure(
         picture="row-versions",
         alt="Two sessions, and between them every version of the rows that they use.",
-        controls=(),
+        controls=(button("tables", "Reset the tables", "reset"),),
         show={"table": table, "column": column, "examples": lines, "hint": HINT},
         **fields,
     )

@@ -74,6 +74,7 @@ def figure(number: Number, *examples: str, **fields: Any) -> Figure:
         alt="The cache's memory, which of 200 products it holds, and the latest hits and misses.",
         scenario="free",
         numbers=(HITS, REFUSED, number),
+        status="none",
         show={"examples": [*examples, "INFO stats"]},
         **fields,
     )

@@ -87,7 +87,7 @@ BUSIEST = Number(
 
 
 def redirections(name: str) -> Number:
-    label = f"{name.upper()}, last 10 s"
+    label = f"{name.upper()} to the client, last 10 s"
     return Number(name=f"{name}_replies", label=label, source="notes", of=name, span_s=10)
 
 

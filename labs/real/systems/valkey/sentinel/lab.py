@@ -86,7 +86,7 @@ FIGURES = (
         name="lost-writes",
         title="Writes during a failover",
         task="Cut off the primary. What becomes of the orders that it goes on acknowledging?",
-        controls=(CUT, MIN_REPLICAS_TOGGLE, WAIT_TOGGLE),
+        controls=(CUT, MIN_REPLICAS_TOGGLE),
     ),
     figure(
         *("SET price 20", "WAIT 2 1000"),

@@ -40,6 +40,7 @@ function draw(scene, view) {
     }
     for (const [at, relation] of (query?.touched ?? []).slice(0, count).entries())
       drawStrip(scene, relation, { x, y: y + at * STRIP, width });
+    for (let at = 0; !query && at < count; at++) drawTrack(scene, x, y + at * STRIP, width);
     y += count * STRIP + 6;
   }
   legend(scene, x, y, [
@@ -65,14 +66,19 @@ function drawRoundTrips(scene, { queries }, x, y) {
     circle(scene, { x: x + 82 + 11 * i, y }, 4, { fill: "solid" });
 }
 
+function drawTrack(scene, x, y, width) {
+  const track = { x, y: y + 8, width, height: 10 };
+  rect(scene, track, { tone: "track", fill: "solid", radius: 2 });
+  return track;
+}
+
 /** Each mark stands for an equal slice of the relation, of which at least one block was touched. */
 function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width }) {
   const count = `${number(touched)} of ${number(blocks)} ${blocks === 1 ? "block" : "blocks"}`;
   text(scene, x, y, `${KINDS[kind] ?? "relation"} ${name}`, { ...LABEL, room: width - 125 });
   text(scene, x + width, y, count, { anchor: "end", size: "small", tone: "muted" });
-  const strip = { x, y: y + 8, width, height: 10 };
+  const strip = drawTrack(scene, x, y, width);
   const step = width / marks.length;
-  rect(scene, strip, { tone: "track", fill: "solid", radius: 2 });
   for (const { index, 0: run } of marks.matchAll(/1+/g)) {
     const part = { ...strip, x: x + index * step, width: run.length * step };
     rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: 2 });
