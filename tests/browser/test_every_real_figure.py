@@ -5,9 +5,11 @@ With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 """
 
 import os
+import re
 
 import pytest
 
+from labs.engine.figures import CONTROLS_MAX
 from labs.real import registry
 from tests.lab_page import player, scrub, until
 from tests.player.figure_page import overlaps
@@ -37,6 +39,11 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
     page.on("pageerror", lambda error: errors.append(str(error)))
     page.on("console", lambda said: said.type == "error" and errors.append(said.text))
     length_s = open_recording(page, served, slug, figure.name)
+    assert player(page, "p.clock.t_us") == 0, "The recording does not wait for the reader."
+    assert (
+        page.locator(".figure-controls > :not(.figure-buttons), .figure-buttons button").count()
+        <= CONTROLS_MAX
+    )
     for width, theme in WIDTHS.items():
         page.set_viewport_size({"width": width, "height": 1400})
         page.emulate_media(color_scheme=theme)
@@ -44,6 +51,8 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
         for part in (0, 0.3, 0.95, 0.7):
             scrub(page, round(part * length_s, 2))
             assert overlaps(page) == [], f"at {width} px and {part} of the recording"
+            labels = page.locator(".figure-picture text").all_text_contents()
+            assert not [one for one in labels if re.match(r"\W*1 [a-z]{3,}s\b", one)]
         assert page.evaluate("() => document.documentElement.scrollWidth") <= width
         if shots := os.environ.get("FIGURE_SHOTS"):
             page.screenshot(path=f"{shots}/{slug}-{figure.name}-{width}.png")

@@ -138,7 +138,7 @@ GUIDES = {
             [run(sql.GIVE.format("Ana"), "Ben")],
             COMMITS[:1],
         ],
-        "Recovered|No guarantee violated",
+        "Recovered|^$",
     ),
     "pg-indexes": ("8.3", typed("indexes", 1, 1, 1, 1), "^$"),
     "pg-joins": ("8.3", typed("joins", 1, 2, 1, 1), "^$"),

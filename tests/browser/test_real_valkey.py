@@ -21,7 +21,7 @@ GUIDES = {
     ],
     ("8.3", "valkey-lost"): [
         ["Cut off the primary"],
-        ["They are deleted", "Heal the network"],
+        ["Heal the network"],
         ["Fewer", "min-replicas-to-write 1", "Cut off the primary"],
     ],
     ("8.3", "valkey-wait"): [["WAIT 1 700", "Cut off the primary"], ["Heal the network"]],
@@ -69,7 +69,7 @@ def test_a_student_follows_the_guide(page, live_site, django_user_model, lesson,
     strip, badge = lab.locator(".guide-strip"), lab.locator(".real-badge")
     expect(badge).to_contain_text("Real", **PATIENT)
     lab.scroll_into_view_if_needed()
-    press(strip, "Start")
+    strip.get_by_role("button").first.click()  # Start, or a prediction
     expect(badge).to_contain_text("Live: Valkey", **PATIENT)
     steps = GUIDES[lesson, name]
     for number, step in enumerate(steps, 1):

@@ -114,7 +114,7 @@ def test_the_status_tells_failing_from_recovered(page: Any) -> None:
     speed.press("Home")
     settle(page)
     advance(page, 12_000_000)
-    expect(status).to_contain_text("Recovered at")
+    expect(status).to_have_text("Recovered")
 
 
 def test_a_number_agrees_with_the_picture_in_every_frame(stage: Any) -> None:

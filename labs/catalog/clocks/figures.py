@@ -3,16 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.clocks.settings import CLOCK, SKEW
-from labs.engine.figures import Figure, buttons, option
-
-WRITES = buttons(
-    "tiger",
-    "",
-    *(
-        option(f"{who} writes “{title}”", "write", node=id, title=title)
-        for who, id, title in (("Ben", "B", "Tiger"), ("Ana", "A", "Nap"))
-    ),
-)
+from labs.engine.figures import Figure, button
 
 FIGURES = (
     Figure(
@@ -24,7 +15,7 @@ FIGURES = (
         scenario="fast-clock",
         parameters={"resend": False, "skew_ms": 20_000},
         controls=(
-            WRITES,
+            button("tiger", "Ben writes “Tiger”", "write", node="B", title="Tiger"),
             CLOCK.control(
                 label="Timestamps", options={"wall": "Wall clock", "lamport": "Lamport clock"}
             ),

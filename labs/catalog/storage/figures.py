@@ -79,5 +79,6 @@ FIGURES = (
             ),
             readout("imbalance", "Imbalance in blocks", source="field"),
         ),
+        status="none",
     ),
 )

@@ -1,6 +1,8 @@
 // The current step of a guide, above its lab, where a figure would show its task.
 import { button, el } from "../../player/dom.js";
 
+const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
+
 export class GuideStrip {
   constructor(lab) {
     this.lab = lab;
@@ -52,9 +54,10 @@ const PHASES = {
   ],
   ready(guide) {
     const begin = (label) => [button(label, () => guide.watch(), "primary")];
-    // The instruction would name controls that do nothing until the servers run.
-    if (guide.lab.real && guide.done === 0)
-      return [[guide.title], begin(guide.runs.page.whyNot ? "Watch the recording" : "Start")];
+    // The instruction would name controls that do nothing until the run has begun.
+    const actsLater = !guide.waitsForReader && guide.terms.some((term) => term.isReaders);
+    if (guide.done === 0 && guide.figure && (guide.lab.real || actsLater))
+      return [[BEFORE_START], begin(guide.runs.page.whyNot ? "Watch the recording" : "Start")];
     return [copyOf(guide.step, ".guide-words"), begin(guide.waitsForReader ? "Start" : "Watch")];
   },
   watch(guide) {

@@ -10,7 +10,7 @@ import { Exhibit } from "./exhibit.js";
 import { viewOf } from "./view.js";
 
 const NOTICE_MS = 6000;
-const NEW_RUN = "A violation cannot be undone, so this is a new run.";
+const NEW_RUN = "The figure has started again with this setting.";
 
 /** The {kind, text} of the status line, for each value of `Figure.status`. */
 const STATUS = {

@@ -18,7 +18,8 @@ const PATIENCE_MS = 1000; // how long a request may wait in a lab without an obj
 export class Verdict {
   /**
    * `brief`: where there is an objective, it alone says how the service fares. The status then
-   * has no measurement of its own, which would differ from those of the figure's numbers.
+   * has no measurement of its own, which would differ from those of the figure's numbers. It names
+   * no time either, because a figure has no clock, and it is empty while there is nothing to say.
    */
   constructor(lab, { brief = false } = {}) {
     Object.assign(this, { lab, brief });
@@ -51,14 +52,14 @@ export class Verdict {
         t_us: marks().find((mark) => mark.checker === name)?.t_us,
       }))
       .sort((a, b) => (a.t_us ?? 0) - (b.t_us ?? 0));
-    const when = (check) => (check.t_us === undefined ? "" : ` at ${seconds(check.t_us)}`);
+    const when = (at_us) => (this.brief || at_us === undefined ? "" : ` at ${seconds(at_us)}`);
     const violated = broken.filter((check) => check.safety);
     // beside a figure's own count, "1 more" would read as one more case and not as another guarantee
     const more = violated.length > 1 && !this.brief ? `, and ${violated.length - 1} more` : "";
     if (violated.length)
       return {
         kind: "violated",
-        text: `Violated${when(violated[0])}: ${violated[0].words}${more}`,
+        text: `Violated${when(violated[0].t_us)}: ${violated[0].words}${more}`,
       };
     const { trouble, served } = clientsAt(moment, this.brief);
     if (trouble || alarm) {
@@ -71,11 +72,15 @@ export class Verdict {
       };
     }
     if (this.failed_us !== null && (served || !Object.keys(state.operations).length))
-      return { kind: "recovered", text: `Recovered at ${seconds(this.failed_us)}` };
+      return { kind: "recovered", text: `Recovered${when(this.failed_us)}` };
     if (broken.length && !(this.brief && objective))
-      return { kind: "earlier", text: `Seen${when(broken[0])}: ${broken[0].words}` };
+      return {
+        kind: "earlier",
+        text: `Seen${when(broken[0].t_us) || " earlier"}: ${broken[0].words}`,
+      };
     const hasSlo = objective && objective.failures_percent < 100;
-    if (!hasSlo || !served) return { kind: "ok", text: "No guarantee violated so far" };
+    if (!hasSlo || !served)
+      return { kind: "ok", text: this.brief ? "" : "No guarantee violated so far" };
     // Figures appear long before the course teaches SLOs. The workbench has no room for the target.
     const target = `On target: 99 % answered within ${ms(objective.p99_ms)}`;
     return { kind: "ok", text: this.brief ? target : "Meeting the SLO" };

@@ -85,6 +85,7 @@ TERM = Number(
     name="term", label="Highest term", source="field", of="term", combine="max", trend=False
 )
 BEHIND = Number(name="behind", label="Members behind", source="picture", of="behind", trend=False)
+LEASED = Number(name="leased", label="Leased keys", trend=False)
 HEAL = Option(label="Heal the network", action="heal")
 
 
@@ -92,12 +93,12 @@ def buttons(*options: Option) -> Control:
     return Control(name="faults", kind="buttons", label="", options=options)
 
 
-def figure(*examples: str, **fields: Any) -> Figure:
+def figure(*examples: str, third: Number = BEHIND, **fields: Any) -> Figure:
     return Figure(
         picture="etcd",
         alt="Three etcd members with their roles, terms and keys, and the messages between them.",
         scenario="free",
-        numbers=(LEADERS, TERM, BEHIND),
+        numbers=(LEADERS, TERM, third),
         show={"examples": [f"etcdctl {one}" for one in examples]},
         **fields,
     )
@@ -118,6 +119,7 @@ FIGURES = (
     ),
     figure(
         *("lease grant 20", "put lock ana --lease=1", "lease timetolive 1", "put price 20"),
+        third=LEASED,
         name="quorum",
         title="Quorum and leases",
         task="Attach a key to a lease, and kill two members. When does the key disappear?",

@@ -108,9 +108,15 @@ function behind(moment) {
   return serversOf(moment.state).filter(({ state }) => state.revision < newest(moment)).length;
 }
 
+/** At a member that has the newest revision. */
+function leased(moment) {
+  const member = serversOf(moment.state).find(({ state }) => state.revision === newest(moment));
+  return member.state.keys.filter((key) => key.leased).length;
+}
+
 /** A cluster that is still starting has not failed. */
 function leadersOnceStarted(moment) {
   return newest(moment) ? leaders(moment) : null;
 }
 
-export default definePicture(draw, { leaders: leadersOnceStarted, behind });
+export default definePicture(draw, { leaders: leadersOnceStarted, behind, leased });

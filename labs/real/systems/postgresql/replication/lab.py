@@ -133,7 +133,7 @@ def figure(*examples: str, teapot: bool = False, scenario: str = "free", **field
 
 
 LATENCY = readout("latency", "Commit latency", unit="ms", most=2500)
-LAG = readout("lag", "Standby lag", unit="orders")
+LAG = readout("lag", "Standby lag in orders")
 MISSING = readout("missing", "Missing orders", most=0)
 PRIMARIES = readout("primaries", "Primaries", least=1, most=1)
 LEVEL = choice(

@@ -13,7 +13,9 @@ import {
 const KINDS = { r: "table", i: "index", m: "view" };
 const TONES = { r: "accent", i: "info", m: "accent" };
 const STRIP = 28;
+const BLOCK_MAX = 14; // so that a single block does not look like a whole table
 const number = (value) => value.toLocaleString("en");
+const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
 
 function draw(scene, view) {
   const { strips } = view.show;
@@ -54,7 +56,7 @@ function draw(scene, view) {
 function drawHeading(scene, { title, buffers, budget, verdict }, x, y, width) {
   const isCost = ["ok", "over budget"].includes(verdict);
   const sign = verdict === "ok" ? "✓" : "✗";
-  const words = isCost ? `${number(buffers)} buffers, budget ${number(budget)}` : verdict;
+  const words = isCost ? `${counted(buffers, "buffer")}, budget ${number(budget)}` : verdict;
   const tone = verdict === "ok" ? "ok" : "bad";
   text(scene, x, y, title, { ...LABEL, strong: true });
   text(scene, x + width, y, `${sign} ${words}`, { anchor: "end", size: "small", tone });
@@ -74,11 +76,11 @@ function drawTrack(scene, x, y, width) {
 
 /** Each mark stands for an equal slice of the relation, of which at least one block was touched. */
 function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width }) {
-  const count = `${number(touched)} of ${number(blocks)} ${blocks === 1 ? "block" : "blocks"}`;
+  const count = `${number(touched)} of ${counted(blocks, "block")}`;
   text(scene, x, y, `${KINDS[kind] ?? "relation"} ${name}`, { ...LABEL, room: width - 125 });
   text(scene, x + width, y, count, { anchor: "end", size: "small", tone: "muted" });
-  const strip = drawTrack(scene, x, y, width);
-  const step = width / marks.length;
+  const step = Math.min(width / marks.length, BLOCK_MAX);
+  const strip = drawTrack(scene, x, y, step * marks.length);
   for (const { index, 0: run } of marks.matchAll(/1+/g)) {
     const part = { ...strip, x: x + index * step, width: run.length * step };
     rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: 2 });

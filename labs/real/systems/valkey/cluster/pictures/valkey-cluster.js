@@ -87,7 +87,8 @@ function drawServer(scene, view, { id, status, state }, area) {
   view.clickable({ type: "node", id }, area, id);
   if (stopped || state.role === "starting") return;
   const isBad = !state.serving || state.rate > view.show.rate_most;
-  const load = `${state.rate}${view.narrow && area.width < 66 ? "" : " reads"}/s`;
+  const noun = state.rate === 1 ? " read" : " reads";
+  const load = `${state.rate}${view.narrow && area.width < 66 ? "" : noun}/s`;
   const style = { size: "small", tone: isBad ? "bad" : "muted", strong: isBad };
   text(scene, x, area.y + 45, state.serving ? load : "refuses", style);
 }
