@@ -56,6 +56,11 @@ def choose(name):
     return lambda lab: lab.get_by_role("radio", name=name, exact=True).click()
 
 
+def commit_the_survivor(lab):
+    is_ana_aborted = "deadlock" in lab.locator('[data-console="Ana"]').text_content()
+    run("COMMIT", "Ben" if is_ana_aborted else "Ana")(lab)
+
+
 def sales(level):
     begin = [run(sql.BEGIN.format(level) + sql.READ_STOCK, who) for who in BOTH]
     return [*begin, run(sql.WRITE_STOCK, "Ana"), run(sql.WRITE_STOCK, "Ben", waits=True)]
@@ -136,7 +141,7 @@ GUIDES = {
                 run(sql.GIVE.format("Ben"), "Ana", waits=True),
             ],
             [run(sql.GIVE.format("Ana"), "Ben")],
-            COMMITS[:1],
+            [commit_the_survivor],
         ],
         "Recovered|^$",
     ),

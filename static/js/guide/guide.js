@@ -142,7 +142,11 @@ export class Guide {
     else if (!this.waitsForReader || (this.runsAhead && !runs.session.run)) {
       if (this.done === 0) runs.startOver();
       this.transport.play();
-    } else if (this.lab.real && runs.session.takesCommands) runs.goLive();
+    } else if (this.lab.real) {
+      // Real servers have not waited, and in a recording a script acts for the reader.
+      if (runs.session.takesCommands) runs.goLive();
+      else this.transport.play();
+    }
     // a new run that the step itself begins is not the reader's doing
     this.hasActed = hasActed && !this.start;
     this.changed();

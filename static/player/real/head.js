@@ -41,7 +41,9 @@ export class Head {
     const system = (!isCompact && healthy?.fields.versions) || this.lab.real.system;
     const state = session.queued ? "Queued" : isLive ? "Live" : "Recording";
     const isOffer = isUntouched && !page.whyNot;
-    setText(this.badge, isOffer ? `Real ${system}` : `${state}: ${system}`);
+    const sharesRow = isCompact && !isLive && !isUntouched; // with the button that plays it
+    const badge = sharesRow ? state : `${state}: ${system}`;
+    setText(this.badge, isOffer ? `Real ${system}` : badge);
     setAttribute(this.badge, "data-live", state === "Live");
     const recorded = this.recordedWords(isUntouched);
     const left_min = Math.ceil((this.lab.real.run_s - store.until_us / 1e6) / 60);

@@ -109,6 +109,7 @@ export class RealView extends Figure {
     const isRecording = !session.run && !session.creating;
     const isUntouched = isGuided && isRecording && !moment.playing && moment.t_us === 0;
     this.element.classList.toggle("untouched", isUntouched);
+    this.element.classList.toggle("recorded", isRecording);
     this.head.update(moment, { isUntouched, isGuided, isCompact: this.isCompact });
     this.pause.hidden = !this.isCompact || isUntouched || session.takesCommands;
     setText(this.task, this.taskWords());

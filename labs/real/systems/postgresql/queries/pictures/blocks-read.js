@@ -79,8 +79,8 @@ function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width 
   const count = `${number(touched)} of ${counted(blocks, "block")}`;
   text(scene, x, y, `${KINDS[kind] ?? "relation"} ${name}`, { ...LABEL, room: width - 125 });
   text(scene, x + width, y, count, { anchor: "end", size: "small", tone: "muted" });
-  const step = Math.min(width / marks.length, BLOCK_MAX);
-  const strip = drawTrack(scene, x, y, step * marks.length);
+  const strip = drawTrack(scene, x, y, Math.min(width, blocks * BLOCK_MAX));
+  const step = strip.width / marks.length;
   for (const { index, 0: run } of marks.matchAll(/1+/g)) {
     const part = { ...strip, x: x + index * step, width: run.length * step };
     rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: 2 });
