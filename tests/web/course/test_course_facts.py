@@ -35,7 +35,7 @@ def test_a_small_file_usually_survives_without_rack_awareness():
 
     text = read_lesson("8.3")
     assert sum(map(survives, range(60))) / 60 == pytest.approx(0.9, abs=0.05)
-    assert "Eight blocks would survive nine times out of ten" in text
+    assert "eight blocks would survive nine times out of ten" in text
     placements = comb(len(placement.DATA_NODES), placement.REPLICAS)
     assert f"one block in {placements} has all its replicas in rack 1" in text
 
