@@ -26,11 +26,12 @@ FIGURES = (
             settings.ROUTING.control(label="Re-route by"),
         ),
         numbers=(readout("took", "Failover time", "s", decimals=1),),
+        status="none",
     ),
     Figure(
         name="health-checks",
         title="Health checks and false alarms",
-        task="Checks get lost at random, one in four. Give each threshold some time: "
+        task="Checks get lost at random, one in four. Give each threshold 20 s: "
         "which one leaves the healthy primary in place?",
         picture="failover",
         alt=ALT,

@@ -126,7 +126,7 @@ FIGURES = (
         ),
         numbers=(
             failed(PAGE),
-            Number(name="queries", label="Queries per page", decimals=1, most=2),
+            Number(name="queries", label="Queries per finished page", decimals=1, most=2),
         ),
     ),
     Figure(

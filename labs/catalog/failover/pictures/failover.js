@@ -28,12 +28,14 @@ const STEPS = [
 ];
 const ORDERS_SHOWN = 2;
 const THRESHOLDS = 6;
-const TRIED_MS = 5000; // a threshold that the slider only passed says nothing
+const TRIED_MS = 18_000; // a shorter trial would have to be extrapolated
+const SPAN_MS = 20_000; // as in the number beside the picture
 const CHECK = { tone: "plain", r: 4 };
 
 const detectionOf = ({ state, constants }, threshold) =>
   (threshold * state.nodes.monitor.state.interval_ms) / 1000 + constants.timeout_us / 1e6;
 const lastOf = ({ orders }) => orders.at(-1)?.number ?? 0;
+const toTenths = (t_us) => t_us - (t_us % 100_000);
 const titleOf = (id) => `Database ${id.at(-1)}`;
 
 function draw(scene, view) {
@@ -47,13 +49,14 @@ function draw(scene, view) {
   const boxes = databases.map((_, i) => boxOf(i, 96, 70 - lift));
   const monitor = around({ x: view.width / 2, y: 222 - lift }, Math.min(span, 340), 52);
   const isCached = nodes.monitor.state.routing === "DNS";
+  const route = isCached ? "DNS cache:" : view.show.tally ? "uses" : "virtual IP:";
   for (const [i, [id, tone]] of Object.entries(CLIENTS).entries()) {
     const box = boxOf(i, 2, 56);
     const { primary } = nodes[id].state;
     server(scene, view, box, {
       title: `Client ${id}`,
       tone,
-      lines: [`${isCached ? "DNS cache" : "virtual IP"}: ${titleOf(primary)}`],
+      lines: [`${route} ${titleOf(primary)}`],
       level: isCached ? (remaining(view, id, "ttl") ?? 0) : undefined,
     });
     const to = side(boxes[databases.indexOf(primary)], "top");
@@ -134,7 +137,8 @@ function momentsOf({ state: { nodes } }) {
   const clients = Object.keys(CLIENTS).map((id) => nodes[id].state);
   const isDone = steps_us.length === 4 && clients.every((one) => one.primary === primary);
   const moved_us = Math.max(...clients.map((one) => one.moved_us), steps_us.at(-1));
-  return isDone ? [...steps_us, moved_us] : steps_us;
+  // rounded first, so that the steps add up to the total that is shown
+  return (isDone ? [...steps_us, moved_us] : steps_us).map(toTenths);
 }
 
 function steps(scene, view, { x, y, width }) {
@@ -159,10 +163,10 @@ function tally(scene, view, { x, y, width }) {
   const { threshold, tally: rows } = view.state.nodes.monitor.state;
   const measured = rows.filter(({ used_ms }) => used_ms >= TRIED_MS);
   const [column, axis, reach] = [(width - 92) / THRESHOLDS, y + 56, 30];
-  const rateOf = ({ failovers, used_ms }) => (60_000 * failovers) / used_ms;
+  const rateOf = ({ failovers, used_ms }) => (SPAN_MS * failovers) / used_ms;
   const highest = Math.max(1, ...measured.map(rateOf));
   text(scene, x + 2, axis - 40, "False failovers", { ...NOTE, tone: "bad" });
-  text(scene, x + 2, axis - 25, "per minute", { ...NOTE, tone: "bad" });
+  text(scene, x + 2, axis - 25, `per ${SPAN_MS / 1000} s`, { ...NOTE, tone: "bad" });
   text(scene, x + 2, axis, "Threshold", NOTE);
   text(scene, x + 2, axis + 25, "Time to detect", { ...NOTE, tone: "warn" });
   text(scene, x + 2, axis + 40, "a real crash", { ...NOTE, tone: "warn" });

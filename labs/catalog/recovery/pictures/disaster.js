@@ -140,11 +140,12 @@ export const NUMBERS = {
     Math.max(nodes.primary.state.orders, nodes.replica.state.orders),
   copies: (moment) =>
     moment.state.nodes.backups.state.places.length + (activeOf(moment).state.orders > 0),
-  /** Of one week's nightly backups. */
+  /** Of the seven backups up to last night's, which may build on one made after a restore. */
   storage(view) {
     const { backups } = view.state.nodes.backups.state;
-    const nightly = backups.filter(({ at_min }) => isNightly(view, at_min));
-    return nightly.slice(-7).reduce((sum, { gb }) => sum + gb, 0) * view.show.gb_dollars;
+    const last = backups.findLastIndex(({ at_min }) => isNightly(view, at_min));
+    const week = backups.slice(0, last + 1).slice(-7);
+    return week.reduce((sum, { gb }) => sum + gb, 0) * view.show.gb_dollars;
   },
   nines(moment) {
     const { down } = damageOf(moment);

@@ -74,7 +74,13 @@ function draw(scene, view) {
   );
   const isFull = overflows(view, "database");
   const label = { size: "small", tone: isFull ? "bad" : "muted" };
-  text(scene, (tail.x + database.x) / 2, y + 20, isFull ? "queue full: refusing" : "queue", label);
+  text(
+    scene,
+    (tail.x + database.x) / 2,
+    y + 20,
+    isFull ? "the queue keeps overflowing" : "queue",
+    label,
+  );
   legend(scene, 2, y + 50, [
     { text: "first attempt", ...FIRST },
     { text: "retry", ...RETRY },
