@@ -3,6 +3,8 @@
 import pytest
 
 from labs.catalog import find
+from lessons.content import course_files
+from tests.player.figure_page import figure_in
 
 pytestmark = pytest.mark.slow
 
@@ -66,6 +68,9 @@ def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):
     engine_reader.click('.figure [data-action="patch"]')
     engine_reader.advance(500_000)
     assert picture.locator("rect.tone-bad").count()
+    engine_reader.click('[data-target="backup 4"]')
+    engine_reader.advance(4_000_000)
+    assert picture.page.locator("[data-number=leaving] b").text_content() == "0"
 
 
 def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
@@ -74,6 +79,28 @@ def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
         engine_reader.click(f'[data-target="threat {threat}"]')
         engine_reader.advance(5_000_000)
     assert {"S ✓ stopped", "T", "I ✗ worked"} <= set(picture.locator("text").all_text_contents())
+
+
+@pytest.mark.parametrize(
+    ("name", "target", "shown"),
+    [
+        ("orders", "order 1042 old", "GET /v1/orders/1042"),
+        ("ssrf", "url alias", "cat.mallory.example/token"),
+    ],
+)
+def test_a_click_in_the_picture_sends_its_request(engine_reader, name, target, shown):
+    picture = play(engine_reader, "access", name)
+    engine_reader.click(f'[data-target="{target}"]')
+    engine_reader.advance(4_000_000)
+    assert shown in picture.text_content()
+
+
+def test_the_security_lesson_has_at_most_three_controls_in_a_figure_if_each_button_counts():
+    lesson = next(file for file in course_files.read_all() if file.number == "8.8")
+    for block in (one for one in lesson.text.labs if one.view):
+        controls = figure_in(block)["controls"]
+        count = sum(len(one["options"]) if one["kind"] == "buttons" else 1 for one in controls)
+        assert count <= 3, block.name
 
 
 def test_the_role_figure_can_express_the_solution_of_its_challenge():

@@ -42,6 +42,8 @@ STEPS = tuple(
         ("stop-identity", "Stop the identity provider", "crash", {"node": IDENTITY}),
         ("start-identity", "Start the identity provider", "restart", {"node": IDENTITY}),
         ("restore-clean", "Restore the backup of 4 s", "restore", {"second": 4}),
+        ("patch", "Patch the PDF library", "patch", {}),
+        ("restore-latest", "Restore the latest backup", "restore", {"second": 600}),
         ("script-review", "Post the script", "post_review", {"payload": "script"}),
         ("image-review", "Post the image", "post_review", {"payload": "handler"}),
         ("own-domain", "Use Mallory's domain", "set_picture", {"url": "alias"}),

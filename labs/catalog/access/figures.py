@@ -33,11 +33,8 @@ FIGURES = (
         status="none",
         parameters=SLOW,
         controls=(
-            buttons(
-                "ask",
-                "",
-                option("/orders/1042", "read_order", order=1042),
-                option("Old route: /v1/orders/1042", "read_order", order=1042, route="old"),
+            click(
+                "ask", "node", "Click an order to ask for it, or try the old route.", "read_order"
             ),
             shop.AUTHORISATION.control(),
             shop.CHECKED_AT.control(),
@@ -74,12 +71,7 @@ FIGURES = (
         status="none",
         parameters={"habit": "reviews"},
         controls=(
-            buttons(
-                "review",
-                "Post a review with",
-                option("<script>", "post_review", payload="script"),
-                option("<img>", "post_review", payload="handler"),
-            ),
+            button("review", "Post the review", "post_review", payload="handler"),
             shop.ENCODING.control(),
             shop.PAGE_HEADERS.control(),
         ),
@@ -94,13 +86,7 @@ FIGURES = (
         status="none",
         parameters=QUIET,
         controls=(
-            buttons(
-                "url",
-                "URL",
-                option("Internal", "set_picture", url="internal"),
-                option("Mallory's domain", "set_picture", url="alias"),
-                option("Redirect", "set_picture", url="redirect"),
-            ),
+            click("url", "node", "Click a framed host to give the shop its URL.", "set_picture"),
             shop.URL_CHECK.control(),
             shop.REDIRECTS.control(),
         ),
@@ -131,12 +117,7 @@ FIGURES = (
         status="none",
         parameters={"gateway_checks": "all", "service_checks": "on", "latency_ms": 400},
         controls=(
-            buttons(
-                "attack",
-                "",
-                option("Ask for Bob's order", "launch", threat="disclosure"),
-                option("Flood the shop", "launch", threat="flood"),
-            ),
+            button("attack", "Ask for Bob's order", "launch", threat="disclosure"),
             shop.GATEWAY_CHECKS.control(options=("off", "all"), kind="toggle"),
             shop.SERVICE_CHECKS.control(),
         ),
@@ -186,13 +167,7 @@ FIGURES = (
         status="none",
         parameters={"sessions": "store"},
         controls=(
-            buttons(
-                "cookie",
-                "",
-                option("Steal", "steal"),
-                option("Revoke", "revoke"),
-                option("Restart gateway", "reboot", node=shop.GATEWAY),
-            ),
+            buttons("cookie", "", option("Steal", "steal"), option("Revoke", "revoke")),
             shop.SESSIONS.control(restarts=True),
             shop.TOKEN_LIFETIME.control("lifetime", "Lifetime (JWT only)", (5, 10, 20)),
         ),
@@ -277,7 +252,6 @@ FIGURES = (
                 "login",
                 "",
                 option("Next message", "next_message"),
-                option("Whole login", "log_in", code="delivered"),
                 option("Intercept", "log_in", code="intercepted"),
             ),
             shop.PKCE.control(label="Proof key (PKCE)"),
@@ -331,12 +305,7 @@ FIGURES = (
                 option("Isolate invoices", "isolate", service=shop.INVOICES),
                 option("Patch", "patch"),
             ),
-            buttons(
-                "restore",
-                "Restore from",
-                option("Latest", "restore", second=600),
-                *(option(f"{second} s", "restore", second=second) for second in (8, 4, 0)),
-            ),
+            click("restore", "node", "Click a backup to restore it.", "restore"),
         ),
         numbers=LEAKS,
     ),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.crypto import shop
-from labs.engine.figures import Control, Figure, Option, button, buttons, option, readout
+from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
 
 IMPOSTOR = {"attack": "intercept", "traffic": "none"}
 PRESENTED = Control(
@@ -127,19 +127,15 @@ FIGURES = (
         status="none",
         controls=(
             shop.AT_REST.control(),
-            buttons(
+            click(
                 "theft",
-                "Steal",
-                option("Drive", "steal_drive"),
-                option("SQL dump", "steal_dump"),
-                option("App's access", "steal_credentials"),
+                "node",
+                "Click the drive, the database or the app to steal from it.",
+                "steal_drive",
+                "steal_dump",
+                "steal_credentials",
             ),
-            buttons(
-                "keys",
-                "Key service",
-                option("Rotate key", "rotate"),
-                option("Revoke access", "revoke_access"),
-            ),
+            button("keys", "Revoke the app's access", "revoke_access"),
         ),
     ),
 )

@@ -17,13 +17,8 @@ FIGURES = (
         status="none",
         controls=(
             names.METHOD.control(),
-            buttons(
-                "attack",
-                "",
-                option("Leaked password", "leak"),
-                option("Replay login", "copy_login"),
-                option("Phish", "phish"),
-            ),
+            buttons("attack", "", option("Leaked password", "leak"), option("Phish", "phish")),
+            button("copy", "Replay login", "copy_login"),
         ),
     ),
     Figure(

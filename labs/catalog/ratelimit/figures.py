@@ -32,10 +32,11 @@ FIGURES = (
         alt="Tokens drip into a bucket. A request that gets a token goes on to the service, and "
         "the others are refused.",
         scenario="one-bucket",
+        parameters={"good_per_s": 0},
         status="none",
         controls=(
             button("send", "Send 14 requests at once", "burst", client=GOOD, requests=14),
-            rate(GOOD_RATE, "Requests", range(9), 1),
+            rate(GOOD_RATE, "Requests", range(9), 0),
             BUCKET.control("capacity", "Capacity", TOKENS, restarts=False, start=10),
         ),
         numbers=(

@@ -1,6 +1,7 @@
 // What a responder has to go on: the database's reads as bars in time, with the backups on the same
 // axis. Finding the break-in is the reader's task, so nothing points to it before the first response.
 import {
+  around,
   CAPTION,
   chooseFont,
   circle,
@@ -109,13 +110,13 @@ function drawReads(scene, view, top) {
   for (const second of view.state.nodes.invoices.state.backups) {
     if (second > HALF_S && second < since_s + 3) continue;
     drawIcon(scene, { x: xOf(second), y: floor + 15 }, "drive", 20, "token");
-    text(
-      scene,
-      Math.min(xOf(second), view.width - 18),
-      floor + 34,
-      `${second} s`,
-      view.narrow ? CAPTION : SMALL,
-    );
+    const x = Math.min(xOf(second), view.width - 18);
+    scene.target(`backup ${second}`, around({ x, y: floor + 23 }, 36, 42), {
+      label: `Restore the backup made at ${second} s`,
+      action: "restore",
+      onclick: () => view.send("restore", { second }),
+    });
+    text(scene, x, floor + 34, `${second} s`, view.narrow ? CAPTION : SMALL);
   }
   return floor + 44;
 }

@@ -1,5 +1,6 @@
 // The order service fetches the URL that Mallory gave it, from an image host or from next door.
 import {
+  around,
   between,
   chooseFont,
   definePicture,
@@ -64,6 +65,15 @@ function traceFetch(view, exchange) {
     : { out: positionOf(hop, OUTWARDS), cargo: asked };
 }
 
+/** Frames the host at this point as a button that gives the shop one of Mallory's URLs. */
+function offerUrl(scene, view, point, url, label) {
+  const size = view.narrow ? 46 : 68;
+  const area = around(point, size, size);
+  rect(scene, area, { tone: "info", layer: "back", radius: 8 });
+  const onclick = () => view.send("set_picture", { url });
+  scene.target(`url ${url}`, area, { label, action: "set_picture", onclick });
+}
+
 /** A second road leaves the first behind the service, and leads back out to the image host. */
 function drawWayOut(scene, view, road, { out, wasOut, ...request }, isFollowing) {
   const fork = road.pointAt(2.5);
@@ -77,6 +87,7 @@ function drawWayOut(scene, view, road, { out, wasOut, ...request }, isFollowing)
     title: view.narrow ? "Image host" : view.constants.image_host,
     icon: "server",
   });
+  offerUrl(scene, view, host, "redirect", "Use a URL of the image host");
   const title = isFollowing ? "Redirects pass" : "No redirects";
   drawStop(scene, view, gate, {
     title,
@@ -109,6 +120,8 @@ function draw(scene, view) {
     { title: "Invoices", icon: "server", tone: token ? "bad" : "plain", lines: [internal_address] },
   ];
   const road = drawRoad(scene, view, stops, isOut ? null : request, { lines: 1 });
+  offerUrl(scene, view, road.pointAt(INVOICES), "internal", "Use the invoice service's URL");
+  offerUrl(scene, view, road.pointAt(0), "alias", "Use a URL in Mallory's domain");
   const bottom = drawWayOut(scene, view, road, request, redirects === "on");
   const x = road.pointAt(1.62).x;
   const zone = { x, y: road.top - 3, width: view.width - x, height: bottom - road.top + 3 };

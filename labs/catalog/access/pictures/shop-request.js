@@ -1,6 +1,7 @@
 // One request on its way through the shop, and the rows that it brings back or the record that it
 // changes. `show.topic` is orders, search or records, and `show.records` names those to draw.
 import {
+  around,
   definePicture,
   drawOutcome,
   drawTag,
@@ -11,6 +12,8 @@ import { aliceLine, askedExchange, describeOutcome, followExchange } from "./exc
 import { drawShop, traceExchange } from "./shop-route.js";
 
 const LANES = 3;
+const BOBS_ORDER = 1042;
+const LANE_GAP = 8; // between orders that a finger has to hit
 const LOGIN = ["checks the", "login"];
 const POLICIES = {
   role: ["lets in any", "customer"],
@@ -65,7 +68,10 @@ function describeTampering(view, { validation, webhooks }, exchange) {
   ];
   const [first, ...others] = checks.filter(Boolean);
   const gateway = !view.show.anonymous && LOGIN;
-  const gates = { gateway, service: first && [`checks ${first}`, others.join(", ")] };
+  const gates = {
+    gateway,
+    service: first && [`checks ${first}`, others.map((one) => `+ ${one}`).join(" ")],
+  };
   if (!exchange) return { ...gates, cargo: [[{ text: "Mallory's next request" }]] };
   const [method, path, ...fields] = exchange.request.split(" ");
   if (path !== "/webhook") {
@@ -81,16 +87,31 @@ function describeTampering(view, { validation, webhooks }, exchange) {
 
 const TOPICS = { orders: describeOrderRequest, search: describeSearch, records: describeTampering };
 
+/** Makes an area a button, with which Mallory asks for an order. */
+function offerOrder(scene, view, area, order, route) {
+  scene.target(`order ${order} ${route}`, area, {
+    label: `Ask for ${route === "old" ? "/v1" : ""}/orders/${order}`,
+    action: "read_order",
+    onclick: () => view.send("read_order", { order, route }),
+  });
+}
+
 /** The orders lie under the database, and those in the response travel back to the caller. */
 function drawOrders(scene, view, road, who, { response, returned }) {
+  const isOffered = view.show.topic === "orders";
+  const lane = road.row + (isOffered ? LANE_GAP : 0);
   for (const [i, { id, customer, concert }] of view.state.nodes.database.state.orders.entries()) {
     const isReturned = response?.rows.includes(id);
-    const tone = isReturned ? (customer === who ? "ok" : "bad") : "plain";
-    const words =
-      view.show.topic === "orders" ? `${id}: ${customer}'s order` : `${customer}: ${concert}`;
-    const y = road.bottom + (i + 0.5) * road.row;
+    const resting = isOffered ? "info" : "plain";
+    const tone = isReturned ? (customer === who ? "ok" : "bad") : resting;
+    const words = isOffered ? `${id}: ${customer}'s order` : `${customer}: ${concert}`;
+    const y = road.bottom + (i + 0.5) * lane;
     slideTag(scene, view, y, isReturned ? returned : 0, { icon: "ticket", text: words, tone });
+    const x = isReturned ? 0 : view.width - 180;
+    const area = { x, y: y - lane / 2, width: view.width - x, height: lane };
+    if (isOffered) offerOrder(scene, view, area, id, "current");
   }
+  return road.bottom + LANES * lane;
 }
 
 function drawRecords(scene, view, road) {
@@ -104,6 +125,7 @@ function drawRecords(scene, view, road) {
         : { text: `${name}: ${before} → ${value}`, tone: "bad" };
     slideTag(scene, view, road.bottom + (i + 0.5) * road.row, 0, { icon: "file", ...tag });
   }
+  return road.bottom + view.show.records.length * road.row;
 }
 
 function draw(scene, view) {
@@ -113,10 +135,13 @@ function draw(scene, view) {
   const trace = traceExchange(view, exchange);
   const request = TOPICS[topic](view, settingsOf(view.state.nodes.gateway), exchange, trace);
   const road = drawShop(scene, view, trace, { who, ...request });
-  if (topic === "records") drawRecords(scene, view, road);
-  else drawOrders(scene, view, road, who, trace);
+  const bottom =
+    topic === "records"
+      ? drawRecords(scene, view, road)
+      : drawOrders(scene, view, road, who, trace);
   if (topic === "orders") {
-    drawTag(scene, view, road.pointAt(1, true), { text: "old route", tone: "muted" });
+    drawTag(scene, view, road.pointAt(1, true), { text: "old route", tone: "info" });
+    offerOrder(scene, view, around(road.pointAt(1, true), 84, 36), BOBS_ORDER, "old");
     const alice = aliceLine(view.state);
     const tag = { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone };
     if (!trace.response?.rows.includes(1041))
@@ -125,8 +150,7 @@ function draw(scene, view) {
   const [result, verdict] = describeOutcome(exchange, "No request has been sent yet");
   const success = topic === "records" ? "The shop saves it" : `${who} gets ${exchange?.text}`;
   const said = exchange?.status === 200 ? success : result;
-  const lanes = view.show.records?.length ?? LANES;
-  return drawOutcome(scene, view, road.bottom + lanes * road.row, said, verdict);
+  return drawOutcome(scene, view, bottom, said, verdict);
 }
 
 export default definePicture(draw);

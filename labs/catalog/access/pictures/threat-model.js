@@ -46,7 +46,7 @@ const describeThreats = ({ price }) => ({
   flood: {
     trick: { text: "many slow searches at once" },
     check: ["limits each", "customer"],
-    harm: "The database is overloaded",
+    harm: "She overloaded the database",
   },
   elevation: {
     trick: { text: "a role that she chose" },
@@ -111,6 +111,7 @@ function drawBystander(scene, view, y) {
     { x: 0, y },
     { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone },
   );
+  if (!view.show.letters) return; // only a letter starts a flood
   const area = { x: view.width - 18 * workers, y: y - 8, width: 18 * workers, height: 16 };
   const taken = { tone: "accent", fill: "solid" };
   cells(

@@ -1,6 +1,7 @@
 // A record on its way from the drive to the app, through the two places where it may be decrypted.
 // Mallory gets it as it is at the point where she steals it.
 import {
+  around,
   arrow,
   between,
   chooseFont,
@@ -12,6 +13,7 @@ import {
   drawTag,
   inFlight,
   path,
+  rect,
   settingsOf,
   text,
 } from "/static/player/drawing.js";
@@ -44,6 +46,16 @@ function drawRecord(scene, view, road, atRest) {
   for (const [i, form] of forms.entries()) {
     const tag = describeRecord(form, form === address, form === address ? "plain" : "token");
     drawTag(scene, view, { x: road.pointAt(2 * i).x, y: road.row / 2 + 6 }, tag);
+  }
+}
+
+function offerThefts(scene, view, road) {
+  const size = view.narrow ? 46 : 68;
+  for (const [loot, stop] of Object.entries(THEFTS)) {
+    const [area, action] = [around(road.pointAt(stop), size, size), `steal_${loot}`];
+    rect(scene, area, { tone: "info", layer: "back", radius: 8 });
+    const onclick = () => view.send(action, {});
+    scene.target(action, area, { label: `Steal the ${loot}`, action, onclick });
   }
 }
 
@@ -103,6 +115,7 @@ function draw(scene, view) {
   ];
   const road = drawRoad(scene, view, stops, null, { rows: 1 });
   drawRecord(scene, view, road, at_rest);
+  offerThefts(scene, view, road);
   const bottom = drawThief(scene, view, road);
   return drawOutcome(
     scene,

@@ -65,7 +65,7 @@ function draw(scene, view) {
     const [x, { secret, shares }] = [xs[src], own];
     if (secret) powers(scene, view, { x, y: SHARES }, "key share", [base], secret, tone);
     if (shares.length && own.outcome !== "aborted")
-      powers(scene, view, { x, y: KEYS }, "key", shares, secret, tone);
+      powers(scene, view, { x, y: KEYS }, shares.length > 1 ? "keys" : "key", shares, secret, tone);
   }
   const isPlain = settingsOf(view.state.nodes.shop).tls === "off" && !known.shop?.secret;
   const [first, second] = isPlain

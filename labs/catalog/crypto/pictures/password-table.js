@@ -59,7 +59,7 @@ function draw(scene, view) {
       scene,
       view,
       { x: width / 2, y: hashY },
-      { text: "one hash for all users", tone: "token" },
+      { text: "hashed once, tried on all", tone: "token" },
     );
   const words = isStolen ? `guess: ${guess}` : "Mallory has not stolen this table";
   drawTag(

@@ -56,7 +56,7 @@ function draw(scene, view) {
   server(scene, view, plan.service, {
     title: "Service",
     tone: isFull ? "bad" : "plain",
-    lines: [isFull ? "queue full" : `${1000 / view.settings.service_ms} requests/s`],
+    lines: [isFull ? "overloaded" : `${1000 / view.settings.service_ms} requests/s`],
   });
   legend(scene, 2, plan.height - 27, [
     { text: "token in a bucket", tone: "token" },
