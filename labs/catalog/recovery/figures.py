@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from labs.catalog.recovery.actions import SOURCES
+from labs.catalog.recovery.backups import CHANGED_PERCENT
 from labs.catalog.recovery.database import TO_THE_END, UNTIL_THE_DROP
 from labs.catalog.recovery.settings import ARCHIVE, PLAN, STANDBY, STRATEGY
 from labs.engine.figures import (
@@ -59,7 +60,10 @@ FIGURES = (
             LOST,
             readout("storage", "Storage a month", "$"),
         ),
-        show={"gb_dollars": OBJECT_STORE.stored_byte_picodollars / 1000},
+        show={
+            "gb_dollars": OBJECT_STORE.stored_byte_picodollars / 1000,
+            "changed_percent": CHANGED_PERCENT,
+        },
     ),
     figure(
         "durability",

@@ -140,12 +140,13 @@ export const NUMBERS = {
     Math.max(nodes.primary.state.orders, nodes.replica.state.orders),
   copies: (moment) =>
     moment.state.nodes.backups.state.places.length + (activeOf(moment).state.orders > 0),
-  /** Of the seven backups up to last night's, which may build on one made after a restore. */
-  storage(view) {
-    const { backups } = view.state.nodes.backups.state;
-    const last = backups.findLastIndex(({ at_min }) => isNightly(view, at_min));
-    const week = backups.slice(0, last + 1).slice(-7);
-    return week.reduce((sum, { gb }) => sum + gb, 0) * view.show.gb_dollars;
+  /** Of an ordinary week, because a restore adds a backup and shifts those that follow. */
+  storage({ settings: { strategy, size_gb }, show }) {
+    const changed = show.changed_percent / 100;
+    const shareOn = (day) =>
+      ({ incremental: changed, differential: day * changed, full: 1 })[strategy];
+    const copies = DAYS.reduce((sum, _, day) => sum + (day ? shareOn(day) : 1), 0);
+    return copies * size_gb * show.gb_dollars;
   },
   nines(moment) {
     const { down } = damageOf(moment);
