@@ -26,7 +26,6 @@ FIGURES = (
             settings.ROUTING.control(label="Re-route by"),
         ),
         numbers=(readout("took", "Failover time", "s", decimals=1),),
-        status="none",
     ),
     Figure(
         name="health-checks",
@@ -48,7 +47,7 @@ FIGURES = (
                 "alarms",
                 "False failovers, last 20 s",
                 source="notes",
-                of="false_failover",
+                of="detected",  # as the bars count; no control here stops a database
                 span_s=20,
             ),
             readout("detection", "Detects a crash within", "s", decimals=1),

@@ -141,7 +141,8 @@ export const NUMBERS = {
   copies: (moment) =>
     moment.state.nodes.backups.state.places.length + (activeOf(moment).state.orders > 0),
   /** Of an ordinary week, because a restore adds a backup and shifts those that follow. */
-  storage({ settings: { strategy, size_gb }, show }) {
+  storage({ settings, show }) {
+    const { strategy, size_gb } = settings;
     const changed = show.changed_percent / 100;
     const shareOn = (day) =>
       ({ incremental: changed, differential: day * changed, full: 1 })[strategy];
