@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from labs.catalog.geo import settings
@@ -11,10 +12,19 @@ from labs.catalog.geo.placement import BORDER_LIMIT_MS, LAYOUTS, LIMIT_MS, MACHI
 from labs.engine.figures import Control, Figure, Number, Option, buttons, option, readout
 from labs.engine.regions import PLACES, one_way_us
 
-LOSE_ZONE = option("Lose a zone", "lose_zone", region="frankfurt")
 LOSE_REGION = option("Lose Frankfurt", "lose_region", region="frankfurt")
 REPAIR = option("Repair", "repair")
-OUTAGES = buttons("outage", "", LOSE_ZONE, LOSE_REGION, REPAIR)
+REGION_OUTAGE = buttons("outage", "", LOSE_REGION, REPAIR)
+FRANKFURT = Control(
+    name="outage",
+    kind="choice",
+    label="Frankfurt",
+    options=(
+        replace(REPAIR, label="Running", value="running"),
+        replace(LOSE_REGION, label="Lost", value="lost"),
+    ),
+    start="running",
+)
 
 
 def on_map(*regions: str, home: str = "frankfurt") -> dict[str, Any]:
@@ -32,8 +42,10 @@ def latency(name: str, label: str, span_s: float) -> Number:
     return readout(name, label, "ms", source="operations", of=f"{name}_ms", span_s=span_s)
 
 
-def failed(span_s: float, label: str = "Failed requests") -> Number:
-    return readout("errors", label, "%", source="operations", of="failed_percent", span_s=span_s)
+def failed(span_s: float) -> Number:
+    return readout(
+        "errors", "Failed requests", "%", source="operations", of="failed_percent", span_s=span_s
+    )
 
 
 QUERIES = settings.QUERIES.control(label="Queries", options={n: f"{n} a page" for n in range(6)})
@@ -117,7 +129,7 @@ FIGURES = (
                 ),
                 start="5",
             ),
-            OUTAGES,
+            REGION_OUTAGE,
         ),
         numbers=(latency("p50", "A write takes", 1), failed(1.5)),
         show=on_map(*MACHINES),
@@ -131,7 +143,7 @@ FIGURES = (
         picture="quorum-map",
         alt=VOTERS_ALT,
         scenario="voters",
-        controls=(OUTAGES,),
+        controls=(REGION_OUTAGE,),
         numbers=(
             latency("p50", "A write takes", 1),
             failed(1.5),
@@ -172,20 +184,19 @@ FIGURES = (
     Figure(
         name="routing",
         title="GeoDNS and spare capacity",
-        task="Lose a zone of Frankfurt, then all of it. "
-        "Where do its 500 requests per second (RPS) go?",
+        task="Lose Frankfurt. Where do its 500 requests per second (RPS) go?",
         picture="geo-dns",
         alt="A map of three regions with their users, their zones and their load.",
         scenario="regions",
         controls=(
-            OUTAGES,
+            FRANKFURT,
             settings.POLICY.control(
                 "policy", "DNS picks", {"nearest": "Nearest", "capacity": "Nearest with room"}
             ),
             settings.CAPACITY.control("capacity", "Each region can serve", (600, 750, 900, 1200)),
         ),
         numbers=(
-            failed(2, "Failed requests, worldwide"),
+            readout("unserved", "Failing requests, worldwide", "%", most=0),
             latency("p99", "p99 latency (99 % are faster)", 2),
         ),
         show=on_map("frankfurt", "washington", "dallas"),

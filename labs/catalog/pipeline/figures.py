@@ -141,7 +141,8 @@ FIGURES = (
         title="Backpressure",
         task="Payment handles one order per second. What happens to the others?",
         scenario="overload",
-        parameters={"transport": QUEUE, "spares": 0},
+        # in step with the shop's retries, payment would leave the queue full only for an instant
+        parameters={"transport": QUEUE, "spares": 0, "work_ms": 590},
         controls=(
             BACKPRESSURE,
             ORDERS.control(
@@ -179,6 +180,7 @@ FIGURES = (
             CHECK_SEQUENCE.control("sequence", "Sequence numbers"),
         ),
         numbers=(LAG,),
+        status="guarantees",
     ),
     topic(
         name="dead-letters",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from labs.catalog.protocols import settings
-from labs.engine.figures import Figure, Number, button, buttons, option, readout
+from labs.engine.figures import Control, Figure, Number, Option, button, buttons, option, readout
 
 
 def field(name: str, label: str, of: str, unit: str = "", **more: Any) -> Number:
@@ -17,6 +17,20 @@ DROP = settings.DROP.control()
 LOAD_TIME = field("time", "Load time", "load_ms", "ms")
 TRIPS = field("trips", "Round trips", "round_trips")
 WINDOW = field("window", "Congestion window for the next trip", "window", "packets")
+RECEIVER = Control(
+    name="notification",
+    kind="choice",
+    label="Shop",
+    options=tuple(
+        Option(label=label, value=value, parameters={"notification": way, "idempotent": skips})
+        for value, label, way, skips in (
+            ("polling", "Polling", "polling", "off"),
+            ("webhook", "Webhook", "webhook", "off"),
+            ("idempotent", "Idempotent webhook", "webhook", "on"),
+        )
+    ),
+    start="polling",
+)
 FAILURES = buttons(
     "failures",
     "",
@@ -105,7 +119,7 @@ FIGURES = (
         scenario="schema",
         controls=(
             settings.FORMAT.control("format"),
-            settings.CHANGE.control("change", kind="buttons"),
+            settings.CHANGE.control("change"),
         ),
         numbers=(field("size", "Message size", "size_bytes", "bytes"),),
         status="guarantees",
@@ -118,11 +132,7 @@ FIGURES = (
         alt="Requests between a payment provider and a shop over time, and each payment's tickets.",
         scenario="webhooks",
         parameters={"notification": "polling"},
-        controls=(
-            settings.NOTIFICATION.control(),
-            FAILURES,
-            settings.IDEMPOTENT.control(),
-        ),
+        controls=(RECEIVER, FAILURES),
         numbers=(
             field("delay", "Last ticket's delay", "delay_ms", "ms"),
             field("retrying", "Events being retried", "retrying", most=0),

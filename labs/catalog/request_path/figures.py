@@ -43,7 +43,7 @@ FIGURES = (
         ),
         numbers=(
             Number(name="weight", label="Sent per page", unit="kB"),
-            Number(name="bill", label="Bill per month", source="field", of="cost", unit="$"),
+            Number(name="bill", label="Bill per month", unit="$"),
         ),
         status="none",
     ),

@@ -14,7 +14,7 @@ from labs.catalog.request_path.settings import SETTINGS
 from labs.catalog.request_path.site import COMPRESSED_BYTES, CONTINENTS, TEXT_BYTES, VISIBLE
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS, zone_faults
-from labs.parts import panels
+from labs.parts import panels, pricing
 
 LAB = Lab(
     title="Request path",
@@ -49,6 +49,8 @@ LAB = Lab(
         "text_kb": TEXT_BYTES // 1000,
         "compressed_kb": COMPRESSED_BYTES // 1000,
         "images_per_visible": VISIBLE,
+        "kb_per_s_dollars": pricing.BALANCER.byte_picodollars * pricing.MONTH_S / 10**9,
+        "balancer_dollars": pricing.estimate_running_dollars(pricing.BALANCER, 1),
     },
     challenges=CHALLENGES,
     measures=MEASURES,

@@ -52,7 +52,7 @@ export function drawMachines(scene, view) {
     { text: view.show.versions ? "serving" : "utilisation", tone: "info", square: true },
     { text: view.show.versions ? "not ready" : "starting", tone: "warn", square: true },
     view.show.demand
-      ? { text: `${PER_DOT} waiting requests`, tone: "bad" }
+      ? { text: `= ${PER_DOT} waiting requests`, tone: "bad" }
       : { text: "free machine", tone: "wire", fill: "none", dashed: true, square: true },
   ]);
 }

@@ -16,7 +16,6 @@ import {
   text,
   traffic,
   waitingLine,
-  widthOf,
   wire,
 } from "/static/player/drawing.js";
 
@@ -25,6 +24,7 @@ import {
 const SPAN_US = 120_000_000;
 const REQUESTS_MIN = 80; // a mean of fewer says more about chance than about the load
 const DOTS_MAX = 300; // for each load
+const CURVE_PERCENT_MAX = 95;
 const STEP_US = 100_000;
 const PLACES = 24; // of the queue are drawn
 /** @type {Style} */
@@ -46,7 +46,9 @@ function draw(scene, view) {
     { title: "Utilisation", ticks: [0, 25, 50, 75, 100], unit: " %" },
     { title: "Latency in ms (cut off at 1,500)", ticks: [0, 500, 1000, 1500] },
   );
-  const curve = Array.from({ length: 194 }, (_, i) => i / 2);
+  // the rest of the curve would answer the question before the reader has tried it
+  const highest = Math.min(CURVE_PERCENT_MAX, Math.max(...loads(view).map((one) => one.percent)));
+  const curve = Array.from({ length: 2 * highest + 4 }, (_, i) => i / 2);
   path(
     scene,
     curve.map((percent) => at(percent, settings.service_ms / (1 - percent / 100))),
@@ -60,7 +62,7 @@ function draw(scene, view) {
     const d = dots.slice(-DOTS_MAX).map(({ x, y }) => `M${x - 1.5} ${y}a1.5 1.5 0 1 0 0-.01Z`);
     path(scene, d.join(""), REQUEST);
   }
-  drawMeans(scene, at, clouds);
+  drawMeans(scene, at, clouds, now);
   legend(scene, 2, height + 72, [
     { text: "request", ...REQUEST },
     { text: "measured mean", ...MEAN },
@@ -91,24 +93,21 @@ function drawWorker(scene, view) {
 }
 
 /**
- * A label that would cover that of a higher load is left out.
+ * Only the current mean has a label, because the others drift from what a guide has quoted.
  * @param {Scene} scene
  * @param {(x: number, y: number) => Point} at
  * @param {Map<number, number[]>} clouds
+ * @param {number} now The current utilisation in percent.
  */
-function drawMeans(scene, at, clouds) {
-  /** @type {Point[]} */
-  const labels = [];
-  for (const [percent, latencies] of [...clouds].sort(([a], [b]) => b - a)) {
+function drawMeans(scene, at, clouds, now) {
+  for (const [percent, latencies] of clouds) {
     const mean = meanOf(latencies);
     if (mean === null) continue;
     const point = at(percent, mean);
     circle(scene, point, 7, MEAN);
+    if (percent !== now) continue;
     const words = `${Math.round(mean).toLocaleString("en")} ms`;
     const label = { x: at(percent - 2, 0).x - 6, y: Math.max(point.y - 10, at(0, Infinity).y) };
-    const room = widthOf("0,000 ms", { size: "small", strong: true });
-    if (labels.some(({ x, y }) => x - label.x < room && Math.abs(y - label.y) < 15)) continue;
-    labels.push(label);
     text(scene, label.x, label.y, words, { size: "small", anchor: "end", strong: true });
   }
 }

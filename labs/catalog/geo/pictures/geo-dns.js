@@ -22,14 +22,12 @@ function draw(scene, view) {
   const { share_rps } = view.constants;
   const isLost = (region) => nodes[`site-${region}`].status === "down";
   const places = map(scene, view, 72, 106, isLost);
-  const shares = Object.keys(places).flatMap((region) => nodes[`users-${region}`].state.regions);
   for (const place of Object.values(places)) {
     const id = `users-${place.region}`;
     const used = [...new Set(nodes[id].state.regions)].sort();
     for (const region of used.filter((one) => one !== place.region))
       route(scene, view, [place, [id]], [places[region], [`site-${region}`]], LOOK);
-    const load = share_rps * shares.filter((region) => region === place.region).length;
-    site(scene, view, place, nodes[`site-${place.region}`], load);
+    site(scene, view, place, nodes[`site-${place.region}`], loadOf(view, place.region));
     const box = { ...place.card, y: 214, height: 80 };
     if (used.includes(place.region))
       link(
@@ -67,7 +65,7 @@ function draw(scene, view) {
 
 function site(scene, { constants }, { card, title }, { status, state }, load) {
   const zones = status === "down" ? 0 : state.zones;
-  const capacity = zones && state.capacity_rps;
+  const capacity = capacityOf({ status, state });
   const tone = load > capacity || !zones ? "bad" : "info";
   const { x } = side(card, "top");
   const inner = { x: card.x + 6, width: card.width - 12 };
@@ -84,4 +82,24 @@ function site(scene, { constants }, { card, title }, { status, state }, load) {
   gauge(scene, { ...inner, y: card.y + 91, height: 8 }, capacity ? load / capacity : 0, { tone });
 }
 
-export default definePicture(draw);
+function loadOf({ state, show, constants }, region) {
+  const shares = show.places.flatMap((one) => state.nodes[`users-${one.region}`].state.regions);
+  return constants.share_rps * shares.filter((one) => one === region).length;
+}
+
+function capacityOf({ status, state }) {
+  return status === "down" || !state.zones ? 0 : state.capacity_rps;
+}
+
+/** From the loads on the cards, because a count of timeouts would lag seconds behind them. */
+function unservedPercent(view) {
+  let [all, unserved] = [0, 0];
+  for (const { region } of view.show.places) {
+    const load = loadOf(view, region);
+    all += load;
+    unserved += Math.max(0, load - capacityOf(view.state.nodes[`site-${region}`]));
+  }
+  return all ? (100 * unserved) / all : null;
+}
+
+export default definePicture(draw, { unserved: unservedPercent });

@@ -91,7 +91,8 @@ function worker(scene, view, box, { id, state }, locks) {
   const [, read] = /read (\d+)/.exec(says) ?? [];
   const votes = locks.filter(({ node }) => lockOf(node, "jacket").holder === id).length;
   const lock = follows(view, "fencing") ? `token ${token}` : "the lock";
-  const belief = votes ? `holds ${lock}` : { text: "lease has expired", tone: "bad", strong: true };
+  const lost = follows(view, "fencing") ? `${lock}, no lease` : "lease has expired";
+  const belief = votes ? `holds ${lock}` : { text: lost, tone: "bad", strong: true };
   const counted = locks.length > 1 && role !== "idle" && `${votes} of ${locks.length} votes`;
   const doing = role === "idle" ? says || "idle" : (PHASES[role] ?? "starts");
   const left = remaining(view, id, "work") ?? remaining(view, id, "wake");

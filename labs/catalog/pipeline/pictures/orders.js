@@ -11,7 +11,9 @@ export function consumerName(id) {
 
 /** A consumer of payment, with the event that it is working on. */
 export function consumer(scene, view, area, node) {
-  const { role, says } = node.state;
+  const { role } = node.state;
+  // beside offsets, the number of an order would read as one of them
+  const says = view.show.commits ? node.state.says?.replace(/ #\d+/, "'s order") : node.state.says;
   const isCrashed = role === "crashed";
   server(scene, view, area, {
     node,

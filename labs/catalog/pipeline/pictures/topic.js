@@ -43,7 +43,7 @@ function draw(scene, view) {
   const partitions = partitionsOf(state);
   const consumers = consumersOf(state);
   const room = width - (narrow ? (show.commits ? 156 : 126) : 190);
-  const count = Math.floor(room / (show.commits ? 38 : narrow ? 56 : 58));
+  const count = Math.floor(room / (show.commits ? 38 : narrow ? (show.dead ? 44 : 56) : 58));
   const row = { count, pitch: room / count };
   let bottom = TOP + view.settings.partitions * LANE;
   text(scene, 2, 9, "Topic “orders”", HEADING);

@@ -38,16 +38,15 @@ function draw(scene, view) {
   const box = (y, title, hex, lines) => {
     const bytes = hex.match(/../g) ?? [];
     const rows = wrapped(bytes.map(isBinary ? (one) => `${one} ` : letter).join(""), columns);
-    const fits = rows.slice(0, lines).join("").length / (isBinary ? 3 : 1);
-    text(scene, 0, y, rows.length > lines ? `${title}, first ${fits} bytes` : title, NOTE);
+    text(scene, 0, y, rows.length > lines ? `${title}, shortened` : title, NOTE);
     rect(scene, { x: 0, y: y + 9, width, height: 16 * lines + 6 }, { tone: "wire", fill: "tint" });
     for (const [i, row] of rows.slice(0, lines).entries())
       text(scene, 8, y + 20 + 16 * i, row, CODE);
   };
   const format = isBinary ? "Protocol Buffers, in hex" : "JSON";
   const asked = view.narrow ? 2 : 1;
-  const remark = isBinary ? " (gRPC's prefix for an empty message)" : request ? "" : " (none)";
-  box(floor + 32, `Request body${remark}`, request, asked);
+  const remark = isBinary ? " (gRPC's prefix for an empty message)" : "";
+  box(floor + 32, `Request body: ${request.length / 2} B${remark}`, request, asked);
   const y = floor + 60 + 16 * asked;
   box(y, `First response (${format})`, response, LINES);
   return y + 16 * LINES + 16;

@@ -45,7 +45,7 @@ function draw(scene, view) {
   row(82, holder, numbered(held, HELD), SLOTS);
   row(138, "Jitter buffer: ready to be played", numbered(buffered, FRAME), SLOTS);
   const heard = played.map(({ frame, was_there }) =>
-    was_there ? { tone: "ok", text: label(frame) } : SILENT,
+    was_there ? { tone: "ok", text: view.narrow ? "✓" : label(frame) } : SILENT,
   );
   const { frame_us, frames_kept } = view.constants;
   row(194, `What the listener heard, ${frame_us / 1000} ms per frame`, heard, frames_kept);

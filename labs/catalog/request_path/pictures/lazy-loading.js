@@ -23,7 +23,7 @@ const IMAGES = 8;
 const BILL_MAX = 8000;
 
 function draw(scene, view) {
-  const { width, narrow, state } = view;
+  const { width, narrow } = view;
   const { images, text_kb } = page(view);
   const sheet = { x: narrow ? 6 : width * 0.08, y: 26, width: 140, height: 266 };
   rect(scene, sheet, { tone: "wire", radius: 3 });
@@ -55,20 +55,14 @@ function draw(scene, view) {
   );
   server(scene, view, servers, {
     title: "Servers",
-    lines: [`${view.constants.continents.length * view.settings.rate_per_s} pages/s`],
+    lines: [`${pagesPerSecond(view)} pages/s`],
   });
 
   const x = sheet.x + sheet.width + (narrow ? 20 : 60);
-  const costs = Object.values(state.nodes).map(({ id, state: { cost = 0 } }) => [id, cost]);
-  const sum = (isSending) =>
-    costs.reduce(
-      (all, [id, cost]) => all + (id.startsWith("balancer") === isSending ? cost : 0),
-      0,
-    );
   text(scene, x, 140, "The monthly bill", HEADING);
   for (const [i, [name, dollars]] of [
-    ["Data transfer", sum(true)],
-    ["Servers and DNS", sum(false)],
+    ["Data transfer", transferDollars(view)],
+    ["Servers and DNS", rentDollars(view)],
   ].entries()) {
     const y = 168 + 52 * i;
     text(scene, x, y, `${name}: $${dollars.toLocaleString("en")}`, LABEL);
@@ -101,4 +95,23 @@ function weight(moment) {
   return text_kb + (moment.settings.images_kb * images) / IMAGES;
 }
 
-export default definePicture(draw, { weight });
+function pagesPerSecond({ constants, settings }) {
+  return constants.continents.length * settings.rate_per_s;
+}
+
+/** At the mean rate, because chance moves the bill of a few seconds as much as compression does. */
+function transferDollars(view) {
+  return Math.round(weight(view) * pagesPerSecond(view) * view.constants.kb_per_s_dollars);
+}
+
+/** A balancer's own `cost` includes the bytes that it sent. */
+function rentDollars({ state, constants }) {
+  const rentOf = ({ id, state: { cost = 0 } }) =>
+    cost && id.startsWith("balancer") ? constants.balancer_dollars : cost;
+  return Object.values(state.nodes).reduce((sum, node) => sum + rentOf(node), 0);
+}
+
+export default definePicture(draw, {
+  weight,
+  bill: (view) => transferDollars(view) + rentDollars(view),
+});

@@ -15,6 +15,7 @@ import {
   text,
   wire,
 } from "/static/player/drawing.js";
+import { bill } from "./bill.js";
 
 const CITIES = { na: "Washington", eu: "Frankfurt", ap: "Tokyo", sa: "São Paulo" };
 const STEPS = {
@@ -135,6 +136,7 @@ function ofLastPage(measure) {
 }
 
 export default definePicture(draw, {
+  bill,
   time: ofLastPage(
     ({ t_us, invoke }, moment) => (t_us - roundTrips(moment, invoke)[0]?.from_us) / 1000 || null,
   ),

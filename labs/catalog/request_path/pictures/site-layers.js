@@ -13,6 +13,7 @@ import {
   traffic,
   wire,
 } from "/static/player/drawing.js";
+import { bill } from "./bill.js";
 
 const REGIONS = { na: "Washington", eu: "Frankfurt" };
 // `step`: how far along the path it stands. `caller`: the layer that calls it.
@@ -91,4 +92,4 @@ function enclosing(boxes, margin) {
   return { x, y, width: right - x, height: bottom - y };
 }
 
-export default definePicture(draw);
+export default definePicture(draw, { bill });

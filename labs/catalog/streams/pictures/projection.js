@@ -2,6 +2,7 @@
 // the projection has calculated. `show.snapshots` adds its snapshots and time travel.
 import {
   CAPTION,
+  commandsSoFar,
   definePicture,
   HEADING,
   legend,
@@ -15,6 +16,7 @@ import {
 } from "/static/player/drawing.js";
 
 const [COLUMNS, ROWS, ROW, TOP] = [10, 4, 41, 22];
+const LOOK_BACK_US = 5_000_000; // for so long, the log scrolls back to the event of a time travel
 
 function projectionOf(state) {
   const { status, state: fields } = state.nodes.totals;
@@ -39,7 +41,11 @@ function draw(scene, view) {
   const { now, past, snapshots, applied, events } = projectionOf(state);
   const isFaulty = now?.name.includes("faulty");
   const restored = (recentNotes(view, "replay_began", 4_000_000).at(-1)?.fields.event ?? 1) - 1;
-  const first = Math.max(0, Math.floor(applied / COLUMNS) - ROWS + 1) * COLUMNS;
+  const isLookingBack = commandsSoFar(view).some(
+    ({ action, t_us }) => action === "look_back" && view.t_us - t_us < LOOK_BACK_US,
+  );
+  const followed = isLookingBack && past ? past.position : applied;
+  const first = Math.max(0, Math.floor(followed / COLUMNS) - ROWS + 1) * COLUMNS;
   const pitch = (width - 12) / COLUMNS;
   const title = first ? `Log, from event ${first + 1}` : "Log of events, in euros";
   text(scene, 2, 9, title, HEADING);
@@ -135,5 +141,8 @@ function missing({ state }) {
 export default definePicture(draw, {
   missing,
   past: ({ state }) => projectionOf(state).past?.ana,
-  lag: ({ state }) => state.nodes.log.state.stored - projectionOf(state).applied,
+  lag({ state }) {
+    const { now, applied } = projectionOf(state);
+    return now ? state.nodes.log.state.stored - applied : null;
+  },
 });

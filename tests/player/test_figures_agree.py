@@ -1,0 +1,51 @@
+"""A picture agrees with the numbers beside it, and shows no answer before the question."""
+
+import pytest
+
+from labs.catalog import find
+
+pytestmark = pytest.mark.slow
+
+
+def open_figure(reader, slug, name):
+    """Returns the figure's controls by their names."""
+    figure = next(one for one in find(slug).info()["figures"] if one["name"] == name)
+    reader.open(slug, figure)
+    reader.resize(390, 800)
+    return {one["name"]: one for one in figure["controls"]}
+
+
+def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader):
+    controls = open_figure(engine_reader, "capacity", "knee")
+    paths = engine_reader.page.locator(".figure-picture path")
+    rise = """(all) => all.find((one) => one.getAttribute("d").split("L").length > 20)
+      .getBBox().height"""
+    assert paths.evaluate_all(rise) < 10
+    engine_reader.operate(controls["load"], 6)
+    engine_reader.advance(500_000)
+    assert paths.evaluate_all(rise) > 100
+
+
+def test_a_long_log_scrolls_back_for_a_time_travel(engine_reader):
+    controls = open_figure(engine_reader, "streams", "snapshots")
+    picture = engine_reader.page.locator(".figure-picture")
+    engine_reader.pause(90_000_000)
+    engine_reader.advance(0)
+    assert "Log, from event" in picture.text_content()
+    engine_reader.operate(controls["travel"], 0)
+    engine_reader.advance(2_000_000)
+    assert "+100" in picture.text_content()
+
+
+def test_a_stopped_projection_does_not_claim_that_it_must_apply_every_event(engine_reader):
+    controls = open_figure(engine_reader, "streams", "snapshots")
+    engine_reader.operate(controls["projection"], 1)
+    engine_reader.advance(500_000)
+    assert not engine_reader.page.locator("[data-number=lag] b").inner_text().isdigit()
+
+
+def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
+    open_figure(engine_reader, "request-path", "lazy-loading")
+    for _ in range(2):
+        engine_reader.advance(2_000_000)
+        assert engine_reader.page.locator("[data-number=bill] b").inner_text().startswith("$7,7")
