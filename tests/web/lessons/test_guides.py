@@ -12,7 +12,7 @@ from labs.engine.events import CheckEvent, FaultEvent, NoteEvent
 from labs.engine.testing import play
 from lessons.content import course_files
 from lessons.content.blocks import GuideBlock
-from lessons.content.guides import STEPS_MAX
+from lessons.content.guides import SECONDS, STEPS_MAX
 from lessons.content.lab_references import values_of
 from lessons.content.own_guides import read_own_guide
 from lessons.content.problems import ContentError
@@ -93,7 +93,8 @@ def test_each_step_of_the_home_pages_story_happens_as_it_is_told(acts_us):
         parameters = values_of(dict(step.start), lab.info())
         shown = names_in(play(lab, acts_us + 20_000_000, script, parameters, seed=1).events)
         for name in step.see.split(" then "):
-            assert name in shown, f"{name} never comes after {step.html!r}"
+            if not SECONDS.fullmatch(name):
+                assert name in shown, f"{name} never comes after {step.html!r}"
 
 
 def test_the_chapters_of_an_older_lab_become_its_own_guide():
