@@ -33,7 +33,7 @@ def regions(name: str, title: str, scheme: str, most_ms: int | None = None) -> F
     return Figure(
         name=name,
         title=title,
-        task="Change where the keys are stored, and watch how far the requests travel.",
+        task="Change where the keys are stored. Once they have moved, how far do requests travel?",
         picture="geo-sharding",
         alt="Clients in three regions read keys from a server in their own or another region.",
         scenario="few-keys-far",
