@@ -136,7 +136,21 @@ def list_outdated_terms(
         return []
     figure = lab.view.of(info)
     unknown = (term for step in guide.steps for term, _ in unknown_terms(step.see, info, figure))
-    return [term for term in unknown if was_released(term, lab)]
+    removed = list_removed_actions(lab, figure)
+    return [term for term in unknown if was_released(term, lab)] + [
+        term
+        for step in guide.steps
+        if not step.button and "data-step=" not in step.html  # these act without the figure
+        for term in guides.terms(step.see)
+        if {one.partition("(")[0] for one in term.split(" or ")} <= removed
+    ]
+
+
+def list_removed_actions(lab: blocks.LabBlock, figure: Mapping[str, Any]) -> set[str]:
+    """The actions that the lab still has, but for which the figure has lost its button."""
+    parts = list_released_parts(lab.lab, figure["name"])
+    offered = {one["action"] for control in figure["controls"] for one in control["options"]}
+    return {name.removesuffix("()") for name in parts if name.endswith("()")} - offered
 
 
 def was_released(term: str, lab: blocks.LabBlock) -> bool:

@@ -52,6 +52,21 @@ def test_a_figure_that_the_course_no_longer_shows_keeps_its_guides(lab, figure, 
     assert list(check_outdated_guides(write_lesson(see, lab, figure))) == []
 
 
+@pytest.mark.parametrize(
+    ("lab", "figure", "see", "is_kept"),
+    [
+        ("geo", "routing", "lose_zone then 4s", False),
+        ("geo", "routing", "lose_zone or lose_region", True),
+        ("access", "sessions", "reboot(gateway)", False),
+        ("crypto", "at-rest", "rotate", False),
+    ],
+)
+def test_a_guide_never_waits_for_a_removed_button(lab, figure, see, is_kept):
+    text = write_lesson(see, lab, figure)
+    assert check(text, embeds.find_lab_info, {}) == []
+    assert bool(embeds.drop_outdated_steps(text.parts[-1], text.parts).steps) == is_kept
+
+
 def test_no_guide_of_the_course_is_outdated():
     for file in course_files.read_all():
         assert list(check_outdated_guides(file.text)) == [], file.number
