@@ -1,5 +1,7 @@
 """A picture agrees with the numbers beside it, and shows no answer before the question."""
 
+import re
+
 import pytest
 
 from labs.catalog import find
@@ -21,7 +23,7 @@ def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader
     rise = """(all) => all.find((one) => one.getAttribute("d").split("L").length > 20)
       .getBBox().height"""
     assert paths.evaluate_all(rise) < 10
-    engine_reader.operate(controls["load"], 6)
+    engine_reader.operate(controls["load"], 3)
     engine_reader.advance(500_000)
     assert paths.evaluate_all(rise) > 100
 
@@ -49,3 +51,27 @@ def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
     for _ in range(2):
         engine_reader.advance(2_000_000)
         assert engine_reader.page.locator("[data-number=bill] b").inner_text().startswith("$7,7")
+
+
+def test_a_controller_that_has_not_probed_yet_misses_no_replica(engine_reader):
+    open_figure(engine_reader, "autoscale", "healing")
+    assert "sees 0" not in engine_reader.page.locator(".figure-picture").text_content()
+
+
+def test_a_consumer_behind_a_poison_message_is_not_called_idle(engine_reader):
+    open_figure(engine_reader, "pipeline", "dead-letters")
+    engine_reader.click('[data-action="poison"]')
+    engine_reader.advance(6_000_000)
+    for _ in range(4):
+        engine_reader.advance(700_000)
+        assert "Consumer 1idle" not in engine_reader.page.locator(".figure-picture").text_content()
+
+
+def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
+    controls = open_figure(engine_reader, "identity", "factors")
+    engine_reader.operate(controls["method"], 1)
+    engine_reader.click('[data-action="phish"]')
+    engine_reader.advance(30_000_000)
+    words = engine_reader.page.locator(".figure-picture").text_content()
+    one, other = re.findall(r"\d{6}", words)
+    assert one == other

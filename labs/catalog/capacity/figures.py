@@ -37,7 +37,8 @@ FIGURES = (
         alt="One worker with its queue. Each request leaves a dot on a chart of latency against "
         "utilisation, whose curve rises steeply near 100 %.",
         scenario="one-worker",
-        controls=(make_load_slider(4, (4, 7, 10, 13, 16, 18, 19)),),
+        # with closer stops, chance often gives the higher load the lower mean
+        controls=(make_load_slider(4, (4, 10, 16, 19)),),
         numbers=(
             readout("utilisation", "Utilisation", "%"),
             readout("measured", "Requests measured"),

@@ -96,7 +96,8 @@ function drawVersions(scene, view, area) {
 function drawController(scene, view, area) {
   const { replicas, ready, running } = view.state.nodes.control.state;
   const box = around({ x: area.width / 2, y: area.y + 51 }, Math.min(area.width - 4, 460), 94);
-  rect(scene, box, { tone: ready < replicas ? "warn" : "wire", radius: 8 });
+  const hasCounted = Boolean(findCount(view));
+  rect(scene, box, { tone: hasCounted && ready < replicas ? "warn" : "wire", radius: 8 });
   text(scene, box.x + 10, box.y + 16, "Controller", HEADING);
   const news = Object.keys(NEWS)
     .flatMap((name) => recentNotes(view, name, 1000 * view.settings.start_ms))
@@ -108,8 +109,8 @@ function drawController(scene, view, area) {
   const rows = [
     [`wants ${replicas}`, replicas, () => ({ tone: "muted", fill: "solid" })],
     [
-      `sees ${ready} ready`,
-      Math.max(replicas, ready),
+      hasCounted ? `sees ${ready} ready` : "has no answers yet",
+      hasCounted ? Math.max(replicas, ready) : 0,
       (i) => (i < ready ? { tone: "info", fill: "solid" } : missing(i)),
     ],
   ];

@@ -19,7 +19,7 @@ import {
   wire,
 } from "/static/player/drawing.js";
 
-/** @import { DrawingView, Point, Scene, Style, View } from "/static/player/figure/types.js" */
+/** @import { DrawingView, Scene, Style, View } from "/static/player/figure/types.js" */
 
 const SPAN_US = 120_000_000;
 const REQUESTS_MIN = 80; // a mean of fewer says more about chance than about the load
@@ -61,8 +61,9 @@ function draw(scene, view) {
     const dots = latencies.map((ms, i) => at(percent + 4 * (((i * 0.618) % 1) - 0.5), ms));
     const d = dots.slice(-DOTS_MAX).map(({ x, y }) => `M${x - 1.5} ${y}a1.5 1.5 0 1 0 0-.01Z`);
     path(scene, d.join(""), REQUEST);
+    const mean = meanOf(latencies);
+    if (mean !== null) circle(scene, at(percent, mean), 7, MEAN);
   }
-  drawMeans(scene, at, clouds, now);
   legend(scene, 2, height + 72, [
     { text: "request", ...REQUEST },
     { text: "measured mean", ...MEAN },
@@ -90,26 +91,6 @@ function drawWorker(scene, view) {
     tone: service.working ? "info" : "plain",
     lines: [service.working ? "working" : "idle"],
   });
-}
-
-/**
- * Only the current mean has a label, because the others drift from what a guide has quoted.
- * @param {Scene} scene
- * @param {(x: number, y: number) => Point} at
- * @param {Map<number, number[]>} clouds
- * @param {number} now The current utilisation in percent.
- */
-function drawMeans(scene, at, clouds, now) {
-  for (const [percent, latencies] of clouds) {
-    const mean = meanOf(latencies);
-    if (mean === null) continue;
-    const point = at(percent, mean);
-    circle(scene, point, 7, MEAN);
-    if (percent !== now) continue;
-    const words = `${Math.round(mean).toLocaleString("en")} ms`;
-    const label = { x: at(percent - 2, 0).x - 6, y: Math.max(point.y - 10, at(0, Infinity).y) };
-    text(scene, label.x, label.y, words, { size: "small", anchor: "end", strong: true });
-  }
 }
 
 /**

@@ -78,12 +78,14 @@ function draw(scene, view) {
     totp: { title: "Code", lines: ["only once"] },
     passkey: { title: "Passkey", lines: ["signature"] },
   };
+  // the phone may have moved on to the next code since the login that is shown
+  const typed = known.Alice?.sent.find(({ step }) => step === CREDENTIALS)?.words.match(/\d+$/);
   const stops = [
     {
       title: "Alice",
       icon: "person",
       tone: "info",
-      lines: method === "totp" ? [nodes.Alice.state.phone.code] : [],
+      lines: method === "totp" ? [typed?.[0] ?? nodes.Alice.state.phone.code] : [],
     },
     {
       title: "Mallory",

@@ -10,16 +10,19 @@ export function consumerName(id) {
 }
 
 /** A consumer of payment, with the event that it is working on. */
-export function consumer(scene, view, area, node) {
+export function consumer(scene, view, area, node, isStuck = false) {
   const { role } = node.state;
   // beside offsets, the number of an order would read as one of them
   const says = view.show.commits ? node.state.says?.replace(/ #\d+/, "'s order") : node.state.says;
   const isCrashed = role === "crashed";
+  const waiting = isStuck
+    ? { text: "waits to retry", tone: "bad" }
+    : { text: "idle", tone: "muted" };
   server(scene, view, area, {
     node,
     title: consumerName(node.id),
     tone: isCrashed ? "bad" : says ? "info" : "plain",
-    lines: [isCrashed ? { text: "crashed", tone: "bad" } : says || { text: "idle", tone: "muted" }],
+    lines: [isCrashed ? { text: "crashed", tone: "bad" } : says || waiting],
   });
 }
 

@@ -48,11 +48,15 @@ function draw(scene, view) {
   let bottom = TOP + view.settings.partitions * LANE;
   text(scene, 2, 9, "Topic “orders”", HEADING);
   text(scene, width - 2, 9, "Consumer group", { anchor: "end", strong: true });
+  const failed = recentNotes(view, "retry", 10_000_000).map(labelOf);
+  const stuck = partitions
+    .filter(({ labels, position, first }) => failed.includes(labels[position - first]))
+    .map(({ owner }) => owner);
   const boxes = {};
   for (const [i, node] of consumers.entries()) {
     const y = TOP + 4 + ((i + 0.5) * (bottom - TOP)) / consumers.length;
     boxes[node.id] = around({ x: width - 53, y }, 104, 46);
-    consumer(scene, view, boxes[node.id], node);
+    consumer(scene, view, boxes[node.id], node, stuck.includes(node.id));
   }
   for (const [i, partition] of partitions.entries()) {
     const y = TOP + i * LANE + 18;

@@ -33,10 +33,13 @@ function draw(scene, view) {
   const regions = Object.keys(REGIONS).filter(
     (region) => state.nodes[`balancer-${region}`].state.role === "balancer",
   );
-  /** `lane` counts sideways from the middle of the picture. */
+  // on a phone, each region has two columns
+  const column = width / (2 * regions.length);
+  const [middle, boxWidth] = regions.length > 1 ? [width / 2, 86] : [1.5 * column, 0.7 * column];
+  /** `lane` counts sideways from the visitors. */
   const boxAt = (step, lane) =>
     narrow
-      ? around({ x: width / 2 + (lane * width) / 4, y: 17 + step * 54 }, 86, 36)
+      ? around({ x: middle + lane * column, y: 17 + step * 54 }, boxWidth, 36)
       : around({ x: ((step + 0.5) * (width - 8)) / 6, y: 130 + lane * 68 }, 86, 42);
   const outwards = (region) => (region === "na" ? -1 : 1);
   const laneOf = (region) => (regions.length > 1 ? outwards(region) / 2 : 0);
@@ -51,7 +54,11 @@ function draw(scene, view) {
   server(scene, view, visitors, { title: "Visitors", tone: "plain", radius: 18 });
   for (const region of regions) {
     const boxes = Object.keys(LAYERS).map((layer) => boxOf(layer, region));
-    rect(scene, enclosing(boxes, narrow ? 1 : 7), { tone: "wire", faint: true, layer: "back" });
+    rect(scene, enclosing(boxes, narrow && regions.length > 1 ? 1 : 7), {
+      tone: "wire",
+      faint: true,
+      layer: "back",
+    });
     for (const [layer, { title, step, caller, aside }] of Object.entries(LAYERS)) {
       const [id, box] = [`${layer}-${region}`, boxOf(layer, region)];
       for (const from of caller === "people" ? [region] : regions) {
@@ -77,7 +84,7 @@ function draw(scene, view) {
       tone: "muted",
     });
   }
-  const height = narrow ? 328 : 282;
+  const height = narrow ? 334 : 282;
   legend(scene, 2, height - 9, [
     { text: "request for a page", tone: "info" },
     ...(regions.length > 1 ? [{ text: "failover", tone: "ok", gauge: true }] : []),

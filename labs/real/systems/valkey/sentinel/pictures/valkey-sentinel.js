@@ -91,7 +91,12 @@ function drawServer(scene, view, { id, status, state }, area) {
   const stopped = { down: "killed", paused: "paused" }[status];
   const tone = stopped ? "muted" : state.role === "primary" ? "leader" : "info";
   const role = state.follows && !view.narrow ? `replica of ${state.follows}` : state.role;
-  const words = state.offset ? `${role}, offset ${state.offset.toLocaleString("en")}` : role;
+  // a demoted primary keeps the offset of its own history until it has copied the new one
+  const primary = view.state.nodes[state.follows];
+  const isDiverged =
+    !state.linked && primary?.status === "up" && state.offset > primary.state.offset;
+  const progress = isDiverged ? "not in sync yet" : `offset ${state.offset?.toLocaleString("en")}`;
+  const words = state.offset ? `${role}, ${progress}` : role;
   rect(scene, area, { radius: 8, tone, dashed: Boolean(stopped), thick: tone === "leader" });
   heading(scene, area, id, stopped ?? words, { tone, strong: true });
   view.clickable({ type: "node", id }, area, id);
