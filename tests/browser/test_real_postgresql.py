@@ -29,7 +29,8 @@ def run(line, console="psql", on="", waits=False):
             own.locator("select").select_option(on)
         if console in BOTH:
             lab.locator(".console-titles button", has_text=console).click()
-        if (code := lab.locator(".guide-strip").get_by_text(line, exact=True)).count():
+        printed = line if line.startswith("\\") else f"{line};"
+        if (code := lab.locator(".guide-strip").get_by_text(printed, exact=True)).count():
             code.click()
         else:
             expect(lab.locator(".guide-strip")).to_contain_text("Examples")

@@ -1,6 +1,7 @@
 """What every real lab ships is complete and fits its guides. No server is started."""
 
 import json
+import re
 
 import pytest
 from django.contrib.staticfiles import finders
@@ -52,3 +53,12 @@ def test_the_recording_shows_what_the_guide_waits_for_in_its_order(lab, figure, 
     shown = shown_by(lab, figure)
     for term in filter(guides.ONE_OF.fullmatch, terms):
         assert any(name in term.split(" or ") for name in shown), term
+
+
+def test_the_sql_of_a_guide_runs_when_it_is_typed_as_printed():
+    """Without a semicolon, Enter only begins another line."""
+    guides_with_sql = [case.values[2] for case in GUIDES if case.values[2].name.startswith("pg-")]
+    html = "".join(step.html for guide in guides_with_sql for step in guide.steps)
+    statements = re.findall(r"<code[^>]*>([A-Z]{4}[^<]*)</code>", html)
+    assert statements
+    assert [one for one in statements if not one.endswith(";")] == []

@@ -52,7 +52,9 @@ export function consolesPanel(parts) {
   }
 
   function offer(line) {
-    const owners = all.filter(({ lines }) => lines.includes(line));
+    const owners = all.filter(({ lines, spec }) =>
+      lines.some((own) => [own, own + spec.terminator].includes(line)),
+    );
     if (owners.length === 1) choose(owners[0]);
     current.offer(line);
   }

@@ -56,10 +56,12 @@ export class Verdict {
     const violated = broken.filter((check) => check.safety);
     // beside a figure's own count, "1 more" would read as one more case and not as another guarantee
     const more = violated.length > 1 && !this.brief ? `, and ${violated.length - 1} more` : "";
+    // a real server can break another guarantee by chance, before the one that its figure is about
+    const named = violated.slice(0, this.brief && lab.real ? 2 : 1).map(({ words }) => words);
     if (violated.length)
       return {
         kind: "violated",
-        text: `Violated${when(violated[0].t_us)}: ${violated[0].words}${more}`,
+        text: `Violated${when(violated[0].t_us)}: ${named.join(". ")}${more}`,
       };
     const { trouble, served } = clientsAt(moment, this.brief);
     if (trouble || alarm) {

@@ -18,6 +18,7 @@ from labs.real.systems.postgresql.queries.pages import PAGES
 from labs.sandbox.server.jail import ServerLimits
 
 BUFFERS, ROWS = readout("buffers", "Buffers"), readout("rows", "Rows read")
+OF_FIRST = readout("buffers", "Buffers (1st query)"), readout("rows", "Rows it read")
 QUERIES = readout("queries", "Queries")
 PROBLEMS = readout("problems", "Queries to fix", most=0)
 
@@ -33,9 +34,10 @@ def figure(name: str, title: str, task: str, strips: list[int], second: Number =
         alt="Each query of the page, with the blocks that it touched in each table and index.",
         scenario=page,
         status="none",
-        numbers=(BUFFERS, second, PROBLEMS),
+        numbers=(*(OF_FIRST if len(strips) > 1 else (BUFFERS, second)), PROBLEMS),
         show={
             "strips": strips,
+            "source": "orders" if page == "bestsellers" else "",
             "trips": second is QUERIES,
             "examples": [one for one in dict.fromkeys(lines) if one != scripts.PLAN],
             "hint": "The page is loaded after each change.",

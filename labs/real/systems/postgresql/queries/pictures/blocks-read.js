@@ -42,6 +42,8 @@ function draw(scene, view) {
     }
     for (const [at, relation] of (query?.touched ?? []).slice(0, count).entries())
       drawStrip(scene, relation, { x, y: y + at * STRIP, width });
+    if (view.show.source && query?.touched.length === 1 && query.touched[0].kind === "m")
+      drawSource(scene, view.show.source, query, { x, y: y + STRIP, width });
     for (let at = 0; !query && at < count; at++) drawTrack(scene, x, y + at * STRIP, width);
     y += count * STRIP + 6;
   }
@@ -81,10 +83,24 @@ function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width 
   text(scene, x + width, y, count, { anchor: "end", size: "small", tone: "muted" });
   const strip = drawTrack(scene, x, y, Math.min(width, blocks * BLOCK_MAX));
   const step = strip.width / marks.length;
-  for (const { index, 0: run } of marks.matchAll(/1+/g)) {
-    const part = { ...strip, x: x + index * step, width: run.length * step };
-    rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: 2 });
+  // scattered blocks fill only a part of their slices
+  const share = (touched / blocks) * (marks.length / marks.replaceAll("0", "").length);
+  const isSparse = blocks > marks.length && share < 0.7;
+  for (const { index, 0: run } of marks.matchAll(isSparse ? /1/g : /1+/g)) {
+    const length = isSparse ? Math.max(1, share * step) : run.length * step;
+    const part = { ...strip, x: x + index * step, width: length };
+    rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: isSparse ? 0 : 2 });
   }
+}
+
+/** The table that a materialised view saves the query from reading. */
+function drawSource(scene, name, { verdict }, { x, y, width }) {
+  const isStale = verdict.includes("stale");
+  const [words, tone] = isStale ? ["differs from the page", "bad"] : ["not read", "muted"];
+  text(scene, x, y, `table ${name}`, LABEL);
+  text(scene, x + width, y, words, { anchor: "end", size: "small", tone });
+  const track = drawTrack(scene, x, y, width);
+  if (isStale) rect(scene, track, { tone, dashed: true, radius: 2 });
 }
 
 function queriesOf({ state }) {

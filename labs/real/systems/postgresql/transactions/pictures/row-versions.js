@@ -56,7 +56,10 @@ function drawSession(scene, view, who, { state, level, waits_for, outcome }, are
   const lines = [
     { text: waits_for ? "waiting for a lock" : state, strong: true },
     level,
-    { text: outcome, tone: outcome.startsWith("error") ? "bad" : "muted" },
+    {
+      text: waits_for && outcome ? `before: ${outcome}` : outcome,
+      tone: outcome.startsWith("error") ? "bad" : "muted",
+    },
   ];
   server(scene, view, area, {
     title: who,

@@ -119,7 +119,8 @@ function drawShard(scene, view, shard, own, area) {
   const tone = isLost ? "bad" : "plain";
   rect(scene, area, { radius: 8, tone, dashed: isLost });
   text(scene, x, area.y + 13, `Shard ${shard.toUpperCase()}`, { strong: true });
-  const size = isLost ? "no primary" : `${total.toLocaleString("en")} slots`;
+  const slots = role === "starting" ? role : `${total.toLocaleString("en")} slots`;
+  const size = isLost ? "no primary" : slots;
   text(scene, x, area.y + 29, size, { size: "small", tone: isLost ? "bad" : "muted" });
   const isOpen = (slot) => [...migrating, ...importing].some((move) => move.slot === slot);
   const shown = keys.filter(({ slot, size }) => size || isOpen(slot));

@@ -144,6 +144,7 @@ function arc(scene, upper, lower, x, bulge, style) {
 }
 
 function primaries({ state }) {
+  if (serversOf(state).every((server) => server.state.role === "starting")) return null;
   const running = serversOf(state).filter(({ status }) => status !== "down");
   return running.filter((server) => server.state.role === "primary").length;
 }
