@@ -23,7 +23,7 @@ def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader
     rise = """(all) => all.find((one) => one.getAttribute("d").split("L").length > 20)
       .getBBox().height"""
     assert paths.evaluate_all(rise) < 10
-    engine_reader.operate(controls["load"], 3)
+    engine_reader.operate(controls["load"], 2)
     engine_reader.advance(500_000)
     assert paths.evaluate_all(rise) > 100
 
@@ -75,3 +75,12 @@ def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
     words = engine_reader.page.locator(".figure-picture").text_content()
     one, other = re.findall(r"\d{6}", words)
     assert one == other
+
+
+def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
+    controls = open_figure(engine_reader, "sharding", "geo")
+    picture = engine_reader.page.locator(".figure-picture")
+    assert "detour" not in picture.text_content()
+    engine_reader.operate(controls["scheme"], 0)
+    engine_reader.advance(3_000_000)
+    assert "detour" in picture.text_content()

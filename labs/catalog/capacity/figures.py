@@ -38,7 +38,7 @@ FIGURES = (
         "utilisation, whose curve rises steeply near 100 %.",
         scenario="one-worker",
         # with closer stops, chance often gives the higher load the lower mean
-        controls=(make_load_slider(4, (4, 10, 16, 19)),),
+        controls=(make_load_slider(4, (4, 10, 19)),),
         numbers=(
             readout("utilisation", "Utilisation", "%"),
             readout("measured", "Requests measured"),

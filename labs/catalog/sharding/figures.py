@@ -78,7 +78,7 @@ FIGURES = (
     under_load(
         name="alphabet",
         title="Half of the alphabet",
-        task="Raise the load until a shard drops requests. Does hashing spread the keys better?",
+        task="Raise the load until a shard drops requests. Then hash the keys over all four.",
         parameters={"scheme": "range"},
         controls=(
             load(9, 12, 15, 18),

@@ -116,7 +116,8 @@ function stale({ store, t_us }) {
 
 function databaseReads(view) {
   const sent = messagesIn(view, view.t_us - SPAN_US, view.t_us);
-  return sent.filter(({ type }) => type === "Read").length / (SPAN_US / 1e6);
+  const seconds = Math.max(1, Math.min(view.t_us, SPAN_US) / 1e6);
+  return sent.filter(({ type }) => type === "Read").length / seconds;
 }
 
 export default definePicture(draw, { stale, databaseReads });

@@ -83,8 +83,12 @@ function lane(scene, view, row, number, { position, first, labels, lag, committe
   const start = Math.max(first, Math.min(position, position + lag + 1 - count));
   const xOf = (offset) => 2 + (offset - start) * pitch;
   text(scene, 2, y - 9, `Partition ${number}`, NOTE);
-  if (lag > 1)
-    text(scene, count * pitch, y - 9, `lag ${lag}`, { ...SMALL, anchor: "end", tone: "warn" });
+  if (lag > 0)
+    text(scene, count * pitch, y - 9, `lag ${lag}`, {
+      ...SMALL,
+      anchor: "end",
+      tone: lag > 1 ? "warn" : "muted",
+    });
   for (let offset = start; offset < start + count; offset++) {
     const label = labels[offset - first];
     const isRead = offset < position;

@@ -3,7 +3,9 @@ import {
   around,
   definePicture,
   legend,
+  recentNotes,
   rect,
+  SMALL,
   server,
   side,
   text,
@@ -12,6 +14,7 @@ import {
 } from "/static/player/drawing.js";
 import { catalogueOf, shardsOf, squares, transfers } from "./keys.js";
 
+const MEDIAN_SPAN_US = 500_000; // as in the number beside the picture
 const LOCAL = { tone: "info", r: 5 };
 const REMOTE = { tone: "bad", fill: "soft" };
 
@@ -44,14 +47,23 @@ function draw(scene, view) {
       traffic(scene, view, way, `r${i + 1}`, id, look);
     }
   transfers(scene, view, places);
-  legend(scene, 8, 296, [
+  text(scene, view.width / 2, 295, explainMedian(view), { ...SMALL, tone: "accent", strong: true });
+  legend(scene, 8, 314, [
     { text: "local read", ...LOCAL },
     { text: "read across an ocean", ...REMOTE },
   ]);
-  legend(scene, 6, 314, [
+  legend(scene, 6, 332, [
     { text: "key that Tokyo reads most, and so on", tone: "3", fill: "soft", square: "T" },
   ]);
-  return 324;
+  return 342;
+}
+
+/** A read may have to ask both owners of a moving key, so even a move home raises the median. */
+function explainMedian(view) {
+  if (recentNotes(view, "cut_over", MEDIAN_SPAN_US).length)
+    return "The median still includes reads from the move.";
+  const isMoving = !["idle", "settling"].includes(view.state.nodes.m1.state.phase);
+  return isMoving ? "While keys move, some reads take a detour." : "";
 }
 
 export default definePicture(draw);
