@@ -11,11 +11,13 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from hashlib import sha256
 from typing import Any
 
+from django.core.cache import cache
 from django.db import transaction
 
 from labs import releases, runs
@@ -24,6 +26,7 @@ from labs.engine.commands import Command
 from labs.engine.definition import Arg, Lab
 from labs.engine.errors import LabError, ParameterError
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
+from labs.live.checkpoints import code_digest
 from labs.models import Run, RunCommand
 from labs.releases import installed
 from labs.runs import versions
@@ -31,6 +34,7 @@ from labs.runs import versions
 CALL = re.compile(r"(?P<action>[a-z][a-z0-9_]*)\((?P<args>[^()]*)\)")
 CALL_EXAMPLE = "crash(node=n3)"
 LOOKS_KEPT = 256  # of a process
+SHARED_S = 6 * 3600  # longer than an exam
 Line = tuple[int, str, dict[str, Any]]  # at_us, action, args
 
 
@@ -74,6 +78,19 @@ def look(asked: Asked, lab: Lab | None = None) -> Observation:
     """
     written = json.dumps([getattr(asked, name) for name in Asked.__slots__], sort_keys=True)
     return _look(written, lab or _installed(asked.lab))
+
+
+def share(lab: Lab, inputs: Any, replay: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    """What `replay` returns, from the site's cache if any process has computed it with this code.
+
+    A class is dealt a few hundred runs, and each web process and marking worker would replay them.
+    """
+    identity = [code_digest(), lab.slug, lab.version, releases.engine_version_of(lab), inputs]
+    key = f"prediction:{sha256(json.dumps(identity, sort_keys=True).encode()).hexdigest()}"
+    if (found := cache.get(key)) is None:
+        found = replay()
+        cache.set(key, found, SHARED_S)
+    return found
 
 
 def _installed(slug: str) -> Lab:
@@ -261,6 +278,7 @@ __all__ = [
     "look",
     "measure_of",
     "play",
+    "share",
 ]
 
 

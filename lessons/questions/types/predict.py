@@ -255,8 +255,18 @@ class Predict(QuestionType):
         """Raises Unclear where no seed gives a clear answer, which a check of the text
         rules out.
         """
-        spec = question.spec
-        seed = one_of_few(question, seed)
+        lab, seed = runs.lab(question.spec["lab"]), one_of_few(question, seed)
+
+        def replay() -> dict[str, Any]:
+            dealt = self.deal_run(question.spec, seed)
+            self.facts(
+                dealt
+            )  # while this process remembers the run, so that marking needs no replay
+            return dealt
+
+        return predictions.share(lab, [question.spec, seed], replay)
+
+    def deal_run(self, spec: Mapping[str, Any], seed: str) -> dict[str, Any]:
         written = labs.drawn(spec["parameters"], seed)
         asked, looked = clear(spec, written, seed)
         lab = runs.lab(spec["lab"])
@@ -317,7 +327,11 @@ class Predict(QuestionType):
         """The run and what it gives, for `predictions.play`; also for who left the question blank.
         Raises predictions.Unavailable.
         """
-        return predictions.facts(*self.looked(dealt), predictions.lab_of(dealt))
+        lab, asked = (
+            predictions.lab_of(dealt),
+            [dealt[name] for name in predictions.Asked.__slots__],
+        )
+        return predictions.share(lab, asked, lambda: predictions.facts(*self.looked(dealt), lab))
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         try:

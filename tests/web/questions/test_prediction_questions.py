@@ -5,8 +5,10 @@ engine computes.
 import json
 from decimal import Decimal
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
+from django.core.cache import cache
 from django.template.loader import render_to_string
 
 from labs import runs
@@ -19,6 +21,7 @@ from lessons.content.text import parse
 from lessons.course.embeds import find_lab_info
 from lessons.questions import labs as of_labs
 from lessons.questions.model import Feedback, Unreadable
+from lessons.questions.types import predict
 from lessons.questions.types.predict import RUNS_DEALT, TYPE, one_of_few
 from tests.tiers import repeats
 
@@ -52,6 +55,28 @@ def said_of(options):
 def dealt_with(options, seed="a"):
     found = question(options)
     return found, TYPE.deal(found, seed)
+
+
+def test_a_run_is_replayed_once_for_all_processes_with_the_same_code(monkeypatch):
+    replay = Mock(wraps=measures.replay)
+    monkeypatch.setattr(measures, "replay", replay)
+
+    def in_a_new_process(act):
+        predictions._look.cache_clear()
+        predict._clear.cache_clear()
+        replay.reset_mock()
+        return act(), replay.called
+
+    cache.clear()
+    found, dealt = dealt_with(LEADER)
+    assert in_a_new_process(lambda: TYPE.deal(found, "a")) == (dealt, False)
+    mark, was_replayed = in_a_new_process(lambda: TYPE.grade(found, dealt, "n1"))
+    assert not was_replayed
+
+    cache.clear()
+    assert in_a_new_process(lambda: TYPE.grade(found, dealt, "n1")) == (mark, True)
+    monkeypatch.setattr(predictions, "code_digest", lambda: "after an upgrade")
+    assert in_a_new_process(lambda: TYPE.grade(found, dealt, "n1")) == (mark, True)
 
 
 # What is written
