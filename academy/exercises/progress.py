@@ -6,11 +6,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import QuerySet
+
 from academy.exercises.models import Achievement, Submission, Version
 from academy.exercises.workspaces import ON_TRACK, Workspace
 from academy.quizzes.attempts import challenges
 from labs.exercises import registry
 from labs.exercises.definition import Exercise
+from labs.queries import compile_once
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,8 +47,7 @@ class ExerciseProgress:
 
 def standings(user: Any) -> dict[str, ExerciseProgress]:
     """By slug: the exercises in their order, then the bugs."""
-    begun = set(Version.objects.filter(ON_TRACK, user=user.pk).values_list("slug", flat=True))
-    reached = list(Achievement.objects.filter(user=user.pk))
+    begun, reached = set(_list_begun(user.pk)), _list_achievements(user.pk)
     return {
         slug: ExerciseProgress(
             exercise=registry.find(slug),
@@ -54,6 +56,17 @@ def standings(user: Any) -> dict[str, ExerciseProgress]:
         )
         for slug in (*registry.exercises(), *registry.bugs())
     }
+
+
+@compile_once
+def _list_begun(user: int) -> QuerySet[Version, str]:
+    own = Version.objects.filter(ON_TRACK, user=user)
+    return own.order_by().values_list("slug", flat=True).distinct()
+
+
+@compile_once
+def _list_achievements(user: int) -> QuerySet[Achievement]:
+    return Achievement.objects.filter(user=user)
 
 
 def must_break_first(workspace: Workspace) -> bool:

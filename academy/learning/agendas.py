@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from academy.classes.access import is_somebody
@@ -23,6 +24,7 @@ from academy.planning.models import Item
 from academy.planning.terms import WEEK, Entry, Term, TermWeek
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.schedules import policy
+from labs.queries import compile_once
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -250,13 +252,18 @@ def list_agendas(path: Path) -> list[Agenda]:
     """Of the classes that are not archived and in which the user is a student."""
     if not is_somebody(path.user):
         return []
-    own = Membership.objects.agreed().filter(user=path.user, role=Role.STUDENT)
-    own = own.filter(school_class__archived_at=None).select_related("school_class")
     by_class = {term.school_class.pk: term for term in path.terms}
     return [
         Agenda(path=path, school_class=one.school_class, term=by_class.get(one.school_class_id))
-        for one in own.order_by("school_class")
+        for one in _list_enrolments(path.user.pk)
     ]
+
+
+@compile_once
+def _list_enrolments(user: int) -> QuerySet[Membership]:
+    own = Membership.objects.agreed().filter(user=user, role=Role.STUDENT)
+    own = own.filter(school_class__archived_at=None).select_related("school_class")
+    return own.order_by("school_class")
 
 
 def find_agenda(path: Path, school_class: SchoolClass) -> Agenda | None:

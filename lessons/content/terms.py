@@ -71,12 +71,20 @@ def words_of(numbers: frozenset[str], unlinked: frozenset[str] = frozenset()) ->
         slugs.pop(key(singular(word)), None)
     if not slugs:
         return None
-    longest_first = sorted(slugs, key=len, reverse=True)
-    return Words(
-        pattern=re.compile(
-            rf"(?<![\w-])(?P<term>{'|'.join(map(spelled, longest_first))})(?:e?s)?(?![\w-])"
-        ),
-        slugs=slugs,
+    pattern = rf"(?<![\w-])(?P<term>{join_terms(slugs)})(?:e?s)?(?![\w-])"
+    return Words(pattern=re.compile(pattern), slugs=slugs)
+
+
+def join_terms(terms: Iterable[str]) -> str:
+    """The expression that finds the longest of these terms. They are grouped by their first letter,
+    because `re` would otherwise try hundreds of them at every word.
+    """
+    groups: dict[str, list[str]] = {}
+    for term in sorted(terms, key=len, reverse=True):
+        groups.setdefault(term[:1].lower(), []).append(term)
+    return "|".join(
+        f"(?=(?i:{spelled(group[0][:1])}))(?:{'|'.join(map(spelled, group))})"
+        for group in groups.values()
     )
 
 

@@ -89,7 +89,7 @@ def build_context(
     shape = outlines.load_shape(lesson)
     mine = stop = None
     if request.user.is_authenticated:
-        mine = tracking.load_progress(request.user, lesson)
+        mine = tracking.load_reading(request.user, lesson)
         stop = None if page else tracking.find_resume_section(request.user, mine)
         if request.method == "GET":
             tracking.record_visit(request.user, lesson)
@@ -104,6 +104,6 @@ def build_context(
         "elsewhere": addresses.map_other_anchors(lesson.number, shape, shown),
         "mine": mine,
         "stop": stop,
-        "done": {part.id for part in mine.sections + mine.optional if part.done} if mine else set(),
+        "done": mine.done if mine else set(),
         "guides_done": {guide.id for guide in mine.guides if guide.done} if mine else (),
     }

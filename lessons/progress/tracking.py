@@ -56,20 +56,35 @@ class ChallengePart:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Progress:
-    """A reader's progress in one lesson."""
+class Reading:
+    """The part of a reader's progress that a lesson's own pages show."""
 
     lesson: Lesson
     sections: list[Part]
     optional: list[Part]  # the optional sections that were read
-    labs: list[LabPart]
     guides: list[Part]
-    challenges: list[ChallengePart]
-    concepts: list[Concept]  # those of sections read
 
     @property
     def read(self) -> int:
         return sum(section.done for section in self.sections)
+
+    @property
+    def done(self) -> set[str]:
+        """The ids of the sections that were read."""
+        return {section.id for section in self.sections + self.optional if section.done}
+
+    @property
+    def minutes_left(self) -> int:
+        return sum(section.minutes for section in self.sections if not section.done)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Progress(Reading):
+    """A reader's progress in one lesson."""
+
+    labs: list[LabPart]
+    challenges: list[ChallengePart]
+    concepts: list[Concept]  # those of sections read
 
     @property
     def tried(self) -> int:
@@ -82,10 +97,6 @@ class Progress:
     @property
     def passed(self) -> int:
         return sum(challenge.passed is not None for challenge in self.challenges)
-
-    @property
-    def minutes_left(self) -> int:
-        return sum(section.minutes for section in self.sections if not section.done)
 
     @property
     def begun(self) -> bool:
@@ -186,7 +197,7 @@ def record_visit(user: Any, lesson: Lesson, **changes: Any) -> None:
         SectionRead.objects.get_or_create(user=user, lesson=lesson, section="")
 
 
-def find_resume_section(user: Any, progress: Progress) -> Part | None:
+def find_resume_section(user: Any, progress: Reading) -> Part | None:
     """Finds the section where the reader left this lesson, unless it is the first or all
     are read.
     """
@@ -256,6 +267,10 @@ def load_progress(user: Any, lesson: Lesson) -> Progress:
     )
 
 
+def load_reading(user: Any, lesson: Lesson) -> Reading:
+    return build_reading(lesson, set(_list_sections(user.pk)), set(_list_guides(user.pk)))
+
+
 def load_course_progress(user: Any) -> list[Progress]:
     """Loads the progress in every lesson that the user may read, in order."""
     records, taught = load_records(user), own_concepts.list_concepts()
@@ -292,22 +307,28 @@ def _list_passed(user: int) -> QuerySet[ChallengePassed]:
     return passed.select_related("run").order_by("passed_at", "pk")
 
 
-def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Concept]) -> Progress:
-    """`taught` includes the lesson's concepts, so that many lessons can share one query."""
+def build_reading(
+    lesson: Lesson, read: Collection[tuple[int, str]], finished: Collection[tuple[int, str]]
+) -> Reading:
     shape = load_shape(lesson)
     sections = [
-        Part(
-            id=id,
-            title=words,
-            done=(lesson.pk, id) in records.sections,
-            minutes=shape.minutes.get(id, 0),
-        )
+        Part(id=id, title=words, done=(lesson.pk, id) in read, minutes=shape.minutes.get(id, 0))
         for id, words in shape.sections
     ]
-    guides = [
-        Part(id=key, title=words, done=(lesson.pk, key) in records.guides)
-        for key, words in shape.guides
+    optional = [
+        Part(id=id, title=words, done=True)
+        for id, words in shape.optional
+        if (lesson.pk, id) in read
     ]
+    guides = [
+        Part(id=key, title=words, done=(lesson.pk, key) in finished) for key, words in shape.guides
+    ]
+    return Reading(lesson=lesson, sections=sections, optional=optional, guides=guides)
+
+
+def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Concept]) -> Progress:
+    """`taught` includes the lesson's concepts, so that many lessons can share one query."""
+    shape, reading = load_shape(lesson), build_reading(lesson, records.sections, records.guides)
     infos = {
         slug: embeds.find_lab_info(slug) or {"title": slug, "challenges": []}
         for _, slug in shape.labs
@@ -334,12 +355,7 @@ def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Co
         for slug, info in infos.items()
         for challenge in info["challenges"]
     ]
-    optional = [
-        Part(id=id, title=words, done=True)
-        for id, words in shape.optional
-        if (lesson.pk, id) in records.sections
-    ]
-    done = {section.id for section in sections + optional if section.done}
+    done = reading.done
     learned = [
         concept
         for concept in taught
@@ -347,10 +363,10 @@ def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Co
     ]
     return Progress(
         lesson=lesson,
-        sections=sections,
-        optional=optional,
+        sections=reading.sections,
+        optional=reading.optional,
         labs=labs,
-        guides=guides,
+        guides=reading.guides,
         challenges=challenges,
         concepts=learned,
     )

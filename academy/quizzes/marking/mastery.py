@@ -14,11 +14,12 @@ from datetime import UTC, date
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, QuerySet
 
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, GradeEvent, ResponseEvent
 from academy.quizzes.schedules import embargoes, policy
+from labs.queries import compile_once
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 
@@ -96,6 +97,8 @@ def answers(user: Any) -> list[Result]:
     days = {
         one.pk: one.submitted_at.astimezone(UTC).date() for one in seen(user) if one.submitted_at
     }
+    if not days:
+        return []
     being_taken = {uid for uid, by in embargoes.embargoed(policy.now()).items() if by}
     withheld = policy.asked_now(user) | being_taken
     checks = ResponseEvent.objects.filter(item=OuterRef("item"), kind=ResponseEvent.Kind.CHECK)
@@ -128,13 +131,15 @@ def answers(user: Any) -> list[Result]:
     ]
 
 
+@compile_once
+def _list_finished(user: int) -> QuerySet[Attempt]:
+    own = Attempt.objects.filter(user=user, state__in=OVER).select_related("school_class")
+    return own.order_by("-submitted_at")[:ATTEMPTS_MAX]
+
+
 def seen(user: Any) -> list[Attempt]:
     """Practice that was handed in, and attempts in a class whose score is released."""
-    own = (
-        Attempt.objects.filter(user=user, state__in=OVER)
-        .select_related("school_class")
-        .order_by("-submitted_at")[:ATTEMPTS_MAX]
-    )
+    own = _list_finished(user.pk)
     at = policy.now()
     # one policy for each quiz and class
     in_class = {(one.quiz_id, one.school_class_id): one for one in own if not one.practice}

@@ -15,8 +15,8 @@ from tests.course import put_course
 pytestmark = pytest.mark.slow
 
 QUERIES_MAX = {
-    "open a lesson": 22,
-    "read a page": 27,
+    "open a lesson": 19,
+    "read a page": 24,
     "note what was read": 4,
     "begin a lab": 5,
     "begin a quiz": 36,
