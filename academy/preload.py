@@ -11,8 +11,6 @@ import django
 from django.conf import settings
 from django.utils.module_loading import autodiscover_modules, import_string
 
-from labs import catalog
-
 MODULES = (
     "academy.urls",
     "celery.app.amqp",
@@ -29,13 +27,16 @@ MODULES = (
     "labs.live.worker_loop",
     "uvicorn",
 )
+# Functions that load something once, and that web processes and workers all come to call.
+LOADERS = ("labs.runs.known_labs.slugs", "labs.live.checkpoints.code_digest")
 
 
 def load() -> None:
     django.setup()
-    catalog.slugs()  # imports the labs
     autodiscover_modules("tasks")
     for name in MODULES:
         import_module(name)
     for name in settings.MIDDLEWARE:
         import_string(name)
+    for name in LOADERS:
+        import_string(name)()

@@ -15,7 +15,8 @@ from typing import TypeVar
 from django.db import close_old_connections
 
 # Together with the slots of academy/web/page_queue.py, this must fit into the database's pool.
-THREADS_MAX = 12
+# Their work takes milliseconds, and each connection that they open costs PostgreSQL about 5 MB.
+THREADS_MAX = 4
 T = TypeVar("T")
 
 _threads = ThreadPoolExecutor(THREADS_MAX, thread_name_prefix="socket")

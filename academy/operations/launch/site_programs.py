@@ -89,7 +89,11 @@ def program(
     return Program(
         name=name,
         command=[sys.executable, *arguments],
-        environment={**environment, "CELERY_SKIP_CHECKS": "1"},  # `prepare` runs Django's checks
+        environment={
+            "MALLOC_ARENA_MAX": "1",  # or each thread keeps the 19 MB in which it hashed a password
+            **environment,
+            "CELERY_SKIP_CHECKS": "1",  # `prepare` runs Django's checks
+        },
         log=data.logs / f"{name}.log",
         directory=ROOT,
         descriptors=descriptors,
