@@ -3,6 +3,7 @@
 """
 
 import json
+import logging
 import re
 from pathlib import Path
 
@@ -153,7 +154,7 @@ DATABASES["default"]["OPTIONS"] = {
     "keepalives_interval": 5,
     "keepalives_count": 3,
     "tcp_user_timeout": 25_000,
-    "prepare_threshold": 5,  # for labs.runs.prepared; the cursors of Django never prepare
+    "prepare_threshold": 0,  # for labs.queries; the cursors of Django never prepare
     **DATABASES["default"].get("OPTIONS", {}),
     # The pool tries again after pauses that double for as long as `reconnect_timeout` says; then
     # the next request asks at once.
@@ -590,6 +591,8 @@ UNFOLD = {
     },
 }
 
+# The line at the end of a request says the same, with its status.
+DJANGO_STRUCTLOG_STATUS_START_LOG_LEVEL = logging.DEBUG
 LOGGING_CONFIG = "academy.site.logs.configure"
 LOGGING = logs.logging_of(env.str("LOG_LEVEL", "INFO"))
 DEFAULT_EXCEPTION_REPORTER_FILTER = "academy.site.debug.Masked"

@@ -1,22 +1,41 @@
-"""Querysets whose SQL is written once, for the queries that nearly every request makes.
+"""Prepared statements, for the queries that nearly every request makes.
 
-Django takes longer to build and compile a queryset than PostgreSQL takes to answer it, and that was
-about half of a page's time. Only the statement is kept, so every call reads the database.
+Django takes longer to compile a queryset, and PostgreSQL to plan it, than it takes to run. Only the
+statement is kept, so every call reads the database. Behind a connection pooler, the site's database
+backend turns the preparation off.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext
 from copy import copy
 from functools import cache, wraps
 from inspect import signature
 from typing import Any, TypeVar
 
-from django.db import connections
+import psycopg
+from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from django.db.models import Expression, Field, Func, Model, QuerySet
 from django.db.transaction import TransactionManagementError
 
 Row = TypeVar("Row")
+
+
+def fetch_rows(*statements: str, given: Sequence[Any] | Mapping[str, Any] = ()) -> list[Any]:
+    """The rows of the last statement. All run in one transaction and one round trip.
+
+    Django's own cursors write the values into the SQL, so this uses psycopg's, which prepares it.
+    """
+    database: Any = connections[DEFAULT_DB_ALIAS]
+    if database.connection is None:
+        database.ensure_connection()
+    with database.wrap_database_errors:
+        with database.connection.pipeline() if statements[1:] else nullcontext():
+            for statement in statements:
+                cursor = psycopg.Cursor(database.connection)
+                database._prepare_cursor(cursor).execute(statement, given)  # logs it as Django's
+        return cursor.fetchall()
 
 
 class Argument(Expression):
@@ -38,30 +57,48 @@ def compile_once(select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., lis
     """
 
     @cache
-    def compile_query() -> tuple[Any, Any, str, tuple[Any, ...]]:
+    def compile_query() -> tuple[Any, Any, str, list[int]]:
         rows = select(*map(Argument, range(len(signature(select).parameters))))
         compiler = rows.query.get_compiler(rows.db)
         sql, slots = compiler.as_sql()
         converters = compiler.get_converters([column for column, *_ in compiler.select])
         compiler.get_converters = lambda columns: converters
-        return rows, compiler, sql, slots
+        positions = [slot.position for slot in slots if isinstance(slot, Argument)]
+        return rows, compiler, inline_constants(sql, slots), positions
 
     @wraps(select)
     def fetch(*arguments: Any) -> list[Row]:
-        rows, compiled, sql, slots = compile_query()
-        values = [one.pk if isinstance(one, Model) else one for one in arguments]
-        params = tuple(values[one.position] if isinstance(one, Argument) else one for one in slots)
-        compiler, query = copy(compiled), copy(rows.query)
-        compiler.connection = connections[compiler.using]
-        if query.select_for_update and compiler.connection.get_autocommit():
+        rows, compiled, sql, positions = compile_query()
+        if rows.query.select_for_update and transaction.get_autocommit():
             raise TransactionManagementError(f"{select.__name__} locks rows outside a transaction.")
-        compiler.as_sql = lambda: (sql, params)
-        query.get_compiler = lambda *args, **kwargs: compiler
-        bound: Any = QuerySet(rows.model, query)
-        bound._iterable_class, bound._fields = rows._iterable_class, rows._fields
-        return list(bound)
+        values = [one.pk if isinstance(one, Model) else one for one in arguments]
+        found = fetch_rows(sql, given=[values[position] for position in positions])
+        return convert_rows(found, rows, compiled) if found else []
 
     return fetch
+
+
+def inline_constants(sql: str, slots: Sequence[Any]) -> str:
+    """Leaves only the arguments as parameters, so that a stored plan can use partial indexes."""
+    operations: Any = connections[DEFAULT_DB_ALIAS].ops
+
+    def write(slot: Any) -> str:
+        if isinstance(slot, Argument):
+            return "%s"
+        return operations.compose_sql("%s", [slot]).replace("%", "%%")
+
+    return sql.replace("%%", "%%%%") % tuple(map(write, slots))
+
+
+def convert_rows(found: list[Any], rows: Any, compiled: Any) -> list[Any]:
+    """Lets Django make the models or tuples, as if it had run the queryset itself."""
+    compiler, query = copy(compiled), copy(rows.query)
+    compiler.connection = connections[compiler.using]
+    compiler.execute_sql = lambda *args, **kwargs: [[row[: compiled.col_count] for row in found]]
+    query.get_compiler = lambda *args, **kwargs: compiler
+    bound: Any = QuerySet(rows.model, query, compiler.using)
+    bound._fields = rows._fields
+    return list(rows._iterable_class(bound))
 
 
 def unnest(keys: Any, sql_type: str) -> Func:

@@ -19,7 +19,8 @@ from django.db import transaction
 from labs.engine import limits
 from labs.engine.commands import Command
 from labs.models import Run, RunCommand
-from labs.runs import prepared, recordings
+from labs.queries import fetch_rows
+from labs.runs import recordings
 from labs.runs.checks import RunRequestRefused, check_action, check_room
 from labs.runs.creation import copy_of
 from labs.runs.rights import rights
@@ -70,13 +71,13 @@ class Accepted:
 
 def log_of(run: Run, after: int = 0) -> list[Command]:
     """The command log in order, without its first `after` commands."""
-    rows = prepared.rows(LOG, given={"run": run.pk, "after": after})
+    rows = fetch_rows(LOG, given={"run": run.pk, "after": after})
     return [Command(seq, at_us, action, json.loads(args)) for seq, at_us, action, args in rows]
 
 
 def head(run_id: uuid.UUID) -> tuple[Run | None, int]:
     """The run, and the moment of its last command."""
-    for *values, last_us in prepared.rows(RUN, given={"run": run_id}):
+    for *values, last_us in fetch_rows(RUN, given={"run": run_id}):
         run = Run.from_db("default", FIELDS, values)
         run.parameters = json.loads(run.parameters)
         return run, last_us or 0
@@ -155,7 +156,7 @@ def _add(run: Run, client_id: uuid.UUID, at_us: int, action: str, args: Mapping[
         "at_us": at_us,
         "action": action,
     }
-    return bool(prepared.rows(HOLD, ADD, given=given | {"args": json.dumps(args)}))
+    return bool(fetch_rows(HOLD, ADD, given=given | {"args": json.dumps(args)}))
 
 
 def _branch(

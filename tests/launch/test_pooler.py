@@ -18,7 +18,7 @@ from academy.operations.launch.ports import free_port
 from academy.operations.launch.processes import Program
 from academy.operations.launch.processes.account import server_account
 from academy.operations.testing.debian_packages import find_pgbouncer
-from labs.runs import prepared
+from labs.queries import fetch_rows
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SESSIONS = 3
@@ -132,8 +132,8 @@ def test_several_prepares_take_turns(pooler, monkeypatch):
 
 def test_prepared_statements_need_no_session(pooler):
     for n in range(SESSIONS + 1):
-        assert prepared.rows("SELECT %(n)s::int", given={"n": n}) == [(n,)]
-        assert prepared.rows("SELECT %(n)s::int", "SELECT -%(n)s::int", given={"n": n}) == [(-n,)]
+        assert fetch_rows("SELECT %(n)s::int", given={"n": n}) == [(n,)]
+        assert fetch_rows("SELECT %(n)s::int", "SELECT -%(n)s::int", given={"n": n}) == [(-n,)]
 
 
 def test_a_long_result_is_read_without_a_session(pooler):
@@ -142,7 +142,7 @@ def test_a_long_result_is_read_without_a_session(pooler):
 
 
 def test_without_a_pooler_statements_are_still_prepared():
-    prepared.rows("SELECT 'direct'", given={})
+    fetch_rows("SELECT 'direct'", given={})
     with connection.cursor() as cursor:
         cursor.execute("SELECT statement FROM pg_prepared_statements")
         assert ("SELECT 'direct'",) in cursor.fetchall()

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db import IntegrityError, connection, transaction
+from django.db import IntegrityError, transaction
 from django.db.models import F, Max, Q, QuerySet
 
 from academy.classes.models import Membership, Role, SchoolClass
@@ -35,6 +35,7 @@ from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
+from labs.queries import fetch_rows
 from lessons.models import QuestionVersion, Quiz
 
 LOGGED_DRAFTS_MAX = 300  # of one question; drafts beyond are saved and no longer logged one by one
@@ -310,13 +311,11 @@ def logged(item: AttemptItem, client_event_id: uuid.UUID | None = None) -> tuple
     """The number of the last line of an item's log, 0 where there is none, and whether it has this
     answer of a browser's. Asked with every answer, so Django does not write the statement.
     """
-    with connection.cursor() as cursor:
-        sql = (
-            "SELECT coalesce(max(seq), 0), coalesce(bool_or(client_event_id = %s::uuid), false) "
-            "FROM quizzes_responseevent WHERE item_id = %s"
-        )
-        cursor.execute(sql, [client_event_id, item.pk])
-        return cursor.fetchone()
+    sql = (
+        "SELECT coalesce(max(seq), 0), coalesce(bool_or(client_event_id = %s::uuid), false) "
+        "FROM quizzes_responseevent WHERE item_id = %s"
+    )
+    return fetch_rows(sql, given=[client_event_id, item.pk])[0]
 
 
 def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:

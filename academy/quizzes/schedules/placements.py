@@ -10,13 +10,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
 
-from django.db import connection
-
 from academy.formats.plurals import counted
 from academy.quizzes.models import QuizSchedule
+from labs.queries import fetch_rows
 
 DATES = ("opens_at", "due_at", "closes_at")
-# In SQL for the reason that `policy` gives: every autosave asks for it.
 PLACEMENTS = """
 SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
        own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at,
@@ -27,7 +25,6 @@ SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
 FROM quizzes_quizschedule s
 JOIN classes_membership m ON m.school_class_id = s.school_class_id
 LEFT JOIN quizzes_sectiondates own ON own.schedule_id = s.id AND own.section_id = m.section_id
-WHERE s.id = ANY(%s)
 """
 
 
@@ -82,13 +79,15 @@ def of(
     schedules: Collection[QuizSchedule], users: Collection[int] | None = None
 ) -> dict[tuple[int, int], Placement]:
     """By schedule and user, from one query. Without `users`, of all members."""
-    sql, values = PLACEMENTS, [[one.pk for one in schedules]]
+    sql, values = f"{PLACEMENTS} WHERE s.id = ANY(%s)", [[one.pk for one in schedules]]
     if users is not None:
         sql, values = f"{sql} AND m.user_id = ANY(%s)", [*values, list(users)]
-    with connection.cursor() as cursor:
-        cursor.execute(sql, values)
-        return {(schedule, user): Placement(*rest) for schedule, user, *rest in cursor.fetchall()}
+    rows = fetch_rows(sql, given=values)
+    return {(schedule, user): Placement(*rest) for schedule, user, *rest in rows}
 
 
 def of_user(schedule: QuizSchedule, user_id: int) -> Placement:
-    return of([schedule], [user_id]).get((schedule.pk, user_id), USUAL)
+    """Every autosave asks this, and PostgreSQL would plan a statement with lists each time."""
+    sql = f"{PLACEMENTS} WHERE s.id = %s AND m.user_id = %s"
+    rows = fetch_rows(sql, given=[schedule.pk, user_id])
+    return Placement(*rows[0][2:]) if rows else USUAL

@@ -2,9 +2,7 @@
 student's section and their accommodation (`placements`), then the newest override.
 
 Only the database's clock decides (`now`); what a browser shows is display. Asked anew at every
-step, so that extra time given during an attempt counts from the next request on. The schedule and
-the override are asked for in SQL: Django takes longer to write these two statements than the
-database to answer them.
+step, so that extra time given during an attempt counts from the next request on.
 """
 
 from __future__ import annotations
@@ -15,13 +13,14 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
-from django.db import connection
+from django.db.models import QuerySet
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.schedules import embargoes, late_penalty, placements
 from academy.quizzes.schedules.placements import USUAL, Placement
+from labs.queries import compile_once, fetch_rows, take_first
 from lessons.access import readers
 from lessons.models import Quiz
 
@@ -121,9 +120,7 @@ SHOWS_NOTHING = Policy(score_when=When.NEVER, feedback_when=When.NEVER, key_when
 
 def now() -> datetime:
     """The database's clock, at this moment and not at the transaction's beginning."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT clock_timestamp()")
-        return cursor.fetchone()[0]
+    return fetch_rows("SELECT clock_timestamp()")[0][0]
 
 
 def of_schedule(
@@ -181,12 +178,12 @@ def gives_less(name: str, given: Any, usual: Any) -> bool:
 
 def override_of(schedule: QuizSchedule, user: Any) -> PolicyOverride | None:
     """The newest one. `user`: the account or its key."""
-    sql = (
-        "SELECT * FROM quizzes_policyoverride WHERE schedule_id = %s AND user_id = %s "
-        "ORDER BY id DESC LIMIT 1"
-    )
-    found = PolicyOverride.objects.raw(sql, [schedule.pk, getattr(user, "pk", user)])
-    return next(iter(found), None)
+    return take_first(_list_newest_override(schedule, getattr(user, "pk", user)))
+
+
+@compile_once
+def _list_newest_override(schedule: QuizSchedule, user: int) -> QuerySet[PolicyOverride]:
+    return PolicyOverride.objects.filter(schedule=schedule, user=user).order_by("-pk")[:1]
 
 
 def for_user(schedule: QuizSchedule, user: Any) -> Policy:
@@ -217,9 +214,12 @@ def of_students(
 
 
 def schedule_of(attempt: Attempt) -> QuizSchedule | None:
-    sql = "SELECT * FROM quizzes_quizschedule WHERE quiz_id = %s AND school_class_id = %s"
-    found = QuizSchedule.objects.raw(sql, [attempt.quiz_id, attempt.school_class_id])
-    return next(iter(found), None)
+    return take_first(list_schedules(attempt.quiz_id, attempt.school_class_id))
+
+
+@compile_once
+def list_schedules(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+    return QuizSchedule.objects.filter(quiz=quiz, school_class=school_class).order_by()
 
 
 def of_attempt(attempt: Attempt) -> Policy:

@@ -11,14 +11,21 @@ statements and no cursors that outlive their transaction.
 from typing import Any
 from weakref import WeakSet
 
-from django.db.backends.postgresql import base
+from django.db.backends.postgresql import base, operations
 from psycopg import Error
 from psycopg_pool import ConnectionPool
 
 behind_pooler: WeakSet[Any] = WeakSet()  # of psycopg's connections
 
 
+class DatabaseOperations(operations.DatabaseOperations):
+    def last_executed_query(self, cursor: Any, sql: Any, params: Any) -> Any:
+        """psycopg's cursor does not remember a statement that it has prepared."""
+        return super().last_executed_query(cursor, sql, params) or sql
+
+
 class DatabaseWrapper(base.DatabaseWrapper):
+    ops_class = DatabaseOperations
     pool: ConnectionPool[Any] | None
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:

@@ -1,6 +1,7 @@
 """A query that is compiled once gives the rows of the plain queryset."""
 
 import pytest
+from django.db import connection
 from django.db.transaction import TransactionManagementError
 
 from academy.accounts.models import User
@@ -38,6 +39,23 @@ def test_an_argument_can_be_a_list_of_keys(db):
     assert list_names([cy, ann, cy]) == ["ann", "cy"]
     assert list_names([ben]) == ["ben"]
     assert list_names([]) == []
+
+
+def test_constants_keep_their_quotes_and_percent_signs(db):
+    @compile_once
+    def list_matching(low):
+        return User.objects.filter(username__contains="'%s", username__gte=low)
+
+    quoted, _ = (User.objects.create(username=name) for name in ("o'%s", "o'xs"))
+    assert list_matching("a") == [quoted]
+
+
+def test_postgresql_keeps_one_statement_for_all_arguments(db):
+    for low in "abc":
+        list_between(low, "z")
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT statement FROM pg_prepared_statements")
+        assert sum('"username" <= ' in statement for (statement,) in cursor.fetchall()) == 1
 
 
 def test_a_lock_still_needs_a_transaction(transactional_db):
