@@ -5,8 +5,9 @@
   `capacity` and no jobs were late in the last few seconds. Otherwise the newcomer waits in a queue.
 - A reservation belongs to the owner of a run. So a reload, a branch, the next lab and everybody who
   watches one of the owner's runs are admitted at once.
-- A reservation grows only into free capacity, and never beyond a share of the site. An owner who
-  needs far more is throttled, so that nobody else stalls.
+- A small reservation can always grow, so that a reader can go on after a pause. A larger one grows
+  only into free capacity, and never beyond a share of the site. An owner who needs far more is
+  throttled, so that nobody else stalls.
 - Nobody who plays loses a reservation. It ends shortly after the owner's last socket has closed, or
   after some minutes in which nothing was computed.
 - Most who close their last socket have turned the page, and few are reloading it. So newcomers may
@@ -20,6 +21,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import time
+from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Any
@@ -36,13 +38,15 @@ RENEW_SECONDS = 1.0
 GRACE_MS = 15_000  # a reservation and a place in the queue outlast a reload
 AWAY_MS = 3_000  # without a renewal for so long, a reservation takes no measured capacity
 IDLE_SECONDS = 180  # at the slowest speed, a chunk lasts 100 s
-PLAYING_SECONDS = 30  # a run that was not asked for so long is paused, and costs nothing
+# A run that was not asked for so long is paused. In slow motion, a player asks less often.
+PAUSED_S_MIN, PAUSED_S_MAX = 10, 30
 STAY_MS = 300_000  # how long a reservation is kept, until that was measured
-SHARE_OF_ONE_MAX = 0.2
+SHARE_OF_ONE_SMALL, SHARE_OF_ONE_MAX = 0.02, 0.2
 EXCESS_MAX = 2  # an owner is limited who needs so many times its reservation
 # A command costs as much as so many virtual seconds, because its chunk is computed again. A
-# reservation is large enough for a class whose students all act within the same few seconds.
-COMMAND_S, TOGETHER_S = 2.6, 5
+# reservation is large enough for a class whose students all act within the same few seconds. That
+# happens only if they play the same lab, and readers who are spread over the course act less often.
+COMMAND_S, TOGETHER_S, APART_S = 2.6, 5, 20
 OVERDUE_MAX = 8  # with more late jobs the workers are full, whatever is reserved
 LATE_FOR_MS = 3_000
 CALLED_MAX = 10  # from the queue at once
@@ -78,7 +82,7 @@ local function need_of(claim)
   for _, run in ipairs(claim.runs) do
     local cost, spending = cost_of(run.id, run.kind)
     playing, measured = playing + cost * run.speed, measured + spending
-    acting = math.max(acting, cost * {COMMAND_S} / {TOGETHER_S})
+    acting = math.max(acting, cost * {COMMAND_S} / run.acts_every_s)
   end
   if fixed then return math.max(playing, {FIXED_UNIT_MS}) end
   return {capacity.OVERHEAD} * math.max(playing + acting, measured)
@@ -87,10 +91,11 @@ end
 -- a reservation as large as it may be
 local function resized(owner, held, need, wanted)
   local free = math.max(capacity - taken, 0)
-  local size = math.min(wanted, held + free)
-  local is_greedy = need > {EXCESS_MAX} * size and need > held + free
+  local room = math.max(held + free, fixed and 0 or capacity * {SHARE_OF_ONE_SMALL})
+  local size = math.min(wanted, room)
+  local is_greedy = need > {EXCESS_MAX} * size and need > room
   if is_greedy and not fixed and redis.call('HLEN', RESERVED) > 1 then
-    local limit = (held + free) / {capacity.OVERHEAD}
+    local limit = room / {capacity.OVERHEAD}
     redis.call('SET', 'live:limit:' .. owner, limit, 'PX', {int(3000 * RENEW_SECONDS)})
   end
   return size
@@ -143,6 +148,15 @@ class Ticket:
     used_at: float = 0
     queue_position: list[int] | None = None  # the position and the wait that it was told last
 
+    @property
+    def lab(self) -> str:
+        return self.kind.partition(":")[0]
+
+    def is_paused(self, now: float) -> bool:
+        silent_s = now - self.used_at
+        is_silent = silent_s * min(self.speed, 1) > PAUSED_S_MIN or silent_s > PAUSED_S_MAX
+        return self.admitted and is_silent
+
 
 class Admission:
     """The tickets of one web process."""
@@ -183,7 +197,8 @@ class Admission:
                 await self.renew()
 
     async def _claim(self, tickets: Collection[Ticket]) -> None:
-        claims = msgspec.json.encode(_claims(tickets))
+        labs = Counter(ticket.lab for ticket in {*self.tickets, *tickets})
+        claims = msgspec.json.encode(_claims(tickets, labs))
         answer = await _CLAIM.on(self.server, [claims, settings.LIVE_SEATS, GRACE_MS])
         places = msgspec.json.decode(answer)
         for ticket in tickets:
@@ -196,15 +211,18 @@ class Admission:
             ticket.admitted, ticket.queue_position = place is None, place
 
 
-def _claims(tickets: Collection[Ticket]) -> list[dict[str, Any]]:
-    """One for each owner, the admitted ones first. A run counts once, however many watch it."""
+def _claims(tickets: Collection[Ticket], labs: Counter[str]) -> list[dict[str, Any]]:
+    """One for each owner, the admitted ones first. A run counts once, however many watch it.
+    `labs` counts the sockets of this process by lab.
+    """
     claims: dict[str, dict[str, Any]] = {}
-    paused_at, counted = time.monotonic() - PLAYING_SECONDS, set()
+    now, sockets, counted = time.monotonic(), labs.total(), set()
     for one in sorted(tickets, key=lambda one: (not one.admitted, one.since)):
         first = {"owner": one.owner, "admitted": one.admitted, "since": one.since, "runs": []}
         runs = claims.setdefault(one.owner, first)["runs"]
         if one.run not in counted:
             counted.add(one.run)
-            plays = one.used_at > paused_at or not one.admitted
-            runs.append({"id": one.run, "kind": one.kind, "speed": one.speed if plays else 0})
+            speed = 0 if one.is_paused(now) else one.speed
+            every_s = min(TOGETHER_S * sockets / labs[one.lab], APART_S)
+            runs.append({"id": one.run, "kind": one.kind, "speed": speed, "acts_every_s": every_s})
     return list(claims.values())

@@ -20,7 +20,7 @@ from labs.models import Run
 MEMORY_MS = 30_000  # older measurements of a run fade
 KIND_WEIGHT_S = 1  # a kind's cost counts as so many virtual seconds of the run's own
 KIND_STEP = 0.1  # by this share, a kind's mean moves towards a measurement
-UNKNOWN_MS = 40  # for each virtual second of a lab that was never measured
+UNKNOWN_MS = 10  # for each virtual second of a lab that was never measured; most take less
 KIND_KEEP_MS = 24 * 3600 * 1000
 THROTTLE_MS_MAX = 60_000
 

@@ -124,6 +124,37 @@ async def test_players_are_admitted_by_measured_cost_and_load(
     assert await admitted(webs[0], 40, speed=speed) == pytest.approx(expected, abs=1)
 
 
+@pytest.mark.parametrize(("labs", "expected"), [(1, 20), (8, 55)])
+async def test_only_players_of_one_lab_are_expected_to_act_together(webs, settings, labs, expected):
+    settings.LIVE_SEATS = 0
+    two_workers()
+    for lab in range(labs):
+        spend("somebody", 50, kind=f"lab-{lab}:steady")
+    for n in range(60):
+        await comes(webs[0], f"guest {n}", f"lab-{n % labs}:steady", speed=0.1)
+    await webs[0].renew()
+    assert 60 - webs[0].waiting() == pytest.approx(expected, abs=1)
+
+
+async def test_a_reader_goes_on_after_a_pause_although_the_site_has_filled_up(webs, settings):
+    def reserved():
+        return float(stream.connection().hget("admission:reserved", "alice"))
+
+    settings.LIVE_SEATS = 0
+    two_workers()
+    spend("somebody", 5)
+    alice, _ = await comes(webs[0], "alice")
+    playing = reserved()
+    alice.used_at -= 11
+    await webs[0].renew()
+    assert reserved() < playing / 2
+    stream.connection().hset("admission:reserved", "everybody else", 1600)
+    await webs[0].admits(alice)
+    await webs[0].renew()
+    assert reserved() == playing
+    assert not stream.connection().exists("live:limit:alice")
+
+
 async def test_newcomers_use_the_reservations_of_readers_who_have_left(webs, settings):
     settings.LIVE_SEATS = 0
     two_workers()
@@ -139,12 +170,12 @@ async def test_newcomers_use_the_reservations_of_readers_who_have_left(webs, set
     assert not (await comes(webs[1], "bob"))[0].admitted
 
 
-@pytest.mark.parametrize(("kind", "expected"), [("raft:steady:new", 40), ("paxos:steady:new", 10)])
+@pytest.mark.parametrize(("kind", "expected"), [("raft:steady:new", 60), ("paxos:steady:new", 42)])
 async def test_new_parameters_are_priced_like_the_rest_of_their_lab(webs, settings, kind, expected):
     settings.LIVE_SEATS = 0
     two_workers()
     spend("somebody", 5, kind="raft:steady:old")
-    assert await admitted(webs[0], 40, kind=kind) == expected
+    assert await admitted(webs[0], 60, kind=kind) == expected
 
 
 @pytest.mark.parametrize(
