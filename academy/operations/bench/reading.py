@@ -59,6 +59,7 @@ class FigurePlayer(Player):
         super().__init__(url, {"Cookie": student.cookie_header()}, student.address, seen, speed, 1)
         self.every_s = self.acts_at = math.inf
         self.is_in_sight, self.was_queued = True, False
+        self.queued_s, self.queued_since = 0.0, math.inf
 
     def perform(self, move: Move) -> None:
         self.move, self.next_command = move, time.monotonic()
@@ -69,7 +70,13 @@ class FigurePlayer(Player):
     def look(self) -> None:
         self.was_queued |= self.queued
         if self.is_in_sight:
+            self.time_queue()
             super().look()
+
+    def time_queue(self) -> None:
+        now = time.monotonic()
+        self.queued_s += max(now - self.queued_since, 0)
+        self.queued_since = now if self.queued else math.inf
 
     def advance(self, now: float) -> None:
         if self.is_in_sight:
@@ -77,6 +84,7 @@ class FigurePlayer(Player):
 
     def scroll_away(self) -> None:
         self.settle()
+        self.time_queue()
         self.is_in_sight = False
 
 
@@ -86,12 +94,14 @@ class Reading:
         self.visits: list[Visit] = []
         self.seen = Seen()
         self.players: list[FigurePlayer] = []
+        self.early_runs = 0  # begun while the class arrived
         self.threads = ThreadPoolExecutor(THREADS_MAX)
 
     async def measure(self, cookies: list[str]) -> dict[str, Any]:
         readers = [asyncio.create_task(self.read(n, one)) for n, one in enumerate(cookies)]
         await asyncio.sleep(self.options["within"])
         self.visits.clear()
+        self.early_runs = len(self.players)
         usage = await asyncio.to_thread(Usage, self.options["processes"])
         self.seen.counting = True
         await asyncio.sleep(self.options["seconds"])
@@ -107,10 +117,14 @@ class Reading:
         return result | {"processor_ms_per_student_s": round(site_cores * 1000 / len(readers), 2)}
 
     def report(self, students: int, playing: int, failures: list[str]) -> dict[str, Any]:
+        later = self.players[self.early_runs :]
         return {
             "students": students,
             "runs": len(self.players),
             "runs_queued": sum(one.was_queued for one in self.players),
+            "runs_after_arrival": len(later),
+            "runs_queued_after_arrival": sum(one.was_queued for one in later),
+            "queue_wait_ms": percentiles([one.queued_s * 1000 for one in later]),
             "playing_at_the_end": playing,
             "commands": len(self.seen.changed),
             "command_to_changed_chunk_ms": percentiles(self.seen.changed),
