@@ -17,6 +17,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from academy.quizzes import signals
 from academy.quizzes.attempts import challenges, endings, locks
@@ -31,6 +32,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.site.refusals import Refused
+from labs.queries import compile_once, unnest
 from lessons.models import QuestionVersion
 from lessons.questions import registry, rubrics
 from lessons.questions.model import Feedback, Mark
@@ -121,23 +123,36 @@ def under_rubric(events: Iterable[GradeEvent], version: QuestionVersion) -> Mark
 def graded(attempts_: Iterable[Attempt]) -> dict[uuid.UUID, list[Graded]]:
     """The items of attempts by slot, with what counts. Three queries, however many there are."""
     ids = [one.pk for one in attempts_]
-    items = (
-        AttemptItem.objects.filter(attempt__in=ids)
-        .select_related("question_version__question")
-        .order_by("attempt", "slot")
-    )
-    rows = {item.pk: Graded(item=item) for item in items}
-    for final in ResponseEvent.objects.filter(item__attempt__in=ids, kind=ResponseEvent.Kind.FINAL):
+    if not ids:
+        return {}
+    rows = {item.pk: Graded(item=item) for item in _list_items(ids)}
+    for final in _list_finals(ids):
         rows[final.item_id].final = final
-    for event in (
-        GradeEvent.objects.filter(item__attempt__in=ids).select_related("actor").order_by("pk")
-    ):
+    for event in _list_grades(ids):
         rows[event.item_id].events.append(event)
     found: dict[uuid.UUID, list[Graded]] = {pk: [] for pk in ids}
     for row in rows.values():
         row.grade = effective(row.events)
         found[row.item.attempt_id].append(row)
     return found
+
+
+@compile_once
+def _list_items(attempts: list[uuid.UUID]) -> QuerySet[AttemptItem]:
+    items = AttemptItem.objects.filter(attempt__in=unnest(attempts, "uuid"))
+    return items.select_related("question_version__question").order_by("attempt", "slot")
+
+
+@compile_once
+def _list_finals(attempts: list[uuid.UUID]) -> QuerySet[ResponseEvent]:
+    finals = ResponseEvent.objects.filter(kind=ResponseEvent.Kind.FINAL)
+    return finals.filter(item__attempt__in=unnest(attempts, "uuid"))
+
+
+@compile_once
+def _list_grades(attempts: list[uuid.UUID]) -> QuerySet[GradeEvent]:
+    events = GradeEvent.objects.filter(item__attempt__in=unnest(attempts, "uuid"))
+    return events.select_related("actor").order_by("pk")
 
 
 def score(rows: Iterable[Graded]) -> Score:

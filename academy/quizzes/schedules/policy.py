@@ -214,11 +214,11 @@ def of_students(
 
 
 def schedule_of(attempt: Attempt) -> QuizSchedule | None:
-    return take_first(list_schedules(attempt.quiz_id, attempt.school_class_id))
+    return take_first(_list_schedules(attempt.quiz_id, attempt.school_class_id))
 
 
 @compile_once
-def list_schedules(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+def _list_schedules(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
     return QuizSchedule.objects.filter(quiz=quiz, school_class=school_class).order_by()
 
 
