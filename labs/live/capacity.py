@@ -26,7 +26,7 @@ from labs.live.redis_client import NOW, Script, connection
 # rest goes to scheduling, the web processes, Redis and PostgreSQL (`manage.py bench stream`).
 OVERHEAD, SITE_PER_WORKER = 2.5, 1.6
 UTILISATION_MAX = 0.8  # closer to full, queueing delay rises steeply
-SHARE_MIN = 0.3  # of a machine that other programs fill: the kernel still gives workers their turn
+SHARE_MIN = 0.5  # of a machine that other programs fill: the kernel still gives workers their turn
 SMOOTHING_SECONDS = 3
 SILENT_MS = 15_000  # a worker that is started again within this time is not missed
 REPORTS, CAPACITY = "live:reports", "live:capacity"
