@@ -19,13 +19,14 @@ from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
-from academy.runtime import open_files  # noqa: E402
+from academy.runtime import open_files, struct_types  # noqa: E402
 from academy.web.conversions import WatchConversions  # noqa: E402
 from academy.web.handler import Handler  # noqa: E402
 from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
 from academy.web.websocket_user import with_user  # noqa: E402
+from labs.runs import known_labs  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402
 
 http = Handler()
@@ -48,8 +49,11 @@ if (limit := open_files.raise_limit()) < open_files.LOW:
 # so often.
 sys.setswitchinterval(SWITCH_S)
 
+import_module("academy.urls")
+known_labs.slugs()  # imports the labs
+struct_types.analyse_all()
+
 # What is loaded once stays: where the garbage collector looked through all of it, every socket
 # would stand still for a frame or four.
-import_module("academy.urls")
 gc.freeze()
 gc.set_threshold(10_000)

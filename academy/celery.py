@@ -24,6 +24,7 @@ from celery.signals import (
 from django.conf import settings
 from django.utils.log import configure_logging
 
+from academy.runtime import struct_types
 from academy.runtime.child_process import end_with_parent
 from labs.engine.garbage import collect_seldom
 
@@ -79,6 +80,7 @@ def share_memory(**kwargs: Any) -> None:
     """The pool's processes are forked next. Their garbage collector would write to every object
     that is loaded by now, so each of them would get a copy of the pages that they could share.
     """
+    struct_types.analyse_all()
     gc.freeze()
 
 

@@ -28,7 +28,11 @@ MODULES = (
     "uvicorn",
 )
 # Functions that load something once, and that web processes and workers all come to call.
-LOADERS = ("labs.runs.known_labs.slugs", "labs.live.checkpoints.code_digest")
+LOADERS = (
+    "labs.runs.known_labs.slugs",
+    "labs.live.checkpoints.code_digest",
+    "academy.runtime.struct_types.analyse_all",
+)
 
 
 def load() -> None:
