@@ -81,7 +81,7 @@ local function need_of(claim)
   local playing, acting, measured = 0, 0, 0
   for _, run in ipairs(claim.runs) do
     local cost, spending = cost_of(run.id, run.kind)
-    playing, measured = playing + cost * run.speed, measured + spending
+    if run.speed > 0 then playing, measured = playing + cost * run.speed, measured + spending end
     acting = math.max(acting, cost * {COMMAND_S} / run.acts_every_s)
   end
   if fixed then return math.max(playing, {FIXED_UNIT_MS}) end

@@ -142,7 +142,7 @@ async def test_a_reader_goes_on_after_a_pause_although_the_site_has_filled_up(we
 
     settings.LIVE_SEATS = 0
     two_workers()
-    spend("somebody", 5)
+    spend("alice", 5, virtual_s=40)
     alice, _ = await comes(webs[0], "alice")
     playing = reserved()
     alice.used_at -= 11
