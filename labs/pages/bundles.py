@@ -1,7 +1,7 @@
 """Joins the static files that every figure needs into one script and one style sheet.
 
 Over HTTP/1.1 a browser fetches six files at a time, so fifty small modules cost nine round trips
-(docs/operating/performance.md has the gain). `collectstatic` writes the bundles. An import map
+(tests/browser/bench_figure.py measures it). `collectstatic` writes the bundles. An import map
 then points each of these modules at the script, so the modules outside it stay unchanged and
 share its state. Without the bundles, as in development, a page loads the single files.
 """
