@@ -259,9 +259,8 @@ class Predict(QuestionType):
 
         def replay() -> dict[str, Any]:
             dealt = self.deal_run(question.spec, seed)
-            self.facts(
-                dealt
-            )  # while this process remembers the run, so that marking needs no replay
+            # While this process remembers the run, so that marking needs no replay.
+            self.facts(dealt)
             return dealt
 
         return predictions.share(lab, [question.spec, seed], replay)
@@ -327,10 +326,8 @@ class Predict(QuestionType):
         """The run and what it gives, for `predictions.play`; also for who left the question blank.
         Raises predictions.Unavailable.
         """
-        lab, asked = (
-            predictions.lab_of(dealt),
-            [dealt[name] for name in predictions.Asked.__slots__],
-        )
+        lab = predictions.lab_of(dealt)
+        asked = [dealt[name] for name in predictions.Asked.__slots__]
         return predictions.share(lab, asked, lambda: predictions.facts(*self.looked(dealt), lab))
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
