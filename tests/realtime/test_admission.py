@@ -137,21 +137,21 @@ async def test_only_players_of_one_lab_are_expected_to_act_together(webs, settin
 
 
 async def test_a_reader_goes_on_after_a_pause_although_the_site_has_filled_up(webs, settings):
-    def reserved():
+    def read_reservation():
         return float(stream.connection().hget("admission:reserved", "alice"))
 
     settings.LIVE_SEATS = 0
     two_workers()
-    spend("alice", 5, virtual_s=40)
+    spend("alice", 5.05, virtual_s=40)  # 5 would put the reservation exactly on a rounding step
     alice, _ = await comes(webs[0], "alice")
-    playing = reserved()
+    playing = read_reservation()
     alice.used_at -= 11
     await webs[0].renew()
-    assert reserved() < playing / 2
+    assert read_reservation() < playing / 2
     stream.connection().hset("admission:reserved", "everybody else", 1600)
     await webs[0].admits(alice)
     await webs[0].renew()
-    assert reserved() == playing
+    assert read_reservation() == playing
     assert not stream.connection().exists("live:limit:alice")
 
 
