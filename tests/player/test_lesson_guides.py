@@ -271,6 +271,17 @@ def test_a_control_that_was_moved_before_the_prediction_still_makes_its_number_r
     assert engine_reader.advance(5_000_000, 0)
 
 
+def test_a_number_from_before_the_readers_action_survives_a_reload(stage):
+    reader, asked = BrowserReader(stage), "1. Slower?\n   - [x] Yes\n   - [ ] No\n\n   "
+    speed = open_guide(reader, asked + "Slow it. {see: speed >= 4 then p99 rises by 200%}")
+    reader.pause(3_000_000)
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    reader.pause(12_000_000)
+    stage.page.reload()
+    reader.click(f"{STRIP} button")
+    assert reader.advance(5_000_000, 0)
+
+
 def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
     lesson = LESSON.replace("balancing", "request-path").replace(":numbers: p99, errors\n", "")
     text = parse(

@@ -48,19 +48,20 @@ export class Guide {
     const canBegin = () => this.waitsForReader && (hasRun || (this.fitsRun && !lab.real));
     if (this.phase === "watch" && !canBegin()) this.phase = "ready";
     if (hasRun) this.resume(this.storage.read());
-    addEventListener("pagehide", () => this.met && this.remember());
+    addEventListener("pagehide", () => (this.met || this.hasActed) && this.remember());
     this.show();
   }
 
   remember() {
-    const { done, met, seen, before, quoted } = this;
-    this.storage.write({ done, met, seen, before, quoted });
+    const { done, met, seen, before, quoted, hasActed } = this;
+    this.storage.write({ done, met, seen, before, quoted, hasActed });
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ met, seen, before = {} }) {
-    if (!met || this.finished) return;
-    Object.assign(this, { met, seen, before, hasActed: true });
+  resume({ met = 0, seen = [], before = {}, hasActed = false }) {
+    if (this.finished) return;
+    Object.assign(this, { met, seen, before, hasActed });
+    if (!met) return;
     this.terms.splice(0, met);
     this.phase = this.terms.length ? "watch" : "result";
   }
@@ -224,8 +225,10 @@ export class Guide {
     );
     const isSet = this.terms[0]?.isControl && this.terms[0].isMet({ moment });
     const isUntouched = this.waitsForReader && !this.hasActed && !this.met && !isSet;
+    // A reload brings back only the last seconds, which can leave a number without a value.
     for (const [name, value] of Object.entries(this.latest))
-      if (isUntouched || (this.before[name] ?? null) === null) this.before[name] = value;
+      if (isUntouched && value !== null) this.before[name] = value;
+      else this.before[name] ??= value;
   }
 
   /** After each frame. */
