@@ -161,6 +161,19 @@ def test_the_reader_chooses_among_the_guides_of_a_lab(stage: Any) -> None:
     expect(strip(page)).to_have_attribute("data-phase", "watch")
 
 
+def test_the_title_cannot_give_away_a_later_prediction(stage: Any) -> None:
+    asked = step("1s", "Wait.", question="Who?", choices=(GuideChoice(html="A peer", right=True),))
+    page = open_with(stage, guide("peer", step("crash", STOP), asked))
+    page.add_style_tag(url="/static/css/lesson.css")
+    press(page, "Stop the leader")
+    press(page, "Next")
+    expect(page.locator(".guide-state")).to_be_visible()
+    expect(page.locator(".guide-title")).to_be_hidden()
+    press(page, "A peer")
+    press(page, "Finish")
+    expect(page.locator(".guide-title")).to_be_visible()
+
+
 def test_steps_stay_done_over_a_reload_and_can_be_begun_again(stage: Any) -> None:
     page = open_with(stage, FALLS)
     press(page, "Stop the leader")
