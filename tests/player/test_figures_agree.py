@@ -9,12 +9,19 @@ from labs.catalog import find
 pytestmark = pytest.mark.slow
 
 
-def open_figure(reader, slug, name):
+def open_figure(reader, slug, name, **parameters):
     """Returns the figure's controls by their names."""
     figure = next(one for one in find(slug).info()["figures"] if one["name"] == name)
-    reader.open(slug, figure)
+    reader.open(slug, figure | {"parameters": figure["parameters"] | parameters})
     reader.resize(390, 800)
     return {one["name"]: one for one in figure["controls"]}
+
+
+def read_start(reader):
+    """The words in the picture at time zero, where "Start again" leads."""
+    reader.page.evaluate("document.querySelector('lab-run').clock.seek(0)")
+    reader.advance(0)
+    return reader.page.locator(".figure-picture").text_content()
 
 
 def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader):
@@ -48,6 +55,7 @@ def test_a_stopped_projection_does_not_claim_that_it_must_apply_every_event(engi
 
 def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
     open_figure(engine_reader, "request-path", "lazy-loading")
+    assert "Servers: $311" in read_start(engine_reader)
     for _ in range(2):
         engine_reader.advance(2_000_000)
         assert engine_reader.page.locator("[data-number=bill] b").inner_text().startswith("$7,7")
@@ -84,3 +92,20 @@ def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
     engine_reader.operate(controls["scheme"], 0)
     engine_reader.advance(3_000_000)
     assert "detour" in picture.text_content()
+
+
+def test_the_store_is_not_sold_out_before_its_first_delivery(engine_reader):
+    open_figure(engine_reader, "locks", "fencing")
+    assert "0 left" not in read_start(engine_reader)
+
+
+def test_nobody_agrees_on_a_key_without_encryption(engine_reader):
+    open_figure(engine_reader, "crypto", "cipher", tls="off")
+    assert "agree on a key" not in read_start(engine_reader)
+
+
+def test_a_mean_is_not_shown_while_chance_could_reverse_two_loads(engine_reader):
+    controls = open_figure(engine_reader, "capacity", "knee")
+    engine_reader.operate(controls["load"], 1)
+    engine_reader.pause(14_000_000)
+    assert not engine_reader.page.locator("[data-number=latency] b").inner_text().isdigit()

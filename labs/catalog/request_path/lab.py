@@ -51,6 +51,7 @@ LAB = Lab(
         "images_per_visible": VISIBLE,
         "kb_per_s_dollars": pricing.BALANCER.byte_picodollars * pricing.MONTH_S / 10**9,
         "balancer_dollars": pricing.estimate_running_dollars(pricing.BALANCER, 1),
+        "server_dollars": pricing.estimate_running_dollars(pricing.SERVER, 1),
     },
     challenges=CHALLENGES,
     measures=MEASURES,

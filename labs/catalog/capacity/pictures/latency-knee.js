@@ -22,8 +22,8 @@ import {
 /** @import { DrawingView, Scene, Style, View } from "/static/player/figure/types.js" */
 
 const SPAN_US = 120_000_000;
-// A mean of fewer says more about chance than about the load. A busy worker varies more.
-const [REQUESTS_MIN, REQUESTS_MIN_PER_PERCENT] = [80, 2];
+// A mean of fewer says more about chance than about the load.
+const REQUESTS_MIN = 200;
 const DOTS_MAX = 300; // for each load
 const CURVE_PERCENT_MAX = 95;
 const STEP_US = 100_000;
@@ -62,7 +62,7 @@ function draw(scene, view) {
     const dots = latencies.map((ms, i) => at(percent + 4 * (((i * 0.618) % 1) - 0.5), ms));
     const d = dots.slice(-DOTS_MAX).map(({ x, y }) => `M${x - 1.5} ${y}a1.5 1.5 0 1 0 0-.01Z`);
     path(scene, d.join(""), REQUEST);
-    const mean = meanOf(latencies, percent);
+    const mean = meanOf(latencies);
     if (mean !== null) circle(scene, at(percent, mean), 7, MEAN);
   }
   legend(scene, 2, height + 72, [
@@ -141,12 +141,9 @@ function latenciesByLoad(view) {
   return clouds;
 }
 
-/**
- * @param {number[]} latencies
- * @param {number} percent The utilisation.
- */
-function meanOf(latencies, percent) {
-  if (latencies.length < Math.max(REQUESTS_MIN, REQUESTS_MIN_PER_PERCENT * percent)) return null;
+/** @param {number[]} latencies */
+function meanOf(latencies) {
+  if (latencies.length < REQUESTS_MIN) return null;
   return latencies.reduce((sum, one) => sum + one) / latencies.length;
 }
 
@@ -158,5 +155,5 @@ function atThisLoad(view) {
 export default definePicture(draw, {
   utilisation,
   measured: (view) => atThisLoad(view).length,
-  latency: (view) => meanOf(atThisLoad(view), utilisation(view)),
+  latency: (view) => meanOf(atThisLoad(view)),
 });

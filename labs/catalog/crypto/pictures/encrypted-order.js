@@ -24,7 +24,7 @@ function traceOrder(view, known, isEncrypted) {
       ...order,
       at: 0,
       badge: false,
-      cargo: [[{ text: "Alice and the shop agree on a key" }]],
+      cargo: [[{ text: isEncrypted ? "Alice and the shop agree on a key" : "Alice connects" }]],
     };
   const heading = isEncrypted
     ? { icon: "lock", text: "Ciphertext, with a tag" }

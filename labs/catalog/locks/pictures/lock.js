@@ -122,7 +122,7 @@ function shop(scene, view, area) {
     .filter(({ name }) => name in OUTCOMES);
   rect(scene, area, { radius: 8, tone: writes.at(-1)?.name === "oversold" ? "bad" : "plain" });
   jacket(scene, x + 38, y + 14, stock > 0);
-  text(scene, x + 38, y + 78, `${stock} left`, { strong: true });
+  text(scene, x + 38, y + 78, version ? `${stock} left` : "not open", { strong: true });
   text(scene, x + 80, y + 18, "Store", HEADING);
   const checks = follows(view, "fencing")
     ? `highest token seen: ${highest}`

@@ -62,7 +62,7 @@ function draw(scene, view) {
   text(scene, x, 140, "The monthly bill", HEADING);
   for (const [i, [name, dollars]] of [
     ["Data transfer", transferDollars(view)],
-    ["Servers and DNS", rentDollars(view)],
+    ["Servers", rentDollars(view)],
   ].entries()) {
     const y = 168 + 52 * i;
     text(scene, x, y, `${name}: $${dollars.toLocaleString("en")}`, LABEL);
@@ -104,10 +104,12 @@ function transferDollars(view) {
   return Math.round(weight(view) * pagesPerSecond(view) * view.constants.kb_per_s_dollars);
 }
 
-/** A balancer's own `cost` includes the bytes that it sent. */
+/** From the prices, because a node's own `cost` starts at 0 and includes the bytes that it sent. */
 function rentDollars({ state, constants }) {
-  const rentOf = ({ id, state: { cost = 0 } }) =>
-    cost && id.startsWith("balancer") ? constants.balancer_dollars : cost;
+  const rentOf = ({ id, state: { cost, role } }) => {
+    if (cost === undefined || role.startsWith("no ") || /^(dns|cdn)/.test(id)) return 0;
+    return id.startsWith("balancer") ? constants.balancer_dollars : constants.server_dollars;
+  };
   return Object.values(state.nodes).reduce((sum, node) => sum + rentOf(node), 0);
 }
 

@@ -31,7 +31,7 @@ const LANES = 4; // keys lie at several radii, so that neighbours do not hide ea
  */
 function draw(scene, view) {
   const { width, narrow, state } = view;
-  const radius = narrow ? 90 : Math.min(140, width / 4 - 24);
+  const radius = narrow ? Math.min(120, width / 2 - 30) : Math.min(140, width / 4 - 24);
   const size = 2 * radius + 60;
   const middle = { x: narrow ? width / 2 : size / 2 + 4, y: size / 2 };
   /** @type {Polar} */
@@ -112,7 +112,10 @@ function drawShares(scene, view, { x, y }, row) {
   const shards = shardsOf(view.state);
   const given = keysGiven(view);
   const left = x + 56;
-  const perKey = (view.width - left - 56) / view.settings.keys;
+  const sizes = shards.map(
+    ({ id, state }) => new Set([...state.held, ...(given.get(id) ?? [])]).size,
+  );
+  const perKey = (view.width - left - 80) / Math.max(view.settings.keys / 2, ...sizes);
   const height = Math.min(24, row - 6);
   for (const [i, node] of shards.entries()) {
     const [tone, { held, role }] = [TONES[node.id], node.state];
@@ -132,9 +135,7 @@ function drawShares(scene, view, { x, y }, row) {
     const words = gone.length ? `${kept}, gave ${gone.length}` : countKeys(kept);
     text(scene, ghost.x + ghost.width + 5, line, words, LABEL);
   }
-  const foot = y + shards.length * row - 4;
-  text(scene, x, foot, "Dashed: keys given to the newest shard", NOTE);
-  return foot + 10;
+  return y + (shards.length - 0.5) * row;
 }
 
 /** @param {number} count */
