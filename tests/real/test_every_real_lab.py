@@ -55,6 +55,15 @@ def test_the_recording_shows_what_the_guide_waits_for_in_its_order(lab, figure, 
         assert any(name in term.split(" or ") for name in shown), term
 
 
+@pytest.mark.parametrize("figure", ["joins", "materialised-view"])
+def test_a_page_shows_another_value_than_the_tables_exactly_when_it_is_stale(figure):
+    frames = map(json.loads, demonstrations.frames(LABS["queries"], figure))
+    loads = [row[5] for frame in frames for row in frame["events"] if row[4:5] == ["page_loaded"]]
+    queries = [query for load in loads for query in load["queries"].values()]
+    seen = {("stale" in query["verdict"], len(set(query["sample"]))) for query in queries}
+    assert seen == {(False, 1), (True, 2)}
+
+
 def test_the_sql_of_a_guide_runs_when_it_is_typed_as_printed():
     """Without a semicolon, Enter only begins another line."""
     guides_with_sql = [case.values[2] for case in GUIDES if case.values[2].name.startswith("pg-")]

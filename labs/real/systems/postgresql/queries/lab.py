@@ -37,6 +37,8 @@ def figure(name: str, title: str, task: str, strips: list[int], second: Number =
         numbers=(*(OF_FIRST if len(strips) > 1 else (BUFFERS, second)), PROBLEMS),
         show={
             "strips": strips,
+            "page": [{"title": one.title, "sql": one.sql} for one in PAGES[page]],
+            "sample": PAGES[page][0].sample_title,
             "source": "orders" if page == "bestsellers" else "",
             "trips": second is QUERIES,
             "examples": [one for one in dict.fromkeys(lines) if one != scripts.PLAN],

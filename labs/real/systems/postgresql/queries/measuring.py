@@ -1,6 +1,7 @@
 """Measures a query of a page in buffers, which do not depend on the machine or its load.
 
 The shared buffers are emptied before the query, so what they hold afterwards is what it touched.
+A read runs once before that, because a first run also reads the catalogue and each index's header.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from labs.real.systems.postgresql.client import Session, SqlError
 from labs.real.systems.postgresql.queries.pages import SIZES, Query
 
 ROWS_MAX = 200
+SAMPLE_MAX = 24  # letters
 SLICES, RELATIONS_MAX = 80, 4  # of a relation's strip, and how many are drawn
 EXPLAIN = "EXPLAIN (ANALYZE, TIMING OFF, FORMAT JSON) "
 EVICT = "SELECT inspect.pg_buffercache_evict_all()"
@@ -57,6 +59,8 @@ class Measurement:
     touched: list[Strip] = field(default_factory=list)
     problem: str = ""  # why the page cannot use the result
     error: str = ""
+    # The last value of the first row, as the page has it and as the tables do.
+    sample: tuple[str, ...] = ()
 
     @property
     def buffers(self) -> int:
@@ -75,6 +79,8 @@ class Measurement:
             "name": self.query.name,
             "title": self.query.title,
             "buffers": self.buffers,
+            "blocks": sum(strip.touched for strip in self.touched),
+            "sample": self.sample,
             "budget": self.query.budget,
             "rows": sum(map(plans.rows_read, self.plans)),
             "queries": len(self.plans),
@@ -91,6 +97,9 @@ class Meter:
         found = Measurement(query, own_sql or query.sql)
         for_each_row = "" if own_sql else query.for_each_row
         try:
+            if not query.writes:
+                async with self.rolled_back():
+                    await self.student.value(EXPLAIN + found.sql)
             async with self.rolled_back():
                 requests = [(found.sql,)] + [
                     (for_each_row, row[-1])
@@ -103,6 +112,8 @@ class Meter:
                 found.touched = [_strip(*row) for row in await self.superuser.run(TOUCHED)]
             if not query.writes:
                 found.problem = await self.problem_of(query, own_sql)
+            if query.sample_title:
+                found.sample = await self.sample_of(query, own_sql)
         except SqlError as error:
             found.problem, found.error = f"error {error.code}", str(error)
         return found
@@ -117,6 +128,12 @@ class Meter:
                 if await self.rows(own_sql) != right:
                     return problem
         return ""
+
+    async def sample_of(self, query: Query, own_sql: str) -> tuple[str, ...]:
+        async with self.rolled_back():
+            right = await self.rows(query.reference or query.sql)
+            shown = await self.rows(own_sql) if own_sql else right
+        return tuple(one[0][-1][:SAMPLE_MAX] if one and one[0] else "" for one in (shown, right))
 
     async def rows(self, sql: str) -> list[list[str]]:
         return await self.student.run(sql, rows_max=ROWS_MAX)

@@ -18,6 +18,7 @@ class Query:
     # Changes the right rows, and is rolled back. A query that does not follow it reads a copy.
     change: str = ""
     writes: bool = False  # and is rolled back
+    sample_title: str = ""  # of the first row's last value, if the picture is to show it
 
 
 JOIN = (
@@ -55,6 +56,7 @@ PAGES = {
             for_each_row="SELECT name FROM customer WHERE id = $1",
             reference=JOIN,
             budget=80,
+            sample_title="first author",
             change="UPDATE review SET body = body || '!' WHERE id = 10000",
         ),
     ),
@@ -82,5 +84,13 @@ PAGES = {
             budget=5,
         ),
     ),
-    "bestsellers": (Query(name="ranking", title="Bestsellers", sql=BESTSELLERS, budget=5),),
+    "bestsellers": (
+        Query(
+            name="ranking",
+            title="Bestsellers",
+            sql=BESTSELLERS,
+            budget=5,
+            sample_title="highest sales",
+        ),
+    ),
 }

@@ -106,6 +106,8 @@ class Backup:
         async with system.procedure("Copying the orders"):
             rows = await system.readers[BACKUP].value(EXPORT)
             session, before = system.session(system.primary, "restore"), len(system.missing)
+            # Counted now, because the shop resumes as soon as a dropped table is back.
+            newer = sum(order > self.target for order in system.shop.acknowledged)
             try:
                 await session.run("BEGIN")
                 await session.run(CREATE)
@@ -119,6 +121,6 @@ class Backup:
                 "copied_back",
                 count=before - len(system.missing),
                 missing=len(system.missing),
-                newer=sum(order > self.target for order in system.shop.acknowledged),
+                newer=newer,
             )
             await self.archive()

@@ -130,7 +130,15 @@ class Replication(PostgreSQL):
             recent = sorted({*(state["recent"] or ()), order})[-shop.ORDERS_SHOWN :]
             held = len(self.shop.acknowledged) - len(self.missing)
             self.cluster.update(id, held=held, recent=recent)
+            if self.level not in LOCAL_LEVELS and self.was_confirmed(id, order):
+                self.cluster.update(other(id), held=held, recent=recent)
         await self.refresh()
+
+    def was_confirmed(self, id: str, order: int) -> bool:
+        """Whether a synchronous standby was killed between confirming the order and its probe."""
+        standby = self.cluster.state(other(id))
+        is_next = standby["role"] == "standby" and order - 1 in (standby["recent"] or ())
+        return is_next and self.cluster.status(other(id)) == DOWN
 
     async def probe(self, id: str) -> Mapping[str, Any]:
         if id == BACKUP and not self.backup.target:

@@ -82,6 +82,22 @@ def test_a_dropped_table_comes_back_and_a_synchronous_failover_loses_nothing():
     assert any("Heap INSERT, Btree INSERT_LEAF, COMMIT" in one for one in details)
 
 
+@pytest.mark.soak
+def test_a_standby_that_is_killed_just_after_it_has_confirmed_an_order_shows_that_order():
+    async def script(user):
+        cluster = user.cluster
+        await user.do("synchronous_commit", level="on")
+        await user.do("slow_link", **replication.LINK, ms=600)
+        await replication.orders(user, 4)
+        async with cluster.system.probing["pg-2"]:
+            await asyncio.sleep(0.9)  # the confirmation is on its way back
+            await user.do("crash", node="pg-2")
+        await replication.blocked_commit(user)
+
+    cluster = play(REPLICATION, "free", script).cluster
+    assert cluster.state("pg-2")["held"] == cluster.state("shop")["acknowledged"]
+
+
 # Each is harmless if it succeeds, because it can reach only the jail that the test has made.
 BEYOND_THE_ROLE = (
     "COPY product TO '/data/copy'",
@@ -179,6 +195,7 @@ def test_buffers_tell_indexes_apart_and_a_page_cannot_be_cheated():
     assert [one["rows"] for one in latest[:3]] == [100_000, 10, 10]
     assert latest[0]["buffers"] > 10 * latest[1]["buffers"] > 20 * latest[2]["buffers"]
     assert [one["verdict"] for one in inserts[:4]] == ["ok", "ok", "over budget", "ok"]
+    assert [one["buffers"] for one in latest[:4]] == [one["blocks"] for one in latest[:4]]
     assert "Seq Scan on orders" in printed(played)[3]
     assert not played.cluster.goals["cover-the-query"].met
 

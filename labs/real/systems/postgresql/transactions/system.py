@@ -13,6 +13,7 @@ from labs.engine.definition import Setup
 from labs.real.cluster import Cluster
 from labs.real.errors import CommandError, NotAllowed
 from labs.real.journal import nodes
+from labs.real.limits import RUN_S
 from labs.real.systems.postgresql import statements
 from labs.real.systems.postgresql.client import FAILED, IDLE, Result, SqlError
 from labs.real.systems.postgresql.psql import Psql
@@ -173,7 +174,7 @@ class Transactions(PostgreSQL):
 
 class SessionPsql(Psql):
     system: Transactions
-    timeout_s = 120  # a statement may wait for the other session
+    timeout_s = RUN_S  # a statement waits for the other session, however slowly its user reads
 
     def explain(self, error: SqlError, printed: str) -> CommandError:
         if error.code == "42501" and error.message.endswith(versions.TABLES):

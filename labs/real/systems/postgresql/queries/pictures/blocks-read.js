@@ -16,6 +16,7 @@ const STRIP = 28;
 const BLOCK_MAX = 14; // so that a single block does not look like a whole table
 const number = (value) => value.toLocaleString("en");
 const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
+const tablesFirst = (a, b) => b.kind.localeCompare(a.kind) || a.name.localeCompare(b.name);
 
 function draw(scene, view) {
   const { strips } = view.show;
@@ -26,42 +27,65 @@ function draw(scene, view) {
   let y = 10;
   for (const [i, count] of strips.entries()) {
     const query = queries[i];
-    if (query) drawHeading(scene, query, x, y, width);
-    else if (!i)
-      text(scene, x, y, "The page has not been loaded yet.", { anchor: "start", tone: "muted" });
+    if (queries.length && !query) break; // the run has another page than the figure
+    const { title, sql } = query ?? view.show.page[i];
+    text(scene, x, y, title, { ...LABEL, strong: true });
+    drawVerdict(scene, query, x + width, y);
     y += LINE + 2;
     if (!i) {
       const room = lines * letters - 2 * lines;
-      const sql = query?.sql.length > room ? `${query.sql.slice(0, room - 16)} [...]` : query?.sql;
-      if (sql) paragraph(scene, x, y, sql, { ...LABEL, mono: true, room: width });
+      const shown = sql.length > room ? `${sql.slice(0, room - 16)} [...]` : sql;
+      paragraph(scene, x, y, shown, { ...LABEL, mono: true, room: width });
       y += lines * LINE + 2;
     }
     if (view.show.trips) {
       if (query) drawRoundTrips(scene, query, x, y + 2);
       y += LINE + 8;
     }
-    for (const [at, relation] of (query?.touched ?? []).slice(0, count).entries())
+    const touched = (query?.touched ?? []).slice(0, count).sort(tablesFirst);
+    for (const [at, relation] of touched.entries())
       drawStrip(scene, relation, { x, y: y + at * STRIP, width });
     if (view.show.source && query?.touched.length === 1 && query.touched[0].kind === "m")
-      drawSource(scene, view.show.source, query, { x, y: y + STRIP, width });
+      drawSource(scene, view.show.source, { x, y: y + STRIP, width });
     for (let at = 0; !query && at < count; at++) drawTrack(scene, x, y + at * STRIP, width);
-    y += count * STRIP + 6;
+    if (query?.buffers > query?.blocks) {
+      const words = `${counted(query.blocks, "block")}, some used repeatedly: ${counted(query.buffers, "buffer")}`;
+      text(scene, x, y + touched.length * STRIP, words, { ...LABEL, tone: "muted" });
+    }
+    y += count * STRIP + LINE + 4;
   }
   legend(scene, x, y, [
     { text: "table blocks", square: true, tone: "accent" },
     { text: "index blocks", square: true, tone: "info" },
     { text: "not touched", square: true, tone: "track" },
   ]);
-  return y + 10;
+  if (!view.show.sample) return y + 10;
+  drawSample(scene, view.show.sample, queries[0]?.sample ?? [], { x, y: y + 14, width });
+  return y + 62;
 }
 
-function drawHeading(scene, { title, buffers, budget, verdict }, x, y, width) {
+function drawVerdict(scene, query, x, y) {
+  const say = (words, tone) => text(scene, x, y, words, { anchor: "end", size: "small", tone });
+  if (!query) return say("not run yet", "muted");
+  const { buffers, budget, verdict } = query;
   const isCost = ["ok", "over budget"].includes(verdict);
-  const sign = verdict === "ok" ? "✓" : "✗";
   const words = isCost ? `${counted(buffers, "buffer")}, budget ${number(budget)}` : verdict;
-  const tone = verdict === "ok" ? "ok" : "bad";
-  text(scene, x, y, title, { ...LABEL, strong: true });
-  text(scene, x + width, y, `${sign} ${words}`, { anchor: "end", size: "small", tone });
+  return verdict === "ok" ? say(`✓ ${words}`, "ok") : say(`✗ ${words}`, "bad");
+}
+
+/** One value as the page shows it, beside the value that it should show. */
+function drawSample(scene, title, values, { x, y, width }) {
+  const isStale = values[0] !== values[1];
+  const room = width / 2 - 12;
+  for (const [i, place] of ["Page", "Tables"].entries()) {
+    const area = { x: x + i * (width - room), y, width: room, height: 44 };
+    const middle = area.x + room / 2;
+    const value = /^\d+$/.test(values[i]) ? number(Number(values[i])) : (values[i] ?? "–");
+    rect(scene, area, { tone: isStale ? ["bad", "ok"][i] : "plain", dashed: isStale && !i });
+    text(scene, middle, y + 13, `${place}: ${title}`, { size: "small", room });
+    text(scene, middle, y + 31, value, { strong: true, room });
+  }
+  if (values.length) text(scene, x + width / 2, y + 22, isStale ? "≠" : "=", { strong: true });
 }
 
 function drawRoundTrips(scene, { queries }, x, y) {
@@ -94,13 +118,14 @@ function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width 
 }
 
 /** The table that a materialised view saves the query from reading. */
-function drawSource(scene, name, { verdict }, { x, y, width }) {
-  const isStale = verdict.includes("stale");
-  const [words, tone] = isStale ? ["differs from the page", "bad"] : ["not read", "muted"];
+function drawSource(scene, name, { x, y, width }) {
   text(scene, x, y, `table ${name}`, LABEL);
-  text(scene, x + width, y, words, { anchor: "end", size: "small", tone });
-  const track = drawTrack(scene, x, y, width);
-  if (isStale) rect(scene, track, { tone, dashed: true, radius: 2 });
+  text(scene, x + width, y, "not read by the page", {
+    anchor: "end",
+    size: "small",
+    tone: "muted",
+  });
+  drawTrack(scene, x, y, width);
 }
 
 function queriesOf({ state }) {

@@ -102,7 +102,10 @@ function drawBox(scene, view, { id, status, state }, area, role) {
   const stopped = !AT_WORK.includes(state.role) && STOPPED[status];
   const tone = stopped ? "muted" : (TONES[state.role] ?? "plain");
   rect(scene, area, { radius: 10, tone, dashed: Boolean(stopped), thick: tone === "leader" });
-  line(scene, area, 12, `${id}: ${stopped || role}`, { size: "normal", strong: true });
+  line(scene, area, 12, `${id}: ${stopped || (view.t_us ? role : "off")}`, {
+    size: "normal",
+    strong: true,
+  });
   view.clickable({ type: "node", id }, area, id);
 }
 
@@ -114,7 +117,7 @@ function drawServer(scene, view, node, area) {
   line(scene, area, 55 + LINE, lsn && `LSN ${lsn}`, { tone: "muted" });
   if (view.show.teapot || buyer)
     line(scene, area, 55 + 2 * LINE, `teapot: ${buyer || "for sale"}`, { strong: true });
-  else line(scene, area, 55 + 2 * LINE, `timeline ${timeline}`, { tone: "muted" });
+  else line(scene, area, 55 + 2 * LINE, lsn && `timeline ${timeline}`, { tone: "muted" });
 }
 
 function conditionOf(view, { id, status, state }) {
@@ -126,7 +129,8 @@ function conditionOf(view, { id, status, state }) {
   if (isPrimary && missing(view)) return [counted(missing(view), "missing"), bad];
   if (isPrimary && status === "up" && state.waiting) return ["waits for standby", { tone: "warn" }];
   if (isPrimary) return ["has all orders"];
-  if (state.role === "primary") return ["old timeline", bad];
+  if (state.role === "primary") return ["was replaced", bad];
+  if (!lag(view) && status !== "up") return [""];
   return lag(view) ? [counted(lag(view), "behind"), { tone: "warn" }] : ["up to date"];
 }
 

@@ -44,11 +44,14 @@ function draw(scene, view) {
       room: LABEL - 2,
     });
     const step = (width - LABEL) / view.constants.versions_shown;
-    for (const [at, version] of versions.entries()) {
+    const originalFirst = versions.toSorted((a, b) => Boolean(a.writer) - Boolean(b.writer));
+    for (const [at, version] of originalFirst.entries()) {
       const area = { x: left + LABEL + at * step, y, width: step - 5, height: ROW - 8 };
       drawVersion(scene, version, area, column);
     }
   }
+  if (!view.t_us)
+    text(scene, view.width / 2, 139, "The rows appear when the server runs.", { tone: "muted" });
   return 108 + Math.max(table === "product" ? 1 : 2, rowsOf(view).length) * ROW;
 }
 
