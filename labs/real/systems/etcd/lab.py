@@ -31,6 +31,7 @@ NOTES: dict[str, dict[str, Any]] = {
         "text": "{node} answered a read of {key} at revision {revision}, but the latest is {latest}"
     },
     "lease_granted": {"text": "Lease {lease} was granted with a TTL of {ttl} s"},
+    "lock_renewed": {"quiet": True},
     "lease_expired": {
         "text": "Lease {lease} expired after {age} s, and its TTL was {ttl} s",
         "mark": "lease expired",
@@ -77,6 +78,13 @@ SET_PRE_VOTE = action(
     ),
     help="Restart all members with another value of --pre-vote.",
 )
+TAKE_LOCK = action(
+    "take_lock",
+    "Take a lock",
+    system.Etcd.hold_lock,
+    "A service on the leader's machine asked for a lock",
+    help="A service on the leader's machine takes a lock, and renews its lease until it is killed.",
+)
 
 LEADERS = Number(
     name="leaders", label="Leaders", source="picture", of="leaders", least=1, most=1, trend=False
@@ -85,7 +93,7 @@ TERM = Number(
     name="term", label="Highest term", source="field", of="term", combine="max", trend=False
 )
 BEHIND = Number(name="behind", label="Members behind", source="picture", of="behind", trend=False)
-LEASED = Number(name="leased", label="Leased keys", trend=False)
+UNRENEWED = Number(name="unrenewed", label="Since renewal", unit="s", trend=False)
 HEAL = Option(label="Heal the network", action="heal")
 
 
@@ -118,14 +126,15 @@ FIGURES = (
         ),
     ),
     figure(
-        *("lease grant 20", "put lock ana --lease=1", "lease timetolive 1", "put price 20"),
-        third=LEASED,
+        *("lease timetolive 1", "put price 20"),
+        third=UNRENEWED,
         name="quorum",
         title="Quorum and leases",
-        task="Attach a key to a lease, and kill two members. When does the key disappear?",
+        task="Take a lock, and kill two members. When does the lock disappear?",
         controls=(
             buttons(
                 Option(label="Kill the leader", action="crash", args={"node": "leader"}),
+                Option(label="Take a lock", action="take_lock"),
                 Option(label="Restart all", action="restart_all"),
             ),
         ),
@@ -157,7 +166,7 @@ LAB = RealLab(
     system=system.Etcd,
     setup=lambda parameters: nodes(dict.fromkeys(system.MEMBERS, system.FIRST_STATE)),
     settings=(PRE_VOTE,),
-    actions=(SET_PRE_VOTE,),
+    actions=(SET_PRE_VOTE, TAKE_LOCK),
     consoles=(
         Console(
             name="etcdctl",

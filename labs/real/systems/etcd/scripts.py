@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
+
 from labs.real.cluster import Cluster
 from labs.real.scripts import Operator, Script
-from labs.real.systems.etcd.system import MEMBERS
+from labs.real.systems.etcd.system import LOCK_TTL_S, MEMBERS
 
 
 def agree(cluster: Cluster) -> bool:
@@ -63,10 +65,12 @@ async def quorum(user: Operator) -> None:
     first = await user.find("leader")
     await user.do("crash", node=first)
     second = (await user.see("became_leader")).node
-    await user.type(second, "etcdctl lease grant 20")
-    await user.type(second, "etcdctl put lock ana --lease=1")
+    await user.type(second, "etcdctl lease list")
+    await user.do("take_lock")
+    await user.see("lock_renewed")
     await user.do("crash", node=second)
     await user.type(next(id for id in MEMBERS if id not in (first, second)), "etcdctl put price 20")
+    await asyncio.sleep(LOCK_TTL_S / 2)  # with the write's timeout, the TTL is then over
     await user.do("restart_all")
     await user.see("lease_expired")
 

@@ -33,6 +33,7 @@ MEMBERS = ("etcd-1", "etcd-2", "etcd-3")
 FIRST_STATE: dict[str, Any] = {"role": "starting", "term": 0, "revision": 0, "keys": []}
 HEARTBEAT_MS, ELECTION_MS = 300, 1500  # etcd's defaults of 100 and 1000 are too quick to watch
 KEYS_SHOWN, LETTERS_SHOWN = 2, 24
+LOCK, LOCK_TTL_S, RENEW_EVERY_S = "lock", 10, 2
 BECAME = re.compile(
     r"raft[\d/: ]+ INFO: [0-9a-f]+ became (follower|pre-candidate|candidate|leader) at term (\d+)"
 )
@@ -58,6 +59,7 @@ class Etcd(System):
         self.revision = 0  # of the latest write that was acknowledged
         self.leases: dict[int, Lease] = {}  # that are alive, by id
         self.leases_granted = 0
+        self.holding = asyncio.Lock()  # while the service with the lock runs
         self.leased_keys: set[str] = set()  # can vanish without a write, so no history has them
 
     def machine(self, id: str) -> Machine:
@@ -131,6 +133,38 @@ class Etcd(System):
         for process in cluster.processes.values():
             cluster.crash(process)
             cluster.restart(process)
+
+    async def hold_lock(self) -> None:
+        """A service on the leader's machine, which dies with that machine."""
+        cluster = self.cluster
+        if self.holding.locked():
+            raise CommandError("The service already has the lock.")
+        if not leaders(cluster):
+            raise CommandError("Nobody can take a lock while there is no leader.")
+        [member] = leaders(cluster)
+        async with self.holding:
+            with suppress(OSError, EOFError):
+                id = await self.write_lock(member)
+                while lease := self.leases.get(id):
+                    lease.renewed_us = cluster.now_us
+                    cluster.report(member, "lock_renewed", lease=id)
+                    await asyncio.sleep(RENEW_EVERY_S)
+                    if "TTL" not in await api.call(cluster, member, "lease/keepalive", ID=id):
+                        break
+
+    async def write_lock(self, member: str) -> int:
+        """Returns the id of its lease."""
+        cluster = self.cluster
+        id = self.leases_granted = self.leases_granted + 1
+        await api.call(cluster, member, "lease/grant", ID=id, TTL=LOCK_TTL_S)
+        self.leases[id] = Lease(LOCK_TTL_S, cluster.now_us)
+        self.leased_keys.add(LOCK)
+        cluster.report(member, "lease_granted", lease=id, ttl=LOCK_TTL_S)
+        pair = {"key": api.encoded(LOCK), "value": api.encoded("ana")}
+        answer = await api.call(cluster, member, "kv/put", lease=id, **pair)
+        self.revision = max(self.revision, int(answer["header"]["revision"]))
+        cluster.report(member, "written", key=LOCK, revision=self.revision)
+        return id
 
     async def workload(self) -> None:
         """Watch the leases. Only a leader knows how long they have left."""

@@ -10,6 +10,7 @@ import {
   legend,
   link,
   messagesIn,
+  recentNotes,
   rect,
   roleOf,
   serversOf,
@@ -60,7 +61,7 @@ function draw(scene, view) {
 function drawMember(scene, view, member, area) {
   const { role, term, revision, keys } = member.state;
   const { word, ...style } = roleOf(member);
-  const said = { down: "killed", paused: "paused" }[member.status] ?? role;
+  const said = { down: "killed", paused: "paused" }[member.status] ?? (view.t_us ? role : "off");
   const isolated = view.state.links.filter(({ src, how }) => src === member.id && how.cut)[1];
   const { x } = centre(area);
   const line = (number, words, more) =>
@@ -95,7 +96,8 @@ function sayLatest(scene, view, x, y) {
   const message = messagesIn(view, view.t_us - SAID_US, view.t_us).findLast(isNews);
   if (!message) return;
   const { type, src, fields } = message;
-  const words = `${type} from ${src}: ${fields.detail || `term ${fields.term}`}`;
+  const term = `${type === "MsgPreVote" ? "asks about " : ""}term ${fields.term}`;
+  const words = `${type} from ${src}: ${fields.detail || term}`;
   text(scene, x, y, words, { size: "small", tone: MARKS[type].tone, room: view.width });
 }
 
@@ -108,10 +110,14 @@ function behind(moment) {
   return serversOf(moment.state).filter(({ state }) => state.revision < newest(moment)).length;
 }
 
-/** At a member that has the newest revision. */
-function leased(moment) {
-  const member = serversOf(moment.state).find(({ state }) => state.revision === newest(moment));
-  return member.state.keys.filter((key) => key.leased).length;
+/** The seconds since the lock's holder last renewed its lease, until that lease expires. */
+function unrenewed(moment) {
+  const renewal = recentNotes(moment, "lock_renewed", moment.t_us).at(-1);
+  if (!renewal) return null;
+  const expiry = recentNotes(moment, "lease_expired", moment.t_us - renewal.t_us).find(
+    ({ fields }) => fields.lease === renewal.fields.lease,
+  );
+  return expiry?.fields.age ?? Math.floor((moment.t_us - renewal.t_us) / 1e6);
 }
 
 /** A cluster that is still starting has not failed. */
@@ -119,4 +125,4 @@ function leadersOnceStarted(moment) {
   return newest(moment) ? leaders(moment) : null;
 }
 
-export default definePicture(draw, { leaders: leadersOnceStarted, behind, leased });
+export default definePicture(draw, { leaders: leadersOnceStarted, behind, unrenewed });

@@ -7,7 +7,7 @@ import pytest
 
 from labs.real import command
 from labs.real.errors import CommandError
-from labs.real.systems.etcd import api, scripts, wire
+from labs.real.systems.etcd import api, scripts, system, wire
 from labs.real.systems.etcd.lab import LAB
 from tests.real.loops import in_a_thread, run
 
@@ -126,6 +126,17 @@ def test_etcd_refuses_what_is_for_operators_and_a_restarted_member_still_serves_
     assert [name for name, *_ in rows(played, "check")] == ["linearizable"]
     recorded = b"".join(chunk.events for chunk in played.chunks).decode()
     assert [secret for secret in secrets if secret in recorded] == []
+
+
+@pytest.mark.soak
+def test_the_lock_waits_for_a_slow_reader_and_expires_once_its_holder_is_killed():
+    async def script(user):
+        await user.do("take_lock")
+        await asyncio.sleep(1.5 * system.LOCK_TTL_S)
+        await user.do("crash", node="leader")
+        await user.see("lease_expired")
+
+    play(script)
 
 
 @pytest.mark.soak
