@@ -52,6 +52,7 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
             scrub(page, round(part * length_s, 2))
             assert overlaps(page) == [], f"at {width} px and {part} of the recording"
             labels = page.locator(".figure-picture text").all_text_contents()
+            assert part or "starting" not in "".join(labels), "Nobody has started anything."
             assert not [one for one in labels if re.match(r"\W*1 [a-z]{3,}s\b", one)]
         assert page.evaluate("() => document.documentElement.scrollWidth") <= width
         if shots := os.environ.get("FIGURE_SHOTS"):

@@ -11,13 +11,14 @@ from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
+SCAN = "Scan all products"
 # The steps of each guide. A step names what to click, and `server> line` is typed.
 GUIDES = {
     ("8.9", "valkey-ttl"): [[], ["No", "60 s"], ["cache> FLUSHALL"], ["1 s", "cache> FLUSHALL"]],
     ("8.9", "valkey-evict"): [
         [],
-        ["allkeys-lru", "Scan all products"],
-        ["allkeys-lfu", "Scan all products"],
+        ["allkeys-lru", SCAN],
+        ["allkeys-lfu", SCAN],
     ],
     ("8.3", "valkey-lost"): [
         ["Cut off the primary"],
@@ -54,6 +55,15 @@ def act(lab, what):
     lab.page.keyboard.press("Enter")
 
 
+def scan_until_the_result(lab, strip):
+    """Valkey evicts from a random sample, so the guide may ask for another scan."""
+    for _ in range(5):
+        lab.page.wait_for_timeout(8000)
+        if strip.get_attribute("data-phase") == "result":
+            return
+        act(lab, SCAN)
+
+
 @pytest.mark.parametrize(
     ("lesson", "name"),
     [pytest.param(*key, marks=[pytest.mark.soak] * bool(at)) for at, key in enumerate(GUIDES)],
@@ -75,6 +85,8 @@ def test_a_student_follows_the_guide(page, live_site, django_user_model, lesson,
     for number, step in enumerate(steps, 1):
         for what in step:
             act(lab, what)
+        if SCAN in step:
+            scan_until_the_result(lab, strip)
         expect(strip).to_have_attribute("data-phase", "result", **PATIENT)
         check_height(lab, f"{name}-{number}")
         press(strip, "Next" if number < len(steps) else "Finish")

@@ -157,7 +157,8 @@ class Client:
         return replies
 
     def disconnect(self, node: str) -> None:
-        self.connections.pop(node)[1].close()
+        if connection := self.connections.pop(node, None):  # the cluster's end may have closed it
+            connection[1].close()
 
     def close(self) -> None:
         for node in list(self.connections):

@@ -66,14 +66,16 @@ HITS = Number(name="hits", label="Hit ratio", source="field", of="hit_percent", 
 REFUSED = Number(
     name="refused", label="Refused writes", source="field", of="refused", unit="/s", most=0
 )
+TOP = Number(name="top", label="Top 10 cached", source="field", of="bestsellers")
+KEPT = Number(name="kept", label="Fewest in last scan", trend=False)
+WITH_TTL = Number(name="volatile", label="Keys with a TTL", source="field", of="volatile")
 
 
-def figure(number: Number, *examples: str, **fields: Any) -> Figure:
+def figure(*examples: str, **fields: Any) -> Figure:
     return Figure(
         picture="valkey-cache",
         alt="The cache's memory, which of 200 products it holds, and the latest hits and misses.",
         scenario="free",
-        numbers=(HITS, REFUSED, number),
         status="none",
         show={"examples": [*examples, "INFO stats"]},
         **fields,
@@ -82,9 +84,9 @@ def figure(number: Number, *examples: str, **fields: Any) -> Figure:
 
 FIGURES = (
     figure(
-        Number(name="top", label="Top 10 cached", source="field", of="bestsellers"),
         *("OBJECT FREQ product:1", "OBJECT IDLETIME product:1"),
         name="eviction",
+        numbers=(REFUSED, TOP, KEPT),
         title="Eviction policies",
         task="Find a policy that keeps the ten most popular products, even during a scan.",
         controls=(
@@ -97,9 +99,9 @@ FIGURES = (
         ),
     ),
     figure(
-        Number(name="volatile", label="Keys with a TTL", source="field", of="volatile"),
         *("FLUSHALL", "TTL product:1"),
         name="ttl",
+        numbers=(HITS, REFUSED, WITH_TTL),
         title="TTLs and the hit ratio",
         task="The policy is volatile-lru. Make the cache accept writes without changing that.",
         parameters=VOLATILE,

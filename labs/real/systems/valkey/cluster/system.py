@@ -188,6 +188,9 @@ class ValkeyCluster(Valkey):
         while keys := await call(source, "CLUSTER", "GETKEYSINSLOT", slot, batch):
             options = ("REPLACE", "AUTH", self.password, "KEYS")
             await call(source, "MIGRATE", address, PORT, "", 0, 2000, *options, *keys)
+            # The client's usual requests can miss every key that has left, and see no ASK.
+            if keys[0] in CARTS.get(slot, ()):
+                self.cluster.spawn(self.app.request(keys[0]))
             await asyncio.sleep(KEY_EVERY_S)
         for id in (target, source):  # the others learn it from the cluster bus
             await call(id, "CLUSTER", "SETSLOT", slot, "NODE", node_id(target))

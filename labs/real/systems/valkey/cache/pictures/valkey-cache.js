@@ -1,5 +1,13 @@
 // A Valkey cache: its memory, the products that it holds by popularity, and the client's reads.
-import { cells, definePicture, gauge, legend, rect, text } from "/static/player/drawing.js";
+import {
+  cells,
+  definePicture,
+  gauge,
+  legend,
+  recentNotes,
+  rect,
+  text,
+} from "/static/player/drawing.js";
 
 const COLUMNS = 20;
 const ROW = 14;
@@ -24,7 +32,10 @@ function draw(scene, view) {
 
   rect(scene, area, { radius: 10, tone: stopped ? "muted" : "plain", dashed: Boolean(stopped) });
   view.clickable({ type: "node", id: cache.id }, area, "the cache");
-  line(17, "Valkey", stopped ?? (policy || "starting"), { size: "normal", strong: true });
+  line(17, "Valkey", stopped ?? (policy || (view.t_us ? "starting" : "off")), {
+    size: "normal",
+    strong: true,
+  });
   const memory = limit ? `${megabytes(used)} of ${megabytes(limit)} MB` : "";
   line(37, memory, `${evicted} evicted/s, ${expired} expired/s`);
   const tone = refused ? "bad" : "info";
@@ -38,7 +49,7 @@ function draw(scene, view) {
     { text: "scan", square: true, tone: "accent", fill: "none", thick: true },
   ]);
 
-  line(270, "The client's latest reads", `${reads_per_s} per second`);
+  line(270, "The client's latest reads", client.state.reads && `${reads_per_s} per second`);
   const { reads } = client.state;
   const latest = Array.from({ length: reads_shown }, (_, i) => READS[reads[i]] ?? null);
   cells(scene, { ...inside, y: 281, height: 16 }, latest);
@@ -67,8 +78,13 @@ function drawProducts(
         : { tone: i < bestsellers ? "leader" : "empty", dashed: i < bestsellers };
     rect(scene, cell, { radius: 2, ...style });
     if (scanning && i + 1 >= scanning && i + 1 < scanning + scan_width)
-      rect(scene, cell, { radius: 2, tone: "accent", fill: "none", thick: true, layer: "marks" });
+      rect(scene, cell, { radius: 2, tone: "accent", fill: "none", thick: true });
   }
 }
 
-export default definePicture(draw);
+/** The fewest bestsellers that were cached at any time during the latest scan. */
+function kept(moment) {
+  return recentNotes(moment, "scanned", moment.t_us).at(-1)?.fields.kept;
+}
+
+export default definePicture(draw, { kept });

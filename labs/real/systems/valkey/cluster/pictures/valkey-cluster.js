@@ -83,7 +83,7 @@ function drawServer(scene, view, { id, status, state }, area) {
   const { x } = centre(area);
   rect(scene, area, { radius: 8, tone, dashed: Boolean(stopped), thick: tone === "leader" });
   text(scene, x, area.y + 13, id, { strong: true });
-  text(scene, x, area.y + 29, stopped ?? state.role, { size: "small", tone });
+  text(scene, x, area.y + 29, stopped ?? (view.t_us ? state.role : "off"), { size: "small", tone });
   view.clickable({ type: "node", id }, area, id);
   if (stopped || state.role === "starting") return;
   const isBad = !state.serving || state.rate > view.show.rate_most;
@@ -119,7 +119,7 @@ function drawShard(scene, view, shard, own, area) {
   const tone = isLost ? "bad" : "plain";
   rect(scene, area, { radius: 8, tone, dashed: isLost });
   text(scene, x, area.y + 13, `Shard ${shard.toUpperCase()}`, { strong: true });
-  const slots = role === "starting" ? role : `${total.toLocaleString("en")} slots`;
+  const slots = role === "starting" ? "no slots yet" : `${total.toLocaleString("en")} slots`;
   const size = isLost ? "no primary" : slots;
   text(scene, x, area.y + 29, size, { size: "small", tone: isLost ? "bad" : "muted" });
   const isOpen = (slot) => [...migrating, ...importing].some((move) => move.slot === slot);

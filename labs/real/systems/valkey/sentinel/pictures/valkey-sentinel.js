@@ -43,9 +43,10 @@ function draw(scene, view) {
     height: HEIGHT,
   }));
   const columns = Math.min(view.constants.orders_shown - 1, Math.floor((width - 12) / 27));
-  const first = Math.max(1, (client.state.orders.at(-1)?.number ?? 0) - columns + 1);
+  const orders = probedOrders(client.state.orders, servers);
+  const first = Math.max(1, (orders.at(-1)?.number ?? 0) - columns + 1);
   const numbers = Array.from({ length: columns }, (_, i) => first + i);
-  const outcomes = new Map(client.state.orders.map(({ number, outcome }) => [number, outcome]));
+  const outcomes = new Map(orders.map(({ number, outcome }) => [number, outcome]));
   const row = (area, has) =>
     cells(
       scene,
@@ -78,6 +79,14 @@ function draw(scene, view) {
   return 342;
 }
 
+/** The servers are probed less often than the client, so its newest order would look lost. */
+function probedOrders(orders, servers) {
+  const newest = orders.at(-1);
+  if (newest?.outcome !== "acknowledged") return orders;
+  const isHeld = servers.some(({ state }) => state.orders.includes(newest.number));
+  return isHeld ? orders : orders.slice(0, -1);
+}
+
 function cell(number, outcome) {
   return { text: number, ...OUTCOMES[outcome] };
 }
@@ -94,11 +103,13 @@ function drawServer(scene, view, { id, status, state }, area) {
   // a demoted primary keeps the offset of its own history until it has copied the new one
   const primary = view.state.nodes[state.follows];
   const isDiverged =
-    !state.linked && primary?.status === "up" && state.offset > primary.state.offset;
+    !state.linked &&
+    primary?.status === "up" &&
+    (!state.offset || state.offset > primary.state.offset);
   const progress = isDiverged ? "not in sync yet" : `offset ${state.offset?.toLocaleString("en")}`;
-  const words = state.offset ? `${role}, ${progress}` : role;
+  const words = state.offset || isDiverged ? `${role}, ${progress}` : role;
   rect(scene, area, { radius: 8, tone, dashed: Boolean(stopped), thick: tone === "leader" });
-  heading(scene, area, id, stopped ?? words, { tone, strong: true });
+  heading(scene, area, id, stopped ?? (view.t_us ? words : "off"), { tone, strong: true });
   view.clickable({ type: "node", id }, area, id);
   if (stopped) return;
   const foot = (x, said, style) => text(scene, x, area.y + 59, said, { size: "small", ...style });
