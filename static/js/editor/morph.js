@@ -23,9 +23,12 @@ export function liveKey(part) {
   ]);
 }
 
-/** What the author wrote of a step, without what the guide says of it. */
+/** What the author wrote of a step, without the numbers that the guide has filled in. */
 function stepKey(step) {
-  return [step.dataset.see, step.innerHTML];
+  const written = step.cloneNode(true);
+  for (const number of written.querySelectorAll("[data-quote]")) number.replaceChildren();
+  for (const sentence of written.querySelectorAll(".guide-quote")) sentence.hidden = false;
+  return [step.dataset.see, written.innerHTML];
 }
 
 const keyOf = (part) => part.outerHTML;
