@@ -16,7 +16,7 @@ from typing import Any, TypeVar
 
 import psycopg
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
-from django.db.models import Expression, Field, Func, Model, QuerySet
+from django.db.models import BooleanField, Expression, F, Field, Func, Model, QuerySet
 from django.db.transaction import TransactionManagementError
 
 Row = TypeVar("Row")
@@ -101,9 +101,12 @@ def convert_rows(found: list[Any], rows: Any, compiled: Any) -> list[Any]:
     return list(rows._iterable_class(bound))
 
 
-def unnest(keys: Any, sql_type: str) -> Func:
-    """Lets `field__in` take an argument that is a list of keys."""
-    return Func(keys, template=f"SELECT unnest(%(expressions)s::{sql_type}[])")
+def match_any(field: str, keys: Any, sql_type: str) -> Func:
+    """A filter like `field__in`, for an argument that is a list of keys."""
+    template = f"%(expressions)s::{sql_type}[])"
+    return Func(
+        F(field), keys, template=template, arg_joiner=" = ANY(", output_field=BooleanField()
+    )
 
 
 def take_first(rows: list[Row]) -> Row | None:

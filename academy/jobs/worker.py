@@ -75,8 +75,8 @@ def run_next(jobs: QuerySet[Job]) -> bool:
                 taken.add(lock)
                 continue
             for job in claim(jobs.filter(pk=pk), 1):
-                is_batched = kind.run_batch and job.tries == 1
-                if is_batched and (others := claim(jobs.filter(kind=name, tries=0), BATCH_MAX - 1)):
+                if kind.run_batch and job.tries == 1:
+                    others = claim(jobs.filter(kind=name, tries=0), BATCH_MAX - 1)
                     run_batch(kind, [job, *others])
                 else:
                     run(kind, job)
@@ -128,7 +128,8 @@ def run_batch(kind: JobKind, jobs: list[Job]) -> None:
     assert kind.run_batch is not None
     left = kind.run_batch([job.key for job in jobs])
     claimed(*jobs).exclude(key__in=left).delete()
-    claimed(*jobs).update(claim=None, due_at=Now())
+    if left:
+        claimed(*jobs).update(claim=None, due_at=Now())
 
 
 def fail(kind: JobKind, job: Job, reason: str) -> None:

@@ -22,7 +22,7 @@ from academy.oncall.models import SOLVED, Shift
 from academy.quizzes.models import OVER, Attempt, QuizSchedule
 from academy.studio.models import Judgement
 from labs.models import ChallengePassed, LabTried
-from labs.queries import compile_once, unnest
+from labs.queries import compile_once, match_any
 from labs.runs import known_labs
 from lessons.course.outlines import Shape
 from lessons.models import SectionRead
@@ -54,7 +54,7 @@ def define_first_times(rows: QuerySet[Any], time: str, *names: str) -> cached_pr
 
     @compile_once
     def list_first(users: list[int]) -> QuerySet[Any]:
-        own = rows.filter(user__in=unnest(users, "bigint")).order_by()
+        own = rows.filter(match_any("user", users, "bigint")).order_by()
         return own.values_list("user", *names).annotate(first=in_seconds(Min(time)))
 
     def find_first(completion: "Completion") -> Times:
@@ -69,7 +69,7 @@ def define_first_times(rows: QuerySet[Any], time: str, *names: str) -> cached_pr
 
 @compile_once
 def list_sections_read(users: list[int]) -> QuerySet[Any]:
-    rows = SectionRead.objects.filter(user__in=unnest(users, "bigint"))
+    rows = SectionRead.objects.filter(match_any("user", users, "bigint"))
     groups = rows.values_list("user", "lesson__number")
     return groups.annotate(ids=ArrayAgg("section"), at=ArrayAgg(in_seconds("read_at")))
 

@@ -2,7 +2,7 @@
 and the labs that show it.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -39,10 +39,13 @@ class ConceptLab:
     block: str  # name of the block, for its anchor
 
 
-def load_readable_concepts(user: Any = readers.VISITOR) -> Mapping[str, Taught]:
+def load_readable_concepts(
+    user: Any = readers.VISITOR, slugs: Collection[str] | None = None
+) -> Mapping[str, Taught]:
     """Returns the concepts that the user may read, by slug and in the order of the course."""
+    known = own_concepts.list_concepts() if slugs is None else own_concepts.find_concepts(slugs)
     published = {lesson.number: lesson for lesson in readers.list_readable(user)}
-    concepts = [concept for concept in own_concepts.list_concepts() if concept.lesson in published]
+    concepts = [concept for concept in known if concept.lesson in published]
     concepts.sort(key=lambda concept: published[concept.lesson].order)
     return {
         concept.slug: Taught(concept=concept, lesson=published[concept.lesson])

@@ -56,7 +56,8 @@ def embed_parts(
     where a user left a run.
     """
     described = set() if described is None else described
-    sizes = store.sizes(part.name for part in parts if isinstance(part, PictureBlock))
+    pictures = [part.name for part in parts if isinstance(part, PictureBlock)]
+    sizes = store.sizes(pictures) if pictures else {}
     return [
         EmbeddedPart(
             part=drop_outdated_steps(part, parts),

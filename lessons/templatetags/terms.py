@@ -1,7 +1,7 @@
 """Definitions of the terms on a page, for static/js/terms.js to show where the terms stand."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection
 from typing import Any
 
 from django import template
@@ -34,9 +34,9 @@ class Defined(template.Node):
         return mark_safe(html + definitions(slugs, user))  # noqa: S308 (both are HTML)
 
 
-def definitions(slugs: Iterable[str], user: Any) -> str:
+def definitions(slugs: Collection[str], user: Any) -> str:
     """Only of concepts that the user may read."""
-    shown = published_concepts.load_readable_concepts(user)
+    shown = published_concepts.load_readable_concepts(user, slugs)
     found = [shown[slug] for slug in slugs if slug in shown]
     return render_to_string("lessons/parts/definitions.html", {"found": found}) if found else ""
 

@@ -15,7 +15,7 @@ from django.db.models import QuerySet
 
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.models import Attempt, AttemptItem
-from labs.queries import compile_once, unnest
+from labs.queries import compile_once, match_any
 from lessons.models import Quiz
 
 
@@ -74,7 +74,7 @@ def lock_item(attempt: Attempt, slot: int) -> AttemptItem:
 
 @compile_once
 def _lock_item(attempt: uuid.UUID, slot: int) -> QuerySet[AttemptItem]:
-    return _select_items().filter(attempt=attempt, slot=slot)
+    return _select_items().filter(attempt=attempt, slot=slot).order_by()
 
 
 def items_of(attempts: Iterable[Attempt]) -> dict[uuid.UUID, list[AttemptItem]]:
@@ -87,7 +87,11 @@ def items_of(attempts: Iterable[Attempt]) -> dict[uuid.UUID, list[AttemptItem]]:
 
 @compile_once
 def _lock_items(attempts: list[uuid.UUID]) -> QuerySet[AttemptItem]:
-    return _select_items().filter(attempt__in=unnest(attempts, "uuid")).order_by("attempt", "slot")
+    return (
+        _select_items()
+        .filter(match_any("attempt", attempts, "uuid"))
+        .order_by("attempt_id", "slot")
+    )
 
 
 def _select_items() -> QuerySet[AttemptItem]:

@@ -11,14 +11,14 @@ import uuid
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.jobs.retry_policy import TRIES_MAX, Failed
 from academy.quizzes.marking import marks
-from academy.quizzes.models import Attempt, ResponseEvent, State
-from labs.queries import compile_once, unnest
+from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent, State
+from labs.queries import compile_once, match_any
 
 # The judge enqueues the job again when it is done. This covers a request that was deleted.
 JUDGE_POLL_S = 60
@@ -64,7 +64,7 @@ def enqueue(sender: Any, attempts: Sequence[uuid.UUID], **kwargs: Any) -> None:
 
 @compile_once
 def _list_waiting(attempts: list[uuid.UUID]) -> QuerySet[Any]:
-    waiting = Attempt.objects.filter(pk__in=unnest(attempts, "uuid"), state=State.SUBMITTED)
+    waiting = Attempt.objects.filter(match_any("pk", attempts, "uuid"), state=State.SUBMITTED)
     return waiting.order_by("pk").annotate(is_slow=needs_replay())
 
 
@@ -79,5 +79,8 @@ def sender_of(attempt: Attempt) -> str:
 
 
 def needs_replay() -> Exists:
+    """The answer is a subquery, for the reason that `marks._list_finals` gives."""
     finals = ResponseEvent.objects.filter(kind=ResponseEvent.Kind.FINAL, answer__isnull=False)
-    return Exists(finals.filter(item__attempt=OuterRef("pk"), item__dealt__has_key="challenge"))
+    final = Subquery(finals.filter(item=OuterRef("pk")).order_by().values("pk"))
+    challenges = AttemptItem.objects.filter(attempt=OuterRef("pk"), dealt__has_key="challenge")
+    return Exists(challenges.alias(final=final).filter(final__isnull=False))

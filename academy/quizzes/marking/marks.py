@@ -32,7 +32,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.site.refusals import Refused
-from labs.queries import compile_once, unnest
+from labs.queries import compile_once, match_any
 from lessons.models import QuestionVersion
 from lessons.questions import registry, rubrics
 from lessons.questions.model import Feedback, Mark
@@ -126,9 +126,9 @@ def graded(attempts_: Iterable[Attempt]) -> dict[uuid.UUID, list[Graded]]:
     if not ids:
         return {}
     rows = {item.pk: Graded(item=item) for item in _list_items(ids)}
-    for final in _list_finals(ids):
+    for final in _list_finals(list(rows)):
         rows[final.item_id].final = final
-    for event in _list_grades(ids):
+    for event in _list_grades(list(rows)):
         rows[event.item_id].events.append(event)
     found: dict[uuid.UUID, list[Graded]] = {pk: [] for pk in ids}
     for row in rows.values():
@@ -139,19 +139,22 @@ def graded(attempts_: Iterable[Attempt]) -> dict[uuid.UUID, list[Graded]]:
 
 @compile_once
 def _list_items(attempts: list[uuid.UUID]) -> QuerySet[AttemptItem]:
-    items = AttemptItem.objects.filter(attempt__in=unnest(attempts, "uuid"))
-    return items.select_related("question_version__question").order_by("attempt", "slot")
+    items = AttemptItem.objects.filter(match_any("attempt", attempts, "uuid"))
+    return items.select_related("question_version__question").order_by("slot")
 
 
 @compile_once
-def _list_finals(attempts: list[uuid.UUID]) -> QuerySet[ResponseEvent]:
+def _list_finals(items: list[int]) -> QuerySet[ResponseEvent]:
+    """Without a join. While a class hands in, PostgreSQL's statistics may still say that there are
+    few final answers, and it would begin a join by reading them all.
+    """
     finals = ResponseEvent.objects.filter(kind=ResponseEvent.Kind.FINAL)
-    return finals.filter(item__attempt__in=unnest(attempts, "uuid"))
+    return finals.filter(match_any("item", items, "bigint")).order_by()
 
 
 @compile_once
-def _list_grades(attempts: list[uuid.UUID]) -> QuerySet[GradeEvent]:
-    events = GradeEvent.objects.filter(item__attempt__in=unnest(attempts, "uuid"))
+def _list_grades(items: list[int]) -> QuerySet[GradeEvent]:
+    events = GradeEvent.objects.filter(match_any("item", items, "bigint"))
     return events.select_related("actor").order_by("pk")
 
 

@@ -5,7 +5,7 @@ from django.db import connection
 from django.db.transaction import TransactionManagementError
 
 from academy.accounts.models import User
-from labs.queries import compile_once, unnest
+from labs.queries import compile_once, match_any
 
 
 @compile_once
@@ -32,7 +32,7 @@ def test_each_call_has_its_own_arguments_and_reads_the_database(db, django_asser
 def test_an_argument_can_be_a_list_of_keys(db):
     @compile_once
     def list_names(users):
-        rows = User.objects.filter(pk__in=unnest(users, "bigint")).order_by("pk")
+        rows = User.objects.filter(match_any("pk", users, "bigint")).order_by("pk")
         return rows.values_list("username", flat=True)
 
     ann, ben, cy = (User.objects.create(username=name).pk for name in ("ann", "ben", "cy"))

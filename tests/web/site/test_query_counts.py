@@ -1,5 +1,8 @@
 """The number of queries of each request that `manage.py bench requests` measures."""
 
+import uuid
+from copy import copy
+
 import pytest
 from django.db import connection
 from django.test import Client
@@ -9,6 +12,8 @@ from academy.accounts.models import User
 from academy.insight.simulation import demonstration
 from academy.operations.bench.enrolment import QUIZ, enrol
 from academy.operations.bench.student import Student
+from academy.quizzes.marking import jobs, marks
+from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
 from lessons.course.outlines import load_shapes
 from tests.course import put_course
 
@@ -16,12 +21,12 @@ pytestmark = pytest.mark.slow
 
 QUERIES_MAX = {
     "open a lesson": 19,
-    "read a page": 24,
+    "read a page": 23,
     "note what was read": 4,
     "begin a lab": 5,
     "begin a quiz": 36,
     "save an answer": 11,
-    "hand in": 37,
+    "hand in": 36,
     "gradebook": 15,
 }
 
@@ -75,3 +80,46 @@ def test_the_common_requests_make_no_more_queries_than_they_did(db):
     take_turn("student-0", school_class)  # fills the caches
     counts = take_turn("student-1", school_class)
     assert {what: n for what, n in counts.items() if n > QUERIES_MAX[what]} == {}
+
+
+def clone(row, **changes):
+    twin = copy(row)
+    vars(twin).update({"id": None} | changes)
+    return twin
+
+
+def count_answers_read():
+    with connection.cursor() as cursor:
+        cursor.execute(
+            "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables "
+            "WHERE relname = 'quizzes_responseevent'"
+        )
+        return cursor.fetchone()[0]
+
+
+def test_marking_reads_only_its_own_answers_while_the_statistics_know_no_final_ones(db):
+    put_course()
+    school_class = enrol(1)
+    student = CountedStudent("student-0")
+    student.begin_quiz(QUIZ, school_class)
+    attempt = Attempt.objects.get()
+    others = [clone(attempt, id=uuid.uuid4(), number=n, state="voided") for n in range(2, 300)]
+    Attempt.objects.bulk_create(others)
+    items = [clone(item, attempt_id=one.pk) for item in attempt.items.all() for one in others]
+    AttemptItem.objects.bulk_create(items)
+
+    def answer_all(seq, kind):
+        ResponseEvent.objects.bulk_create(
+            ResponseEvent(item=item, seq=seq, kind=kind, answer=1, received_at=attempt.started_at)
+            for item in items
+        )
+
+    answer_all(1, "draft")
+    with connection.cursor() as cursor:
+        cursor.execute("ANALYZE quizzes_attempt, quizzes_attemptitem, quizzes_responseevent")
+    answer_all(2, "final")
+    student.hand_in()
+    for read in (lambda: marks.graded([attempt]), lambda: jobs.enqueue(None, [attempt.pk])):
+        before = count_answers_read()
+        read()
+        assert count_answers_read() - before < len(others)
