@@ -125,6 +125,7 @@ TEMPLATES = [
         "DIRS": [shipped("templates"), *(folder / "templates" for folder in lesson_folders())],
         "APP_DIRS": True,
         "OPTIONS": {
+            "builtins": ["academy.web.url_tag"],
             "context_processors": [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",
@@ -133,7 +134,7 @@ TEMPLATES = [
                 "academy.site.context.theme",
                 "academy.accounts.context.connections",
                 "lessons.pages.context.build_course_context",
-            ]
+            ],
         },
     }
 ]

@@ -7,10 +7,11 @@ password would cost nothing. Their failure is passed on, and the visitor is aske
 
 import logging
 from collections.abc import Callable
-from functools import partialmethod
+from functools import cache, partialmethod
 from typing import Any
 
 from django.core.cache.backends.redis import RedisCache, RedisCacheClient
+from redis import ConnectionPool, Redis
 from redis.exceptions import RedisError
 
 logger = logging.getLogger(__name__)
@@ -31,7 +32,19 @@ EMPTY: dict[str, Callable[..., Any]] = {
 }
 
 
+@cache
+def connect(url: str, **options: Any) -> Redis:
+    return Redis(connection_pool=ConnectionPool.from_url(url, **options))
+
+
 class Client(RedisCacheClient):
+    _servers: list[str]
+    _pool_options: dict[str, Any]
+
+    def get_client(self, key: Any = None, *, write: bool = False) -> Redis:
+        """Under ASGI, Django makes a cache for each request, and each would connect anew."""
+        return connect(self._servers[0], **self._pool_options)
+
     def ask(self, question: str, keys: Any, *arguments: Any) -> Any:
         try:
             return getattr(super(), question)(keys, *arguments)
