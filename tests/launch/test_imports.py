@@ -33,7 +33,7 @@ def test_a_command_that_reads_a_file_does_not_load_the_site(tmp_path, command, c
     argv = ["manage.py", *command.split(), str(tmp_path / "file.txt")]
     said, modules = run_and_list_modules(f"from academy.operations.cli import main; main({argv})")
     assert expected in said
-    assert not modules & SITE
+    assert not modules & {*SITE, "academy.settings"}
 
 
 def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():

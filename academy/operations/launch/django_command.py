@@ -86,17 +86,26 @@ def join(data: DataDirectory, argv: list[str]) -> int:
 
 
 def django(argv: list[str]) -> int:
-    from django.core.management import execute_from_command_line, load_command_class
+    from django.core.management import execute_from_command_line
 
     if isinstance(sys.stdout, io.TextIOWrapper) and sys.stdout.encoding == "ascii":
         sys.stdout.reconfigure(encoding="utf-8")  # commands print people's text in any locale
     collect_seldom()  # imports and migrations make many objects that stay
     if app := find_lone_app(argv):
-        load_command_class(app, argv[1]).run_from_argv(argv)
+        run_alone(app, argv)
     else:
         execute_from_command_line(argv)
     gc.freeze()  # or the interpreter would search all modules for garbage as it exits
     return 0
+
+
+def run_alone(app: str, argv: list[str]) -> None:
+    from django.core.management import load_command_class
+    from django.db import connections
+
+    # Or Django would import the settings at the end, only to find no connection to close.
+    connections.settings = {}
+    load_command_class(app, argv[1]).run_from_argv(argv)
 
 
 def find_lone_app(argv: list[str]) -> str | None:
