@@ -85,7 +85,9 @@ local function need_of(claim)
     acting = math.max(acting, cost * {COMMAND_S} / run.acts_every_s)
   end
   if fixed then return math.max(playing, {FIXED_UNIT_MS}) end
-  return {capacity.OVERHEAD} * math.max(playing + acting, measured)
+  local work = math.max(playing + acting, measured)
+  local light = math.min(work, {capacity.LIGHT_MS})
+  return {capacity.OVERHEAD} * light + {capacity.HEAVY_OVERHEAD} * (work - light)
 end
 
 -- a reservation as large as it may be

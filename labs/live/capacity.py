@@ -25,8 +25,12 @@ from labs.live.redis_client import NOW, Script, connection
 # The site's processor time for each second of a slice, and for each second of a worker process. The
 # rest goes to scheduling, the web processes, Redis and PostgreSQL (`manage.py bench stream`).
 OVERHEAD, SITE_PER_WORKER = 2.5, 1.6
+# That rest grows with a run's chunks more than with their cost. So beyond this many milliseconds
+# of slices in each second, a smaller factor applies (`manage.py bench reading`).
+LIGHT_MS, HEAVY_OVERHEAD = 10, 1.4
 UTILISATION_MAX = 0.8  # closer to full, queueing delay rises steeply
-SHARE_MIN = 0.5  # of a machine that other programs fill: the kernel still gives workers their turn
+# Of a machine that pages fill. The kernel still gives the workers half, and the sockets their turn.
+SHARE_MIN = 0.75
 SMOOTHING_SECONDS = 3
 SILENT_MS = 15_000  # a worker that is started again within this time is not missed
 REPORTS, CAPACITY = "live:reports", "live:capacity"

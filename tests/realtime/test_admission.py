@@ -112,8 +112,8 @@ async def test_an_expensive_lab_takes_fixed_units_by_its_speed(webs, settings, s
 
 @pytest.mark.parametrize(
     ("cost_ms", "speed", "busy", "expected"),
-    [(25, 1, 0, 16), (50, 1, 0, 8), (50, 0.1, 0, 20), (25, 1, 1, 8)],
-    ids=["usual", "half as fast", "slow motion", "one core is taken"],
+    [(25, 1, 0, 24), (50, 1, 0, 13), (50, 0.1, 0, 29), (25, 1, 0.5, 18)],
+    ids=["usual", "half as fast", "slow motion", "half a core is taken"],
 )
 async def test_players_are_admitted_by_measured_cost_and_load(
     webs, settings, cost_ms, speed, busy, expected
@@ -124,7 +124,7 @@ async def test_players_are_admitted_by_measured_cost_and_load(
     assert await admitted(webs[0], 40, speed=speed) == pytest.approx(expected, abs=1)
 
 
-@pytest.mark.parametrize(("labs", "expected"), [(1, 20), (8, 55)])
+@pytest.mark.parametrize(("labs", "expected"), [(1, 29), (8, 58)])
 async def test_only_players_of_one_lab_are_expected_to_act_together(webs, settings, labs, expected):
     settings.LIVE_SEATS = 0
     two_workers()
@@ -159,7 +159,7 @@ async def test_newcomers_use_the_reservations_of_readers_who_have_left(webs, set
     settings.LIVE_SEATS = 0
     two_workers()
     spend("somebody", 50)
-    assert await admitted(webs[0], 8) == 8
+    assert await admitted(webs[0], 13) == 13
     waiting, _ = await comes(webs[1], "alice")
     assert not waiting.admitted
     webs[0].leave(next(one for one in webs[0].tickets if one.owner == "guest 0"))
@@ -170,7 +170,7 @@ async def test_newcomers_use_the_reservations_of_readers_who_have_left(webs, set
     assert not (await comes(webs[1], "bob"))[0].admitted
 
 
-@pytest.mark.parametrize(("kind", "expected"), [("raft:steady:new", 60), ("paxos:steady:new", 42)])
+@pytest.mark.parametrize(("kind", "expected"), [("raft:steady:new", 60), ("paxos:steady:new", 49)])
 async def test_new_parameters_are_priced_like_the_rest_of_their_lab(webs, settings, kind, expected):
     settings.LIVE_SEATS = 0
     two_workers()
