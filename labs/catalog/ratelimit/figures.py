@@ -69,6 +69,7 @@ FIGURES = (
         picture="client-buckets",
         alt="Customers and a greedy client take tokens from one bucket, or from a bucket each.",
         scenario="one-greedy",
+        status="none",
         controls=(
             rate(GREEDY_RATE, "Greedy client", range(1, 20, 3), 1),
             counted({"everybody": "One for everybody", "user": "Per account"}),
@@ -83,6 +84,7 @@ FIGURES = (
         picture="client-buckets",
         alt="Customers and a botnet take tokens from their buckets, and then queue for a service.",
         scenario="small-flood",
+        status="none",
         controls=(
             rate(FLOOD_RATE, "Botnet", range(0, 25, 2), 2),
             counted({"address": "Per IP address", "user": "Per account"}),
