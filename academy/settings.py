@@ -158,8 +158,8 @@ DATABASES["default"]["OPTIONS"] = {
     "prepare_threshold": 0,  # for labs.queries; the cursors of Django never prepare
     **DATABASES["default"].get("OPTIONS", {}),
     # The pool tries again after pauses that double for as long as `reconnect_timeout` says; then
-    # the next request asks at once.
-    "pool": {"min_size": 1, "max_size": 16, "timeout": 10, "reconnect_timeout": 2},
+    # the next request asks at once. A spare connection keeps megabytes of plans, so it soon closes.
+    "pool": {"min_size": 1, "max_size": 16, "timeout": 10, "reconnect_timeout": 2, "max_idle": 20},
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
