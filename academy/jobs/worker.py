@@ -126,7 +126,12 @@ def run(kind: JobKind, job: Job) -> None:
 def run_batch(kind: JobKind, jobs: list[Job]) -> None:
     """The jobs that are left have had their first try, so each of them runs alone next."""
     assert kind.run_batch is not None
-    left = kind.run_batch([job.key for job in jobs])
+    keys = [job.key for job in jobs]
+    try:
+        left = kind.run_batch(keys)
+    except Exception:
+        logger.exception("a batch of %s jobs failed", kind.name)
+        left = keys
     claimed(*jobs).exclude(key__in=left).delete()
     if left:
         claimed(*jobs).update(claim=None, due_at=Now())

@@ -145,6 +145,14 @@ def test_what_a_batch_leaves_runs_alone(kind, ran):
     assert (batches, ran) == ([["a", "b", "c"]], ["b", "c"])
 
 
+def test_the_jobs_of_a_batch_that_crashes_run_alone(kind, ran):
+    errand = kind(run_batch=lambda keys: 1 / 0)
+    for key in "ab":
+        errand.enqueue(key)
+    work_off(QUEUE)
+    assert ran == ["a", "b"]
+
+
 def run_other_worker():
     def work():
         skip_pauses()
