@@ -107,7 +107,7 @@ class Meter:
         return Report(
             worker=worker,
             machine=_machine(),
-            cores=len(_cores()),
+            cores=len(list_cores()),
             container=socket.gethostname(),
             quota=_quota(),
             busy=self.busy,
@@ -133,11 +133,11 @@ def _busy_seconds() -> float:
     """
     every = psutil.cpu_times(percpu=True)
     fields = ("user", "system", "irq", "softirq", "steal")
-    usable = [every[core] for core in _cores() if core < len(every)]
+    usable = [every[core] for core in list_cores() if core < len(every)]
     return float(sum(getattr(times, field, 0) for times in usable for field in fields))
 
 
-def _cores() -> Sequence[int]:
+def list_cores() -> Sequence[int]:
     if hasattr(os, "sched_getaffinity"):
         return list(os.sched_getaffinity(0))
     return range(os.cpu_count() or 1)
@@ -148,7 +148,7 @@ def _quota() -> float:
         allowed, period = CPU_MAX.read_text().split()
         return int(allowed) / int(period)
     except (OSError, ValueError):  # no control group, or "max"
-        return len(_cores())
+        return len(list_cores())
 
 
 @cache

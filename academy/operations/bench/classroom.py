@@ -34,6 +34,7 @@ from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.stream import FRAME_MS, all_answered, percentiles
 from academy.operations.bench.student import Student, Visit, summed
 from academy.operations.bench.usage import Usage
+from labs.live.capacity import list_cores
 
 LESSON = "8.5"
 LOOK_S = 10  # how long each looks at the lab before turning to the quiz
@@ -98,7 +99,7 @@ class Classroom:
         result |= await self.close_labs(players)
         return result | {
             "marked_after_last_receipt_s": await self.marked,
-            "cores": os.cpu_count(),
+            "cores": len(list_cores()),
             "load_average": round(os.getloadavg()[0], 2),
         }
 

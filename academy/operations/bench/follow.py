@@ -29,6 +29,7 @@ from academy.operations.bench.stream import (
     percentiles,
 )
 from academy.operations.bench.usage import Usage
+from labs.live.capacity import list_cores
 
 LOOK_S, REPEAT_S = 0.1, 4  # as in static/js/lecture/
 
@@ -101,7 +102,7 @@ class Hall:
             "followers": following,
             "players": playing,
             "followers_to_players": round(following["site_cores"] / playing["site_cores"], 2),
-            "cores": os.cpu_count(),
+            "cores": len(list_cores()),
             "load_average": round(os.getloadavg()[0], 2),
         }
 

@@ -22,6 +22,8 @@ from urllib.parse import urlsplit
 
 import django
 
+from labs.live.capacity import list_cores
+
 BARE = "/healthz"
 WARM_UP = 3
 
@@ -39,7 +41,7 @@ def main() -> int:
     report |= inside(school_class) | over_http(options["address"], path, cookie, options["times"])
     print(
         json.dumps(
-            report | {"cores": os.cpu_count(), "load_average": round(os.getloadavg()[0], 2)},
+            report | {"cores": len(list_cores()), "load_average": round(os.getloadavg()[0], 2)},
             indent=2,
         )
     )

@@ -25,6 +25,7 @@ from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.stream import FRAME_MS, percentiles
 from academy.operations.bench.student import Student, Visit, summed
 from academy.operations.bench.usage import Usage
+from labs.live.capacity import list_cores
 
 if TYPE_CHECKING:
     from academy.operations.bench.reading_plan import Guide, Move, Page
@@ -134,7 +135,7 @@ class Reading:
             "requests": summed(list(self.visits), percentiles),
             "failed_readers": len(failures),
             "failures": sorted(set(failures))[:3],
-            "cores": os.cpu_count(),
+            "cores": len(list_cores()),
             "load_average": round(os.getloadavg()[0], 2),
         }
 

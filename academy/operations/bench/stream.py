@@ -20,6 +20,7 @@ from websockets.asyncio.client import connect
 from academy.operations.bench.asgi import ECHO_PATH
 from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.usage import Usage
+from labs.live.capacity import list_cores
 
 FRAME_MS = 1000 / 60  # a player that stands still for longer than a frame has run out of chunks
 ECHOES = 5  # sockets that only echo
@@ -154,7 +155,7 @@ def report(
         "refusals": sorted(set(seen.refused))[:3],
         "chunks_per_player_per_s": round(seen.chunks / passed / options["players"], 3),
         "bytes_per_player_per_s": round(seen.wire_bytes / passed / options["players"]),
-        "cores": os.cpu_count(),
+        "cores": len(list_cores()),
         "load_average": round(os.getloadavg()[0], 2),
     }
 
