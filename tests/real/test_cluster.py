@@ -15,7 +15,7 @@ from labs.real.console import Console, Plan, PlanStep, Shell, Table, Text
 from labs.real.journal import encode
 from labs.real.scripts import Operator
 from labs.real.system import Launch, Machine, System
-from labs.real.systems.etcd.lab import LAB, PRE_VOTE
+from labs.real.systems.etcd.lab import LAB, PRE_VOTE, TAKE_LOCK
 from labs.real.systems.etcd.system import ETCD
 from labs.sandbox.server.jail import ServerLimits
 from tests.real.loops import in_a_loop, run, until
@@ -47,7 +47,9 @@ class Unruly(Shell):
 
 
 UNRULY = replace(
-    LAB, consoles=(Console(name="own", shell=Unruly, nodes=("etcd-1",)),), actions=(PRE_VOTE,)
+    LAB,
+    consoles=(Console(name="own", shell=Unruly, nodes=("etcd-1",)),),
+    actions=(PRE_VOTE, TAKE_LOCK),
 )
 
 
