@@ -313,3 +313,12 @@ def test_a_step_that_cannot_be_reached_fails(engine_reader):
 @pytest.mark.parametrize(("guide", "block"), FOR_EACH_KIND_OF_STEP)
 def test_a_guide_can_be_played_to_its_end(stage, guide, block):
     play_guide(BrowserReader(stage), guide, block)
+
+
+def test_a_status_names_a_latency_target_only_beside_a_latency():
+    for _, block in (case.values for case in GUIDES):
+        lab, figure = find(block.lab), figure_in(block)
+        scenario = next(one for one in lab.scenarios if one.name == figure["scenario"])
+        objective = scenario.objective or lab.objective
+        if figure["status"] == "service" and objective and objective.failures_percent < 100:
+            assert any(one["unit"] in ("ms", "s") for one in figure["numbers"]), block.name

@@ -78,6 +78,7 @@ FIGURES = (
             ),
         ),
         numbers=ORDERS,
+        status="none",
     ),
     Figure(
         name="bulkhead",
@@ -88,6 +89,7 @@ FIGURES = (
         scenario="eight-workers",
         controls=(REVIEWS, BULKHEADS),
         numbers=ORDERS,
+        status="none",
     ),
     Figure(
         name="experiment",
@@ -128,6 +130,7 @@ FIGURES = (
             failed(PAGE),
             Number(name="queries", label="Queries per finished page", decimals=1, most=2),
         ),
+        status="none",
     ),
     Figure(
         name="breaker",
