@@ -111,9 +111,7 @@ function orders(scene, view, box, state) {
   const items = Array.from({ length: ORDERS_SHOWN }, (_, i) => {
     const { number, client } = shown[i] ?? {};
     const look = number > from && number <= to ? { tone: "bad", fill: "solid" } : {};
-    return client
-      ? { text: `#${number % 100} by ${client}`, tone: CLIENTS[client], ...look }
-      : null;
+    return client ? { text: `#${number} by ${client}`, tone: CLIENTS[client], ...look } : null;
   });
   cells(scene, { x: box.x + 5, y: box.y + 43, width: box.width - 10, height: 21 }, items);
 }
