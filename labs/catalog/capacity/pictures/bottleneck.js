@@ -94,7 +94,7 @@ function queryTime({ state }, busy) {
   const timers = Object.entries(state.timers?.database ?? {}).filter(([name]) => /^w\d/.test(name));
   const last = timers.map(([, timer]) => timer).sort((a, b) => b.set_us - a.set_us)[0];
   if (!last) return "no query is running";
-  return `${busy} at once: ${((last.due_us - last.set_us) / 1e6).toFixed(1)} s each`;
+  return `${busy} at once, latest takes ${((last.due_us - last.set_us) / 1e6).toFixed(1)} s`;
 }
 
 /** A station in each row, with its queue on its left. */
