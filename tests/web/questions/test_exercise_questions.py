@@ -112,7 +112,7 @@ def test_an_answer_waits_for_the_sandbox_and_is_out_of_the_students_reach(begin,
     hand_in(hers, RIGHT)
     for _ in range(retry_policy.TRIES_MAX + 1):
         skip_pauses()
-        assert work_off("grading") == 1
+        assert work_off("grading") == 2  # in a batch, and then alone
     student, queued = as_user(alice), Submission.objects.get()
     assert "you lose nothing" in student.get(f"/attempts/{hers.pk}/").text
     assert student.post(f"{editor(hers)}submissions/{queued.pk}/cancel/").status_code == 404
