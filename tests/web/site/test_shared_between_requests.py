@@ -1,4 +1,4 @@
-"""What a web process keeps from one request to the next."""
+"""Requests share a web process's Redis connections and reversed URLs."""
 
 import uuid
 
