@@ -169,6 +169,7 @@ def test_the_title_cannot_give_away_a_later_prediction(stage: Any) -> None:
     press(page, "Next")
     expect(page.locator(".guide-state")).to_be_visible()
     expect(page.locator(".guide-title")).to_be_hidden()
+    expect(page.get_by_label("peer")).to_have_count(0)  # nor to a screen reader
     press(page, "A peer")
     press(page, "Finish")
     expect(page.locator(".guide-title")).to_be_visible()

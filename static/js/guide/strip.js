@@ -11,7 +11,7 @@ export class GuideStrip {
     this.buttons = el("div", { class: "strip-buttons" });
     this.element = el(
       "section",
-      { class: "guide-strip", tabindex: -1, hidden: true },
+      { class: "guide-strip", role: "group", "aria-label": "Guide", tabindex: -1, hidden: true },
       this.count,
       this.words,
       this.buttons,
@@ -27,7 +27,6 @@ export class GuideStrip {
     if (!guide) return void (hadFocus && this.lab.view.element.focus({ preventScroll: true }));
     const { phase, done, steps, title } = guide;
     this.element.dataset.phase = phase;
-    this.element.setAttribute("aria-label", `Guide: ${title}`);
     this.count.textContent = `${done + 1} of ${steps.length}`;
     const [words, buttons] = PHASES[phase](guide);
     if (this.shown !== `${title} ${done} ${phase}`) this.words.replaceChildren(...words);
