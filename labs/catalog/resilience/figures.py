@@ -112,6 +112,7 @@ FIGURES = (
         ),
         numbers=ORDERS,
         show={"experiment": True},
+        status="none",
     ),
     Figure(
         name="retry-storm",

@@ -54,7 +54,7 @@ function draw(scene, view) {
     const way = hairpin(scene, from, tail);
     traffic(scene, view, way, src, id, (_, { kind }) => lookOf(kind));
     waitingLine(scene, state, entry, tail, lookOf);
-    const [words, tone] = overflows(view, id) ? ["queue full", "bad"] : ["queue", "muted"];
+    const [words, tone] = overflows(view, id) ? ["queue overflowed", "bad"] : ["queue", "muted"];
     text(scene, entry.x - plan.queue / 2, entry.y + 17, words, { size: "small", tone });
     station(scene, view, box, id, state);
     [from, src] = [{ x: box.x + 24, y: box.y + box.height }, id];
@@ -94,7 +94,7 @@ function queryTime({ state }, busy) {
   const timers = Object.entries(state.timers?.database ?? {}).filter(([name]) => /^w\d/.test(name));
   const last = timers.map(([, timer]) => timer).sort((a, b) => b.set_us - a.set_us)[0];
   if (!last) return "no query is running";
-  return `${busy} at once, latest takes ${((last.due_us - last.set_us) / 1e6).toFixed(1)} s`;
+  return `${busy} running, latest takes ${((last.due_us - last.set_us) / 1e6).toFixed(1)} s`;
 }
 
 /** A station in each row, with its queue on its left. */

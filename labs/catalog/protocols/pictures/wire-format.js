@@ -77,8 +77,11 @@ function draw(scene, view) {
   drawReceipt(scene, view, { x: right, y: foot - 18, width: slotWidth, height: 58 });
   rect(scene, { x: 1, y: foot + 5, width: 14, height: 14 }, { tone: "accent", radius: 3 });
   text(scene, 21, foot + 12, format === "json" ? "field name" : "field number and type", NOTE);
-  cross(scene, { x: 8, y: foot + 31 }, { tone: "warn", r: 5 });
-  text(scene, 21, foot + 31, "unknown, so ignored", NOTE);
+  // any earlier, the legend would give away what happens to an unknown field
+  if (read.some((field) => !slots.some(({ name }) => name === field.name))) {
+    cross(scene, { x: 8, y: foot + 31 }, { tone: "warn", r: 5 });
+    text(scene, 21, foot + 31, "unknown, so ignored", NOTE);
+  }
   return foot + 42;
 }
 

@@ -36,7 +36,7 @@ function draw(scene, view) {
   wire(scene, plan.head, plan.entry);
   server(scene, view, plan.customers, { title: "Customers", tone: "plain", radius: 16 });
   waitingLine(scene, front, plan.head, plan.tail, (kind) => LOOKS[kind]);
-  const [words, tone] = overflows(view, "front") ? ["overflows", "bad"] : ["queue", "muted"];
+  const [words, tone] = overflows(view, "front") ? ["overflowed", "bad"] : ["queue", "muted"];
   text(scene, plan.full.x, plan.full.y, words, { size: "small", tone });
   workers(scene, view, plan.gateway, front);
   for (const [i, [id, title]] of Object.entries(SERVICES).entries()) {
