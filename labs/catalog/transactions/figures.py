@@ -63,7 +63,7 @@ FIGURES = (
         scenario="slow-shards",
         controls=(
             button("fail", "Crash after deciding", "hang", point=AFTER),
-            button("restart", "Restart", "reboot", node="coordinator"),
+            button("restart", "Restart coordinator", "reboot", node="coordinator"),
         ),
         numbers=(readout("locked", "Locked rows"), readout("doubt", "Shards in doubt", most=0)),
         status="none",

@@ -188,9 +188,9 @@ function timestamp(clock, write) {
 }
 
 function caption(view) {
-  const boxes = "Each box is a write or its arrival, with its";
+  const boxes = "Each box is a write or its arrival, with the write's";
   return clockOf(view) === "wall"
-    ? `${boxes} timestamp. The clocks count seconds, and a shaded sector is clock skew.`
+    ? `${boxes} timestamp. A clock's shaded sector is its skew.`
     : `${boxes} Lamport timestamp, L. Time runs to the right.`;
 }
 
@@ -202,7 +202,7 @@ function verdict(pair, compared) {
     words,
   );
   if (compared.concurrent)
-    return `Concurrent: ${first} and ${second} each have a higher count somewhere.`;
+    return `Concurrent: ${first} and ${second} each have a higher counter somewhere.`;
   return `In order: ${first} happened before ${second}.`;
 }
 

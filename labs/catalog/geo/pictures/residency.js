@@ -56,7 +56,7 @@ function border(scene, x, width) {
   rect(scene, { x, y: 0, width, height: BORDER }, { ...ground, tone: "wire" });
   rect(scene, { x, y: BORDER, width, height: BOTTOM - BORDER }, { ...ground, tone: "info" });
   path(scene, `M${x} ${BORDER}h${width}`, { tone: "info", thick: true, dashed: true });
-  text(scene, x + 10, 16, "Outside the EU: no customer data allowed", HEADING);
+  text(scene, x + 10, 16, "Outside the EU", HEADING);
   text(scene, x + 10, BOTTOM - 16, "Inside the EU", { ...HEADING, tone: "info" });
 }
 
