@@ -105,7 +105,7 @@ FIGURES = (
     replication(
         name="majority",
         title="Without a majority",
-        task="Stop requiring a majority, then cut off the next leader's side. Compare the logs.",
+        task="Stop requiring a majority, wait for a leader and cut off its side. Compare the logs.",
         parameters={"think_ms": 200, "reads": "log"},
         controls=(ISOLATE_LEADER, RULES["majority"].control(label="Require a majority")),
         numbers=(readout("leaders", "Leaders"), COMMITS),
