@@ -86,7 +86,7 @@ FIGURES = (
         ),
         numbers=(
             readout("measured", "Measured availability", "%", decimals=1),
-            readout("expected", "Expected in the long run", "%", decimals=2),
+            readout("expected", "Expected availability", "%", decimals=2),
         ),
         status="none",
     ),

@@ -3,6 +3,7 @@
 import {
   around,
   arrow,
+  CAPTION,
   cells,
   circle,
   cross,
@@ -42,17 +43,21 @@ function draw(scene, view) {
   rect(scene, tape, { tone: "empty", layer: "back" });
   rect(scene, { ...tape, width: count * pitch }, { tone: "accent", fill: "tint", layer: "back" });
   for (const [i, entry] of entries.entries()) drawStatement(scene, entry, i % 2 ? 72 : 36);
-  const x = tape.x + count * pitch;
-  path(scene, `M${x} ${tape.y - 6}V${TAPE + 38}`, { tone: "accent", thick: true, layer: "shapes" });
-  const isBeyond = count && count === entries.length;
-  const words = target
-    ? `${isBeyond ? "no statement" : "stops"} after ${target}`
-    : "replay stops at the end";
-  const anchor = x > left + span / 2 ? "end" : "start";
-  text(scene, x, TAPE + 48, words, { ...SMALL, tone: "accent", strong: true, anchor });
+  if (entries.length) drawTarget(scene, tape, count * pitch, target, count === entries.length);
+  else text(scene, left + span / 2, TAPE, "New statements will appear here", CAPTION);
   drawTable(scene, { x: left, y: TABLE, width: span, height: 58 }, entries, active.state);
   drawMachines(scene, view, left, span, active);
   return MACHINES + 64;
+}
+
+function drawTarget(scene, tape, offset, target, isBeyond) {
+  const x = tape.x + offset;
+  path(scene, `M${x} ${tape.y - 6}V${TAPE + 38}`, { tone: "accent", thick: true, layer: "shapes" });
+  const words = target
+    ? `${isBeyond ? "no statement" : "stops"} after ${target}`
+    : "replay stops at the end";
+  const anchor = offset > tape.width / 2 ? "end" : "start";
+  text(scene, x, TAPE + 48, words, { ...SMALL, tone: "accent", strong: true, anchor });
 }
 
 function drawStatement(scene, entry, top) {

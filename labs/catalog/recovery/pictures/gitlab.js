@@ -39,9 +39,10 @@ function draw(scene, view) {
   return 296;
 }
 
-/** Tuesday and Wednesday. A snapshot's arrow spans the changes that it lacks. */
+/** Tuesday and Wednesday. A snapshot's arrow spans the changes that it lacks, solid if archived. */
 function timeline(scene, view, { x, y, width }) {
   const { incident_min, back_min, lost_min } = view.state.nodes.primary.state;
+  const { archived_min } = view.state.nodes.backups.state;
   const from_min = DAY * Math.floor(view.constants.snapshots_min[0] / DAY);
   const xOf = (minute) => x + width * clamp((minute - from_min) / (2 * DAY));
   const [now_min, top] = [nowOf(view), y + 142];
@@ -53,7 +54,7 @@ function timeline(scene, view, { x, y, width }) {
     text(scene, x + width / 2 + 6, middle + (at_min ? 15 : 0), words, style);
     if (!at_min) continue;
     const taken = { x: xOf(at_min), y: middle + 15 };
-    arrow(scene, taken, { ...taken, x: wipe }, { tone: style.tone, dashed: true });
+    arrow(scene, taken, { ...taken, x: wipe }, { tone: style.tone, dashed: !archived_min });
     circle(scene, taken, 6, { tone: tone === "plain" ? "info" : tone, fill: "solid" });
   }
   if (incident_min) path(scene, `M${wipe} ${y + 84}V${top}`, { tone: "bad", thick: true });
