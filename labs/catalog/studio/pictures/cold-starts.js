@@ -14,7 +14,8 @@ import {
 
 const SPAN_US = 6_000_000;
 const TICKS_S = [6, 4, 2, 0];
-const [TOP, ROW, BAR] = [46, 18, 12];
+const [TOP, ROW] = [46, 18];
+const ROWS_STEP = 3; // the axis grows in steps, so that the rows seldom move
 const COLD = { tone: "warn" };
 const WORK = { tone: "info", fill: "solid" };
 const WARM = { tone: "wire" };
@@ -32,21 +33,25 @@ function invocations(moment) {
 function draw(scene, view) {
   const [left, right, floor] = [24, view.width - 16, TOP + view.constants.instances_max * ROW];
   const xOf = (at_us) => right - (right - left) * clamp((view.t_us - at_us) / SPAN_US);
-  const yOf = (row) => TOP + (row + 0.5) * ROW;
+  const all = invocations(view);
+  const used = Math.max(1, ...all.map(({ row }) => row + 1));
+  const rows = ROWS_STEP * Math.ceil(used / ROWS_STEP);
+  const pitch = (floor - TOP) / rows;
+  const height = (2 * pitch) / 3;
+  const yOf = (row) => TOP + (row + 0.5) * pitch;
   legend(scene, 2, 9, [
     { text: "cold start", square: true, fill: "soft", ...COLD },
     { text: "working", square: true, ...WORK },
     { text: "idle and warm", line: true, ...WARM },
   ]);
   text(scene, 2, TOP - 11, "Instance", NOTE);
-  for (let row = 0; row < view.constants.instances_max; row++)
+  for (let row = 0; row < rows; row++)
     text(scene, left - 6, yOf(row), row + 1, { ...CAPTION, anchor: "end" });
   path(scene, `M${left} ${floor}H${right}V${TOP}`, { tone: "empty" });
   for (const tick of TICKS_S)
     text(scene, xOf(view.t_us - tick * 1e6), floor + 13, tick || "now", CAPTION);
   text(scene, (left + right) / 2, floor + 29, "Seconds ago", CAPTION);
 
-  const all = invocations(view);
   for (const [i, one] of all.entries()) {
     const y = yOf(one.row);
     const next = all.find((other, j) => j > i && other.row === one.row);
@@ -55,7 +60,7 @@ function draw(scene, view) {
     const bar = (from, to, style) =>
       rect(
         scene,
-        { x: from, y: y - BAR / 2, width: to - from, height: BAR },
+        { x: from, y: y - height / 2, width: to - from, height },
         { radius: 2, ...style },
       );
     if (ready > began) bar(began, ready, COLD);
