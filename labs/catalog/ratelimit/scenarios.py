@@ -137,7 +137,6 @@ SCENARIOS = (
         seed=7,
         why="The bucket holds ten tokens and gains two per second, and the client needs one.",
         parameters={**WATCHED, "by": "everybody", "requests": 2, "burst": 10, "good_per_s": 1},
-        script=(at(0.3, "burst", client=GOOD, requests=5),),
         objective=CUSTOMERS,
     ),
     Scenario(
