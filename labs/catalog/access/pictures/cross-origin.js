@@ -2,6 +2,7 @@
 // the cookie that the browser adds to it. Otherwise it follows a response back to the CORS check.
 import {
   chooseFont,
+  commandsSoFar,
   definePicture,
   drawOutcome,
   drawRoad,
@@ -50,11 +51,13 @@ function traceForm(view, exchange) {
   return { hasCookie, at: hop ? positionOf(hop, places) : 0 };
 }
 
-function describeFormOutcome(exchange) {
+function describeFormOutcome(view, exchange) {
   if (!exchange) return ["The form has not been posted", VERDICTS.idle];
   const { verdict, status, cookie } = exchange;
   if (verdict === "waiting") return ["The form is under way", VERDICTS.idle];
-  if (status === 200) return ["The shop takes it for Alice's", VERDICTS[verdict]];
+  const hasDefenceChanged = commandsSoFar(view).at(-1)?.action.startsWith("set_");
+  if (hasDefenceChanged) return ["Sent before your change, so post it again", VERDICTS.idle];
+  if (status === 200) return ["The shop thinks Alice sent it", VERDICTS[verdict]];
   return [cookie ? "The form has no CSRF token" : "The form has no cookie", VERDICTS[verdict]];
 }
 
@@ -91,9 +94,9 @@ function drawForm(scene, view) {
   const bottom = nameBrowser(scene, view, road, page);
   const owner = new Map(nodes.database.state.records).get(view.constants.delivery);
   const tone = owner === "Alice" ? "info" : "bad";
-  const tickets = { icon: "ticket", text: `Her tickets go to ${owner}`, tone };
+  const tickets = { icon: "ticket", text: `The tickets go to ${owner}`, tone };
   slideTag(scene, view, road.bottom + road.row / 2, 0, tickets);
-  return drawOutcome(scene, view, bottom + road.row / 3, ...describeFormOutcome(exchange));
+  return drawOutcome(scene, view, bottom + road.row / 3, ...describeFormOutcome(view, exchange));
 }
 
 /** What Alice's browser has in flight for the shop's own page, as an exchange. */

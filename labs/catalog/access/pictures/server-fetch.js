@@ -116,7 +116,7 @@ function draw(scene, view) {
   const stops = [
     CALLERS.Mallory,
     { ...describeGate("URL check", check), ...(isOut && { opening: 1 }) },
-    { title: "Service", icon: "server" },
+    { title: "Shop", icon: "server" },
     { title: "Invoices", icon: "server", tone: token ? "bad" : "plain", lines: [internal_address] },
   ];
   const road = drawRoad(scene, view, stops, isOut ? null : request, { lines: 1 });

@@ -102,7 +102,7 @@ function draw(scene, view) {
     );
   }
   return page.loot.length
-    ? drawOutcome(scene, view, y, "Her script runs as the shop's", VERDICTS.breached)
+    ? drawOutcome(scene, view, y, "Mallory's script runs", VERDICTS.breached)
     : drawOutcome(scene, view, y, "No script runs", VERDICTS.foiled);
 }
 

@@ -29,7 +29,7 @@ const describeThreats = ({ price }) => ({
     trick: { text: "a price that she chose" },
     check: SCHEMA,
     gain: { icon: "ticket", text: `a ${price} € ticket for 1 €` },
-    harm: "She sets her own price",
+    harm: "Mallory sets her own price",
   },
   repudiation: {
     trick: { text: "“I never bought this ticket”" },
@@ -41,18 +41,18 @@ const describeThreats = ({ price }) => ({
     trick: { text: "the number of Bob's order" },
     check: ["checks the", "owner"],
     gain: { icon: "ticket", text: "Bob's order" },
-    harm: "She reads Bob's order",
+    harm: "Mallory reads Bob's order",
   },
   flood: {
     trick: { text: "many slow searches at once" },
     check: ["limits each", "customer"],
-    harm: "She overloaded the database",
+    harm: "Mallory overloads the database",
   },
   elevation: {
     trick: { text: "a role that she chose" },
     check: SCHEMA,
     gain: { icon: "key", text: "an administrator's rights" },
-    harm: "She is now an administrator",
+    harm: "Mallory is now an administrator",
   },
 });
 

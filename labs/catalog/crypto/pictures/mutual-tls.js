@@ -21,7 +21,7 @@ function draw(scene, view) {
   const hasCertificate = order?.words.endsWith("+ cert");
   const proof = hasCertificate
     ? { icon: "certificate", text: "Alice's certificate", tone: "token" }
-    : { text: "no certificate", tone: "muted", dashed: true };
+    : { text: "no certificate sent", tone: "muted", dashed: true };
   const isRejected = known.shop?.outcome === "rejected";
   // An order that was accepted before mutual TLS was turned on did not pass this gate.
   const isOutdated = isMutual && !hasCertificate && known.shop?.outcome === "accepted";

@@ -36,9 +36,10 @@ function describeGame({ hops, requests, got, isMandatory, content }) {
   const hop = hops.find(({ fields }) => fields.data);
   const reads = describeData("The game reads, with Carla's rights", content);
   const writes = describeData("The game writes into Mallory's notes", content);
+  const tries = describeData("The game may not write to the notes", content);
   const copies = describeData("Mallory reads her own notes", content);
   const trace = () => {
-    if (write?.refusal) return { at: 2, blocked: "ok", cargo: writes };
+    if (write?.refusal) return { at: 2, blocked: "ok", cargo: tries };
     if (got) return { at: 4, cargo: copies };
     if (hop?.dst === "Carla") return { at: hop.part, cargo: reads };
     if (hop?.dst === "files") return { at: 1 + hop.part * (isMandatory ? 1 : 2), cargo: writes };
@@ -99,6 +100,7 @@ function draw(scene, view) {
   });
   if (isMandatory) nameLevels(scene, view, road);
   const y = road.bottom + 20;
+  if (!command) return drawOutcome(scene, view, y, "Carla has done nothing yet", VERDICTS.idle);
   if (!result) return drawOutcome(scene, view, y, "Mallory is waiting", VERDICTS.idle);
   return result.content
     ? drawOutcome(scene, view, y, "Mallory has the addresses", VERDICTS.breached)
