@@ -153,7 +153,7 @@ function drawTimeline(scene, { t_us, width: span }, axis, { whose, colour, reque
   text(scene, 0, y, whose, NOTE);
   legend(scene, 126, y, [
     { text: "accepted", tone: colour },
-    { text: "refused", tone: "warn", cross: true },
+    { text: "failed", tone: "warn", cross: true },
   ]);
 }
 

@@ -46,7 +46,7 @@ function card(scene, { constants }, { card: area, title, region, round_trip_ms }
   const { x } = side(area, "top");
   rect(scene, area, { tone: isLost ? "bad" : "wire", fill: "tint", radius: 10, layer: "back" });
   text(scene, x, area.y + 13, title, { ...SMALL, strong: true });
-  const away = region === constants.home ? "has the client" : `${round_trip_ms} ms away`;
+  const away = region === constants.home ? "near the client" : `${round_trip_ms} ms away`;
   text(scene, x, area.y + 30, away, CAPTION);
 }
 
