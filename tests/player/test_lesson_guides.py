@@ -296,6 +296,24 @@ def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
+def test_what_happened_before_a_control_was_set_does_not_count(engine_reader):
+    lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
+    text = parse(
+        lesson.replace("slow-server", "stampede")
+        + "1. Try it. {see: single_flight = on then invalidate}\n\n   Done.\n:::\n"
+    )
+    guide, block = text.parts[-1], text.labs[0]
+    figure = figure_in(block)
+    coalesce, remove = (move for *_, move in moves_in(guide.steps[0], find(block.lab), figure))
+    engine_reader.open(block.lab, figure, guide, name=block.name)
+    engine_reader.click(remove)
+    engine_reader.pause(1_000_000)
+    engine_reader.operate(*coalesce)
+    assert not engine_reader.advance(2_000_000, 0)
+    engine_reader.click(remove)
+    assert engine_reader.advance(2_000_000, 0)
+
+
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     open_guide(engine_reader, "1. Look. {see: errors > 100}")
     engine_reader.click(f"{STRIP} button")

@@ -235,9 +235,11 @@ export class Guide {
   look(moment) {
     if (!moment.settled) return;
     if (this.isMeasured) this.measure(moment);
+    const { terms } = this;
+    // what happens before the reader sets a control is not its effect
+    if (terms[0]?.isControl && !terms[0].isMet({ moment })) this.seen = [];
     if (this.phase !== "watch" || !this.viewer.engaged) return;
     this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);
-    const { terms } = this;
     const waiting = terms.length;
     const isMet = (term) =>
       term.isMet({ seen: this.seen, moment, since_us: this.since_us, before: this.before });
