@@ -296,7 +296,7 @@ def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
-def test_what_happened_before_a_control_was_set_does_not_count(engine_reader):
+def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
     text = parse(
         lesson.replace("slow-server", "stampede")

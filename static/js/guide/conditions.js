@@ -78,9 +78,17 @@ function comparison(figure, name, holds) {
 /** "crash" for "crash(auth)". */
 const withoutNode = (/** @type {string} */ name) => name.split("(")[0];
 
+/**
+ * @param {string} name
+ * @param {{actions: {name: string}[]}} lab
+ */
+export function isAction(name, lab) {
+  return lab.actions.some((action) => action.name === withoutNode(name));
+}
+
 function oneOf(names, lab) {
   return {
-    isReaders: lab.actions.some(({ name }) => names.map(withoutNode).includes(name)),
+    isReaders: names.some((name) => isAction(name, lab)),
     isMet({ seen, moment }) {
       const at = seen.findIndex(
         (name) => names.includes(name) || names.includes(withoutNode(name)),

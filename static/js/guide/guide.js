@@ -11,7 +11,7 @@ import { numberAt } from "../../player/figure/numbers.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { shownBy } from "../../player/state/events.js";
-import { claimsOf, termsOf } from "./conditions.js";
+import { claimsOf, isAction, termsOf } from "./conditions.js";
 import { fillQuotes } from "./quotes.js";
 
 const SEEN_MAX = 500;
@@ -236,8 +236,9 @@ export class Guide {
     if (!moment.settled) return;
     if (this.isMeasured) this.measure(moment);
     const { terms } = this;
-    // what happens before the reader sets a control is not its effect
-    if (terms[0]?.isControl && !terms[0].isMet({ moment })) this.seen = [];
+    // an action that comes before the control is set does not show the control's effect
+    if (terms[0]?.isControl && !terms[0].isMet({ moment }))
+      this.seen = this.seen.filter((name) => !isAction(name, this.lab));
     if (this.phase !== "watch" || !this.viewer.engaged) return;
     this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);
     const waiting = terms.length;
