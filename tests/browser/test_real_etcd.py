@@ -77,8 +77,8 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
     press(strip, "Next")
     press(strip, "Only a serializable read")
     run("etcdctl get price", on="cut off")
+    run("etcdctl get price --consistency=s", on="cut off")  # while the first read still hangs
     expect(output).to_contain_text("context deadline exceeded", **PATIENT)
-    run("etcdctl get price --consistency=s", on="cut off")
     expect(strip).to_contain_text("You predicted it.", **PATIENT)
     check_height(lab, "etcd-stale-3")
     press(lab, "Open in the workbench")

@@ -147,6 +147,8 @@ class Cache(Valkey):
                 fewest = min(fewest, self.cluster.state(SERVER)["bestsellers"])
                 is_tight &= "r" not in outcomes and self.settings["maxmemory"] == MEMORIES[0]
             self.cluster.update(CLIENT, scanning=0)
+            await asyncio.sleep(2 * self.probe_s)  # until a probe has seen the last evictions
+            fewest = min(fewest, self.cluster.state(SERVER)["bestsellers"])
         self.cluster.report(SERVER, "scanned", kept=fewest, policy=self.policy, is_tight=is_tight)
 
     async def set_policy(self, policy: str) -> None:
