@@ -88,7 +88,7 @@ FIGURES = (
         scenario="updates",
         controls=(settings.METHOD.control("method"), settings.INTERVAL.control("every")),
         numbers=(
-            field("delay", "Mean delay", "delay_ms", "ms"),
+            field("delay", "Recent delay", "delay_ms", "ms"),
             readout("requests", "Requests in 10 s"),
         ),
         status="none",

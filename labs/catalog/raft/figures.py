@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from labs.catalog.raft.switches import RULES
@@ -108,7 +109,7 @@ FIGURES = (
         task="Stop requiring a majority, wait for a leader and cut off its side. Compare the logs.",
         parameters={"think_ms": 200, "reads": "log"},
         controls=(ISOLATE_LEADER, RULES["majority"].control(label="Require a majority")),
-        numbers=(readout("leaders", "Leaders"), COMMITS),
+        numbers=(readout("leaders", "Leaders"), replace(COMMITS, label="Highest commit index")),
         status="guarantees",
     ),
     replication(

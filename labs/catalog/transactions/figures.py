@@ -41,6 +41,7 @@ FIGURES = (
         scenario="by-hand",
         controls=(TURNS, ISOLATION),
         numbers=SALES,
+        status="none",  # the numbers start again with each round, while a violation would stay
         show={"rows": STORIES["lost sale"].rows},
     ),
     Figure(
