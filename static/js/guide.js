@@ -19,6 +19,7 @@ function connect(lab, elements) {
         },
       }),
   );
+  lab.viewer.on("move", (move) => active()?.checkMove(move));
   lab.viewer.on("acted", (command) => active()?.acted(command));
   lab.viewer.on("passed", (passed) => active()?.passed(...passed));
   lab.viewer.on("restart", () => active()?.restarted());

@@ -396,6 +396,11 @@ class Stage:
             return as_json(source(self.lab))
         if found := re.fullmatch(r"/runs/([0-9a-f-]{36})/family/", path):
             return as_json(self.family(found[1])) if found[1] in self.runs else NOT_FOUND
+        if found := re.fullmatch(r"/runs/([0-9a-f-]{36})/copy/", path):
+            run = self.runs[found[1]]
+            log = [command for command in run.log if command.at_us <= json.loads(sent)["at_us"]]
+            copy = StageRun(run.lab, run.parameters, run.seed, log, parent=found[1])
+            return as_json({"run": self.add(copy), "revision": len(log)}, 201)
         if path == "/reader.js":
             return 200, TYPES[".js"], Path(__file__).with_name("reader.js").read_bytes()
         if path == EMPTY:

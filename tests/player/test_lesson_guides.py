@@ -13,6 +13,7 @@ import re
 from random import Random
 
 import pytest
+from playwright.sync_api import expect
 
 from labs.catalog import find
 from labs.real import registry
@@ -111,12 +112,14 @@ FOR_EACH_KIND_OF_STEP = covering(GUIDES, kinds_of_steps)
 
 class Pace:
     """Reader 0 never pauses, and reader 1 always pauses for a minute. The others pause at random,
-    2 and 3 only briefly. Every third reader presses Play if the figure stands still.
+    2 and 3 only briefly. Every third reader presses Play if the figure stands still. Reader 2
+    and every fourth after it explore: they also use controls that the step does not ask for.
     """
 
     def __init__(self, number, guide):
         self.number, self.random = number, Random(f"{guide.key} {number}")
         self.plays = number % 3 == 0 < number
+        self.explores = number % 4 == 2
 
     def choose_pause_us(self):
         share = self.number if self.number < 2 else self.random.random() ** 2
@@ -151,6 +154,31 @@ def make_move(reader, move, pace):
         reader.drag(*move, pace.choose_rest_us())
     else:
         reader.operate(*move)
+
+
+def go_back(reader):
+    reader.click(f"{STRIP} button")
+    reader.page.wait_for_selector(f'{STRIP}:not([data-phase="detour"])')
+    reader.advance(0)
+
+
+def explore(reader, step, figure, pace):
+    """Tries both ends of a control that the step does not name, and returns to the guide."""
+    others = [
+        control
+        for control in figure["controls"]
+        if control["kind"] in ("slider", "choice", "toggle")
+        and control["name"] not in step.see
+        and control["label"] not in step.html
+    ]
+    if not others:
+        return
+    control = pace.random.choice(others)
+    for index in (0, len(control["options"]) - 1):
+        reader.operate(control, index)
+        reader.pause(READS_US * (read_phase(reader.page) == "detour"))
+    assert read_phase(reader.page) == "detour"
+    go_back(reader)
 
 
 def play_step(reader, moves, pace):
@@ -199,6 +227,8 @@ def play_guide(reader, guide, block, pace=None):
     for number, step in enumerate(guide.steps, 1):
         print(f"{number}. {step.see}")
         assert step.result, f"Step {number} does not say what happened."
+        if pace and pace.explores:
+            explore(reader, step, figure, pace)
         play_step(reader, list(moves_in(step, lab, figure)), pace)
         if pace:
             check_result(reader, step)
@@ -282,7 +312,7 @@ def test_a_number_from_before_the_readers_action_survives_a_reload(stage):
     assert reader.advance(5_000_000, 0)
 
 
-def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
+def test_a_step_that_names_a_node_can_undo_a_click_on_another(engine_reader):
     lesson = LESSON.replace("balancing", "request-path").replace(":numbers: p99, errors\n", "")
     text = parse(
         lesson.replace("slow-server", "single-point")
@@ -292,6 +322,8 @@ def test_a_step_that_names_a_node_ignores_a_click_on_another(engine_reader):
     engine_reader.open(block.lab, figure_in(block), text.parts[-1], name=block.name)
     engine_reader.click('.target[data-target="node gateway-na"]')
     assert not engine_reader.advance(2_000_000, 0)
+    go_back(engine_reader)
+    assert engine_reader.page.locator('.target[data-action="restart"]').count() == 0
     engine_reader.click('.target[data-target="node auth-na"]')
     assert engine_reader.advance(2_000_000, 0)
 
@@ -312,6 +344,67 @@ def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     assert not engine_reader.advance(2_000_000, 0)
     engine_reader.click(remove)
     assert engine_reader.advance(2_000_000, 0)
+
+
+def test_a_setting_that_the_reader_takes_back_is_asked_for_again(engine_reader):
+    speed = open_guide(engine_reader, "1. Slow it. {see: speed >= 4 then 3s}")
+    slow = option_for(speed, "speed >= 4")
+    engine_reader.operate(speed, slow)
+    engine_reader.pause(1_000_000)
+    engine_reader.operate(speed, 0)
+    assert not engine_reader.advance(5_000_000, 0)
+    engine_reader.operate(speed, slow)
+    assert not engine_reader.advance(2_500_000, 0)
+    assert engine_reader.advance(1_000_000, 0)
+
+
+@pytest.mark.parametrize("words", ["Drag **Server 1**.", "Break it."])
+def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
+    speed = open_guide(engine_reader, f"1. {words} {{see: errors > 0}}")
+    engine_reader.click(f"{STRIP} button")
+    engine_reader.operate(speed, option_for(speed, "speed >= 4"))
+    if speed["label"] not in words:
+        assert not engine_reader.advance(20_000_000, 0)
+        engine_reader.click(f"{STRIP} button.link")
+    assert engine_reader.advance(20_000_000, 0)
+
+
+@pytest.mark.parametrize(
+    ("name", "asked", "other"),
+    [
+        ("csrf", "button:text-is('Fan page')", "button:text-is('Blog')"),
+        ("stride", ".target[aria-label*=Repudiation]", ".target[aria-label*=Tampering]"),
+    ],
+)
+def test_the_same_action_with_other_arguments_is_a_detour(stage, name, asked, other):
+    guide, block = next(case.values for case in GUIDES if case.values[1].name == name)
+    reader = BrowserReader(stage)
+    reader.open(block.lab, figure_in(block), guide, name=name)
+    if read_phase(stage.page) == "predict":
+        reader.click(f"{STRIP} button")
+    reader.click(f".figure {other}")
+    assert not reader.advance(10_000_000, 0)
+    go_back(reader)
+    reader.click(f".figure {asked}")
+    assert reader.advance(STEP_US_MAX, 0)
+
+
+@pytest.mark.parametrize("reloads", [False, True])
+def test_going_back_to_the_guide_restores_the_run(stage, reloads):
+    reader, page = BrowserReader(stage), stage.page
+    speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 30s}")
+    slow = option_for(speed, "speed >= 4")
+    reader.operate(speed, slow)
+    reader.pause(6_000_000)
+    reader.click(".figure-pause")
+    numbers = page.locator(".figure-number").all_text_contents()
+    reader.click("button:text-is('Start again')")
+    reader.pause(1_000_000)
+    if reloads:
+        page.reload()
+    go_back(reader)
+    expect(page.locator("[data-control=speed] input")).to_have_value(str(slow))
+    expect(page.locator(".figure-number")).to_have_text(numbers)
 
 
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):

@@ -44,6 +44,25 @@ export function claimsOf(terms) {
   );
 }
 
+/**
+ * Whether a term compares the control of a reader's move, or waits for its action.
+ * @param {{control?: object, names?: string[]}} term
+ * @param {import("./moves.js").Move} move
+ */
+export function expectsMove(term, { control, action, args }) {
+  if (term.control) return term.control === control;
+  return [action, `${action}(${args?.node})`].some((name) => term.names?.includes(name));
+}
+
+/** The index of the first of `met` terms whose control the reader has moved away again, or -1. */
+export function findUndone(terms, met, moment) {
+  const findLastUse = ({ control }) =>
+    terms.findLast((term) => expectsMove(term, { control, action: control.options[0].action }));
+  return terms
+    .slice(0, met)
+    .findIndex((term) => term.control && term === findLastUse(term) && !term.isMet({ moment }));
+}
+
 function change(figure, name, way, percent) {
   const number = figure.numbers.find((one) => one.name === name);
   return {
@@ -65,7 +84,7 @@ function comparison(figure, name, holds) {
   return {
     number,
     isReaders: Boolean(control),
-    isControl: Boolean(control),
+    control,
     isMet({ moment }) {
       const value = control
         ? control.options[positionOf(control, moment)].value
@@ -88,6 +107,7 @@ export function isAction(name, lab) {
 
 function oneOf(names, lab) {
   return {
+    names,
     isReaders: names.some((name) => isAction(name, lab)),
     isMet({ seen, moment }) {
       const at = seen.findIndex(

@@ -5,13 +5,17 @@
 //   watch     the reader acts, and the run plays until it shows what the step waits for
 //   result    the run is paused on that moment, and the step says what happened, until Next
 //
+// A move that the step did not ask for begins a detour, because its result may then be untrue. The
+// guide waits, and can take the run back to the moment before that move.
+//
 // The guide's block in the text keeps the steps that are done, so that the reader can look back.
 import { el, setText } from "../../player/dom.js";
 import { numberAt } from "../../player/figure/numbers.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { shownBy } from "../../player/state/events.js";
-import { claimsOf, isAction, termsOf } from "./conditions.js";
+import { claimsOf, findUndone, isAction, termsOf } from "./conditions.js";
+import { isAskedFor } from "./moves.js";
 import { fillQuotes } from "./quotes.js";
 
 const SEEN_MAX = 500;
@@ -53,14 +57,14 @@ export class Guide {
   }
 
   remember() {
-    const { done, met, seen, before, quoted, hasActed } = this;
-    this.storage.write({ done, met, seen, before, quoted, hasActed });
+    const { done, met, seen, before, quoted, hasActed, detour } = this;
+    this.storage.write({ done, met, seen, before, quoted, hasActed, detour });
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ met = 0, seen = [], before = {}, hasActed = false }) {
+  resume({ met = 0, seen = [], before = {}, hasActed = false, detour = null }) {
     if (this.finished) return;
-    Object.assign(this, { met, seen, before, hasActed });
+    Object.assign(this, { met, seen, before, hasActed, detour });
     if (!met) return;
     this.terms.splice(0, met);
     this.phase = this.terms.length ? "watch" : "result";
@@ -121,8 +125,10 @@ export class Guide {
     this.before = { ...(this.phase === "result" ? this.quoted[done - 1]?.now : this.latest) };
     this.hasActed = false;
     this.isOverdue = false;
+    this.detour = null; // {bookmark, progress} from before it began
     if (this.finished) return;
-    this.terms = termsOf(this.step.dataset.see, this.lab, this.figure);
+    this.allTerms = termsOf(this.step.dataset.see, this.lab, this.figure);
+    this.terms = [...this.allTerms];
     this.claims = claimsOf(this.terms);
     this.phase = this.step.querySelector(".guide-choices") ? "predict" : "watch";
   }
@@ -197,6 +203,48 @@ export class Guide {
     this.on.choose(this);
   }
 
+  // When the reader leaves the guide's path
+
+  /** Real servers cannot go back in time, so their guides have no detours. */
+  checkMove(move) {
+    const step = this.steps[this.done + Number(this.phase === "result")];
+    const { lab, figure, runs } = this;
+    if (this.detour || lab.real || !step) return;
+    if (isAskedFor(step, move, { lab, figure, state: runs.playback.state })) return;
+    const { seen, since_us, hasActed } = this;
+    this.detour = { bookmark: runs.bookmark(), progress: { seen, since_us, hasActed } };
+    this.remember();
+    this.changed();
+  }
+
+  async undoDetour() {
+    const { bookmark, progress } = this.detour;
+    try {
+      await this.commands.idle();
+      await this.runs.returnTo(bookmark);
+      Object.assign(this, progress);
+      this.endDetour();
+    } catch (error) {
+      this.viewer.tell(error.message, "refused");
+      this.changed();
+    }
+  }
+
+  endDetour() {
+    this.detour = null;
+    this.remember();
+    this.viewer.invalidate();
+    this.changed();
+  }
+
+  /** If the reader takes back a setting that the step asked for, the step asks for it again. */
+  rewind(moment) {
+    const met = findUndone(this.allTerms, this.met, moment);
+    if (met < 0) return;
+    Object.assign(this, { met, terms: this.allTerms.slice(met), seen: [] });
+    this.changed();
+  }
+
   // What the run shows
 
   passed(events, start, end) {
@@ -223,7 +271,7 @@ export class Guide {
     this.latest = Object.fromEntries(
       this.numbers.map((number) => [number.name, numberAt(number, moment, this.figure)]),
     );
-    const isSet = this.terms[0]?.isControl && this.terms[0].isMet({ moment });
+    const isSet = this.terms[0]?.control && this.terms[0].isMet({ moment });
     const isUntouched = this.waitsForReader && !this.hasActed && !this.met && !isSet;
     // A reload brings back only the last seconds, which can leave a number without a value.
     for (const [name, value] of Object.entries(this.latest))
@@ -233,11 +281,12 @@ export class Guide {
 
   /** After each frame. */
   look(moment) {
-    if (!moment.settled) return;
+    if (!moment.settled || this.detour) return;
     if (this.isMeasured) this.measure(moment);
+    if (this.phase === "watch") this.rewind(moment);
     const { terms } = this;
     // an action that comes before the control is set does not show the control's effect
-    if (terms[0]?.isControl && !terms[0].isMet({ moment }))
+    if (terms[0]?.control && !terms[0].isMet({ moment }))
       this.seen = this.seen.filter((name) => !isAction(name, this.lab));
     if (this.phase !== "watch" || !this.viewer.engaged) return;
     this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);

@@ -2,6 +2,7 @@
 import { button, el } from "../../player/dom.js";
 
 const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
+const DETOUR = "The guide waits while you explore. Going back to it undoes your changes.";
 
 export class GuideStrip {
   constructor(lab) {
@@ -25,7 +26,8 @@ export class GuideStrip {
     this.element.hidden = !guide;
     this.lab.classList.toggle("introducing", Boolean(guide?.isOwn));
     if (!guide) return void (hadFocus && this.lab.view.element.focus({ preventScroll: true }));
-    const { phase, done, steps, title } = guide;
+    const { done, steps, title } = guide;
+    const phase = guide.detour ? "detour" : guide.phase;
     this.element.dataset.phase = phase;
     this.count.textContent = `${done + 1} of ${steps.length}`;
     const [words, buttons] = PHASES[phase](guide);
@@ -68,6 +70,11 @@ const PHASES = {
     const isTyped = guide.lab.real && guide.step.querySelector(".guide-words code");
     const hint = isTyped ? "" : el("span", { class: "strip-wait" }, "Watch what happens.");
     return [words, [guide.isOverdue ? skip : hint, ...retry(guide)]];
+  },
+  detour(guide) {
+    const back = el("button", { type: "button", class: "primary" }, "Back to the guide");
+    back.addEventListener("click", () => guide.undoDetour(), { once: true });
+    return [[DETOUR], [back, button("Keep my changes", () => guide.endDetour(), "link")]];
   },
   result(guide) {
     const { step, prediction, done, steps } = guide;

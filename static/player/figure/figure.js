@@ -10,6 +10,7 @@ import { Exhibit } from "./exhibit.js";
 import { viewOf } from "./view.js";
 
 const NOTICE_MS = 6000;
+const START_AGAIN = "Start again";
 const NEW_RUN = "The figure has started again with this setting.";
 
 /** The {kind, text} of the status line, for each value of `Figure.status`. */
@@ -46,7 +47,7 @@ export class Figure extends Exhibit {
         "div",
         { class: "figure-foot" },
         this.pause,
-        button("Start again", () => this.startAgain()),
+        button(START_AGAIN, () => this.startAgain()),
         this.status,
         button("Open in the workbench", () => host.openWorkbench(), "link"),
         this.notice,
@@ -71,13 +72,18 @@ export class Figure extends Exhibit {
   }
 
   startAgain() {
+    this.viewer.emit("move", { label: START_AGAIN });
     this.viewer.engage();
     this.runs.startOver();
   }
 
   /** Carries out an option of a control, and resolves once the playhead can move again. */
-  async send({ action, args, parameters }) {
+  async send(option) {
+    const { action, args, parameters } = option;
     const { viewer, runs, commands } = this;
+    const control = this.figure.controls.find(({ options }) => options.includes(option));
+    const label = control?.kind === "buttons" ? option.label : control?.label;
+    viewer.emit("move", { control, label, action, args });
     viewer.engage();
     const isSpoiled = this.isViolated && hasParameters({ parameters });
     if (!action || isSpoiled) {

@@ -25,6 +25,7 @@ export class Runs {
     // the run that comes next is a place of its own in the browser's history
     this.branching = false;
     this.problem = ""; // why no run could be made
+    this.bookmarked = null; // {run, store} of the last bookmark
     this.rested_ms = null;
     this.isPosterHeld = false;
     this.later = null; // the chunks that follow on the poster, once they were asked for
@@ -340,6 +341,7 @@ export class Runs {
    */
   follow(run, at_us, revision, past) {
     this.parent = { run: this.session.run, at_us, made: past };
+    this.bookmarked = null; // the store goes to the branch
     this.branching = true;
     this.session.follow(run, at_us, revision);
     this.branching = false;
@@ -368,6 +370,35 @@ export class Runs {
     } catch (error) {
       this.viewer.tell(error.message, "refused");
     }
+  }
+
+  /** The present moment, for `returnTo`. */
+  bookmark() {
+    const { session, clock } = this;
+    const { run, place } = session;
+    this.bookmarked = { run, store: session.store };
+    const at_us = Math.floor(clock.t_us);
+    return { run, at_us, playing: clock.playing, request: { ...place.request } };
+  }
+
+  /** Goes on from a bookmark, in a copy without the later commands. The site may refuse one. */
+  async returnTo({ run, at_us, playing, request }) {
+    const { session, clock, viewer } = this;
+    if (run) {
+      const until_us = Math.max(at_us, this.scenario.script?.at(-1)?.at_us ?? 0);
+      const copy = await session.place.copy(run, { at_us: until_us });
+      await session.creating;
+      session.reset();
+      Object.assign(session.place.request, request);
+      // A figure's numbers count what has been loaded, so the past is kept if it is still here.
+      if (this.bookmarked?.run === run) session.store = this.bookmarked.store;
+      clock.seek(at_us);
+      viewer.seen_us = at_us;
+      session.follow(copy.run, at_us + 1, copy.revision);
+      viewer.emit("run");
+    } else this.startAgain(request);
+    if (playing) clock.play();
+    else clock.pause();
   }
 
   backTo(parent) {

@@ -67,6 +67,10 @@ export class Store {
   /** Everything from `index` on was computed before a command that changes it: let it go. */
   rewind({ revision, index, from_us }) {
     if (revision < this.revision || this.floorOf(index) >= revision) return;
+    this.discardFrom({ revision, index, from_us });
+  }
+
+  discardFrom({ revision, index, from_us }) {
     this.revision = revision;
     if (this.streamed !== null && index <= this.streamed)
       this.reach({ index: index - 1, to_us: from_us });
@@ -155,9 +159,8 @@ export class Store {
   branchAt(t_us, revision) {
     const chunk = this.at(t_us) ?? { index: 1, from_us: 0 };
     this.floors = [];
-    this.revision = 0;
     this.sought = [];
-    this.rewind({ revision, index: chunk.index, from_us: chunk.from_us });
+    this.discardFrom({ revision, index: chunk.index, from_us: chunk.from_us });
   }
 
   /**
