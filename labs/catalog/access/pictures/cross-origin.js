@@ -2,7 +2,6 @@
 // the cookie that the browser adds to it. Otherwise it follows a response back to the CORS check.
 import {
   chooseFont,
-  commandsSoFar,
   definePicture,
   drawOutcome,
   drawRoad,
@@ -55,8 +54,6 @@ function describeFormOutcome(view, exchange) {
   if (!exchange) return ["The form has not been posted", VERDICTS.idle];
   const { verdict, status, cookie } = exchange;
   if (verdict === "waiting") return ["The form is under way", VERDICTS.idle];
-  const hasDefenceChanged = commandsSoFar(view).at(-1)?.action.startsWith("set_");
-  if (hasDefenceChanged) return ["Sent before your change, so post it again", VERDICTS.idle];
   if (status === 200) return ["The shop thinks Alice sent it", VERDICTS[verdict]];
   return [cookie ? "The form has no CSRF token" : "The form has no cookie", VERDICTS[verdict]];
 }

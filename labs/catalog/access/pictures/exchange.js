@@ -17,18 +17,14 @@ export function exchangeOf(state, who, field) {
   return exchange && { who, ...exchange };
 }
 
-/** The last request that the reader asked for, unless a defence has changed since it ended. */
+/** The last request that the reader asked for, unless a defence has changed since it was sent. */
 export function askedExchange(view, callers) {
   const asked = callers.map((who) => exchangeOf(view.state, who, "exchange")).filter(Boolean);
   const last = asked.sort((a, b) => a.at_us - b.at_us).at(-1);
   const change = commandsSoFar(view).findLast(
     ({ action }) => action.startsWith("set_") && action !== "set_picture",
   );
-  if (!last || !change || change.t_us <= last.at_us || last.verdict === "waiting") return last;
-  const notes = eventsIn(view.store, "note", change.t_us, view.t_us);
-  return notes.some(({ node, fields }) => node === last.who && fields.what === last.request)
-    ? last
-    : undefined;
+  return last && change?.t_us > last.at_us ? undefined : last;
 }
 
 /**
