@@ -47,7 +47,7 @@ export function claimsOf(terms) {
 /**
  * Whether a term compares the control of a reader's move, or waits for its action.
  * @param {{control?: object, names?: string[]}} term
- * @param {import("./moves.js").Move} move
+ * @param {{control?: object, action?: string, args?: Record<string, any>}} move
  */
 export function expectsMove(term, { control, action, args }) {
   if (term.control) return term.control === control;
