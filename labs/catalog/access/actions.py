@@ -30,7 +30,7 @@ ACTIONS = (
 STEPS = tuple(
     Step(name=name, title=title, action=action, args=args)
     for name, title, action, args in (
-        ("other-order", "Ask for Bob's order", "read_order", {"order": 1042}),
+        ("other-order", "Ask for Bob's order", "read_order", {"order": 1042, "route": "current"}),
         ("inject", "Inject SQL", "search", {"text": calls.INJECTION}),
         ("replay", "Replay all traffic", "replay", {}),
         ("old-route", "Use the old route", "read_order", {"order": 1042, "route": "old"}),

@@ -166,6 +166,7 @@ LAB = Lab(
         step("write", "Write x=42", "write", key="x", value="42"),
         step("restart-all", "Start all stopped nodes", "restart_all"),
         step("pause-leader", "Pause the leader", "pause", node="leader"),
+        step("crash-follower", "Stop a follower", "crash", node="any-follower"),
         step("crash-two", "Stop two followers", "crash", node="two-followers"),
         step(
             "isolate-leader",

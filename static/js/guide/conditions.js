@@ -46,11 +46,13 @@ export function claimsOf(terms) {
 
 /**
  * Whether a term compares the control of a reader's move, or waits for its action.
- * @param {{control?: object, names?: string[]}} term
+ * @param {{control?: {options: {action: string}[]}, names?: string[]}} term
  * @param {{control?: object, action?: string, args?: Record<string, any>}} move
  */
 export function expectsMove(term, { control, action, args }) {
-  if (term.control) return term.control === control;
+  if (term.control && control) return term.control === control;
+  // a click on the picture can do what a control does
+  if (term.control) return term.control.options.some((one) => action && one.action === action);
   return [action, `${action}(${args?.node})`].some((name) => term.names?.includes(name));
 }
 

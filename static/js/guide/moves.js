@@ -17,7 +17,7 @@ export function isAskedFor(step, move, { lab, figure, state }) {
   /** @type {Fields[]} */
   const terms = termsOf(step.dataset.see, lab, figure);
   // An author may ask for a click on the picture in words alone, and wait only for its effect.
-  if (!terms.some((term) => term.isReaders)) return !move.label;
+  if (!terms.some((term) => term.isReaders)) return !move.label && /click/i.test(words);
   if (!terms.some((term) => expectsMove(term, move))) return false;
 
   /** @type {Fields[][]} */
@@ -31,10 +31,12 @@ export function isAskedFor(step, move, { lab, figure, state }) {
   ].filter(({ action }) => action === move.action);
   const { args = {} } = move;
   const role = state?.nodes[args.node]?.state[lab.topology.role];
-  // A number may be only an example, and a node may be a selector that only the engine resolves.
+  // Only the engine resolves a selector such as "any-follower", but its role can be checked here.
   const agrees = (/** @type {[string, any]} */ [name, value]) =>
     name === "node"
-      ? !lab.topology.roles?.[value] || value === role
-      : typeof args[name] !== "string" || args[name] === value;
+      ? Object.keys(lab.topology.roles ?? {}).every(
+          (one) => one === role || !`${value}`.endsWith(one),
+        )
+      : String(args[name] ?? value) === String(value);
   return !named.length || named.some((one) => Object.entries(one.args ?? {}).every(agrees));
 }

@@ -19,6 +19,7 @@ import {
 } from "/static/player/drawing.js";
 import { aliceLine, leaving, positionOf } from "./exchange.js";
 
+const LATEST_S = 600; // as in the step "restore-latest", so that a guide recognises the click
 const HALF_S = 12; // The axis has the first 12 s, which hold the break-in, and the latest 12 s.
 const PLACES = {
   database: 0,
@@ -107,14 +108,16 @@ function drawReads(scene, view, top) {
     const bar = { x: xOf(at_s) - scale / 6, y: floor - length, width: scale / 3, height: length };
     rect(scene, bar, { tone: isBulk && isMarked ? "bad" : "info", fill: "solid", radius: 1 });
   }
-  for (const second of view.state.nodes.invoices.state.backups) {
+  const { backups } = view.state.nodes.invoices.state;
+  for (const second of backups) {
     if (second > HALF_S && second < since_s + 3) continue;
     drawIcon(scene, { x: xOf(second), y: floor + 15 }, "drive", 20, "token");
     const x = Math.min(xOf(second), view.width - 18);
     scene.target(`backup ${second}`, around({ x, y: floor + 23 }, 36, 42), {
       label: `Restore the backup made at ${second} s`,
       action: "restore",
-      onclick: () => view.send("restore", { second }),
+      onclick: () =>
+        view.send("restore", { second: second === backups.at(-1) ? LATEST_S : second }),
     });
     text(scene, x, floor + 34, `${second} s`, view.narrow ? CAPTION : SMALL);
   }
