@@ -43,6 +43,7 @@ STEPS = tuple(
         ("start-identity", "Start the identity provider", "restart", {"node": IDENTITY}),
         ("restore-clean", "Restore the backup of 4 s", "restore", {"second": 4}),
         ("patch", "Patch the PDF library", "patch", {}),
+        ("restore-recent", "Restore the backup of 12 s", "restore", {"second": 12}),
         ("restore-latest", "Restore the latest backup", "restore", {"second": 600}),
         ("script-review", "Post the script", "post_review", {"payload": "script"}),
         ("image-review", "Post the image", "post_review", {"payload": "handler"}),

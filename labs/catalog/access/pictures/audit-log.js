@@ -19,7 +19,6 @@ import {
 } from "/static/player/drawing.js";
 import { aliceLine, leaving, positionOf } from "./exchange.js";
 
-const LATEST_S = 600; // as in the step "restore-latest", so that a guide recognises the click
 const HALF_S = 12; // The axis has the first 12 s, which hold the break-in, and the latest 12 s.
 const PLACES = {
   database: 0,
@@ -116,8 +115,7 @@ function drawReads(scene, view, top) {
     scene.target(`backup ${second}`, around({ x, y: floor + 23 }, 36, 42), {
       label: `Restore the backup made at ${second} s`,
       action: "restore",
-      onclick: () =>
-        view.send("restore", { second: second === backups.at(-1) ? LATEST_S : second }),
+      onclick: () => view.send("restore", { second }),
     });
     text(scene, x, floor + 34, `${second} s`, view.narrow ? CAPTION : SMALL);
   }
