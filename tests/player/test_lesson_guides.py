@@ -157,6 +157,7 @@ def make_move(reader, move, pace):
 
 
 def go_back(reader):
+    reader.page.wait_for_selector(f'{STRIP}[data-phase="detour"]')
     reader.click(f"{STRIP} button")
     reader.page.wait_for_selector(f'{STRIP}:not([data-phase="detour"])')
     reader.advance(0)
@@ -177,7 +178,6 @@ def explore(reader, step, figure, pace):
     for index in (0, len(control["options"]) - 1):
         reader.operate(control, index)
         reader.pause(READS_US * (read_phase(reader.page) == "detour"))
-    assert read_phase(reader.page) == "detour"
     go_back(reader)
 
 
@@ -367,6 +367,62 @@ def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
         assert not engine_reader.advance(20_000_000, 0)
         engine_reader.click(f"{STRIP} button.link")
     assert engine_reader.advance(20_000_000, 0)
+    assert ("With your changes" in engine_reader.read()["words"]) == (speed["label"] not in words)
+
+
+def open_course_guide(reader, name):
+    guide, block = next(case.values for case in GUIDES if case.values[1].name == name)
+    reader.open(block.lab, figure_in(block), guide, name=name)
+    if read_phase(reader.page) != "watch":
+        reader.click(f"{STRIP} button")
+
+
+def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader):
+    steps = "1. Slow it. {see: speed >= 4}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}"
+    reader, speed = engine_reader, open_guide(engine_reader, steps)
+    slow = option_for(speed, "speed >= 4")
+    reader.operate(speed, slow)
+    assert reader.advance(1_000_000, 0)
+    reader.operate(speed, 0)
+    go_back(reader)
+    assert reader.read()["words"] == "Slow."
+    reader.click(f"{STRIP} button")
+    reader.operate(speed, 0)
+    assert reader.advance(1_000_000, 0)
+    reader.operate(speed, slow)
+    assert reader.page.locator(STRIP).is_hidden()
+
+
+def test_a_second_click_does_not_count_for_the_next_step(engine_reader):
+    lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
+    step = "1. Remove it. {see: invalidate then 2s}\n"
+    text = parse(f"{lesson.replace('slow-server', 'stampede')}{step}{step}:::\n")
+    engine_reader.open("caching", figure_in(text.labs[0]), text.parts[-1], name="lb")
+    for _ in range(2):
+        engine_reader.click("[data-action=invalidate]")
+        engine_reader.advance(500_000)
+    assert engine_reader.advance(STEP_US_MAX, 0)
+    engine_reader.click(f"{STRIP} button")
+    assert not engine_reader.advance(1_000_000, 1)
+
+
+def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
+    open_course_guide(engine_reader, "chain")
+    engine_reader.click("[data-action=restore]")
+    go_back(engine_reader)
+    assert engine_reader.advance(STEP_US_MAX, 3)
+    engine_reader.click("[data-action=restore]")
+    assert engine_reader.advance(STEP_US_MAX, 0)
+
+
+def test_stopping_one_node_too_many_is_a_detour(engine_reader):
+    open_course_guide(engine_reader, "healing")
+    assert engine_reader.advance(STEP_US_MAX, 0)
+    engine_reader.click(f"{STRIP} button")
+    for phase in ("watch", "detour"):
+        engine_reader.click(".target[data-action=crash]")
+        engine_reader.advance(100_000)
+        assert read_phase(engine_reader.page) == phase
 
 
 @pytest.mark.parametrize(
@@ -377,11 +433,8 @@ def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
     ],
 )
 def test_the_same_action_with_other_arguments_is_a_detour(stage, name, asked, other):
-    guide, block = next(case.values for case in GUIDES if case.values[1].name == name)
     reader = BrowserReader(stage)
-    reader.open(block.lab, figure_in(block), guide, name=name)
-    if read_phase(stage.page) == "predict":
-        reader.click(f"{STRIP} button")
+    open_course_guide(reader, name)
     reader.click(f".figure {other}")
     assert not reader.advance(10_000_000, 0)
     go_back(reader)

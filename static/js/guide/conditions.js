@@ -46,14 +46,14 @@ export function claimsOf(terms) {
 
 /**
  * Whether a term compares the control of a reader's move, or waits for its action.
- * @param {{control?: {options: {action: string}[]}, names?: string[]}} term
+ * @param {{control?: {options: {action: string}[]}, matches?: (name: string) => boolean}} term
  * @param {{control?: object, action?: string, args?: Record<string, any>}} move
  */
 export function expectsMove(term, { control, action, args }) {
   if (term.control && control) return term.control === control;
   // a click on the picture can do what a control does
   if (term.control) return term.control.options.some((one) => action && one.action === action);
-  return [action, `${action}(${args?.node})`].some((name) => term.names?.includes(name));
+  return term.matches?.(`${action}(${args?.node})`);
 }
 
 /** The index of the first of `met` terms whose control the reader has moved away again, or -1. */
@@ -108,13 +108,13 @@ export function isAction(name, lab) {
 }
 
 function oneOf(names, lab) {
+  const matches = (name) => names.includes(name) || names.includes(withoutNode(name));
   return {
     names,
+    matches,
     isReaders: names.some((name) => isAction(name, lab)),
     isMet({ seen, moment }) {
-      const at = seen.findIndex(
-        (name) => names.includes(name) || names.includes(withoutNode(name)),
-      );
+      const at = seen.findIndex(matches);
       seen.splice(0, at + 1);
       // a check reports only its first violation, which may have come during an earlier step
       return at >= 0 || names.some((name) => moment.state.checks[name]?.holds === false);

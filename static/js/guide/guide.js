@@ -57,14 +57,14 @@ export class Guide {
   }
 
   remember() {
-    const { done, met, seen, before, quoted, hasActed, detour } = this;
-    this.storage.write({ done, met, seen, before, quoted, hasActed, detour });
+    const { done, met, seen, before, quoted, hasActed, detour, hasStrayed } = this;
+    this.storage.write({ done, met, seen, before, quoted, hasActed, detour, hasStrayed });
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ met = 0, seen = [], before = {}, hasActed = false, detour = null }) {
+  resume({ met = 0, seen = [], before = {}, hasActed = false, detour = null, hasStrayed = false }) {
     if (this.finished) return;
-    Object.assign(this, { met, seen, before, hasActed, detour });
+    Object.assign(this, { met, seen, before, hasActed, detour, hasStrayed });
     if (!met) return;
     this.terms.splice(0, met);
     this.phase = this.terms.length ? "watch" : "result";
@@ -195,6 +195,7 @@ export class Guide {
   beginAgain() {
     this.storage.write({ done: 0 });
     this.latest = {};
+    this.hasStrayed = false;
     this.enter(0);
     this.viewer.engage();
     if (this.start && this.phase === "watch") this.watch();
@@ -207,10 +208,10 @@ export class Guide {
 
   /** Real servers cannot go back in time, so their guides have no detours. */
   checkMove(move) {
-    const step = this.steps[this.done + Number(this.phase === "result")];
-    const { lab, figure, runs } = this;
-    if (this.detour || lab.real || !step) return;
-    if (isAskedFor(step, move, { lab, figure, state: runs.playback.state })) return;
+    const { lab, phase, runs } = this;
+    if (this.detour || lab.real) return;
+    if (phase === "result" && this.done + 1 === this.steps.length) return void this.next();
+    if (phase !== "result" && isAskedFor(move, this, runs.playback.state)) return;
     const { seen, since_us, hasActed } = this;
     this.detour = { bookmark: runs.bookmark(), progress: { seen, since_us, hasActed } };
     this.remember();
@@ -228,6 +229,11 @@ export class Guide {
       this.viewer.tell(error.message, "refused");
       this.changed();
     }
+  }
+
+  keepDetour() {
+    this.hasStrayed = true;
+    this.endDetour();
   }
 
   endDetour() {
@@ -304,6 +310,9 @@ export class Guide {
     this.isOverdue = isOverdue;
     if (terms.length === 0) {
       this.phase = "result";
+      // the second half of a double click is not meant for the next step
+      const isOwn = (name) => this.allTerms.some((term) => term.isReaders && term.matches?.(name));
+      this.seen = this.seen.filter((name) => !isOwn(name));
       this.quoted[this.done] = { before: this.before, now: this.latest };
       fillQuotes(this.step, this.numbers, this.quoted[this.done]);
       this.transport.pause();

@@ -1,23 +1,25 @@
 // @ts-check
 // Whether a step of a guide asks for the move that the reader makes in a figure.
-import { expectsMove, termsOf } from "./conditions.js";
+import { expectsMove } from "./conditions.js";
 
 /** @import { Fields } from "../../player/figure/types.js" */
 /** @typedef {{control?: Fields, label?: string, action?: string, args?: Fields}} Move */
 
 /**
- * @param {HTMLElement} step
  * @param {Move} move
- * @param {{lab: Fields, figure: Fields, state: Fields | null}} run
+ * @param {{step: Element, allTerms: Fields[], met: number, seen: string[], lab: Fields}} guide
+ * @param {Fields | null} state
  */
-export function isAskedFor(step, move, { lab, figure, state }) {
+export function isAskedFor(move, { step, allTerms, met, seen, lab }, state) {
+  if (isTooEarly(move, allTerms, met, seen)) return false;
   const words = step.querySelector(".guide-words")?.textContent ?? "";
   if (move.label && words.includes(move.label)) return true;
 
-  /** @type {Fields[]} */
-  const terms = termsOf(step.dataset.see, lab, figure);
   // An author may ask for a click on the picture in words alone, and wait only for its effect.
-  if (!terms.some((term) => term.isReaders)) return !move.label && /click/i.test(words);
+  if (!allTerms.some((term) => term.isReaders)) return !move.label && /click/i.test(words);
+  // A term allows one click on a node, but the `restart` of `restart_all or restart` takes several.
+  const isOnNode = !move.control && move.args?.node;
+  const terms = allTerms.filter((term, at) => !isOnNode || at >= met || term.names?.length > 1);
   if (!terms.some((term) => expectsMove(term, move))) return false;
 
   /** @type {Fields[][]} */
@@ -39,4 +41,17 @@ export function isAskedFor(step, move, { lab, figure, state }) {
         )
       : String(args[name] ?? value) === String(value);
   return !named.length || named.some((one) => Object.entries(one.args ?? {}).every(agrees));
+}
+
+/**
+ * Whether the step wants this action only after a note that has not come yet.
+ * @param {Move} move
+ * @param {Fields[]} terms
+ * @param {number} met
+ * @param {string[]} seen
+ */
+function isTooEarly(move, terms, met, seen) {
+  const at = terms.findIndex((term) => term.matches && expectsMove(term, move));
+  const earlier = terms.slice(met, Math.max(at, 0));
+  return earlier.some((term) => term.matches && !term.isReaders && !seen.some(term.matches));
 }

@@ -2,6 +2,7 @@
 import { button, el } from "../../player/dom.js";
 
 const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
+const STRAYED = " With your changes, the figure may show something else.";
 const DETOUR = "The guide waits while you explore. Going back to it undoes your changes.";
 
 export class GuideStrip {
@@ -74,7 +75,7 @@ const PHASES = {
   detour(guide) {
     const back = el("button", { type: "button", class: "primary" }, "Back to the guide");
     back.addEventListener("click", () => guide.undoDetour(), { once: true });
-    return [[DETOUR], [back, button("Keep my changes", () => guide.endDetour(), "link")]];
+    return [[DETOUR], [back, button("Keep my changes", () => guide.keepDetour(), "link")]];
   },
   result(guide) {
     const { step, prediction, done, steps } = guide;
@@ -88,7 +89,7 @@ const PHASES = {
     const onward = isLast ? onwardLink(guide) : [];
     const next = button(isLast ? "Finish" : "Next", () => guide.next(), onward[0] ? "" : "primary");
     return [
-      [lead ? el("b", {}, `${lead} `) : "", ...said],
+      [lead ? el("b", {}, `${lead} `) : "", ...said, guide.hasStrayed ? STRAYED : ""],
       [...onward, next, ...retry(guide)],
     ];
   },
