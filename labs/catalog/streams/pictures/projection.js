@@ -72,7 +72,7 @@ function draw(scene, view) {
     ? [
         ["Projection", now, "info", "in memory"],
         ["Snapshot", snapshots[0], "ok", "on disk"],
-        ["Time travel", past, "accent", "drag the slider"],
+        ["Time travel", past, "accent", now ? "drag the slider" : "unavailable"],
       ]
     : [
         [
