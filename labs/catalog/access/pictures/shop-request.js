@@ -147,7 +147,7 @@ function draw(scene, view) {
     if (!trace.response?.rows.includes(1041))
       drawTag(scene, view, { x: 0, y: road.bottom + road.row / 2 }, tag);
   }
-  const [result, verdict] = describeOutcome(exchange, "No request has been sent yet");
+  const [result, verdict] = describeOutcome(exchange, "Waiting for your request");
   const success = topic === "records" ? "The shop saves it" : `${who} gets ${exchange?.text}`;
   const said = exchange?.status === 200 ? success : result;
   return drawOutcome(scene, view, bottom, said, verdict);

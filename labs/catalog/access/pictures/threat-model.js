@@ -46,7 +46,7 @@ const describeThreats = ({ price }) => ({
   flood: {
     trick: { text: "many slow searches at once" },
     check: ["limits each", "customer"],
-    harm: "Mallory overloads the database",
+    harm: "The database was overloaded",
   },
   elevation: {
     trick: { text: "a role that she chose" },

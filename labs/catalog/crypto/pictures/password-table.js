@@ -59,7 +59,7 @@ function draw(scene, view) {
       scene,
       view,
       { x: width / 2, y: hashY },
-      { text: "hashed once, tried on all", tone: "token" },
+      { text: "one hash tests all accounts", tone: "token" },
     );
   const words = isStolen ? `guess: ${guess}` : "Mallory has not stolen this table";
   drawTag(
