@@ -28,7 +28,7 @@ const [TOP, HEIGHT, CHIP] = [20, 204, 20];
 const VALUES = 32;
 const TRAVEL_US = 600_000;
 /** @type {Record<string, Tone>} */
-const TONES = { name: 1, city: 2, likes: "highlight", friends: "accent" };
+const TONES = { name: 1, city: 2, likes: 3, friends: "accent" };
 /** @type {Record<string, string>} */
 const TITLES = {
   "key-value": "Each key has one blob",
