@@ -222,7 +222,9 @@ export class Guide {
     const { bookmark, progress } = this.detour;
     try {
       await this.commands.idle();
-      await this.runs.returnTo(bookmark);
+      // after a reload, the step may be waiting for its button again
+      const playing = bookmark.playing && this.phase !== "ready";
+      await this.runs.returnTo({ ...bookmark, playing });
       Object.assign(this, progress);
       this.endDetour();
     } catch (error) {

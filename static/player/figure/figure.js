@@ -66,6 +66,7 @@ export class Figure extends Exhibit {
     size.observe(this.picture);
     signal.addEventListener("abort", () => size.disconnect());
     const told = (notice) => {
+      if (!notice) this.restarted_ms = undefined;
       this.told = notice?.kind ? { ...notice, until_ms: performance.now() + NOTICE_MS } : null;
     };
     this.viewer.on("notice", told, signal);

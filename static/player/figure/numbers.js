@@ -96,7 +96,8 @@ export class Readout {
     const step = Math.floor(moment.t_us / this.step_us);
     const canWait = !ALSO_DRAWN.includes(this.number.source) && moment.playing && !moment.jumped;
     if (canWait && step === this.step && this.settled) return;
-    Object.assign(this, { step, settled: moment.settled });
+    if (moment.store !== this.store) this.trend = []; // of another run
+    Object.assign(this, { step, settled: moment.settled, store: moment.store });
     const { label, most } = this.number;
     const value = numberAt(this.number, moment, this.figure);
     setText(this.value, formatNumber(this.number, value));

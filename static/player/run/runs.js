@@ -394,6 +394,7 @@ export class Runs {
       if (this.bookmarked?.run === run) session.store = this.bookmarked.store;
       clock.seek(at_us);
       viewer.seen_us = at_us;
+      viewer.hush();
       session.follow(copy.run, at_us + 1, copy.revision);
       viewer.emit("run");
     } else this.startAgain(request);
