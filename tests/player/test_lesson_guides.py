@@ -460,6 +460,19 @@ def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     expect(page.locator(".figure-number")).to_have_text(numbers)
 
 
+def test_a_trend_does_not_keep_the_values_of_a_detour(stage):
+    reader, trend = BrowserReader(stage), stage.page.locator("[data-number=p99] path")
+    speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 30s}")
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    reader.pause(10_000_000)
+    reader.click(".figure-pause")
+    reader.click("button:text-is('Start again')")
+    expect(trend).to_have_attribute("d", "")
+    expect(trend).not_to_have_attribute("d", "")
+    go_back(reader)
+    expect(trend).to_have_attribute("d", "")
+
+
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     open_guide(engine_reader, "1. Look. {see: errors > 100}")
     engine_reader.click(f"{STRIP} button")
