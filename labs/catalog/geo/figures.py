@@ -166,15 +166,7 @@ FIGURES = (
             ),
         ),
         numbers=(
-            readout(
-                "wait",
-                f"Last page (goal: {BORDER_LIMIT_MS} ms)",
-                "ms",
-                source="field",
-                of="page_us",
-                scale=0.001,
-                most=BORDER_LIMIT_MS,
-            ),
+            readout("wait", f"Last page (goal: {BORDER_LIMIT_MS} ms)", "ms", most=BORDER_LIMIT_MS),
             OUTSIDE,
         ),
         show=on_map("london", "madrid", "frankfurt", home="london")

@@ -48,11 +48,12 @@ export function drawMachines(scene, view) {
       drawMachine(scene, view, tank, node, balancer);
     }
   }
+  if (view.show.versions) return; // the chart's legend explains their colours
   legend(scene, 2, MACHINES_HEIGHT - 11, [
-    { text: view.show.versions ? "serving" : "utilisation", tone: "info", square: true },
-    { text: view.show.versions ? "not ready" : "starting", tone: "warn", square: true },
+    { text: "utilisation", tone: "info", square: true },
+    { text: "starting", tone: "warn", square: true },
     view.show.demand
-      ? { text: `= ${PER_DOT} waiting requests`, tone: "bad" }
+      ? { text: `about ${PER_DOT} waiting`, tone: "bad" }
       : { text: "free machine", tone: "wire", fill: "none", dashed: true, square: true },
   ]);
 }
@@ -97,7 +98,7 @@ function drawMachine(scene, view, tank, node, balancer) {
   rect(scene, tank, { tone });
   gauge(scene, around({ x, y }, tank.width - 8, tank.height - 8), level, { tone, upright: true });
   text(scene, x, labelY, label, SMALL);
-  const dots = Math.min(DOTS_MAX, Math.floor((node.state.queue ?? 0) / PER_DOT));
+  const dots = Math.min(DOTS_MAX, Math.round((node.state.queue ?? 0) / PER_DOT));
   for (let i = 0; i < dots; i++) {
     const point = { x: x + (i % 2 ? 4.5 : -4.5), y: tank.y - 6 - 8.5 * Math.floor(i / 2) };
     circle(scene, point, 4, { tone: "bad", fill: "solid" });

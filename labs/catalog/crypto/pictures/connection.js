@@ -24,7 +24,7 @@ function outcomeOf({ Alice, Mallory, shop }, order, success) {
   if (shop?.outcome === "rejected") return [`Shop: ${shop.text}`, { ...ok, words: "✓ rejected" }];
   if (shop?.outcome === "accepted")
     return [`Shop accepts “${shop.text}”`, { ...ok, words: success }];
-  return [Alice || Mallory ? "Connecting" : "Nobody has connected yet", IDLE];
+  return [Alice || Mallory ? "The order has not arrived yet" : "Nobody has connected yet", IDLE];
 }
 
 /** How the connection ended, in a strip under `y`. Returns the picture's height. */

@@ -98,5 +98,6 @@ function replica(scene, view, box, region) {
 }
 
 export default definePicture(draw, {
+  wait: ({ state }) => state.nodes[USER].state.page_us / 1000 || null,
   outside: ({ state }) => Number(state.nodes["replica-london"].state.stores),
 });

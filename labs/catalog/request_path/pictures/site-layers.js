@@ -25,7 +25,7 @@ const LAYERS = {
   cache: { title: "Cache", step: 4, caller: "service" },
   database: { title: "Database", step: 5, caller: "cache" },
 };
-const FAILOVER_US = 3_000_000;
+const IN_USE_US = 3_000_000; // how long a wire stays marked after a request
 
 function draw(scene, view) {
   const { state, width, t_us } = view;
@@ -48,7 +48,7 @@ function draw(scene, view) {
     const { step, aside } = LAYERS[layer] ?? {};
     return step ? boxAt(step, laneOf(region) + (aside ? outwards(region) : 0)) : visitors;
   };
-  const recent = messagesIn(view, t_us - FAILOVER_US, t_us).filter(
+  const recent = messagesIn(view, t_us - IN_USE_US, t_us).filter(
     ({ fields }) => fields.kind === "page",
   );
   server(scene, view, visitors, { title: "Visitors", tone: "plain", radius: 18 });
@@ -66,10 +66,10 @@ function draw(scene, view) {
           (one) => `${caller}-${one}`,
         );
         const isFailover = from !== region;
-        if (isFailover && !recent.some(({ src, dst }) => src === sources[0] && dst === id))
-          continue;
+        const isInUse = recent.some(({ src, dst }) => sources.includes(src) && dst === id);
+        if (isFailover && !isInUse) continue;
         const start = boxOf(caller, from);
-        const style = isFailover ? { tone: "ok", thick: true } : {};
+        const style = isInUse ? { tone: isFailover ? "ok" : "info", thick: true } : { dashed: true };
         const way = wire(scene, edge(start, centre(box)), edge(box, centre(start)), style);
         const look = (_, { kind }) => kind === "page" && { r: 5, leg: step - (aside ? 2 : 3) };
         for (const source of sources) traffic(scene, view, way, source, id, look);
@@ -87,6 +87,7 @@ function draw(scene, view) {
   const height = narrow ? 334 : 282;
   legend(scene, 2, height - 9, [
     { text: "request for a page", tone: "info" },
+    { text: "link in use", tone: "info", gauge: true },
     ...(regions.length > 1 ? [{ text: "failover", tone: "ok", gauge: true }] : []),
   ]);
   return height;

@@ -121,8 +121,9 @@ function drawServer(scene, view, { id, status, state }, area) {
   }[state.verdict];
   const style = { anchor: "start", tone: state.verdict ? "accent" : "muted" };
   if (state.names) foot(area.x + 8, `Sentinel: ${opinion}`, style);
-  if (state.strays)
-    foot(area.x + area.width - 8, `has ${state.strays} lost`, { anchor: "end", tone: "bad" });
+  const { lost } = view.state.nodes.client.state;
+  const loss = state.strays ? `has ${state.strays} lost` : `${lost} missing`;
+  if (lost) foot(area.x + area.width - 8, loss, { anchor: "end", tone: "bad" });
 }
 
 /** A link between neighbours bulges less than the one that passes the middle server. */
