@@ -70,7 +70,7 @@ class Cache(Valkey):
 
     async def probe(self, id: str) -> Mapping[str, Any]:
         info, keys = await self.admin.pipeline(
-            id, ("INFO", "memory", "stats", "keyspace", "errorstats"), ("KEYS", "product:*")
+            id, ("INFO", "memory", "stats", "keyspace", "errorstats"), ("KEYS", "*")
         )
         found, held = fields_of(info), set(keys)
         refused = int(found.get("errorstat_OOM", "count=0").partition("=")[2])
@@ -78,7 +78,9 @@ class Cache(Valkey):
         span_us, hits, misses, evicted, expired, refused = (
             now - then for then, now in zip(self.samples[0], self.samples[-1], strict=True)
         )
-        keyspace = dict(one.split("=") for one in found.get("db0", "expires=0").split(","))
+        keyspace = dict(one.split("=") for one in found.get("db0", "keys=0,expires=0").split(","))
+        # INFO counts an expired key until it is removed, while KEYS leaves it out at once.
+        persistent = int(keyspace["keys"]) - int(keyspace["expires"])
         cached = "".join(str(int(f"product:{number}" in held)) for number in PRODUCTS)
         rates = {"evicted": evicted, "expired": expired, "refused": refused}
         state = {
@@ -87,7 +89,7 @@ class Cache(Valkey):
             "used": int(found["used_memory"]),
             "limit": int(found["maxmemory"]),
             "policy": found["maxmemory_policy"][:20],
-            "volatile": int(keyspace["expires"]),
+            "volatile": max(0, len(held) - persistent),
             "hit_percent": round(100 * hits / (hits + misses)) if hits + misses else None,
             **{name: -(-count * 1_000_000 // (span_us or 1)) for name, count in rates.items()},
         }

@@ -49,7 +49,7 @@ function draw(scene, view) {
     { text: "scan", square: true, tone: "accent", fill: "none", thick: true },
   ]);
 
-  line(270, "The client's latest reads", client.state.reads && `${reads_per_s} per second`);
+  line(270, "The client's latest reads", client.state.reads && `up to ${reads_per_s} per second`);
   const { reads } = client.state;
   const latest = Array.from({ length: reads_shown }, (_, i) => READS[reads[i]] ?? null);
   cells(scene, { ...inside, y: 281, height: 16 }, latest);
