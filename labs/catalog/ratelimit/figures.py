@@ -58,7 +58,7 @@ FIGURES = (
             button("send", "Send 10 + 10 around a boundary", "straddle", requests=10),
         ),
         numbers=(
-            Number(name="peak", label="Most passed in 2 s", most=10),
+            Number(name="peak", label="Recent peak in 2 s", most=10),
             REFUSED,
         ),
     ),

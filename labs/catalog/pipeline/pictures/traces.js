@@ -39,7 +39,7 @@ function draw(scene, view) {
   server(scene, view, broker, {
     title: "Broker",
     tone: "highlight",
-    lines: [`${payment_lag} waiting`],
+    lines: [`${payment_lag} unfinished`],
   });
   const first = wire(scene, side(shop, "right"), side(broker, "left"));
   traffic(scene, view, first, "shop", "broker", only("Publish"));
