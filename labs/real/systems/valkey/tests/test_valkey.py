@@ -148,6 +148,21 @@ def test_a_full_cache_refuses_or_evicts_as_its_policy_says():
     assert 0 < state["cached"].count("1") < 100 and state["volatile"]
 
 
+@pytest.mark.slow
+def test_the_keys_with_a_ttl_are_those_that_the_picture_shows():
+    async def script(user):
+        await user.do("ttl", ttl="1s")
+        await user.do("crash", node="cache")
+        await user.do("restart", node="cache")
+        await user.see("expiring")
+        for _ in range(5):
+            await user.see("measured")
+            state = user.cluster.state("cache")
+            assert state["volatile"] == state["cached"].count("1")
+
+    play(CACHE, script)
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("lab", "challenge"),
