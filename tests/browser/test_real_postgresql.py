@@ -41,6 +41,7 @@ def run(line, console="psql", on="", waits=False):
             see("waiting for a lock")(lab)
         else:
             expect(own.locator(".took").nth(answers)).to_be_attached(**PATIENT)
+            assert bool(own.locator(".took").nth(answers).text_content()) != line.startswith("\\")
 
     return act
 

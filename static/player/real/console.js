@@ -127,7 +127,12 @@ class Console {
     const { name, node, fields } = note;
     if (name === "printed") return this.withSource(note, BLOCKS[fields.block.type](fields.block));
     if (name === "detached" || fields.reading) return el("span", { hidden: true });
-    if (name === "answered") return el("p", { class: "took" }, `${Math.round(fields.ms)} ms`);
+    if (name === "answered") {
+      // the time of a command such as \page would be mistaken for that of the query it shows
+      const typed = this.shown.find((one) => one.fields.job === fields.job);
+      const took = typed?.fields.line?.startsWith("\\") ? "" : `${Math.round(fields.ms)} ms`;
+      return el("p", { class: "took" }, took);
+    }
     const prompt = el("span", { class: "prompt" }, this.spec.prompt.replace("{node}", node));
     return el("pre", { class: "typed" }, prompt, " ", fields.line);
   }
