@@ -69,7 +69,9 @@ function draw(scene, view) {
         const isInUse = recent.some(({ src, dst }) => sources.includes(src) && dst === id);
         if (isFailover && !isInUse) continue;
         const start = boxOf(caller, from);
-        const style = isInUse ? { tone: isFailover ? "ok" : "info", thick: true } : { dashed: true };
+        const style = isInUse
+          ? { tone: isFailover ? "ok" : "info", thick: true }
+          : { dashed: true };
         const way = wire(scene, edge(start, centre(box)), edge(box, centre(start)), style);
         const look = (_, { kind }) => kind === "page" && { r: 5, leg: step - (aside ? 2 : 3) };
         for (const source of sources) traffic(scene, view, way, source, id, look);
