@@ -141,6 +141,7 @@ class GuideStep:
     result: str = ""  # html, shown once the run has shown it
     start: tuple[tuple[str, str], ...] | None = None  # the parameters of the run that it begins
     button: str = ""  # the name of one of the lab's steps
+    holds: bool = False  # the reader must act before the run goes on
 
     @property
     def marked_result(self) -> str:

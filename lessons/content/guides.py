@@ -22,6 +22,7 @@ What the reader is to do may also contain these:
 
     {start: nodes=3, fencing=false}    the step begins with a new run that has these parameters
     {button: stop-leader}              the step offers this step of the lab as a button
+    {hold}                             the step needs the moment at which the run has paused
 
 What happened may quote the figure's numbers, as in `The p99 fell from {p99 before} to {p99}.`
 """
@@ -45,6 +46,7 @@ ON_NODE = re.compile(rf"(?P<name>{NAME})\((?P<node>[\w-]{{1,60}})\)")
 SEE = re.compile(r"\s*\{see: ([^{}]{1,300})\}\s*$")
 START = re.compile(r"\s*\{start: ([^{}]{1,300})\}")
 BUTTON = re.compile(r"\s*\{button: ([^{}]{1,300})\}")
+HOLD = re.compile(r"\s*\{(hold)\}")
 BOX = re.compile(r"\[([ xX])\] +")
 STEPS_MAX = 12
 EXAMPLE = "1. [Stop the leader](lab:raft-first#crash-leader). {see: crash}"
@@ -61,6 +63,7 @@ class Step:
     result: Tokens
     start: tuple[tuple[str, str], ...]
     button: str
+    holds: bool
 
 
 class StepError(Exception):
@@ -109,6 +112,7 @@ def step_of(item: Tokens) -> Step:
                 words=words,
                 start=read_parameters(take_option(words, START)),
                 button=take_option(words, BUTTON),
+                holds=bool(take_option(words, HOLD)),
                 see=see,
                 result=joined(parts[at + 1 :]),
             )

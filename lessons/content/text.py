@@ -421,6 +421,7 @@ def guide_block(raw: blocks.Raw, text: Text) -> blocks.GuideBlock:
             result=html(step.result),
             start=step.start or None,
             button=step.button,
+            holds=step.holds,
             line=line,
         )
         for step, line in guides.read(raw, text.problems)

@@ -26,6 +26,8 @@ function connect(lab, elements) {
   lab.viewer.on("drawn", (moment) => active()?.look(moment));
   strip.show(active());
   lab.classList.toggle("without-console", !guides.some((guide) => guide.mayNeedConsole));
+  // A loop would take back orders and events just before a step speaks of them.
+  lab.runs.loopsPoster = !active() || active().isOwn;
   if (active()?.runsAhead) lab.runs.holdPoster();
 }
 

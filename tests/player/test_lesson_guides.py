@@ -21,6 +21,7 @@ from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 from lessons.content.references import COMPARE
 from lessons.content.text import parse
+from tests.lab_page import until
 from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.readers import BrowserReader
@@ -195,6 +196,8 @@ def play_step(reader, moves, pace):
             if pace and pace.plays and not is_playing(page) and read_phase(page) == "watch":
                 reader.click(".figure-pause")
             reader.pause(pace.choose_pause_us() if pace else READS_US)
+            if read_phase(page) == "detour" and page.locator("[data-hold]:not(.done)").count():
+                go_back(reader)
             assert read_phase(page) != "result", f"The step passed without {term!r}."
         if pace and (move or done == 1):
             print(f"   before {term!r}: {describe(reader.read())}")
@@ -413,6 +416,26 @@ def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
     assert engine_reader.advance(STEP_US_MAX, 3)
     engine_reader.click("[data-action=restore]")
     assert engine_reader.advance(STEP_US_MAX, 0)
+
+
+@pytest.mark.parametrize("clicks", [0, 2], ids=["at the result before", "at the instruction"])
+def test_playing_past_the_moment_that_a_step_needs_can_be_undone(engine_reader, clicks):
+    open_course_guide(engine_reader, "clocks-lww")
+    assert engine_reader.advance(STEP_US_MAX, 0)
+    for _ in range(clicks):
+        engine_reader.click(f"{STRIP} button")
+    engine_reader.click(".figure-pause")
+    engine_reader.pause(STEP_US_MAX)
+    go_back(engine_reader)
+    assert engine_reader.read()["t_s"] < 2 and not is_playing(engine_reader.page)
+
+
+def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
+    reader = BrowserReader(stage)
+    speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 1s}")
+    until(stage.page, "!p.clock.playing && p.clock.t_us > 1_000_000 && !p.session.run")
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    expect(stage.page.locator(STRIP)).to_have_attribute("data-phase", "result")
 
 
 def test_stopping_one_node_too_many_is_a_detour(engine_reader):

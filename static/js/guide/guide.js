@@ -111,6 +111,12 @@ export class Guide {
     return this.done === 0 && !this.finished && (Boolean(this.lab.real) || !this.waitsForReader);
   }
 
+  /** Whether the reader's next move has its effect only at the moment at which the run stands. */
+  get holdsRun() {
+    if (this.phase === "result") return this.steps[this.done + 1]?.hasAttribute("data-hold");
+    return this.step.hasAttribute("data-hold") && !this.hasActed;
+  }
+
   get mayNeedConsole() {
     const { steps } = this;
     return !steps.length || steps.some(({ dataset }) => /\bconsole\b/.test(dataset.see));
@@ -209,7 +215,7 @@ export class Guide {
   /** Real servers cannot go back in time, so their guides have no detours. */
   checkMove(move) {
     const { lab, phase, runs } = this;
-    if (this.detour || lab.real) return;
+    if (this.detour || lab.real || (move.isPlay && !this.holdsRun)) return;
     if (phase === "result" && this.done + 1 === this.steps.length) return void this.next();
     if (phase !== "result" && isAskedFor(move, this, runs.playback.state)) return;
     const { seen, since_us, hasActed } = this;

@@ -3,7 +3,9 @@
 import { expectsMove } from "./conditions.js";
 
 /** @import { Fields } from "../../player/figure/types.js" */
-/** @typedef {{control?: Fields, label?: string, action?: string, args?: Fields}} Move */
+/**
+ * @typedef {{control?: Fields, label?: string, action?: string, args?: Fields, isPlay?: true}} Move
+ */
 
 /**
  * @param {Move} move
@@ -11,7 +13,7 @@ import { expectsMove } from "./conditions.js";
  * @param {Fields | null} state
  */
 export function isAskedFor(move, { step, allTerms, met, seen, lab }, state) {
-  if (isTooEarly(move, allTerms, met, seen)) return false;
+  if (move.isPlay || isTooEarly(move, allTerms, met, seen)) return false;
   const words = step.querySelector(".guide-words")?.textContent ?? "";
   if (move.label && words.includes(move.label)) return true;
 

@@ -33,7 +33,7 @@ export class Figure extends Exhibit {
     if (this.subject === "service") this.status.title = checked(lab, runs.scenario);
     this.announcement = el("p", { class: "visually-hidden", role: "status" });
     this.notice = el("p", { class: "figure-notice", role: "status" });
-    this.pause = button("Pause", () => transport.toggle(), "figure-pause");
+    this.pause = button("Pause", () => this.togglePlay(), "figure-pause");
     const notices = el("div", { class: "notices" });
     this.banner = new Banner(this.picture, notices);
     this.element = el(
@@ -70,6 +70,11 @@ export class Figure extends Exhibit {
       this.told = notice?.kind ? { ...notice, until_ms: performance.now() + NOTICE_MS } : null;
     };
     this.viewer.on("notice", told, signal);
+  }
+
+  togglePlay() {
+    if (!this.clock.playing) this.viewer.emit("move", { isPlay: true });
+    this.transport.toggle();
   }
 
   startAgain() {
@@ -134,7 +139,7 @@ export class Figure extends Exhibit {
   key(event) {
     if (event.key !== " " || event.target !== this.element) return;
     event.preventDefault();
-    this.transport.toggle();
+    this.togglePlay();
   }
 
   cameFrom() {}

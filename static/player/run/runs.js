@@ -28,6 +28,7 @@ export class Runs {
     this.bookmarked = null; // {run, store} of the last bookmark
     this.rested_ms = null;
     this.isPosterHeld = false;
+    this.loopsPoster = true;
     this.later = null; // the chunks that follow on the poster, once they were asked for
     const on = (type, listener) => session.addEventListener(type, ({ detail }) => listener(detail));
     for (const type of ["chunks", "status", "busy"]) on(type, () => viewer.invalidate());
@@ -181,6 +182,7 @@ export class Runs {
     this.rested_ms ??= now_ms;
     if (now_ms - this.rested_ms < POSTER_REST_MS) return;
     this.rested_ms = null;
+    if (!this.loopsPoster) return void this.stop();
     this.viewer.seen_us = 0;
     this.clock.seek(this.opensAt);
     this.viewer.jumped = true;
