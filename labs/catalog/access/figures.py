@@ -110,7 +110,7 @@ FIGURES = (
     Figure(
         name="layers",
         title="Defence in depth",
-        task="Both layers check every request. Turn one off, and attack again.",
+        task="Turn each layer on or off, and attack again.",
         picture="threat-model",
         alt=THREAT_ALT,
         scenario="hardened",

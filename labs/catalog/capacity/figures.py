@@ -92,6 +92,7 @@ FIGURES = (
                 label="Queries answered",
                 source="operations",
                 of="ok_per_s",
+                span_s=10,
                 unit="/s",
             ),
             make_latency("latency", "Median latency", 50, most=1_500),

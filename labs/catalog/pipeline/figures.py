@@ -118,7 +118,7 @@ FIGURES = (
     shop(
         name="calls-or-events",
         title="Call, or publish an event",
-        task="Stop the mail service. Can customers still order? Then let the shop publish events.",
+        task="Stop the mail service. Can customers still order? Try both calls and events.",
         scenario="one-of-each",
         parameters={"transport": CALLS},
         controls=(STYLE, make_running_control("mail", "Mail", "mail")),

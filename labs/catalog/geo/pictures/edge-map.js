@@ -189,7 +189,9 @@ function chip(scene, area, words, style, node) {
 }
 
 export default definePicture(draw, {
-  slowest_ms: ({ state }) =>
-    Math.round(Math.max(...usersOf(state).map((user) => user.state.page_us)) / 1000) || null,
+  slowest_ms: ({ state }) => {
+    const pages_us = usersOf(state).map((user) => user.state.page_us);
+    return pages_us.every(Boolean) ? Math.round(Math.max(...pages_us) / 1000) : null;
+  },
   outside: (moment) => copiesOutside(moment).length,
 });
