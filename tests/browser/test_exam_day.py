@@ -35,6 +35,14 @@ def page(new_context):
     return new_context().new_page()
 
 
+@pytest.fixture(autouse=True)
+def wait_for_the_next_poll():
+    """A jump of the clock starts no poll while one is under way, and the next comes after 5 s."""
+    expect.set_options(timeout=20_000)
+    yield
+    expect.set_options(timeout=None)
+
+
 def give_time(schedule, minutes):
     student, teacher = (User.objects.get(username=name) for name in ("alice", "ines"))
     scheduling.override(schedule, student, actor=teacher, reason="Alarm", time_limit_s=minutes * 60)
@@ -77,7 +85,7 @@ def test_the_site_ends_the_attempt_after_the_grace(alice, live_site, scheduled):
     alice.get_by_label("One vote a term").check()
     let_pass(scheduled, 3600)
     alice.clock.fast_forward("00:05")
-    expect(alice.get_by_text("Time ran out, so")).to_be_visible(timeout=20_000)
+    expect(alice.get_by_text("Time ran out, so")).to_be_visible()
     assert Attempt.objects.get().items.get(slot=1).responses.get(kind="final").answer == "b"
 
 
