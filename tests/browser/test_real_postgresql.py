@@ -104,7 +104,7 @@ GUIDES = {
             ],
             [button("Rebuild the old primary")],
         ],
-        "Split brain",
+        "A split brain occurred",
     ),
     "pg-recovery": (
         "8.6",

@@ -13,7 +13,7 @@ from labs.engine.simulation import Simulation
 class OnePrimary(Invariant):
     name = "one-primary"
     title = "One primary at a time"
-    failure = "Split brain"
+    failure = "A split brain occurred"
     text = "once a new primary has accepted an order, the old one accepts no more"
     watches = frozenset({"accepted"})
 

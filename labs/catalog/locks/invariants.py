@@ -59,7 +59,7 @@ class OneBuyer(AtTheStore):
 class OneAtATime(AtTheStore):
     name = "one-at-a-time"
     title = "Mutual exclusion"
-    failure = "Two holders of one lock"
+    failure = "One lock had two holders"
     text = "between the read and the write of a lock holder, no other holder uses the row"
 
     class State(msgspec.Struct):

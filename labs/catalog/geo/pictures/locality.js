@@ -56,7 +56,7 @@ function draw(scene, view) {
   lastPage(scene, view, { x, y: 246, width: frankfurt.card.x + frankfurt.card.width - x });
   legend(scene, x, 307, [
     { text: "page request and response", tone: 1 },
-    { text: "database query", tone: 2 },
+    { text: "query or result", tone: 2 },
   ]);
   return 317;
 }

@@ -19,7 +19,7 @@ class Durability(Never):
 
 
 class OnePrimary(Never):
-    name, title, failure, note = "one-primary", "One primary", "Split brain", "diverged"
+    name, title, failure, note = "one-primary", "One primary", "A split brain occurred", "diverged"
     text = "After a promotion, the old primary commits no more writes."
 
 
