@@ -21,7 +21,7 @@ from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 from lessons.content.references import COMPARE
 from lessons.content.text import parse
-from tests.lab_page import until
+from tests.lab_page import player, until
 from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.readers import BrowserReader
@@ -481,6 +481,18 @@ def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     go_back(reader)
     expect(page.locator("[data-control=speed] input")).to_have_value(str(slow))
     expect(page.locator(".figure-number")).to_have_text(numbers)
+
+
+def test_going_back_from_a_first_move_returns_to_its_moment(stage):
+    reader = BrowserReader(stage)
+    speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 1s}")
+    until(stage.page, "!p.clock.playing && p.clock.t_us > 1_000_000 && !p.session.run")
+    at_us = player(stage.page, "Math.floor(p.clock.t_us)")
+    reader.click("button:text-is('Start again')")
+    go_back(reader)
+    assert player(stage.page, "p.clock.t_us") == at_us
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    assert reader.advance(2_000_000, 0)
 
 
 def test_a_trend_does_not_keep_the_values_of_a_detour(stage):

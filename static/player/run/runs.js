@@ -399,7 +399,11 @@ export class Runs {
       viewer.hush();
       session.follow(copy.run, at_us + 1, copy.revision);
       viewer.emit("run");
-    } else this.startAgain(request);
+    } else {
+      this.startAgain(request);
+      clock.seek(at_us);
+      viewer.seen_us = at_us;
+    }
     if (playing) clock.play();
     else clock.pause();
   }
