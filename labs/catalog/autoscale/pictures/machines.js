@@ -119,7 +119,7 @@ function describeReplica(view, node) {
   if (role === "starting")
     return { tone: "warn", level: startedPart(view, node.id), label: label("new") };
   if (role === "stopping") return { tone: "muted", level: 0, label: label("stops") };
-  if (version && !ready) return { tone: "warn", level: 1, label: label("new") };
+  if (version && !ready) return { tone: "warn", level: 0, label: label("new") };
   const tone = busy_percent > 95 ? "bad" : toneOfVersion(view, version);
   const percent = `${busy_percent}${view.narrow ? "" : " "}%`;
   return { tone, level: busy_percent / 100, label: label(percent), serves: true };
