@@ -438,6 +438,14 @@ def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
     expect(stage.page.locator(STRIP)).to_have_attribute("data-phase", "result")
 
 
+def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_reader):
+    open_course_guide(engine_reader, "pitr")
+    engine_reader.click("[data-action=restore]")
+    engine_reader.pause(15_000_000)
+    marks = player(engine_reader.page, "p.session.marks().map((mark) => JSON.stringify(mark))")
+    assert any("dropped_again" in mark for mark in marks)
+
+
 def test_stopping_one_node_too_many_is_a_detour(engine_reader):
     open_course_guide(engine_reader, "healing")
     assert engine_reader.advance(STEP_US_MAX, 0)

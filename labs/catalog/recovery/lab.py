@@ -56,6 +56,7 @@ SCENARIOS = (
         title="A dropped table, with an archived log",
         parameters={"archive": True, "rpo_min": 5},
         script=TIDYING,
+        opens_at_us=700_000,  # when the DROP has reached the archive
         panel="Log",
         why="The log reaches from the first backup to the DROP statement.",
     ),

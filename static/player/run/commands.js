@@ -85,7 +85,8 @@ export class Commands {
   /** A figure's script prepares its start, and an earlier command would drop the rest of it. */
   finishPreparing() {
     const { page, scenario } = this.runs;
-    const prepared_us = scenario.script?.at(-1)?.at_us ?? 0;
+    const last = scenario.script?.at(-1);
+    const prepared_us = last ? Math.max(last.at_us, scenario.opens_at_us ?? 0) : 0;
     if (page.figure && !this.session.recorded && this.clock.t_us < prepared_us)
       this.clock.seek(prepared_us);
   }
