@@ -24,8 +24,9 @@ const placeOf = (failed) => NAMES.indexOf(failed) + 1 || MAIL;
 function describeToken(token) {
   if (!token) return [[{ text: "Mallory waits for Dan to log in" }]];
   const isEdited = token.aud !== "payroll";
+  const signature = isEdited ? "with its old signature" : "signed by the provider";
   return [
-    [{ icon: "certificate", text: `${token.sub}'s ID token, signed by the provider` }],
+    [{ icon: "certificate", text: `${token.sub}'s ID token, ${signature}` }],
     [
       {
         text: `audience: ${token.aud}${isEdited ? " (edited)" : ""}`,
