@@ -53,7 +53,7 @@ FIGURES = (
     Figure(
         name="certificates",
         title="Certificate validation",
-        task="Mallory has four ways to pose as the shop. Connect to each: which check stops her?",
+        task="Mallory has four ways to pose as the shop. Connect to each: does a check stop her?",
         picture="certificate-chain",
         alt="A certificate meets the five checks of Alice's browser, one gate after another.",
         scenario="cafe",
