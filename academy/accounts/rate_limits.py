@@ -82,9 +82,11 @@ def consume(
     return None
 
 
-def clear(request: HttpRequest, **about: Any) -> None:
-    if found := limits(request, **about):
-        stream.connection().delete(*found)
+def clear(request: HttpRequest, *, per: str | None = None, **about: Any) -> None:
+    """allauth's `clear`. With `per`, such as "key", the other limits keep their counts."""
+    found = limits(request, **about)
+    if names := [name for name, rate in found.items() if per in (None, rate.per)]:
+        stream.connection().delete(*names)
 
 
 def install() -> None:

@@ -165,6 +165,15 @@ def test_a_new_password_ends_the_wait_for_wrong_ones(alice, client):
     )
 
 
+def test_a_new_password_does_not_clear_the_login_limit_of_its_address(alice, client, settings):
+    settings.ACCOUNT_RATE_LIMITS = {"login_failed": "5/5m/key,3/m/ip"}
+    for name in "bob", "carol", "dave":
+        client.post("/accounts/login/", {"login": name, "password": "wrong"})
+    set_new_password(one_time_links.reset_path(alice))
+    guess = client.post("/accounts/login/", {"login": "erin", "password": "wrong"})
+    assert "Too many" in guess.text
+
+
 def test_a_reset_link_expires_after_three_days(alice, monkeypatch):
     path = one_time_links.reset_path(alice)
     later(monkeypatch, days=2, hours=23)
