@@ -1,11 +1,11 @@
 from django.contrib import admin
 from django.urls import include, path
-from django.views.generic import RedirectView
 
 from academy.learning import views as learning
+from academy.planning.urls import admin_patterns
 
 urlpatterns = [
-    path("admin/classes/classdate/", RedirectView.as_view(pattern_name="classes:classes")),
+    path("admin/classes/classdate/", include(admin_patterns)),
     path("admin/", admin.site.urls),
     path("accounts/", include("academy.accounts.urls")),
     path("accounts/data/", include("academy.privacy.urls")),

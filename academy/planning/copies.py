@@ -146,7 +146,9 @@ def copy_plan(
             item_id = clone(item, plan_id=new.pk, week_id=week_id, **shift.dates(item)).pk
             for own in dates:
                 section_id = section_ids[own.section_id]
-                clone(own, item_id=item_id, section_id=section_id, **shift.dates(own))
+                clone(
+                    own, item_id=item_id, section_id=section_id, former_id=None, **shift.dates(own)
+                )
 
 
 def copy_quizzes(

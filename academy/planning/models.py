@@ -86,6 +86,8 @@ class ItemDates(models.Model):
     )
     opens_at = models.DateTimeField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
+    # Its id in the list of dates that came before plans, by which calendars and scripts know it.
+    former_id = models.BigIntegerField(null=True, editable=False)
 
     class Meta:
         verbose_name = "dates of an item for a section"

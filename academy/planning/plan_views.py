@@ -195,12 +195,3 @@ def save_item(
         editing.set_dates(school_class, entry.key, section, data["opens_at"], data["due_at"])
     if status == "graded" != entry.status:
         editing.set_status(school_class, entry.key, status)
-
-
-@login_required
-def dates(request: HttpRequest, pk: int, date: int | None = None) -> HttpResponse:
-    """The addresses of the list of dates, which the plan has replaced."""
-    seen(request, pk)
-    if request.method == "POST":
-        messages.warning(request, "Nothing was changed, because dates are now part of the plan.")
-    return redirect("planning:plan", pk)

@@ -59,6 +59,7 @@ class Entry:
     closes_at: datetime | None
     has_own_dates: bool  # False if it is simply due with its week
     sections: Mapping[Any, Any]  # by id, the dates of those that have their own
+    former_id: int | None = None  # of the section's dates, if the student has those
 
     @property
     def key(self) -> str:
@@ -68,7 +69,9 @@ class Entry:
     @property
     def uid(self) -> str:
         """Unique in the site, for calendars."""
-        return f"quiz-{self.schedule.pk}" if self.schedule else f"date-{self.item.pk}"
+        if self.schedule:
+            return f"quiz-{self.schedule.pk}"
+        return f"date-{self.former_id or self.item.pk}"
 
     @property
     def kind(self) -> str:
@@ -232,7 +235,8 @@ def redate(term: Term, dates: Mapping[str, Any]) -> Term:
             if entry.is_missing:
                 continue
             if own := dates.get(entry.key):
-                yield replace(entry, has_own_dates=True, **read_dates(own))
+                former_id = getattr(own, "former_id", None)
+                yield replace(entry, has_own_dates=True, former_id=former_id, **read_dates(own))
             elif entry.schedule or entry.opens_at or entry.due_at:
                 yield entry
 

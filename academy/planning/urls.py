@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.planning import plan_views, views
+from academy.planning import former_dates, plan_views, views
 
 app_name = "planning"
 
@@ -9,8 +9,8 @@ urlpatterns = [
     path("<int:pk>/plan/start/", plan_views.start, name="start"),
     path("<int:pk>/plan/add/", plan_views.add, name="add"),
     path("<int:pk>/plan/item/", plan_views.item, name="item"),
-    path("<int:pk>/dates/", plan_views.dates, name="dates"),
-    path("<int:pk>/dates/<int:date>/delete/", plan_views.dates, name="delete_date"),
+    path("<int:pk>/dates/", former_dates.dates, name="dates"),
+    path("<int:pk>/dates/<int:date>/delete/", former_dates.delete_date, name="delete_date"),
     path("<int:pk>/copy/", views.copy, name="copy"),
     path("<int:pk>/sections/<int:section>/quizzes/", views.section_quizzes, name="section_quizzes"),
     path(
@@ -25,4 +25,16 @@ urlpatterns = [
         views.invited_accommodation,
         name="invited",
     ),
+]
+
+admin_patterns = [
+    path(address, former_dates.redirect_from_admin, name=f"classdate_{name}")
+    for name, address in {
+        "list": "",
+        "add": "add/",
+        "history": "<path:key>/history/",
+        "delete": "<path:key>/delete/",
+        "change": "<path:key>/change/",
+        "show": "<path:key>/",
+    }.items()
 ]

@@ -1,13 +1,13 @@
 """Each class's list of dates becomes a plan whose items have their own dates.
 
-An item keeps the id of its date, so that calendars recognise it.
+An item keeps the id of its date, so that calendars recognise it. A section's date gets its id as a
+negative key, which the next migration reads.
 """
 
 from collections import defaultdict
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from django.core.management.color import no_style
 from django.db import migrations
 
 WEEKS_MAX = 60
@@ -19,9 +19,10 @@ def make_plans(apps, schema_editor):
         by_class[date.school_class_id].append(date)
     for school_class in apps.get_model("classes", "SchoolClass").objects.filter(pk__in=by_class):
         make_plan(apps, school_class, by_class[school_class.pk])
-    item = apps.get_model("planning", "Item")
-    for statement in schema_editor.connection.ops.sequence_reset_sql(no_style(), [item]):
-        schema_editor.execute(statement)
+    schema_editor.execute(
+        "SELECT setval(pg_get_serial_sequence('planning_item', 'id'), max(id)) "
+        "FROM classes_classdate"
+    )
 
 
 def make_plan(apps, school_class, dates):
@@ -53,7 +54,9 @@ def make_plan(apps, school_class, dates):
                 **({} if date.section_id else moments),
             )
         if date.section_id:
-            items[kind, name].section_dates.create(section_id=date.section_id, **moments)
+            items[kind, name].section_dates.create(
+                pk=-date.pk, section_id=date.section_id, **moments
+            )
 
 
 class Migration(migrations.Migration):

@@ -369,9 +369,3 @@ def test_a_copy_for_next_term_has_the_plan(ines, evening, instructor):
     entry = term.find("page:9.2/b")
     assert entry.due_at == berlin(10, 28, 12, 0)
     assert entry.sections[made.school.sections.get().pk].due_at == berlin(10, 29, 12, 0)
-
-
-def test_the_addresses_of_the_list_of_dates_lead_to_the_plan(ines):
-    old = f"/classes/{ines.school.pk}/dates/"
-    assert ines.client.get(old).url == ines.url
-    assert "Nothing was changed" in ines.client.post(f"{old}1/delete/", follow=True).text
