@@ -18,21 +18,20 @@ import redis
 import uvicorn
 
 from academy.operations.launch.processes import Program, last_lines, processes
+from academy.operations.testing.browser import chromium
 from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.runtime.paths import ROOT
 from labs.engine.garbage import collect_seldom
 
 QUEUES = ["acts", "live", "default", "grading", "sandbox", "real"]
 ANSWER_S = 20
-LAUNCHED = all(os.environ.get(name) for name in ("DATABASE_URL", "REDIS_URL"))
+PLUG_IN = "academy.operations.testing.pytest_site"
 
 
 def pytest_configure(config):
     # settings would fall back on a running site's servers, and tests empty the Redis they use
-    if not LAUNCHED:
-        raise pytest.UsageError(
-            "Run the tests with `python3 manage.py test`; arguments for pytest go after `--`."
-        )
+    if not config.pluginmanager.has_plugin(PLUG_IN):
+        raise pytest.UsageError(f"These tests need the options in pyproject.toml: -p {PLUG_IN}")
 
 
 @pytest.hookimpl(trylast=True)
@@ -208,7 +207,7 @@ def live_site(served, worker, transactional_db, request):
 
 @pytest.fixture(scope="session")
 def browser_type_launch_args(browser_type_launch_args):
-    """Chromium as `manage.py test` found it, quiet: it talks to nobody but the site."""
+    """The machine's Chromium, quiet: it talks to nobody but the site."""
     quiet = [
         "--disable-background-networking",
         "--disable-component-update",
@@ -221,8 +220,7 @@ def browser_type_launch_args(browser_type_launch_args):
         "--host-resolver-rules=MAP player.test 127.0.0.1",
     ]
     root = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium refuses its own sandbox to root
-    found = {"executable_path": os.environ["CHROMIUM"]} if os.environ.get("CHROMIUM") else {}
-    return browser_type_launch_args | {"args": [*quiet, *root]} | found
+    return browser_type_launch_args | {"args": [*quiet, *root], "executable_path": chromium()}
 
 
 @pytest.fixture(scope="session")

@@ -1,11 +1,8 @@
-import os
 import re
-import secrets
 import shutil
 import subprocess
 import sys
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import pytest
 
@@ -42,17 +39,10 @@ def extended_checkout(tmp_path_factory):
 def extended(extended_checkout):
     """Runs pytest there, and gives how many tests passed."""
     place = extended_checkout
-    name = f"extended_{secrets.token_hex(4)}"  # pytest makes a database test_NAME and drops it
-    environment = {
-        name: value for name, value in os.environ.items() if not name.startswith("PYTEST")
-    }
-    environment["DATABASE_URL"] = (
-        urlsplit(os.environ["DATABASE_URL"])._replace(path=f"/{name}").geturl()
-    )
 
     def run(*arguments):
         command = [sys.executable, "-m", "pytest", "-q", *arguments]
-        ended = subprocess.run(command, cwd=place, env=environment, capture_output=True, text=True)
+        ended = subprocess.run(command, cwd=place, capture_output=True, text=True)
         said = ended.stdout + ended.stderr
         assert ended.returncode == 0, said
         return int(re.search(r"(\d+) passed", said)[1])

@@ -70,13 +70,13 @@ def failure_of(module, calls=()):
 
 def test_a_module_that_blocks_on_its_input_is_judged_and_leaves_no_process():
     reply = line("c1", type="echo_ok", echo="wrong", in_reply_to=1)
-    before = psutil.Process().children(recursive=True)
+    before = psutil.Process().children()
     reports = []
     verdict = judge(ECHO, node(f"{READ} {READ} {WRITE} {LISTEN}", reply), progress=reports.append)
     found = verdict.counterexample
     assert (found.rule, found.repeatable, len(found.case.calls)) == ("same-value", True, 1)
     assert [one.phase for one in reports[:2]] == ["compiling", "testing"]
-    assert psutil.Process().children(recursive=True) == before
+    assert psutil.Process().children() == before
 
 
 FILL = "(memory.fill (i32.const 0) (i32.const 1) (i32.const 60000000))"

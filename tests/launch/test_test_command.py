@@ -1,15 +1,18 @@
-"""`manage.py test`: which tests run, and what is started for them."""
+"""pytest and `manage.py test`: which tests run, and what is started for them."""
 
+import os
 import re
 import shutil
 import subprocess
 import sys
+from argparse import Namespace
 from types import SimpleNamespace
 
 import pytest
 
 from academy.operations.testing.pytest_durations import recorded_seconds
-from academy.operations.testing.test_run import named_paths, needs_servers
+from academy.operations.testing.pytest_site import list_needs
+from academy.operations.testing.pytest_tiers import choose_tiers
 from tests.conftest import pytest_collection_modifyitems
 
 SAMPLE = """
@@ -24,18 +27,93 @@ def test_soak(n): pass
 """
 
 
+PROBES = """
+import os, psycopg, pytest, redis
+from django.conf import settings
+
+def test_without_servers():
+    with pytest.raises(psycopg.OperationalError, match="refused"):
+        psycopg.connect(os.environ["DATABASE_URL"])
+    assert settings.REDIS_CHUNKS_URL != os.environ["OUTER_REDIS"]
+    assert not os.environ.get("FAIL")
+
+@pytest.mark.needs("servers")
+def test_with_servers():
+    assert os.environ["DATABASE_URL"] != os.environ["OUTER_DATABASE"]
+    psycopg.connect(os.environ["DATABASE_URL"]).close()
+    assert redis.Redis.from_url(settings.REDIS_CHUNKS_URL).ping()
+    assert (settings.STATIC_ROOT / "staticfiles.json").exists()
+"""
+
+
+@pytest.fixture
+def run_pytest(tmp_path, checkout):
+    """Plain pytest with the project's settings. This run's servers stand for a running site's."""
+    outer = {
+        "OUTER_DATABASE": os.environ["DATABASE_URL"],
+        "OUTER_REDIS": os.environ["REDIS_CHUNKS_URL"],
+    }
+
+    def run(source, *arguments, **environment):
+        (tmp_path / "test_sample.py").write_text(source)
+        options = ["-c", checkout / "pyproject.toml", "--rootdir", tmp_path, "-v"]
+        done = subprocess.run(
+            [sys.executable, "-m", "pytest", *options, *arguments],
+            cwd=tmp_path,
+            env=os.environ | outer | environment,
+            capture_output=True,
+            text=True,
+        )
+        return done.stdout + done.stderr
+
+    return run
+
+
+@pytest.mark.slow
+def test_pytest_repeats_the_last_failure_and_starts_no_servers_for_the_other_tests(run_pytest):
+    assert "1 failed, 1 deselected" in run_pytest(PROBES, "-k", "without", FAIL="1")
+    output = run_pytest(PROBES, "--lf")
+    assert "test_without_servers PASSED" in output and "test_with_servers" not in output
+
+
+@pytest.mark.slow
+def test_pytest_starts_its_own_servers_for_a_test_in_a_worker(run_pytest):
+    output = run_pytest(PROBES, "-k", "with_servers", "-n", "1")
+    assert "1 passed" in output, output
+
+
 @pytest.mark.parametrize(
-    ("arguments", "needed"),
+    ("file", "fixtures", "needs"),
     [
-        ([], True),
-        (["-k", "labs"], True),
-        (["tests/engine", "-q"], False),
-        (["labs/catalog/raft", "tests/parts/test_balancer.py::test_one", "-k", "tests"], False),
-        (["tests/engine", "tests/web"], True),
+        ("labs/catalog/raft/tests/test_raft.py", [], set()),
+        ("labs/catalog/raft/tests/test_raft.py", ["django_db_setup"], {"servers"}),
+        ("tests/engine/test_engine.py", [], set()),
+        ("tests/web/site/test_pages.py", [], {"servers"}),
+        ("tests/new/test_new.py", ["playwright"], {"servers", "chromium"}),
     ],
 )
-def test_servers_are_started_unless_only_pure_tests_are_named(arguments, needed):
-    assert needs_servers(named_paths(arguments)) == needed
+def test_needs_follow_from_the_folder_and_the_fixtures(file, fixtures, needs, checkout):
+    item = SimpleNamespace(
+        path=checkout / file,
+        fixturenames=fixtures,
+        iter_markers=lambda name: [],
+        get_closest_marker=lambda name: None,
+    )
+    assert list_needs(item) == needs
+
+
+@pytest.mark.parametrize(
+    ("options", "tiers"),
+    [
+        ({}, "quick"),
+        ({"file_or_dir": ["tests/web"]}, "quick slow"),
+        ({"keyword": "raft"}, "quick slow"),
+        ({"lf": True}, "quick slow"),
+        ({"file_or_dir": ["tests/web"], "tiers": "slow"}, "slow"),
+    ],
+)
+def test_selected_tests_run_whether_they_are_quick_or_slow(options, tiers):
+    assert choose_tiers(Namespace(**{"tiers": None} | options)) == tiers
 
 
 @pytest.mark.slow

@@ -1,14 +1,12 @@
-"""A pytest plug-in that `manage.py test` loads first: Redis databases of its own for each xdist
-process, before any settings are read.
-"""
+"""Gives each test process Redis databases of its own."""
 
-import os
+from collections.abc import MutableMapping
 
 PER_PROCESS = 3  # broker, chunks, and one at which nobody listens
 DATABASES = 64
 
 
-def choose(environment: dict[str, str] | os._Environ) -> None:
+def choose(environment: MutableMapping[str, str]) -> None:
     process = environment.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw")
     first = int(process) * PER_PROCESS
     if first + PER_PROCESS > DATABASES:
@@ -18,6 +16,3 @@ def choose(environment: dict[str, str] | os._Environ) -> None:
         )
     for offset, name in enumerate(("REDIS_BROKER_URL", "REDIS_CHUNKS_URL", "REDIS_SPARE_URL")):
         environment[name] = f"{environment['REDIS_URL']}/{first + offset}"
-
-
-choose(os.environ)

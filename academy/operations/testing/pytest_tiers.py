@@ -1,11 +1,28 @@
-"""A pytest plug-in that leaves out the tiers that `manage.py test` was not asked for."""
+"""A pytest plug-in that leaves out the tiers that were not asked for."""
 
+import argparse
 import os
 
 import pytest
 
 TIERS = ("quick", "slow")
-VARIABLE = "ACADEMY_TEST_TIERS"
+VARIABLE = "ACADEMY_TEST_TIERS"  # tests read it while they are imported
+FLAGS = {
+    "--slow": ("slow", "run the slow tests instead of the quick ones"),
+    "--soak": ("quick slow soak", "run everything, with many more seeds and rounds"),
+}
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    for flag, (tiers, meaning) in FLAGS.items():
+        parser.addoption(flag, dest="tiers", action="store_const", const=tiers, help=meaning)
+
+
+def choose_tiers(options: argparse.Namespace) -> str:
+    """Tests that somebody selects run whether they are quick or slow."""
+    selectors = ("file_or_dir", "keyword", "markexpr", "lf")
+    is_selection = any(getattr(options, name, None) for name in selectors)
+    return options.tiers or ("quick slow" if is_selection else "quick")
 
 
 def tier_of(item: pytest.Item) -> str:

@@ -42,6 +42,9 @@ class PrivatePostgreSQL:
     account: Account | None
     supervisor: Supervisor
     throwaway: bool = False
+    # For a caller that has to know the address before the server starts.
+    port: int | None = None
+    password: str = ""
 
     def start(self) -> str:
         """Returns its DATABASE_URL."""
@@ -57,6 +60,8 @@ class PrivatePostgreSQL:
             self.create(bin, server.major, pgdata, passwords["postgres"])
         elif passwords.pop("fresh", ""):
             self.reset_password(bin, pgdata, passwords["postgres"])
+        if self.port:
+            return self.start_on(self.port, bin, pgdata, passwords)
         return on_free_port(lambda port: self.start_on(port, bin, pgdata, passwords))
 
     def start_on(self, port: int, bin: Path, pgdata: Path, passwords: dict[str, str]) -> str:
@@ -76,8 +81,8 @@ class PrivatePostgreSQL:
             account=self.account,
         )
 
-        def url(role: str) -> str:  # each role has a database of the same name
-            return f"postgresql://{role}:{passwords[role]}@127.0.0.1:{port}/{role}"
+        def url(role: str) -> str:
+            return build_url(port, passwords[role], role)
 
         self.supervisor.start_server(
             "PostgreSQL", program, lambda: answers(url("postgres"), program.log)
@@ -89,7 +94,10 @@ class PrivatePostgreSQL:
         file = home / "passwords.json"
         if file.exists():
             return dict(json.loads(file.read_text()))
-        made = {"postgres": secrets.token_urlsafe(24), SITE: secrets.token_urlsafe(24)}
+        made = {
+            "postgres": secrets.token_urlsafe(24),
+            SITE: self.password or secrets.token_urlsafe(24),
+        }
         write_private(file, json.dumps(made))
         return made | {"fresh": "yes"}
 
@@ -141,6 +149,11 @@ class PrivatePostgreSQL:
                 f"The passwords of {pgdata} are lost and could not be set again: "
                 f"{' '.join(said.split()[-40:])}"
             )
+
+
+def build_url(port: int, password: str, role: str = SITE) -> str:
+    """Each role has a database of the same name."""
+    return f"postgresql://{role}:{password}@127.0.0.1:{port}/{role}"
 
 
 def answers(url: str, log: Path) -> bool:

@@ -38,6 +38,9 @@ class PrivateRedis:
     data: DataDirectory
     account: Account | None
     supervisor: Supervisor
+    # For a caller that has to know the address before the server starts.
+    port: int | None = None
+    password: str = ""
 
     def start(self) -> str:
         """Returns its REDIS_URL."""
@@ -45,6 +48,8 @@ class PrivateRedis:
         own_directory(home, self.account)
         server = self.executable()
         executables.check_reachable(server, self.account)
+        if self.port:
+            return self.start_on(self.port, server, home)
         return on_free_port(lambda port: self.start_on(port, server, home))
 
     def executable(self) -> Path:
@@ -59,7 +64,7 @@ class PrivateRedis:
             ) from None
 
     def start_on(self, port: int, server: Path, home: Path) -> str:
-        password = secrets.token_urlsafe(24)
+        password = self.password or secrets.token_urlsafe(24)
         configuration = home / "redis.conf"  # a file, since other people can read command lines
         write_private(
             configuration, CONFIGURATION.format(port=port, password=password), self.account
@@ -74,9 +79,13 @@ class PrivateRedis:
             grace_s=5,
             account=self.account,
         )
-        url = f"redis://:{password}@127.0.0.1:{port}"
+        url = build_url(port, password)
         self.supervisor.start_server("Redis", program, lambda: answers(url))
         return url
+
+
+def build_url(port: int, password: str) -> str:
+    return f"redis://:{password}@127.0.0.1:{port}"
 
 
 def answers(url: str) -> bool:

@@ -1,0 +1,67 @@
+"""PostgreSQL and Redis for one run of the tests.
+
+Django reads its settings before pytest knows which tests will run. So the addresses are fixed
+first, and the servers start later or never. Until then their ports are bound without listening,
+which refuses every connection and keeps other programs from taking them.
+"""
+
+import os
+import secrets
+import socket
+import sys
+import tempfile
+from contextlib import ExitStack
+from pathlib import Path
+
+from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.processes import Processes, Supervisor, error_message
+from academy.operations.launch.processes.account import server_account
+from academy.operations.launch.servers import private_postgresql, private_redis
+from academy.runtime.paths import ROOT, command_line
+
+
+class ThrowawayServers:
+    def __init__(self, cleanup: ExitStack) -> None:
+        """Everything ends with `cleanup`, or with this process if it is killed."""
+        self.data = DataDirectory(Path(tempfile.mkdtemp(prefix="academy-test-")))
+        self.children = Processes(cleanup.enter_context(self.data.lock("test")))
+        cleanup.callback(self.children.close)
+        self.children.remove_at_end(self.data.path)
+        self.reserved = [cleanup.enter_context(reserve_port()) for _ in range(2)]
+        self.database_port, self.redis_port = (held.getsockname()[1] for held in self.reserved)
+        self.password = secrets.token_urlsafe(24)
+
+    def build_environment(self) -> dict[str, str]:
+        return {
+            "ACADEMY_LOCAL": str(self.data.path),
+            "DATABASE_URL": private_postgresql.build_url(self.database_port, self.password),
+            "REDIS_URL": private_redis.build_url(self.redis_port, self.password),
+            "SECRET_KEY": secrets.token_urlsafe(50),
+        }
+
+    def start(self) -> None:
+        """Also collects the static files. Raises LaunchError."""
+        account, supervisor = server_account(), Supervisor(self.children)
+        self.data.require_space()
+        self.data.create(account)
+        if sys.platform != "linux":  # only Linux lets a server bind a port that is held like this
+            for held in self.reserved:
+                held.close()
+        private_postgresql.PrivatePostgreSQL(
+            self.data, account, supervisor, True, self.database_port, self.password
+        ).start()
+        private_redis.PrivateRedis(
+            self.data, account, supervisor, self.redis_port, self.password
+        ).start()
+        collect = command_line("collectstatic", "--no-input", "--verbosity", "0")
+        code, output = self.children.run(collect, os.environ, ROOT)
+        if code:
+            raise LaunchError(f"Static files could not be collected: {error_message(output)}")
+
+
+def reserve_port() -> socket.socket:
+    held = socket.socket()
+    held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    held.bind(("127.0.0.1", 0))
+    return held
