@@ -125,7 +125,6 @@ TEMPLATES = [
         "DIRS": [shipped("templates"), *(folder / "templates" for folder in lesson_folders())],
         "APP_DIRS": True,
         "OPTIONS": {
-            "builtins": ["academy.web.url_tag"],
             "context_processors": [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",

@@ -10,7 +10,6 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from django.conf import settings
 from django.contrib.staticfiles.apps import StaticFilesConfig
 from django.contrib.staticfiles.finders import BaseFinder
 from django.contrib.staticfiles.storage import HashedFilesMixin
@@ -63,10 +62,6 @@ class StaticStorage(CompressedManifestStaticFilesStorage):
         *((f"{folder}*.js", IMPORTS) for folder in MODULE_FOLDERS),
     )
 
-    def __init__(self, *args: Any, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.address = cache(super().url)
-
     def post_process(self, paths: dict[str, Any], *args: Any, **options: Any) -> Iterator[Any]:
         """Adds the bundles, which are then hashed and compressed like the other files."""
         from labs.pages import bundles  # this module is imported before the apps are ready
@@ -90,10 +85,6 @@ class StaticStorage(CompressedManifestStaticFilesStorage):
     def create_compressor(self, **options: Any) -> Any:
         """Brotli is there for the fonts. On every script, it would slow down the first start."""
         return super().create_compressor(**options, use_brotli=False)
-
-    def url(self, name: str, force: bool = False) -> str:
-        """A page names a hundred files, whose addresses stay the same while the site runs."""
-        return super().url(name, force) if force or settings.DEBUG else self.address(name)
 
 
 def imported_first(paths: dict[str, Any]) -> list[str]:
