@@ -12,28 +12,57 @@ from contextlib import nullcontext
 from copy import copy
 from functools import cache, wraps
 from inspect import signature
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 import psycopg
-from django.db import DEFAULT_DB_ALIAS, connections, transaction
+from django.db import (
+    DEFAULT_DB_ALIAS,
+    NotSupportedError,
+    ProgrammingError,
+    connections,
+    transaction,
+)
 from django.db.models import BooleanField, Expression, F, Field, Func, Model, QuerySet
 from django.db.transaction import TransactionManagementError
+from psycopg.pq import TransactionStatus
 
 Row = TypeVar("Row")
+Values = Sequence[Any] | Mapping[str, Any]
 
 
-def fetch_rows(*statements: str, given: Sequence[Any] | Mapping[str, Any] = ()) -> list[Any]:
+class UnpreparedCursor(psycopg.Cursor[Any]):
+    def execute(self, query: Any, params: Any = None, **options: Any) -> Self:
+        return super().execute(query, params, prepare=False)
+
+
+def fetch_rows(*statements: str, given: Values = ()) -> list[Any]:
     """The rows of the last statement. All run in one transaction and one round trip.
 
-    Django's own cursors write the values into the SQL, so this uses psycopg's, which prepares it.
+    A prepared statement fails once a migration has changed the type of one of its columns, and the
+    failure aborts its transaction. So statements are prepared only where they begin a transaction,
+    which can then be repeated without loss.
     """
     database: Any = connections[DEFAULT_DB_ALIAS]
     if database.connection is None:
         database.ensure_connection()
+    if database.connection.pgconn.transaction_status == TransactionStatus.IDLE:
+        try:
+            return execute_statements(database, psycopg.Cursor, statements, given)
+        except (NotSupportedError, ProgrammingError):  # the type of a result, or of a parameter
+            with database.wrap_database_errors:
+                database.connection.rollback()
+                database.connection.execute("DEALLOCATE ALL", prepare=False)
+    return execute_statements(database, UnpreparedCursor, statements, given)
+
+
+def execute_statements(
+    database: Any, cursor_class: type[psycopg.Cursor[Any]], statements: Sequence[str], given: Values
+) -> list[Any]:
+    """Django's own cursors write the values into the SQL, so this uses psycopg's."""
     with database.wrap_database_errors:
         with database.connection.pipeline() if statements[1:] else nullcontext():
             for statement in statements:
-                cursor = psycopg.Cursor(database.connection)
+                cursor = cursor_class(database.connection)
                 database._prepare_cursor(cursor).execute(statement, given)  # logs it as Django's
         return cursor.fetchall()
 
@@ -56,26 +85,32 @@ def compile_once(select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., lis
     compare fields with them. An argument is a plain value or a model, and None matches no row.
     """
 
-    @cache
-    def compile_query() -> tuple[Any, Any, str, list[int]]:
-        rows = select(*map(Argument, range(len(signature(select).parameters))))
-        compiler = rows.query.get_compiler(rows.db)
-        sql, slots = compiler.as_sql()
-        converters = compiler.get_converters([column for column, *_ in compiler.select])
-        compiler.get_converters = lambda columns: converters
-        positions = [slot.position for slot in slots if isinstance(slot, Argument)]
-        return rows, compiler, inline_constants(sql, slots), positions
-
     @wraps(select)
     def fetch(*arguments: Any) -> list[Row]:
-        rows, compiled, sql, positions = compile_query()
-        if rows.query.select_for_update and transaction.get_autocommit():
-            raise TransactionManagementError(f"{select.__name__} locks rows outside a transaction.")
-        values = [one.pk if isinstance(one, Model) else one for one in arguments]
-        found = fetch_rows(sql, given=[values[position] for position in positions])
-        return convert_rows(found, rows, compiled) if found else []
+        return run_compiled(select, arguments)
 
     return fetch
+
+
+def run_compiled(select: Callable[..., QuerySet[Any, Row]], arguments: Sequence[Any]) -> list[Row]:
+    rows, compiled, sql, positions = compile_query(select)
+    if rows.query.select_for_update and transaction.get_autocommit():
+        raise TransactionManagementError(f"{select.__name__} locks rows outside a transaction.")
+    values = [one.pk if isinstance(one, Model) else one for one in arguments]
+    found = fetch_rows(sql, given=[values[position] for position in positions])
+    return convert_rows(found, rows, compiled) if found else []
+
+
+@cache
+def compile_query(select: Callable[..., QuerySet[Any, Any]]) -> tuple[Any, Any, str, list[int]]:
+    """The queryset, its compiler, its SQL, and which argument fills each placeholder."""
+    rows = select(*map(Argument, range(len(signature(select).parameters))))
+    compiler: Any = rows.query.get_compiler(rows.db)
+    sql, slots = compiler.as_sql()
+    converters = compiler.get_converters([column for column, *_ in compiler.select])
+    compiler.get_converters = lambda columns: converters
+    positions = [slot.position for slot in slots if isinstance(slot, Argument)]
+    return rows, compiler, inline_constants(sql, slots), positions
 
 
 def inline_constants(sql: str, slots: Sequence[Any]) -> str:

@@ -282,7 +282,7 @@ def load_records(user: Any) -> ReaderRecords:
         sections=frozenset(_list_sections(user.pk)),
         guides=frozenset(_list_guides(user.pk)),
         tried=frozenset(_list_tried(user.pk)),
-        passed=_list_passed(user.pk),
+        passed=list(_list_passed(user.pk)),
     )
 
 
@@ -296,12 +296,10 @@ def _list_guides(user: int) -> QuerySet[GuideDone, tuple[int, str]]:
     return GuideDone.objects.filter(user=user).values_list("lesson_id", "guide")
 
 
-@compile_once
 def _list_tried(user: int) -> QuerySet[LabTried, tuple[str, str]]:
     return LabTried.objects.filter(user=user).values_list("place", "lab")
 
 
-@compile_once
 def _list_passed(user: int) -> QuerySet[ChallengePassed]:
     passed = ChallengePassed.objects.filter(user=user, taken_on=True)
     return passed.select_related("run").order_by("passed_at", "pk")

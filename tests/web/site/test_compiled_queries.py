@@ -1,11 +1,13 @@
 """A query that is compiled once gives the rows of the plain queryset."""
 
+from contextlib import closing, nullcontext
+
 import pytest
-from django.db import connection
+from django.db import ProgrammingError, connection, transaction
 from django.db.transaction import TransactionManagementError
 
 from academy.accounts.models import User
-from labs.queries import compile_once, match_any
+from labs.queries import compile_once, fetch_rows, match_any
 
 
 @compile_once
@@ -50,7 +52,7 @@ def test_constants_keep_their_quotes_and_percent_signs(db):
     assert list_matching("a") == [quoted]
 
 
-def test_postgresql_keeps_one_statement_for_all_arguments(db):
+def test_postgresql_keeps_one_statement_for_all_arguments(transactional_db):
     for low in "abc":
         list_between(low, "z")
     with connection.cursor() as cursor:
@@ -61,3 +63,41 @@ def test_postgresql_keeps_one_statement_for_all_arguments(db):
 def test_a_lock_still_needs_a_transaction(transactional_db):
     with pytest.raises(TransactionManagementError):
         lock_name(1)
+
+
+@pytest.fixture
+def migrate(transactional_db):
+    """Runs SQL in another session, as a migration does while the site runs."""
+    with closing(connection.Database.connect(**connection.get_connection_params())) as session:
+        session.autocommit = True
+        session.execute("CREATE TABLE parcel AS SELECT 1 AS weight, '7'::varchar(9) AS code")
+        yield session.execute
+        session.execute("DROP TABLE parcel")
+
+
+def test_statements_survive_a_migration_that_changes_a_type(migrate):
+    find = "SELECT weight FROM parcel WHERE code = %s"
+    changes = ("weight TYPE bigint", "code TYPE integer USING code::integer")
+    places = ((nullcontext, 0), (transaction.atomic, 0), (transaction.atomic, 1))  # earlier writes
+    for change in changes:
+        for statements in ([find], ["SELECT %s::text", find]):
+            for block, earlier in places:
+                migrate("ALTER TABLE parcel ALTER weight TYPE integer, ALTER code TYPE varchar(9)")
+                assert fetch_rows(*statements, given=["7"]) == [(1,)]
+                with block():
+                    User.objects.bulk_create(User(username="ann") for _ in range(earlier))
+                    migrate(f"ALTER TABLE parcel ALTER {change}")
+                    assert fetch_rows(*statements, given=["7"]) == [(1,)]
+                assert User.objects.all().delete()[0] == earlier
+
+
+def test_a_repeated_statement_stays_in_its_transaction(migrate):
+    add = "INSERT INTO parcel VALUES (2, '8') RETURNING weight"
+    fetch_rows(add)
+    migrate("ALTER TABLE parcel ALTER weight TYPE bigint")
+    with transaction.atomic():
+        assert fetch_rows(add) == [(2,)]
+        transaction.set_rollback(True)
+    assert fetch_rows("SELECT count(*) FROM parcel") == [(2,)]
+    with pytest.raises(ProgrammingError, match="height"):
+        fetch_rows("SELECT height FROM parcel")

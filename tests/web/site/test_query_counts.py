@@ -5,6 +5,7 @@ from copy import copy
 
 import pytest
 from django.db import connection
+from django.db.models import Model
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
@@ -14,6 +15,7 @@ from academy.operations.bench.enrolment import QUIZ, enrol
 from academy.operations.bench.student import Student
 from academy.quizzes.marking import jobs, marks
 from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
+from labs import queries
 from lessons.course.outlines import load_shapes
 from tests.course import put_course
 
@@ -80,6 +82,37 @@ def test_the_common_requests_make_no_more_queries_than_they_did(db):
     take_turn("student-0", school_class)  # fills the caches
     counts = take_turn("student-1", school_class)
     assert {what: n for what, n in counts.items() if n > QUERIES_MAX[what]} == {}
+
+
+def describe_row(row):
+    """With the values of a model's fields, and of the models that were selected with it."""
+    if not isinstance(row, Model):
+        return row
+    values = {name: value for name, value in vars(row).items() if name != "_state"}
+    return values, {name: describe_row(other) for name, other in row._state.fields_cache.items()}
+
+
+def test_compiled_queries_give_the_common_requests_the_rows_of_plain_querysets(db, monkeypatch):
+    run_compiled, compared = queries.run_compiled, set()
+
+    def run_both(select, arguments):
+        rows = run_compiled(select, arguments)
+        plain = select(*arguments)
+        found, expected = ([describe_row(row) for row in side] for side in (rows, plain))
+        if not plain.ordered:
+            found, expected = sorted(found, key=repr), sorted(expected, key=repr)
+        assert found == expected, select
+        compared.add(select)
+        return rows
+
+    put_course()
+    school_class = enrol(1)
+    monkeypatch.setattr(queries, "run_compiled", run_both)
+    take_turn("student-0", school_class)
+    student = CountedStudent("student-0")
+    student.count(student.visit, "", "GET", "/")
+    marks.graded(Attempt.objects.all())
+    assert len(compared) > 30
 
 
 def clone(row, **changes):
