@@ -1,4 +1,4 @@
-"""Keeps outside labs working that import from the built-in labs as these were at 50c7fcea.
+"""Keeps outside labs working that import from the built-in labs as these were in 0.1.2.
 
 The archived source of those labs runs on the current engine, as the package `FORMER`, so the
 built-in labs need no second declarations. A module or name that is gone comes from there. The old
