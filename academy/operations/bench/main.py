@@ -24,7 +24,8 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
        manage.py bench reading [--students N] [--within S] [--seconds S]
        manage.py bench real [--lab SLUG] [--times N]
        manage.py bench requests [--students N] [--times N]
-       manage.py bench sandbox [--times N]"""
+       manage.py bench sandbox [--times N]
+       manage.py bench shortcuts [--times N]"""
 
 
 def main(arguments: list[str]) -> int:
@@ -211,6 +212,17 @@ def requests() -> argparse.ArgumentParser:
     return parser
 
 
+def shortcuts() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench shortcuts",
+        description="Measure what each replacement for a part of Django saves of a request.",
+    )
+    parser.add_argument(
+        "--times", type=between(int, 1, 100), default=20, help="how many turns each way gets"
+    )
+    return parser
+
+
 def real() -> argparse.ArgumentParser:
     from labs.real import registry
 
@@ -260,5 +272,6 @@ PARSERS = {
     "real": real,
     "requests": requests,
     "sandbox": sandbox,
+    "shortcuts": shortcuts,
 }
 MODULES = {"class": "classroom"}

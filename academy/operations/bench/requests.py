@@ -37,12 +37,7 @@ WARM_UP = 3  # students who fill the caches and are not counted
 
 def main() -> int:
     options = json.loads(sys.argv[1])
-    django.setup()
-    from academy.asgi import application
-
-    for handler in logging.getLogger().handlers:  # the lines are still formatted and written
-        if isinstance(handler, logging.StreamHandler):
-            handler.setStream(open(os.devnull, "w"))  # noqa: SIM115, PTH123
+    application = load_site()
     school_class = enrol(max(options["students"], options["times"] + WARM_UP))
     meter = Meter()
     for number in range(options["times"] + WARM_UP):
@@ -52,6 +47,17 @@ def main() -> int:
     failed = [f"{one.what}: {one.status} {one.said}" for one in meter.visits if one.failed]
     print(json.dumps({"requests": meter.summarise(), "failed": failed[:3]}, indent=2))
     return 1 if failed else 0
+
+
+def load_site() -> Any:
+    """The site's ASGI application, with its log discarded."""
+    django.setup()
+    from academy.asgi import application
+
+    for handler in logging.getLogger().handlers:  # the lines are still formatted and written
+        if isinstance(handler, logging.StreamHandler):
+            handler.setStream(open(os.devnull, "w"))  # noqa: SIM115, PTH123
+    return application
 
 
 def take_turn(meter: Meter, site: Any, number: int, school_class: int) -> None:
@@ -92,6 +98,9 @@ class Meter:
         self.queries += 1
         return execute(*arguments)
 
+    def read_clock(self) -> float:
+        return time.process_time()
+
     @contextmanager
     def measure(self, what: str) -> Iterator[None]:
         self.seconds, self.queries = 0.0, 0
@@ -107,9 +116,9 @@ class Meter:
         async def send(message: dict[str, Any]) -> None:
             reply.append(message)
 
-        began = time.process_time()
+        began = self.read_clock()
         await app(scope, incoming.get, send)
-        self.seconds += time.process_time() - began
+        self.seconds += self.read_clock() - began
         return reply
 
     def summarise(self) -> dict[str, dict[str, float]]:
