@@ -1,19 +1,19 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from academy.accounts import one_time_links
 from academy.accounts.models import User
 from academy.audit.models import record
+from academy.runtime.commands import UncheckedCommand
 
 
-class Command(BaseCommand):
+class Command(UncheckedCommand):
     help = (
         "Print a one-time link (valid 3 days) with which the user sets a new password. Hand "
         "it over in person or by a channel you trust."
     )
-    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

@@ -4,21 +4,21 @@ writes down what attempts come to now.
 
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook import cell_values, consistency
+from academy.runtime.commands import UncheckedCommand
 
 SHOWN_MAX = 200
 
 
-class Command(BaseCommand):
+class Command(UncheckedCommand):
     help = (
         "Compute every cell of the gradebooks again from the logs and report each difference. "
         "The exit code is 1 if there is one."
     )
-    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         what = parser.add_mutually_exclusive_group(required=True)

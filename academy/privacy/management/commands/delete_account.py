@@ -2,21 +2,21 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from academy.accounts.models import User
 from academy.formats.plurals import counted
 from academy.privacy import erasure
 from academy.privacy.account_lookup import named
+from academy.runtime.commands import UncheckedCommand
 from academy.site.refusals import Refused
 
 
-class Command(BaseCommand):
+class Command(UncheckedCommand):
     help = (
         "Show what deleting an account would do. With --yes, delete the account. Running the "
         "command again for the same name changes nothing."
     )
-    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

@@ -4,18 +4,18 @@ import shutil
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from academy.privacy import export
 from academy.privacy.account_lookup import named
+from academy.runtime.commands import UncheckedCommand
 
 
-class Command(BaseCommand):
+class Command(UncheckedCommand):
     help = (
         "Write everything that the site keeps about a person, as far as this person may see "
         "it, as JSON. It is the same file as on the page “Your data”."
     )
-    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username")

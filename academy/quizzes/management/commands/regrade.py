@@ -3,11 +3,12 @@
 from argparse import RawDescriptionHelpFormatter
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import CommandError, CommandParser
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import RegradeDelta, RegradeRun
 from academy.quizzes.regrades import effects, question_changes, replay, requests
+from academy.runtime.commands import UncheckedCommand
 from academy.site.refusals import Refused
 from lessons.models import Question
 
@@ -26,9 +27,8 @@ the class.
 MODES = RegradeRun.Mode.values
 
 
-class Command(BaseCommand):
+class Command(UncheckedCommand):
     help = HELP
-    requires_system_checks = ()  # they import every view; `prepare` runs them
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> CommandParser:
         return super().create_parser(
