@@ -13,7 +13,11 @@ def main(argv: list[str]) -> int:
     parser.add_argument(
         "--freeze", action="store_true", help="archive the code, replacing any unreleased archive"
     )
-    if parser.parse_args(argv).freeze:
+    options = parser.parse_args(argv)
+    if changed := freezing.find_changed_archives():
+        print(f"A sealed archive must never change. Restore {', '.join(changed)} from git.")
+        return 1
+    if options.freeze:
         path = freezing.freeze()
         print(f"Wrote {path}" if path else "The last release already has this code.")
     elif missing := freezing.find_unfrozen_labs():

@@ -1,11 +1,13 @@
 """Writes the archives that the project ships.
 
-A release seals its archive under the next number, and that file never changes again. Between
-releases there is at most one more archive, `unreleased.zip`, which every freeze replaces.
+A release seals its archive under the next number, and that file never changes again, which its
+checksum lets CI verify. Between releases there is at most one more archive, `unreleased.zip`,
+which every freeze replaces.
 """
 
 from __future__ import annotations
 
+from hashlib import sha256
 from pathlib import Path
 
 from labs import releases
@@ -13,6 +15,7 @@ from labs.engine.definition import ENGINE_VERSION
 from labs.releases import archive, installed
 
 UNRELEASED = "unreleased.zip"  # sorts after the numbered archives
+CHECKSUMS = "SHA256SUMS"  # of the numbered archives, in the format of `sha256sum`
 
 
 def find_unfrozen_labs() -> list[str]:
@@ -20,6 +23,13 @@ def find_unfrozen_labs() -> list[str]:
     same_engine = [one for one in releases.shipped() if one.engine_version == ENGINE_VERSION]
     frozen = {version for release in same_engine for version in release.labs.items()}
     return [slug for slug, _ in sorted(installed.versions().items() - frozen)]
+
+
+def find_changed_archives() -> list[str]:
+    """Return the names of the numbered archives that are missing or not as they were sealed."""
+    sealed = set((releases.ARCHIVES / CHECKSUMS).read_text().splitlines())
+    present = set(map(_format_checksum, _list_sealed()))
+    return sorted({line.partition("  ")[2] for line in sealed ^ present})
 
 
 def freeze() -> Path | None:
@@ -36,8 +46,15 @@ def freeze() -> Path | None:
 
 def seal(version: str) -> Path | None:
     """Freeze the installed code for good, as that of this release. Return the new file."""
-    path = freeze()
-    return path and path.rename(path.with_name(f"{len(_list_sealed()) + 1:03}-{version}.zip"))
+    if path := freeze():
+        path = path.rename(path.with_name(f"{len(_list_sealed()) + 1:03}-{version}.zip"))
+        with path.with_name(CHECKSUMS).open("a") as checksums:
+            print(_format_checksum(path), file=checksums)
+    return path
+
+
+def _format_checksum(path: Path) -> str:
+    return f"{sha256(path.read_bytes()).hexdigest()}  {path.name}"
 
 
 def _list_sealed() -> list[Path]:

@@ -3,6 +3,7 @@
 import io
 import subprocess
 import zipfile
+from pathlib import Path
 
 import pytest
 
@@ -12,6 +13,7 @@ from academy.operations import release
 from academy.runtime.paths import command_line
 from labs import catalog, releases
 from labs.models import LabArchive, Run
+from labs.releases import __main__ as command
 from labs.releases import archive, freezing, installed
 from labs.runs import versions
 
@@ -54,6 +56,21 @@ def test_freezes_replace_each_other_until_a_release_seals_the_last(code):
     assert list_archives() == ["001-1.9.0.zip", "002-1.10.0.zip"]
     assert [one.files() for one in releases.shipped()] == [first, code]
     assert len(zipfile.ZipFile(releases.ARCHIVES / "002-1.10.0.zip").namelist()) == 2  # c, manifest
+
+
+def test_no_sealed_archive_has_changed():
+    assert freezing.find_changed_archives() == []
+
+
+@pytest.mark.parametrize("damage", [Path.unlink, lambda path: path.write_bytes(b"other")])
+def test_the_check_fails_if_a_sealed_archive_is_lost_or_changed(code, damage, capsys):
+    first = freezing.seal("1.9.0")
+    code["engine/c.py"] = b"c = 1"
+    freezing.seal("1.10.0")
+    assert command.main([]) == 0
+    damage(first)
+    assert (command.main([]), command.main(["--freeze"])) == (1, 1)
+    assert "Restore 001-1.9.0.zip from git" in capsys.readouterr().out
 
 
 def test_a_freeze_after_the_change_was_undone_leaves_no_archive(code):
