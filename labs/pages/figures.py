@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from labs.engine.errors import ParameterError
 from labs.engine.figures import CONTROLS_MAX, NUMBERS_MAX
+from labs.pages.former_figures import FORMER_FIGURES
 
 
 def figure_of(
@@ -18,9 +19,11 @@ def figure_of(
     task: str = "",
     controls: Sequence[str] | None = None,
     numbers: Sequence[str] | None = None,
+    asked: Set[str] = frozenset(),
 ) -> dict[str, Any]:
     """A figure of `Lab.info()`. An author may borrow controls and numbers from the lab's other
-    figures. Raises ParameterError for a name that the lab does not have.
+    figures. `asked` is what its guides ask of it, in the words of `list_offers`. Raises
+    ParameterError for a name that the lab does not have.
     """
     figures = {one["name"]: one for one in info.get("figures", ())}
     heirs = {old: one for one in figures.values() for old in one.get("replaces", ())}
@@ -28,6 +31,10 @@ def figure_of(
     figure: dict[str, Any] = dict(
         heirs[name] if is_replaced else _named(figures, name, "figure", info)
     )
+    if asked and (former := FORMER_FIGURES.get(f"{info['slug']} {figure['name']}")):
+        earlier = former.apply_to(figure)
+        if asked & list_offers(earlier) > asked & list_offers(figure):
+            figure = earlier
     for kind, chosen, most in (
         ("controls", controls, CONTROLS_MAX),
         ("numbers", numbers, NUMBERS_MAX),
@@ -42,6 +49,17 @@ def figure_of(
             continue  # the figure keeps its own
         figure[kind] = [_named(known, one, kind.removesuffix("s"), info) for one in chosen]
     return figure | {"task": task or figure["task"]}
+
+
+def list_offers(figure: Mapping[str, Any]) -> set[str]:
+    """The names, labels and actions of its controls, and each position as `name = value`."""
+    offers = set()
+    for control in figure["controls"]:
+        offers |= {control["name"], control["label"]}
+        for one in control["options"]:
+            value = json.dumps(one["value"]).strip('"')
+            offers |= {one["label"], one["action"], f"{control['name']} = {value}"}
+    return offers
 
 
 def list_released_parts(slug: str, figure: str = "") -> dict[str, set[str]]:

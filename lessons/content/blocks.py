@@ -45,10 +45,11 @@ class FigureChoice:
     task: str = ""
     controls: tuple[str, ...] | None = None
     numbers: tuple[str, ...] | None = None
+    asked: frozenset[str] = frozenset()  # by its guides: see `guides.list_demands`
 
     def of(self, info: Mapping[str, Any]) -> dict[str, Any]:
         """Raises ParameterError for a name that the lab does not have."""
-        return figure_of(info, self.name, self.task, self.controls, self.numbers)
+        return figure_of(info, self.name, self.task, self.controls, self.numbers, self.asked)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,6 +30,7 @@ What happened may quote the figure's numbers, as in `The p99 fell from {p99 befo
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from html import unescape
 
 from markdown_it.token import Token
 
@@ -48,6 +49,7 @@ START = re.compile(r"\s*\{start: ([^{}]{1,300})\}")
 BUTTON = re.compile(r"\s*\{button: ([^{}]{1,300})\}")
 HOLD = re.compile(r"\s*\{(hold)\}")
 BOX = re.compile(r"\[([ xX])\] +")
+BOLD = re.compile(r"<strong>([^<]*)</strong>")
 STEPS_MAX = 12
 EXAMPLE = "1. [Stop the leader](lab:raft-first#crash-leader). {see: crash}"
 
@@ -173,6 +175,14 @@ def read_parameters(written: str) -> tuple[tuple[str, str], ...]:
 
 def terms(see: str) -> list[str]:
     return see.split(" then ")
+
+
+def list_demands(step: blocks.GuideStep) -> set[str]:
+    """What a step may need of its figure: its terms, the names in them, and its bold words."""
+    alternatives = [one for term in terms(step.see) for one in term.split(" or ")]
+    names = [found[0] for one in alternatives if (found := re.match(NAME, one))]
+    labels = [" ".join(unescape(one).split()) for one in BOLD.findall(step.html)]
+    return {*alternatives, *names, *labels}
 
 
 def top_blocks(tokens: Tokens) -> list[Tokens]:

@@ -125,6 +125,7 @@ def parse(source: str) -> Text:
                 take_picture(prose, text)
     close_prose(prose, text)
     number_figures(text)
+    fit_figures_to_guides(text)
     expect_named_sections(source, text)
     # what else is wrong around them comes from them
     text.problems = list(text_limits.merge_markers(source)) or text.problems
@@ -477,6 +478,18 @@ BUILDERS: dict[str, Any] = {
     "exercise": card_block,
     "brief": card_block,
 }
+
+
+def fit_figures_to_guides(text: Text) -> None:
+    """A guide of an earlier release may need the controls that its figure had then."""
+    demands: dict[str, set[str]] = {}
+    for guide in text.parts:
+        if isinstance(guide, blocks.GuideBlock):
+            demands.setdefault(guide.name, set()).update(*map(guides.list_demands, guide.steps))
+    for i, lab in enumerate(text.parts):
+        if isinstance(lab, blocks.LabBlock) and lab.view and lab.name in demands:
+            view = replace(lab.view, asked=frozenset(demands[lab.name]))
+            text.parts[i] = replace(lab, view=view)
 
 
 def number_figures(text: Text) -> None:

@@ -7,13 +7,14 @@ from pathlib import Path
 import pytest
 
 from academy.runtime.paths import ROOT
+from tests.compatibility.baselines import BASELINES
 from tests.launch.conftest import empty_database as empty_database
 from tests.launch.conftest import manage as manage
 
 MADE = Path(__file__).parent / "made_with_6c0907c"
 MADE_LATER = MADE.with_name("made_with_7ac5106")
 MADE_LAST = MADE.with_name("made_with_50c7fcea")
-collect_ignore = [MADE.name, MADE_LATER.name, MADE_LAST.name]
+collect_ignore = [one.name for one in BASELINES]
 LEFT_OUT = shutil.ignore_patterns(".*", "__pycache__", "docs", *collect_ignore)
 
 

@@ -1,8 +1,12 @@
 """Lessons that were written for the figures of an earlier release keep working."""
 
+from dataclasses import replace
+
 import pytest
 
+from labs import runs
 from labs.pages import figures
+from labs.pages.former_figures import FORMER_FIGURES
 from lessons.authoring.checklist import check_outdated_guides
 from lessons.content import course_files
 from lessons.content.references import check
@@ -55,10 +59,10 @@ def test_a_figure_that_the_course_no_longer_shows_keeps_its_guides(lab, figure, 
 @pytest.mark.parametrize(
     ("lab", "figure", "see", "is_kept"),
     [
-        ("geo", "routing", "lose_zone then 4s", False),
-        ("geo", "routing", "lose_zone or lose_region", True),
+        ("geo", "quorum", "lose_zone then 4s", False),
+        ("geo", "quorum", "lose_zone or lose_region", True),
+        ("geo", "routing", "lose_zone then 4s", True),
         ("access", "sessions", "reboot(gateway)", False),
-        ("crypto", "at-rest", "rotate", False),
     ],
 )
 def test_a_guide_never_waits_for_a_removed_button(lab, figure, see, is_kept):
@@ -70,6 +74,30 @@ def test_a_guide_never_waits_for_a_removed_button(lab, figure, see, is_kept):
 def test_no_guide_of_the_course_is_outdated():
     for file in course_files.read_all():
         assert list(check_outdated_guides(file.text)) == [], file.number
+
+
+def test_the_course_shows_every_figure_with_todays_controls():
+    blocks = [lab for file in course_files.read_all() for lab in file.text.labs if lab.view]
+    for block in blocks:
+        info = embeds.find_lab_info(block.lab)
+        assert block.view.of(info) == replace(block.view, asked=frozenset()).of(info), block.name
+
+
+def test_former_controls_never_cost_a_guide_one_of_todays():
+    text = write_lesson("notification = idempotent then idempotent = on", "protocols", "webhooks")
+    figure = text.labs[0].view.of(embeds.find_lab_info("protocols"))
+    assert "notification = idempotent" in figures.list_offers(figure)
+
+
+@pytest.mark.parametrize("key", FORMER_FIGURES)
+def test_former_controls_send_what_the_lab_accepts(key):
+    slug, name = key.split()
+    lab = runs.lab(slug)
+    figure = FORMER_FIGURES[key].apply_to(figures.figure_of(lab.info(), name))
+    arguments = {one["name"]: {arg["name"] for arg in one["args"]} for one in lab.info()["actions"]}
+    for option in (one for control in figure["controls"] for one in control["options"]):
+        lab.fill_parameters(lab.scenario(figure["scenario"]).parameters | option["parameters"])
+        assert not option["action"] or option["args"].keys() <= arguments[option["action"]]
 
 
 def test_the_name_of_a_removed_figure_leads_to_the_one_that_replaces_it():

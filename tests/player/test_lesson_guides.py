@@ -10,17 +10,20 @@ sentence and the figure's numbers. With FIGURE_SHOTS=folder, they leave a screen
 
 import os
 import re
+from dataclasses import replace
 from random import Random
 
 import pytest
 from playwright.sync_api import expect
 
 from labs.catalog import find
+from labs.pages.former_figures import FORMER_FIGURES
 from labs.real import registry
 from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 from lessons.content.references import COMPARE
 from lessons.content.text import parse
+from tests.compatibility.baselines import BASELINES, parse_guide, read_list
 from tests.lab_page import player, until
 from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
@@ -82,9 +85,23 @@ def moves_in(step, lab, figure):
             yield term, "link in the text", f'{STRIP} a[data-step="{links.pop(0)}"]'
         elif aimed:
             yield term, "click on a named node", f'.target[data-target="node {aimed["node"]}"]'
+        elif named := find_named_button(step, name, figure):
+            yield term, "click on buttons", named
         else:
             kinds = {o["action"]: one["kind"] for one in controls.values() for o in one["options"]}
             yield term, f"click on {kinds.get(name, 'picture')}", f'.figure [data-action="{name}"]'
+
+
+def find_named_button(step, action, figure):
+    """Of several buttons for this action, the control and index of the one that the step names."""
+    for control in (one for one in figure["controls"] if one["kind"] == "buttons"):
+        fitting = [
+            (at, one) for at, one in enumerate(control["options"]) if one["action"] == action
+        ]
+        for index, one in fitting if len(fitting) > 1 else ():
+            if one["label"] in guides.list_demands(step):
+                return control, index
+    return None
 
 
 def option_for(control, term):
@@ -248,6 +265,24 @@ def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
     print(f"\n{block.name}, {guide.key}, reader {number}")
     REPLAYS.clear()  # no other reader has the same commands
     play_guide(engine_reader, guide, block, Pace(number, guide))
+
+
+def list_guides_with_former_controls():
+    """Those of earlier releases, on simulated labs."""
+    names = [f":figure: {key.split()[1]}\n" for key in FORMER_FIGURES]
+    for baseline in BASELINES:
+        for key, stored in read_list(baseline, "guides").items():
+            if any(name in stored["source"] for name in names):
+                _, guide, block = parse_guide(stored)
+                unguided = replace(block, view=replace(block.view, asked=frozenset()))
+                if block.lab not in registry.labs() and figure_in(block) != figure_in(unguided):
+                    yield pytest.param(guide, block, id=f"{baseline.name}-{block.name}-{key[:3]}")
+
+
+@pytest.mark.parametrize(("guide", "block"), list(list_guides_with_former_controls()))
+def test_a_stored_guide_is_played_with_its_former_controls(engine_reader, guide, block):
+    REPLAYS.clear()
+    play_guide(engine_reader, guide, block, Pace(3, guide))
 
 
 def test_a_result_that_is_no_longer_true_fails(engine_reader):
