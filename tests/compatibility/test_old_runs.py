@@ -26,7 +26,7 @@ pytestmark = pytest.mark.slow
 HERE = Path(__file__).parent
 EXPECTED = {
     f"{commit}/{slug}": expected
-    for commit in ("6c0907c", "7ac5106", "50c7fcea")
+    for commit in ("6c0907c", "7ac5106", "50c7fcea", "ece786c4")
     for slug, expected in json.loads(
         (HERE / f"made_with_{commit}/runs/expected.json").read_text()
     ).items()

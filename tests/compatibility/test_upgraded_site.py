@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -18,13 +19,15 @@ pytestmark = pytest.mark.slow
 HERE = Path(__file__).parent
 NEW = HERE / "made_with_7ac5106"
 TERM = json.loads((MADE_LAST / "expected.json").read_text(encoding="utf-8"))
+PLANNED = HERE / "made_with_ece786c4"
+PLAN = json.loads((PLANNED / "expected.json").read_text(encoding="utf-8"))
 TEST_CLIENT = "from django.test.utils import setup_test_environment; setup_test_environment()"
 
 
-def site_on(database_url, folder):
+def site_on(database_url, folder, **variables):
     """Runs `manage.py` of a checkout on this database; gives what it printed."""
     (folder / "local").mkdir()
-    own = {"DATABASE_URL": database_url, "ACADEMY_LOCAL": str(folder / "local")}
+    own = {"DATABASE_URL": database_url, "ACADEMY_LOCAL": str(folder / "local"), **variables}
 
     def run(checkout, *arguments):
         command = [sys.executable, checkout / "manage.py", *arguments]
@@ -114,3 +117,23 @@ def term(extended_checkout, tmp_path_factory):
 def test_a_site_of_50c7fcea_keeps_its(subject, term):
     assert not isinstance(term[subject], str), term[subject]  # a traceback
     assert term[subject] == TERM[subject]
+
+
+@pytest.fixture(scope="module")
+def plan(tmp_path_factory):
+    """What `upgraded_plan.py` finds on the site of ece786c4, which is restored only once."""
+    backup = PLANNED / "site.backup"
+    with zipfile.ZipFile(backup) as archive:
+        key = archive.read("secret_key").decode()  # tokens, like sessions, end with another one
+    variables = {"SECRET_KEY": key, "LESSONS_DIR": str(PLANNED / "checkout/lessons")}
+    with new_database() as url:
+        site = site_on(url, tmp_path_factory.mktemp("plan"), **variables)
+        site(ROOT, "restore", backup)
+        count_kept_rows(backup, url)
+        return ask(site, ROOT, "upgraded_plan", plan="survey()")["plan"]
+
+
+@pytest.mark.parametrize("subject", PLAN)
+def test_a_site_of_ece786c4_keeps_its(subject, plan):
+    assert not isinstance(plan[subject], str), plan[subject]  # a traceback
+    assert plan[subject] == PLAN[subject]
