@@ -1,20 +1,24 @@
-"""The two requests of `exercise submit`, which carry a token and ignore cookies.
+"""The requests of `exercise submit`, which carry a token and ignore cookies.
 
-1. `choose` finds the assignment, begins an attempt if none is in progress, and names an address.
-2. `receive` takes the files at that address. It has the attempt in it, so a busy site serves the
-   request first and dates it by its arrival, like a save of the editor.
+`hand_in` takes the files, finds the assignment, and begins an attempt if none is in progress. A
+busy site serves it first and decides all of that as of the moment when its whole body had arrived.
 
-Both answer with `text` and `path`, or with `text` alone if they refuse. Both are safe to repeat.
+Release 0.3.0 of the command makes two requests instead. `choose` begins the attempt and names an
+address, and `receive` takes the files there. Only the second is dated by its arrival.
+
+All answer with `text` and `path`, or with `text` alone if they refuse. All are safe to repeat.
 No answer contains code, a verdict or a mark, so a token cannot read any of them.
 """
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import wraps
 from typing import Any
 
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -26,6 +30,7 @@ from academy.exercises import actions, tokens, uploads
 from academy.exercises.access import View, exercise_or_404, in_workspace
 from academy.exercises.models import Token
 from academy.exercises.workspaces import Workspace
+from academy.jobs.advisory_lock import advisory_lock
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, AttemptItem, Receipt, State
 from academy.quizzes.pages import assignments
@@ -67,6 +72,29 @@ def with_token(view: View) -> View:
 
 
 @with_token
+def hand_in(request: HttpRequest, slug: str) -> HttpResponse:
+    """Fields: `files`, `to` as for `choose`, and `key`. That is a UUID which a repeated request
+    keeps, so that it gets the same receipt and uses no second attempt.
+    """
+    workspace = Workspace(user=request.user, exercise=exercise_or_404(slug))
+    wanted, key = request.POST.get("to", ""), read_key(request)
+    with advisory_lock(f"hand-in:{request.user.pk}:{key}"):
+        own = Receipt.objects.filter(attempt__user=request.user.pk, attempt__submit_key=key)
+        if receipt := own.first():
+            return reply_for(receipt.attempt, describe_receipt(receipt))
+        source = uploads.read_code(request, workspace)  # first, so a wrong file begins no attempt
+        item = None if wanted == PRACTICE else find_item(request, slug, wanted)
+        return take_code(replace(workspace, item=item), source, key)
+
+
+def read_key(request: HttpRequest) -> uuid.UUID:
+    try:
+        return uuid.UUID(request.POST.get("key", ""))
+    except ValueError as error:
+        raise Refused("A submission needs a new UUID in the field `key`.") from error
+
+
+@with_token
 def choose(request: HttpRequest, slug: str) -> HttpResponse:
     """Field: `to`, which is needed where more than one assignment takes this exercise."""
     exercise, wanted = exercise_or_404(slug), request.POST.get("to", "")
@@ -77,7 +105,8 @@ def choose(request: HttpRequest, slug: str) -> HttpResponse:
 
 def find_item(request: HttpRequest, slug: str, wanted: str) -> AttemptItem | None:
     """None if no class of the student grades the exercise. Raises Refused."""
-    offers = assignments.list_offers(request, Line("exercise", slug))
+    with policy.stop_clock_at_arrival():
+        offers = assignments.list_offers(request, Line("exercise", slug))
     found = [to_assignment(request.user, one) for one in offers if not one.refused]
     found += map(to_question, list_questions(request.user, slug))
     chosen = [one for one in found if wanted in ("", one.name)]
@@ -95,7 +124,8 @@ def to_assignment(user: Any, offer: Offer) -> Destination:
     quiz, school_class = offer.schedule.quiz, offer.schedule.school_class
 
     def begin() -> AttemptItem:
-        attempt = lifecycle.begin(user, quiz, school_class)
+        with policy.stop_clock_at_arrival():
+            attempt = lifecycle.begin(user, quiz, school_class)
         assignments.carry_work_over(attempt)
         return attempt.items.get()
 
@@ -123,8 +153,12 @@ def to_question(item: AttemptItem) -> Destination:
 @with_token
 @in_workspace
 def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
-    """Field: `files`. The attempt is handed in if the code is all that it asks for."""
-    source = uploads.read_code(request, workspace)
+    """Field: `files`."""
+    return take_code(workspace, uploads.read_code(request, workspace))
+
+
+def take_code(workspace: Workspace, source: str, key: uuid.UUID | None = None) -> HttpResponse:
+    """The attempt is handed in if the code is all that it asks for, and then remembers `key`."""
     if workspace.item is None:
         return practise(workspace, source)
     attempt = workspace.item.attempt
@@ -132,13 +166,22 @@ def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     if not is_repeated:
         uploads.save(workspace, source)
     if is_repeated or (attempt.quiz.task and workspace.bug is None):
-        receipt = lifecycle.submit(attempt.pk, workspace.user, attempt.submit_key, {})
-        text = describe_receipt(receipt)
+        text = describe_receipt(submit_under(attempt, key or attempt.submit_key))
     else:
         text = (
             f"Saved as your answer to question {workspace.item.slot} of {attempt.quiz}. The "
             "attempt asks for more than this code, so it is still open. Submit it at"
         )
+    return reply_for(attempt, text)
+
+
+@transaction.atomic
+def submit_under(attempt: Attempt, key: uuid.UUID) -> Receipt:
+    Attempt.objects.filter(pk=attempt.pk).update(submit_key=key)
+    return lifecycle.submit(attempt.pk, attempt.user, key, {})
+
+
+def reply_for(attempt: Attempt, text: str) -> HttpResponse:
     return JsonResponse({"text": text, "path": reverse("quizzes:attempt", args=[attempt.pk])})
 
 

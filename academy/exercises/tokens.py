@@ -6,6 +6,7 @@ changes or the account is switched off.
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
 from typing import Any
 
 from django.contrib import messages
@@ -29,6 +30,11 @@ NAME_LENGTH_MAX = 60
 
 def list_valid(user: Any) -> QuerySet[Token]:
     return Token.objects.filter(user=user, session_hash=user.get_session_auth_hash())
+
+
+def list_digests(users: Collection[int]) -> Iterable[tuple[int, str]]:
+    """For `endings.SENDERS`: a submission waits under the hash of its token."""
+    return Token.objects.filter(user__in=users).values_list("user", "digest")
 
 
 @transaction.atomic

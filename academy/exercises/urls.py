@@ -21,6 +21,7 @@ urlpatterns = [
     path("exercises/<slug:slug>/", include(workspace)),
     path("exercises/<slug:slug>/schedule/", actions.check_schedule, name="schedule"),
     path("exercises/<slug:slug>/solution/", views.solution, name="solution"),
+    path("exercises/<slug:slug>/hand-in/upload/", remote.hand_in, name="hand_in"),
     path("exercises/<slug:slug>/submit/", remote.choose, name="choose"),
     path("accounts/tokens/", tokens.page, name="tokens"),
     path("accounts/tokens/<int:pk>/revoke/", tokens.revoke, name="revoke_token"),

@@ -1,8 +1,8 @@
 """When an answer reached the site, and which attempts have answers that are still waiting.
 
 An answer arrives when a web process has its whole body, before any queue. From then until it is
-stored, it is listed under its attempt in Redis, where every process that could close the attempt
-sees it. The entry of a process that died stops counting after `WAIT_MAX`.
+stored, it is listed in a line in Redis, where every process that could close its attempt sees it.
+The entry of a process that died stops counting after `WAIT_MAX`.
 
 Only a duration leaves this module, so the database's clock still decides every deadline.
 """
@@ -30,6 +30,8 @@ REDIS_S_MAX = 2  # an answer is stored without Redis too
 EARLIER_S_MAX = 5  # to wait for earlier answers; not longer, because their process may have died
 POLL_S = 0.1
 
+Line = uuid.UUID | str  # see `priorities.find_line`
+
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
@@ -46,25 +48,25 @@ def measure_wait() -> timedelta:
     return timedelta(seconds=time.monotonic() - arrival.monotonic_s if arrival else 0)
 
 
-def find_waiting(attempts: Collection[uuid.UUID]) -> set[uuid.UUID]:
+def find_waiting(lines: Collection[Line]) -> set[Line]:
     """Those that have a waiting answer, not counting the one in this request and later ones.
     Without Redis, any of them may have one.
     """
     try:
         with redis_client.connection().pipeline(transaction=False) as pipeline:
-            for attempt in attempts:
-                pipeline.zcount(_key(attempt), *_earlier_scores())
+            for line in lines:
+                pipeline.zcount(_key(line), *_earlier_scores())
             counts = pipeline.execute()
     except RedisError as error:
         logger.warning("Cannot tell which answers are waiting: %s", error)
-        return set(attempts)
-    return {attempt for attempt, count in zip(attempts, counts, strict=True) if count}
+        return set(lines)
+    return {line for line, count in zip(lines, counts, strict=True) if count}
 
 
 @asynccontextmanager
-async def announce(attempt: uuid.UUID) -> AsyncIterator[None]:
-    """An answer to this attempt has arrived now, and waits until the block ends."""
-    arrival, key, name = Arrival(), _key(attempt), secrets.token_hex(8)
+async def announce(line: Line) -> AsyncIterator[None]:
+    """An answer has arrived now, and waits in this line until the block ends."""
+    arrival, key, name = Arrival(), _key(line), secrets.token_hex(8)
     before = _current.set(arrival)
     try:
         async with _tolerating_redis(), hub().redis.pipeline(transaction=False) as pipeline:
@@ -78,11 +80,11 @@ async def announce(attempt: uuid.UUID) -> AsyncIterator[None]:
             await hub().redis.zrem(key, name)
 
 
-async def wait_for_earlier(attempt: uuid.UUID) -> None:
+async def wait_for_earlier(line: Line) -> None:
     """Keeps this request from overtaking an answer that waits in another process."""
     with suppress(RedisError, TimeoutError):
         async with asyncio.timeout(EARLIER_S_MAX):
-            while await hub().redis.zcount(_key(attempt), *_earlier_scores()):
+            while await hub().redis.zcount(_key(line), *_earlier_scores()):
                 await asyncio.sleep(POLL_S)
 
 
@@ -95,8 +97,8 @@ async def _tolerating_redis() -> AsyncIterator[None]:
         logger.warning("Cannot list a waiting answer: %r", error)
 
 
-def _key(attempt: uuid.UUID) -> str:
-    return f"waiting-answers:{attempt}"
+def _key(line: Line) -> str:
+    return f"waiting-answers:{line}"
 
 
 def _earlier_scores() -> tuple[float, str]:

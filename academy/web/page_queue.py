@@ -39,13 +39,13 @@ class PageQueue:
         body = await read_body(receive)
         if body is None:
             return
-        attempt = priorities.find_answered_attempt(scope)
-        if attempt is None:
+        line = priorities.find_line(scope)
+        if line is None:
             await self.serve(scope, body, asyncio.ensure_future(receive()), send)
             return
-        async with arrivals.announce(attempt):
+        async with arrivals.announce(line):
             if not scope["path"].endswith("/draft/"):  # revisions keep drafts in order
-                await arrivals.wait_for_earlier(attempt)
+                await arrivals.wait_for_earlier(line)
             # Django cancels a request whose client has left, so it never hears of that here.
             await self.serve(scope, body, asyncio.Future(), send)
 

@@ -3,6 +3,7 @@
 This is decided before Django sees a request, so only its method, path and headers are known.
 """
 
+import hashlib
 import re
 import uuid
 from dataclasses import dataclass
@@ -24,6 +25,7 @@ ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
 SAVES = "draft|upload|lab/choose|code/(?:save|upload|submit/upload)|design/save"
 ON_CALL = "on-call/[0-9a-f-]{36}/(?:act|post-mortem)"
 ANSWERS = re.compile(ATTEMPT + rf"(?:submit|\d+/(?:{SAVES})|{ON_CALL})/")
+HAND_INS = re.compile(r"/exercises/[^/]+/hand-in/upload/")  # the view finds the attempt
 POLLS = re.compile(ATTEMPT + "clock/")
 NEW_LABS = re.compile(r"/labs/[^/]+/runs/")
 # The pages on which students reach and take an exam, and on which staff give extra time.
@@ -35,13 +37,23 @@ EXAM_PAGES = re.compile(
 
 def classify(scope: Any) -> Priority:
     path, is_read = scope["path"], scope["method"] in ("GET", "HEAD")
-    if find_answered_attempt(scope):
+    if find_line(scope):
         return ANSWER
     if POLLS.fullmatch(path) or NEW_LABS.fullmatch(path):
         return RETRIED
     if EXAM_PAGES.match(path):
         return EXAM
     return RETRIED if is_read and not is_part_of_a_page(scope) else ORDINARY
+
+
+def find_line(scope: Any) -> uuid.UUID | str | None:
+    """What `arrivals` lists an answer under: its attempt, or else the hash of its sender's token.
+    None if the request is not an answer.
+    """
+    if scope["method"] == "POST" and HAND_INS.fullmatch(scope["path"]):
+        token = dict(scope["headers"]).get(b"authorization", b"").partition(b" ")[2].strip()
+        return hashlib.sha256(token).hexdigest() if token else None
+    return find_answered_attempt(scope)
 
 
 def find_answered_attempt(scope: Any) -> uuid.UUID | None:

@@ -55,6 +55,8 @@ class BodyLimit:
         """The size that this request may have, and the status and text for a larger one."""
         if not (self.may_upload and scope["method"] == "POST" and scope["path"].endswith(UPLOAD)):
             return self.bytes_max, (413, TOO_LARGE)
+        if 0 < content_length(scope) <= self.bytes_max:  # a slow database must not make it late
+            return self.bytes_max, (413, TOO_LARGE)
         if await self.may_upload(scope):
             return UPLOAD_BYTES_MAX, (413, TOO_LARGE)
         return self.bytes_max, (403, NO_UPLOADER)

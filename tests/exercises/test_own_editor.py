@@ -4,6 +4,7 @@ import gzip
 import io
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -181,11 +182,11 @@ def test_wrong_files_are_refused_with_the_reason(files, words):
 
 
 def test_a_token_is_asked_for_once_kept_private_and_forgotten_when_it_is_revoked(site, capsys):
-    site.replies = [(422, {"text": "No."}), ACCEPTED, ACCEPTED, (401, {"text": "Revoked.\x1b[2J"})]
+    site.replies = [(422, {"text": "No."}), ACCEPTED, (401, {"text": "Revoked.\x1b[2J"})]
     assert main(["submit", "echo", "node.py", "--site", f"{site.url}/exercises/echo/"]) == 1
     assert tokens.locate_file().stat().st_mode & 0o777 == 0o600
     assert main(["submit", "echo", "node.py"]) == 0
-    assert [path for path, *_ in site.heard] == ["/exercises/echo/submit/"] * 2 + ["/there/"]
+    assert [path for path, *_ in site.heard] == ["/exercises/echo/hand-in/upload/"] * 2
     assert {header for _, header, _ in site.heard} == {f"Bearer {TOKEN}"}
     assert main(["submit", "echo", "node.py"]) == 1
     said = "".join(capsys.readouterr())
@@ -198,12 +199,22 @@ def test_a_module_goes_with_its_source_and_a_busy_site_is_asked_again(site, monk
     for name in ("node.wasm", "main.go", "main_test.go"):
         Path(name).write_bytes(MODULE if name == "node.wasm" else b"package main")
     os.utime("node.wasm", (0, 0))
-    site.replies = [ACCEPTED, (503, {}), ACCEPTED]
+    site.replies = [(503, {}), ACCEPTED]
     assert main(["submit", "echo", "node.wasm", "--site", site.url]) == 0
     body = site.heard[-1][2]
     assert MODULE in body and b'"main.go"' in body and b"main_test" not in body
+    first, second = (re.search(rb'"key"\s+(\S{36})', sent)[1] for *_, sent in site.heard)
+    assert first == second
     assert "main.go has changed since" in capsys.readouterr().err
     assert not tokens.locate_file().exists()
+
+
+@pytest.mark.parametrize("status", [403, 404])
+def test_an_older_site_gets_its_two_requests(site, status):
+    site.replies = [(status, []), ACCEPTED, ACCEPTED]
+    assert main(["submit", "echo", "node.py", "--site", site.url]) == 0
+    assert [path for path, *_ in site.heard[1:]] == ["/exercises/echo/submit/", "/there/"]
+    assert b'"node.py"' in site.heard[-1][2]
 
 
 @pytest.mark.parametrize(

@@ -6,20 +6,27 @@ every slot, and everybody else's answers wait in the queue while the quiz closes
 
 import http.client
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from urllib.parse import urlencode, urlsplit
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.test import Client
+from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
+from academy.exercises import tokens
 from academy.operations.bench.answers import audit
-from academy.quiz_management import slow_periods
-from academy.quizzes.attempts import deadlines, endings
+from academy.operations.exercise import submitting
+from academy.quiz_management import graded_items, slow_periods
+from academy.quizzes.attempts import deadlines, endings, lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent, State
 from academy.quizzes.schedules import policy
 from academy.web import arrivals, page_queue
 from labs.live import redis_client
+from lessons.content.route_lines import Line
+from tests.exercise_cases import RIGHT
 from tests.races.rounds import STUCK_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -129,3 +136,46 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
     assert status(tardy.hand_in()) == 302
     found = audit([one.event for one in in_time], {str(one.pk) for one in attempts})
     assert (found["lost"], found["doubled"]) == (0, 0)
+
+
+def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
+    served, course, asked, eventually
+):
+    made = course(4)
+    blocker = Student(served, made.begun(made.users[:1])[0])
+    _, begun, new, cheat = made.users
+    school_class = made.schedule.school_class
+    task = graded_items.grade(school_class, Line("exercise", "echo"), due_at=None)
+    running = lifecycle.begin(begun, task.quiz, school_class)
+
+    def submit(token):
+        return submitting.hand_in(served, token, "echo", "", [("node.py", RIGHT.encode())])["text"]
+
+    def count_all_waiting():
+        redis = redis_client.connection()
+        return sum(map(redis.zcard, redis.keys("waiting-answers:*")))
+
+    fields = {"key": uuid.uuid4(), "files": SimpleUploadedFile("node.py", RIGHT.encode())}
+    body, slow = encode_multipart(BOUNDARY, fields), http.client.HTTPConnection(blocker.host)
+    headers = {"Content-Type": MULTIPART_CONTENT, "Content-Length": str(len(body))}
+    headers["Authorization"] = f"Bearer {tokens.create(cheat, '')}"
+    slow.request("POST", "/exercises/echo/hand-in/upload/", body[:-1], headers)
+
+    with ThreadPoolExecutor() as commands, holding(blocker.attempt):
+        saves = [blocker.save() for _ in range(SLOTS)]
+        eventually("the saves", lambda: count_all_waiting() == SLOTS)
+        receipts = [commands.submit(submit, tokens.create(user, "")) for user in (begun, new)]
+        eventually("the submissions", lambda: count_all_waiting() == SLOTS + 2)
+        closes_at = policy.now()
+        QuizSchedule.objects.filter(pk=task.pk).update(closes_at=closes_at, grace_s=0)
+        assert not endings.finalize(running.pk)
+        assert status(blocker.send("GET", "/lessons/9.1/")) == 503  # which takes three seconds
+        slow.send(body[-1:])
+        eventually("the late submission", lambda: count_all_waiting() == SLOTS + 3)
+
+    assert {status(line) for line in saves} == {200}
+    assert all("Your receipt is" in one.result() for one in receipts)
+    assert status(slow) == 422
+    submitted = Attempt.objects.filter(quiz=task.quiz, submitted_at__lt=closes_at)
+    assert {one.user for one in submitted} == {begun, new}
+    assert Attempt.objects.filter(quiz=task.quiz).count() == 2

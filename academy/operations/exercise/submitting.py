@@ -4,6 +4,7 @@ import argparse
 import os
 import re
 import time
+import uuid
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
@@ -22,6 +23,7 @@ LOOPBACK = ("localhost", "127.0.0.1", "::1")
 TIMEOUT_S = (15, 330)  # to connect, and for the reply; a busy site holds an answer for 300 s
 RETRY_S = (1, 4, 10)
 BUSY = (502, 503, 504)
+UNKNOWN_ADDRESS = (403, 404)  # 403 if the files are large
 
 
 class NotAccepted(Exception):
@@ -34,16 +36,27 @@ def run(options: argparse.Namespace) -> int:
     files = collect_files(options.file, options.source)
     site = choose_site(options.site)
     token = tokens.find(site)
-    address = f"/exercises/{quote(options.slug, safe='')}/submit/"
+    complain(f"Sending {', '.join(name for name, _ in files)} to {site}")
     try:
-        place = post(site, token, address, data={"to": options.to})
-        complain(f"Sending {', '.join(name for name, _ in files)} to {site}")
-        receipt = post(site, token, place["path"], files=[("files", one) for one in files])
+        receipt = hand_in(site, token, options.slug, options.to, files)
     except NotAccepted as error:
         complain(sanitized(str(error), 2000))
         return error.status
     say(sanitized(f"{receipt['text']}\n    {site}{receipt['path']}", 2000))
     return 0
+
+
+def hand_in(
+    site: str, token: str, slug: str, to: str | None, files: list[tuple[str, bytes]]
+) -> dict[str, str]:
+    """In one request, or in two if the site runs release 0.3.0. Raises NotAccepted."""
+    exercise, parts = f"/exercises/{quote(slug, safe='')}/", [("files", one) for one in files]
+    fields = {"to": to, "key": str(uuid.uuid4())}
+    reply = send(site, token, f"{exercise}hand-in/upload/", data=fields, files=parts)
+    if reply.status_code in UNKNOWN_ADDRESS:
+        place = read_reply(site, token, send(site, token, f"{exercise}submit/", data={"to": to}))
+        reply = send(site, token, place["path"], files=parts)
+    return read_reply(site, token, reply)
 
 
 def collect_files(program: Path, sources: list[Path] | None) -> list[tuple[str, bytes]]:
@@ -75,9 +88,8 @@ def choose_site(named: str | None) -> str:
     return f"{parts.scheme or ('http' if host in LOOPBACK else 'https')}://{parts.netloc.lower()}"
 
 
-def post(site: str, token: str, path: str, **content: Any) -> dict[str, str]:
+def read_reply(site: str, token: str, reply: requests.Response) -> dict[str, str]:
     """The site's `text` and `path`. Raises NotAccepted."""
-    reply = send(site, token, path, content)
     answer = read_answer(reply)
     if answer:  # also after a refusal, because the site shows a token only once
         tokens.remember(site, "" if reply.status_code == 401 else token)
@@ -89,8 +101,8 @@ def post(site: str, token: str, path: str, **content: Any) -> dict[str, str]:
     raise NotAccepted(answer.get("text") or problem, REFUSED if answer else NO_ANSWER)
 
 
-def send(site: str, token: str, path: str, content: dict[str, Any]) -> requests.Response:
-    """Tries again while the site is busy or away. Both requests are safe to repeat."""
+def send(site: str, token: str, path: str, **content: Any) -> requests.Response:
+    """Tries again while the site is busy or away. Every request is safe to repeat."""
 
     def authorize(request: requests.PreparedRequest) -> requests.PreparedRequest:
         request.headers["Authorization"] = f"Bearer {token}"  # ~/.netrc would replace a header

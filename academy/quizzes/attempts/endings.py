@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import secrets
 import uuid
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -26,6 +26,9 @@ from academy.web import arrivals
 from lessons.quizzes import question_store
 
 CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
+# An answer that names no attempt waits under its sender. Each of these functions takes some users,
+# and returns such lines as (user, line). The apps that stand on this one add theirs.
+SENDERS: list[Callable[[Collection[int]], Iterable[tuple[int, str]]]] = []
 
 
 def finalize(pk: uuid.UUID, *, wait: bool = True) -> bool:
@@ -56,12 +59,16 @@ def end_if_due(attempt: Attempt, at: datetime) -> bool:
 def select_settled(due: Mapping[Attempt, Policy], at: datetime) -> list[Attempt]:
     """Of attempts whose time is up, those for which no answer that came in time can be waiting."""
     recent = [
-        attempt.pk
+        attempt
         for attempt, rules in due.items()
         if not rules.is_over(attempt.started_at, at - arrivals.WAIT_MAX)
     ]
-    waiting = arrivals.find_waiting(recent)
-    return [attempt for attempt in due if attempt.pk not in waiting]
+    users = {attempt.user_id for attempt in recent}
+    senders = {line: user for list_lines in SENDERS for user, line in list_lines(users)}
+    waiting = arrivals.find_waiting([*(attempt.pk for attempt in recent), *senders])
+    sending = {user for line, user in senders.items() if line in waiting}
+    held = {one for one in recent if one.pk in waiting or one.user_id in sending}
+    return [attempt for attempt in due if attempt not in held]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

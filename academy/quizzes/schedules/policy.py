@@ -7,7 +7,9 @@ step, so that extra time given during an attempt counts from the next request on
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -20,6 +22,7 @@ from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.schedules import embargoes, late_penalty, placements
 from academy.quizzes.schedules.placements import USUAL, Placement
+from academy.web import arrivals
 from labs.queries import compile_once, fetch_rows, take_first
 from lessons.access import readers
 from lessons.models import Quiz
@@ -117,10 +120,24 @@ class Policy:
 PRACTICE = Policy()
 SHOWS_NOTHING = Policy(score_when=When.NEVER, feedback_when=When.NEVER, key_when=When.NEVER)
 
+_stopped_at: ContextVar[datetime | None] = ContextVar("stopped_at", default=None)
+
 
 def now() -> datetime:
     """The database's clock, at this moment and not at the transaction's beginning."""
-    return fetch_rows("SELECT clock_timestamp()")[0][0]
+    return _stopped_at.get() or fetch_rows("SELECT clock_timestamp()")[0][0]
+
+
+@contextmanager
+def stop_clock_at_arrival() -> Iterator[None]:
+    """In the block, `now` is the moment at which this request's answer arrived. It is for finding
+    and beginning that answer's attempt. Saving dates an answer by itself, so do that afterwards.
+    """
+    before = _stopped_at.set(now() - arrivals.measure_wait())
+    try:
+        yield
+    finally:
+        _stopped_at.reset(before)
 
 
 def of_schedule(
@@ -294,11 +311,14 @@ def keeps_feedback(attempt: Attempt, embargo: embargoes.Embargo) -> bool:
 def embargo_of(attempt: Attempt) -> embargoes.Embargo | None:
     """The embargo that hides the questions of an attempt even from its student: others are asked
     them for marks, and the class in which it was made is done with them. Only where `hides` says
-    so; staff see them all the same.
+    so; staff see them all the same. It does not stop an answer that arrived in time.
     """
     at = now()
-    if attempt.school_class is not None and of_class(attempt, attempt.school_class).goes_on(at):
-        return None
+    if attempt.school_class is not None:
+        rules = of_class(attempt, attempt.school_class)
+        grace = timedelta(seconds=rules.grace_s if attempt.state == State.IN_PROGRESS else 0)
+        if rules.goes_on(at - arrivals.measure_wait() - grace):
+            return None
     embargo = embargoes.of_attempt(attempt, at)
     return None if embargo and keeps_feedback(attempt, embargo) else embargo
 

@@ -10,7 +10,7 @@ from django.db.models import F
 from redis.exceptions import RedisError
 
 from academy.classes import members
-from academy.classes.models import JoinMethod, Membership, Role
+from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.gradebook import cell_values, consistency
 from academy.gradebook.models import GradebookEvent
 from academy.quiz_management import late_views, scheduling
@@ -93,6 +93,21 @@ def test_a_hand_in_that_waited_is_not_penalised(held, attempt, monkeypatch):
     lifecycle.submit(attempt.pk, attempt.user, attempt.submit_key, {})
     attempt.refresh_from_db()
     assert policy.of_attempt(attempt).credit(attempt.counts_as_of) == 1
+
+
+@pytest.mark.parametrize(("waited_s", "grace_s"), [(60, 0), (0, 60), (0, 0)])
+def test_another_classs_embargo_stops_no_upload_that_came_in_time(
+    held, attempt, instructor, as_user, monkeypatch, waited_s, grace_s
+):
+    other = members.open_class(instructor, SchoolClass(name="Evening class"))
+    QuizSchedule.objects.create(quiz=held.quiz, school_class=other, practice_open=False)
+    Attempt.objects.update(started_at=F("started_at") - timedelta(minutes=5))
+    closed_at = policy.now() - timedelta(seconds=30)
+    QuizSchedule.objects.filter(pk=held.pk).update(closes_at=closed_at, grace_s=grace_s)
+    monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=waited_s))
+    file = SimpleUploadedFile("report.pdf", b"%PDF")
+    as_user(attempt.user).post(f"/attempts/{attempt.pk}/3/upload/", {"file": file})
+    assert bool(attempt.items.get(slot=3).draft) == bool(waited_s or grace_s)
 
 
 def test_a_page_is_not_in_conflict_with_its_own_unanswered_save(attempt, alice, as_user):

@@ -4,6 +4,7 @@ import base64
 import gzip
 import json
 import re
+import uuid
 from datetime import timedelta
 from decimal import Decimal
 from io import BytesIO
@@ -24,7 +25,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent
 from academy.quizzes.pages.uploaders import is_uploader
 from academy.runtime.log_masking import masked
-from academy.web import priorities
+from academy.web import arrivals, priorities
 from labs.exercises import case_run, recording_file, registry
 from labs.exercises.rules import Undecided
 from labs.models import Run
@@ -64,12 +65,10 @@ def choose(client, to=""):
     return client.post(f"{PAGE}submit/", {"to": to})
 
 
-def submit(client, files=PYTHON, to=""):
+def submit(client, files=PYTHON, to="", key=None):
     """As the command does."""
-    reply = choose(client, to)
-    if reply.status_code == 200:
-        reply = client.post(reply.json()["path"], form_of(files))
-    return reply.json()["text"]
+    fields = {"to": to, "key": key or uuid.uuid4()} | form_of(files)
+    return client.post(f"{PAGE}hand-in/upload/", fields).json()["text"]
 
 
 def grade(school, **rules):
@@ -97,7 +96,41 @@ def test_a_submission_reaches_the_gradebook_and_uses_an_attempt(school, alice):
     assert [one.source for one in Version.objects.reverse()][-2:] == [WRONG, RIGHT]
 
 
-def test_a_repeated_request_gets_the_same_receipt(school, alice):
+def test_a_repeated_submission_uses_no_second_attempt(school, alice, bob):
+    grade(school, attempts_max=2)
+    hers, key = holder(alice), uuid.uuid4()
+    first = submit(hers, key=key)
+    assert "used 1 of 2" in first and submit(hers, key=key) == first
+    assert "as bob" in submit(holder(bob), key=key)
+    assert "used 2 of 2" in submit(hers)
+
+
+def test_a_refused_submission_begins_no_attempt(school, alice, as_user):
+    grade(school)
+    assert "needs a new UUID" in submit(holder(alice), key="7")
+    assert "receipt" not in submit(holder(alice), {})
+    assert "does not know this token" in submit(as_user(alice))
+    assert not Attempt.objects.exists()
+
+
+@pytest.mark.parametrize("is_begun", [False, True])
+def test_a_submission_counts_as_of_its_arrival(school, alice, monkeypatch, is_begun):
+    grade(school, grace_s=0)
+    hers, closed_at = holder(alice), timezone.now() - timedelta(seconds=30)
+    if is_begun:
+        choose(hers)
+        Attempt.objects.update(started_at=closed_at - timedelta(hours=1))
+    QuizSchedule.objects.update(opens_at=None, due_at=closed_at, closes_at=closed_at)
+    monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=200))
+    assert "Your receipt is" in submit(hers)
+    attempt = Attempt.objects.get()
+    assert attempt.started_at <= attempt.submitted_at < closed_at
+    assert ResponseEvent.objects.get(kind="final").answer["source"] == RIGHT
+    monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=20))
+    assert "The quiz is closed" in submit(hers)
+
+
+def test_the_two_requests_of_an_older_command_are_safe_to_repeat(school, alice):
     grade(school)
     hers = holder(alice)
     path = choose(hers).json()["path"]
@@ -190,6 +223,8 @@ def test_only_an_account_or_a_token_may_send_a_large_body(as_user, alice):
     bearer = f"Bearer {tokens.create(alice, '')}"
     assert admits("upload/", cookie=cookie_of(alice))
     assert admits("submit/upload/", authorization=bearer)
+    assert admits("hand-in/upload/", authorization=bearer)
+    assert not admits("hand-in/upload/", cookie=cookie_of(alice))
     assert not admits("upload/", cookie=cookie_of(new_guest()), authorization=bearer)
     assert not admits("submit/upload/", cookie=cookie_of(alice), authorization=f"{bearer}x")
 

@@ -55,3 +55,11 @@ def test_a_large_file_is_read_only_from_a_writer_or_in_a_classs_attempt(
     assert announce(his, practice) == announce(staff, "/nowhere/upload/") == 403
     assert announce(staff, "/theme/") == 413
     assert announce(client, MEDIA, BODY_BYTES_MAX) == ADMITTED, "the view refuses a small one"
+
+
+def test_a_small_file_arrives_without_waiting_for_the_database(announce, client, monkeypatch):
+    async def stall(scope):
+        raise TimeoutError
+
+    monkeypatch.setattr(application.application_mapping["http"], "may_upload", stall)
+    assert announce(client, MEDIA, BODY_BYTES_MAX) == ADMITTED
