@@ -32,5 +32,6 @@ RUN SECRET_KEY=for-this-step-only python manage.py collectstatic --no-input --ve
 USER academy
 VOLUME /data
 EXPOSE 8000
+# Waiting answers are stored before the process ends, so give `docker run` --stop-timeout 330.
 STOPSIGNAL SIGTERM
-CMD ["uvicorn", "academy.asgi:application", "--host", "0.0.0.0", "--port", "8000", "--ws", "academy.web.websocket_deflate:Wire", "--ws-max-size", "262144", "--ws-per-message-deflate", "true", "--timeout-graceful-shutdown", "10", "--lifespan", "off", "--no-access-log"]
+CMD ["uvicorn", "academy.asgi:application", "--host", "0.0.0.0", "--port", "8000", "--ws", "academy.web.websocket_deflate:Wire", "--ws-max-size", "262144", "--ws-per-message-deflate", "true", "--timeout-graceful-shutdown", "10", "--no-access-log"]

@@ -60,7 +60,7 @@ services:
   web:
     <<: *site
     ports: ["${ADDRESS:-127.0.0.1:8000}:8000"]
-    stop_grace_period: 20s
+    stop_grace_period: 330s # it stops as soon as its waiting answers are stored
     healthcheck: &health
       test: [CMD, python, -m, academy.operations.launch.readiness, web]
       interval: 30s

@@ -18,10 +18,12 @@ django.setup(set_prefix=False)
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
+from academy.quizzes.attempts import heartbeat  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.runtime import open_files, struct_types  # noqa: E402
 from academy.web.conversions import WatchConversions  # noqa: E402
 from academy.web.handler import Handler  # noqa: E402
+from academy.web.lifespan import Lifespan  # noqa: E402
 from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
@@ -33,6 +35,7 @@ http = Handler()
 application = ProtocolTypeRouter(
     {
         "http": BodyLimit(PageQueue(WatchConversions(http)), may_upload=may_upload),
+        "lifespan": Lifespan(heartbeat.keep_beating),
         "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures]))),
     }
 )

@@ -246,6 +246,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "reopened_until",
             "first_submitted_at",
             "closed_for",
+            "made_up_until",
             "is_review",
             "is_retry",
         ),

@@ -82,7 +82,8 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "who": who,
         "page": page,
         "lines": overview.lines(held, page),
-        "was_slow": bool(slow_periods.find(held)),
+        "was_down": bool(slow_periods.find_outages(held)),
+        "was_slow": bool(slow_periods.find_waits(held)),
         "late": late_answers.select_events(held).values("item__attempt").distinct().count(),
     }
     return render(request, "quizzes/staff/attempts.html", context)

@@ -44,15 +44,24 @@ def give(
     running = interventions.hold(attempt.pk, actor)
     if running.state != State.IN_PROGRESS:
         raise Refused("This attempt has ended in the meantime. Reopen it instead.")
-    deadline = policy.of_attempt(running).deadline(running.started_at)
-    if deadline is None:
+    if policy.of_attempt(running).deadline(running.started_at) is None:
         raise Refused("This attempt has no deadline.")
     if seen not in (None, running.deadline_at):
         raise Refused(
             "The deadline has changed since you opened this page, so no time was added. Look at "
             "the new deadline, and send the form again if the student needs more."
         )
-    until = max(deadline, policy.now()) + timedelta(minutes=minutes)
+    extend(held, running, timedelta(minutes=minutes), reason=reason, actor=actor)
+    interventions.tell(running, f"gave {counted(minutes, 'minute')} of extra time", reason)
+
+
+def extend(
+    held: QuizSchedule, running: Attempt, time: timedelta, *, reason: str, actor: Any
+) -> None:
+    """The caller holds the schedule and the attempt, which has a deadline. Raises Refused."""
+    deadline = policy.of_attempt(running).deadline(running.started_at)
+    assert deadline is not None
+    until = max(deadline, policy.now()) + time
     if running.reopened_until:  # its time limit ran out long ago, and its lateness is settled
         running.reopened_until = until
         running.save(update_fields=["reopened_until"])
@@ -60,7 +69,6 @@ def give(
     else:
         own = plan_extension(held, running, deadline, until)
         scheduling.override(held, running.user, actor=actor, reason=reason, **own)
-    interventions.tell(running, f"gave {counted(minutes, 'minute')} of extra time", reason)
 
 
 def plan_extension(

@@ -1,11 +1,12 @@
-"""The page on a quiz's slow periods and late answers. All staff look, and instructors accept."""
+"""The page on a quiz's outages, slow periods and late answers. All staff look, and instructors
+give time back and accept answers.
+"""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Sequence
 from datetime import timedelta
-from typing import Any
 
 from django import forms
 from django.contrib import messages
@@ -18,24 +19,45 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.staff_views import managed
-from academy.quiz_management import slow_periods, waiting
+from academy.quiz_management import lost_time, slow_periods, waiting
+from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.forms import ReasonForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.marking import late_answers
-from academy.quizzes.marking.late_answers import LateAttempt, Limit
-from academy.quizzes.models import QuizSchedule
+from academy.quizzes.marking.late_answers import Limit
+from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
 
 WINDOWS = {1: "1 minute", 5: "5 minutes", 15: "15 minutes", 60: "1 hour", 1440: "1 day"}
 USUAL_MINUTES = waiting.LATE_WINDOW // timedelta(minutes=1)
 USUAL_REASON = "Answers that arrived after the deadline were accepted."
+OUTAGE_REASON = "The site was down during your attempt."
+RETURN_MINUTES_MAX = 600
 STEP_S = 2  # of work in one request; the page then shows the progress and goes on
 
 
-class AcceptForm(ReasonForm):
-    minutes = forms.TypedChoiceField(choices=WINDOWS, coerce=int)
+class StepForm(forms.Form):
     seen_at = forms.DateTimeField()
     done = forms.IntegerField(min_value=0)
+
+
+class AcceptForm(ReasonForm, StepForm):
+    minutes = forms.TypedChoiceField(choices=WINDOWS, coerce=int)
+
+
+class GiveBackForm(forms.Form):
+    prefix = "outage"  # the page has two forms with a reason
+
+    to_return = WholeField(
+        0,
+        RETURN_MINUTES_MAX,
+        "minutes",
+        label="Minutes to come back",
+        initial=2,
+        help_text="A reopened attempt gets these as well. Its time starts now, so tell the class.",
+    )
+    reason = ReasonField(initial=OUTAGE_REASON)
 
 
 @login_required
@@ -45,13 +67,13 @@ def show(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     found, _ = taught(request, pk)
     minutes = next((n for n in WINDOWS if str(n) == request.GET.get("minutes")), USUAL_MINUTES)
     limit = Limit(within=timedelta(minutes=minutes), seen_at=policy.now())
-    form = AcceptForm(initial={"reason": USUAL_REASON})
-    return render_page(request, schedule_of(found, schedule), limit, form)
+    return render_page(request, schedule_of(found, schedule), limit)
 
 
 def render_page(
-    request: HttpRequest, schedule: QuizSchedule, limit: Limit, form: AcceptForm
+    request: HttpRequest, schedule: QuizSchedule, limit: Limit, **refused: forms.Form
 ) -> HttpResponse:
+    """`refused`: the form that has errors, by its name in the template."""
     found, may = taught(request, schedule.school_class_id)
     late = late_answers.find(schedule, limit)
     widest = Limit(within=timedelta(minutes=max(WINDOWS)), seen_at=limit.seen_at)
@@ -60,6 +82,7 @@ def render_page(
         "may": may,
         "schedule": schedule,
         "periods": slow_periods.find(schedule),
+        "losses": lost_time.find(schedule, limit.seen_at),
         "late": late,
         "later": sum(
             one.late_s > limit.within.total_seconds() for one in late_answers.find(schedule, widest)
@@ -67,10 +90,13 @@ def render_page(
         "windows": WINDOWS,
         "minutes": limit.within // timedelta(minutes=1),
         "seen_at": limit.seen_at.isoformat(),
-        "form": form,
+        "form": AcceptForm(initial={"reason": USUAL_REASON}),
+        "time_form": GiveBackForm(),
         "skipped": request.POST.getlist("skip"),
     }
-    return render(request, "quizzes/staff/late.html", page, status=422 if form.errors else 200)
+    return render(
+        request, "quizzes/staff/late.html", page | refused, status=422 if refused else 200
+    )
 
 
 @login_required
@@ -85,19 +111,15 @@ def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     asked = form.cleaned_data
     limit = Limit(within=timedelta(minutes=asked["minutes"]), seen_at=asked["seen_at"])
     if form.errors:
-        return render_page(request, held, limit, form)
-    left = select_chosen(held, limit, request.POST.getlist("skip"), request.user)
-    done, until = asked["done"], time.monotonic() + STEP_S
-    while left:
-        attempt = left.pop(0).attempt
-        made = late_answers.accept(held, attempt, limit, actor=request.user, reason=asked["reason"])
-        done += made is not None
-        if left and time.monotonic() > until:
-            fields = request.POST.copy()
-            fields["done"] = str(done)
-            page = {"class": held.school_class, "schedule": held, "fields": list(fields.lists())}
-            page |= {"done": done, "total": done + len(left)}
-            return render(request, "quizzes/staff/late_progress.html", page)
+        return render_page(request, held, limit, form=form)
+
+    def accept_one(attempt: Attempt) -> Attempt | None:
+        return late_answers.accept(held, attempt, limit, actor=request.user, reason=asked["reason"])
+
+    late = [one.attempt for one in late_answers.find(held, limit)]
+    done, left = take_step(request, late, accept_one, asked["done"])
+    if left:
+        return show_progress(request, held, "Accepting late answers", done, left)
     messages.success(
         request,
         f"The late answers of {done} attempt{pluralize(done)} count now, and are being marked.",
@@ -105,12 +127,76 @@ def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     return redirect("quiz_management:late", pk, schedule)
 
 
-def select_chosen(
-    schedule: QuizSchedule, limit: Limit, skipped: Collection[str], actor: Any
-) -> list[LateAttempt]:
-    """Nobody decides about an attempt of their own."""
-    return [
-        late
-        for late in late_answers.find(schedule, limit)
-        if str(late.attempt.pk) not in skipped and late.attempt.user_id != actor.pk
-    ]
+@login_required
+@require_POST
+@never_cache
+def give_back(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """In steps, like `accept`. An attempt that cannot get its time keeps no other from it."""
+    held = schedule_of(managed(request, pk), schedule)
+    form, step = GiveBackForm(request.POST), StepForm(request.POST)
+    if step.errors:
+        raise BadRequest
+    seen_at = step.cleaned_data["seen_at"]
+    if form.errors:
+        limit = Limit(within=waiting.LATE_WINDOW, seen_at=seen_at)
+        return render_page(request, held, limit, time_form=form)
+    reason, to_return = form.cleaned_data["reason"], form.cleaned_data["to_return"]
+    refused: list[str] = []
+
+    def give_one(attempt: Attempt) -> Attempt | None:
+        try:
+            return lost_time.give_back(
+                held,
+                attempt,
+                seen_at=seen_at,
+                to_return=timedelta(minutes=to_return),
+                actor=request.user,
+                reason=reason,
+            )
+        except Refused as error:
+            refused.append(str(attempt.pk))
+            name = held.school_class.name_of(attempt.user)
+            messages.error(request, f"{name} got no time back. {error}")
+            return None
+
+    owed = [loss.attempt for loss in lost_time.find(held, seen_at)]
+    done, left = take_step(request, owed, give_one, step.cleaned_data["done"])
+    if left:
+        return show_progress(request, held, "Giving the time back", done, left, refused)
+    messages.success(request, f"The lost time was given back to {done} attempt{pluralize(done)}.")
+    return redirect("quiz_management:late", pk, schedule)
+
+
+def take_step(
+    request: HttpRequest,
+    attempts: Sequence[Attempt],
+    decide: Callable[[Attempt], Attempt | None],
+    done: int,
+) -> tuple[int, int]:
+    """Decides about the chosen attempts for about `STEP_S`. How many are done now, and how many
+    are left. Nobody decides about an attempt of their own.
+    """
+    skipped, until = request.POST.getlist("skip"), time.monotonic() + STEP_S
+    left = [one for one in attempts if str(one.pk) not in skipped and one.user != request.user]
+    while left:
+        done += decide(left.pop(0)) is not None
+        if time.monotonic() > until:
+            break
+    return done, len(left)
+
+
+def show_progress(
+    request: HttpRequest,
+    schedule: QuizSchedule,
+    title: str,
+    done: int,
+    left: int,
+    skipped: Collection[str] = (),
+) -> HttpResponse:
+    """A page that sends the same form again, for the next step."""
+    fields = request.POST.copy()
+    fields["done"] = str(done)
+    fields.setlist("skip", [*fields.getlist("skip"), *skipped])
+    page = {"class": schedule.school_class, "schedule": schedule, "fields": list(fields.lists())}
+    page |= {"title": title, "done": done, "total": done + left}
+    return render(request, "quizzes/staff/late_progress.html", page)

@@ -1,4 +1,4 @@
-"""When the site was slow during a quiz, judging by how long its answers waited to be stored."""
+"""When the site was down during a quiz, and when its answers had to wait to be stored."""
 
 from __future__ import annotations
 
@@ -6,6 +6,8 @@ import uuid
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from academy.quiz_management import lost_time
+from academy.quizzes.marking import late_answers
 from academy.quizzes.models import QuizSchedule, ResponseEvent
 
 SLOW = timedelta(seconds=3)
@@ -16,6 +18,7 @@ GAP = timedelta(minutes=1)  # a shorter pause between slow answers does not end 
 class SlowPeriod:
     start: datetime
     end: datetime
+    is_outage: bool = False
     longest_s: int = 0
     attempts: set[uuid.UUID] = field(default_factory=set)
 
@@ -25,6 +28,18 @@ class SlowPeriod:
 
 
 def find(schedule: QuizSchedule) -> list[SlowPeriod]:
+    return sorted([*find_outages(schedule), *find_waits(schedule)], key=lambda one: one.start)
+
+
+def find_outages(schedule: QuizSchedule) -> list[SlowPeriod]:
+    periods: dict[int, SlowPeriod] = {}
+    for outage, attempt, _ in lost_time.measure_overlaps(late_answers.select_attempts(schedule)):
+        period = SlowPeriod(start=outage.start, end=outage.end, is_outage=True)
+        periods.setdefault(outage.pk, period).attempts.add(attempt.pk)
+    return list(periods.values())
+
+
+def find_waits(schedule: QuizSchedule) -> list[SlowPeriod]:
     slow = ResponseEvent.objects.filter(
         item__attempt__quiz=schedule.quiz_id,
         item__attempt__school_class=schedule.school_class_id,

@@ -25,6 +25,7 @@ urlpatterns = [
     ),
     path("<int:pk>/quizzes/<int:schedule>/late/", late_views.show, name="late"),
     path("<int:pk>/quizzes/<int:schedule>/late/accept/", late_views.accept, name="accept_late"),
+    path("<int:pk>/quizzes/<int:schedule>/late/give-back/", late_views.give_back, name="give_back"),
     path("<int:pk>/quizzes/<int:schedule>/notices/", notice_views.list_notices, name="notices"),
     path(
         "<int:pk>/quizzes/<int:schedule>/notices/<int:notice>/withdraw/",

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import Count
+from django.db.models import Count, Exists, OuterRef
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import SchoolClass
-from academy.quiz_management import marking
+from academy.quiz_management import lost_time, marking
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import late_answers
-from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.models import Attempt, Outage, QuizSchedule, State
 from academy.quizzes.schedules import policy
 
 # An instructor declines a late answer by leaving it, so the overview cannot mention it for ever.
@@ -28,6 +28,7 @@ class Waiting:
     to_mark: int = 0  # essays and files
     to_review: int = 0  # attempts that wait for another reason, such as a failed grader
     late: int = 0
+    lost_time: int = 0  # attempts
 
 
 def find_unmarked(school_class: SchoolClass) -> list[Waiting]:
@@ -52,6 +53,22 @@ def find_late(school_class: SchoolClass) -> list[Waiting]:
         Waiting(schedule=schedule, late=sum(len(attempt.answers) for attempt in attempts))
         for schedule in select_schedules(school_class, quizzes)
         if (attempts := late_answers.find(schedule, limit))
+    ]
+
+
+def find_lost_time(school_class: SchoolClass) -> list[Waiting]:
+    now = policy.now()
+    recent = Outage.objects.filter(
+        end__gt=now - LATE_MENTIONED_FOR,
+        start__lt=OuterRef("deadline_at"),
+        end__gte=OuterRef("started_at"),
+    )
+    attempts = Attempt.objects.filter(Exists(recent), school_class=school_class)
+    quizzes = set(attempts.values_list("quiz", flat=True))
+    return [
+        Waiting(schedule=schedule, lost_time=len(losses))
+        for schedule in select_schedules(school_class, quizzes)
+        if (losses := lost_time.find(schedule, now))
     ]
 
 

@@ -16,7 +16,7 @@ from typing import Any
 
 from django.db import connection
 
-from academy.web import arrivals, busy, priorities
+from academy.web import arrivals, busy, lifespan, priorities
 from academy.web.priorities import ANSWER, Priority
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
@@ -42,7 +42,12 @@ class PageQueue:
         line = priorities.find_line(scope)
         if line is None:
             await self.serve(scope, body, asyncio.ensure_future(receive()), send)
-            return
+        else:
+            await lifespan.finish_before_exit(self.serve_answer(line, scope, body, send))
+
+    async def serve_answer(
+        self, line: arrivals.Line, scope: Any, body: list[Any], send: Any
+    ) -> None:
         async with arrivals.announce(line):
             if not scope["path"].endswith("/draft/"):  # revisions keep drafts in order
                 await arrivals.wait_for_earlier(line)

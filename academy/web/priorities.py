@@ -20,6 +20,8 @@ ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
 EXAM = Priority(1, 50)  # many proxies give up after 60 s, and their error page does not retry
 ORDINARY = Priority(2, 50)
 RETRIED = Priority(2, 3)  # the browser asks again by itself, so a quick refusal costs nothing
+# What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
+REPLY_S_MAX = ANSWER.wait_s_max + 30
 
 ATTEMPT = r"/attempts/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/"
 SAVES = "draft|upload|lab/choose|code/(?:save|upload|submit/upload)|design/save"

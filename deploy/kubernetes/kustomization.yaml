@@ -22,3 +22,5 @@ patches:
     target: {kind: Deployment|Job}
   - path: wait-for-migrations.yaml
     target: {kind: Deployment, name: live|grading|sandbox|beat}
+  - path: wait-for-answers.yaml
+    target: {kind: Deployment, name: web}

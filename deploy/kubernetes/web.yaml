@@ -56,7 +56,12 @@ spec:
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: web}
+metadata:
+  name: web
+  annotations: # for ingress-nginx; give any other controller the same limits
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "330" # an answer may wait 300 s
+    nginx.ingress.kubernetes.io/proxy-send-timeout: "330"
+    nginx.ingress.kubernetes.io/proxy-body-size: 25m
 spec:
   tls:
     - {hosts: [academy.example.org], secretName: academy-tls}

@@ -23,6 +23,7 @@ from academy.monitoring import prometheus, snapshots
 from academy.operations.launch import site_programs
 from academy.runtime.paths import OWN_FOLDERS, ROOT
 from academy.site import health
+from academy.web.priorities import ANSWER, REPLY_S_MAX
 from labs.live import worker_loop
 
 COMPOSE = yaml.safe_load((ROOT / "compose.yaml").read_text())
@@ -42,9 +43,9 @@ def manifests(*kinds):
 def pod_commands():
     for name, spec in manifests("Deployment", "Job").items():
         pod = spec["template"]["spec"]
-        (container,) = pod.get("containers") or pod["initContainers"]
-        if "command" in container:
-            yield name, container["command"] + container.get("args", [])
+        for container in pod.get("containers") or pod.get("initContainers", ()):
+            if "command" in container:
+                yield name, container["command"] + container.get("args", [])
 
 
 def commands():
@@ -201,6 +202,30 @@ def test_on_kubernetes_web_pods_need_the_migrations_but_not_redis(client, settin
     assert (client.get(probe).status_code, client.get("/readyz").status_code) == (200, 503)
     monkeypatch.setattr(health, "known_migrations", lambda: {("lessons", "9999_later")})
     assert client.get(probe).status_code == 503
+
+
+def test_every_proxy_waits_longer_than_an_answer_may():
+    nginx = (ROOT / "deploy" / "nginx.conf").read_text()
+    web = yaml.safe_load_all((ROOT / "deploy" / "kubernetes" / "web.yaml").read_text())
+    (ingress,) = (one["metadata"] for one in web if one["kind"] == "Ingress")
+    for way in ("read", "send"):
+        annotation = ingress["annotations"][f"nginx.ingress.kubernetes.io/proxy-{way}-timeout"]
+        (directive,) = re.findall(rf"proxy_{way}_timeout (\d+)s;", nginx)
+        assert int(annotation) == int(directive) == REPLY_S_MAX > ANSWER.wait_s_max
+
+
+def test_nothing_kills_a_web_process_before_its_answers_are_stored(data):
+    folder, pod = ROOT / "deploy" / "kubernetes", {}
+    for patch in yaml.safe_load((folder / "kustomization.yaml").read_text())["patches"]:
+        if re.fullmatch(patch["target"].get("name", "web"), "web"):
+            pod |= yaml.safe_load((folder / patch["path"]).read_text())["spec"]["template"]["spec"]
+    (web,) = manifests("Deployment")["web"]["template"]["spec"]["containers"]
+    pre_stop_s = int(web["lifecycle"]["preStop"]["exec"]["command"][-1])
+    launched = site_programs.web(data, {}, listener=3)
+    assert pod["terminationGracePeriodSeconds"] - pre_stop_s >= REPLY_S_MAX
+    assert int(COMPOSE["services"]["web"]["stop_grace_period"].removesuffix("s")) >= REPLY_S_MAX
+    assert launched.grace_s >= REPLY_S_MAX
+    assert "--lifespan" not in [*DOCKER_COMMAND, *launched.command]
 
 
 def test_one_service_builds_the_image_and_the_others_wait_for_it():

@@ -5,24 +5,32 @@ every slot, and everybody else's answers wait in the queue while the quiz closes
 """
 
 import http.client
+import os
+import socket
+import subprocess
+import sys
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from datetime import timedelta
 from urllib.parse import urlencode, urlsplit
 
 import pytest
+from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import transaction
+from django.db import connection, transaction
 from django.test import Client
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from academy.exercises import tokens
 from academy.operations.bench.answers import audit
 from academy.operations.exercise import submitting
+from academy.operations.launch import site_programs
 from academy.quiz_management import graded_items, slow_periods
-from academy.quizzes.attempts import deadlines, endings, lifecycle
-from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent, State
+from academy.quizzes.attempts import deadlines, endings, heartbeat, lifecycle
+from academy.quizzes.models import Attempt, Heartbeat, Outage, QuizSchedule, ResponseEvent, State
 from academy.quizzes.schedules import policy
+from academy.runtime.paths import ROOT
 from academy.web import arrivals, page_queue
 from labs.live import redis_client
 from lessons.content.route_lines import Line
@@ -179,3 +187,48 @@ def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
     submitted = Attempt.objects.filter(quiz=task.quiz, submitted_at__lt=closes_at)
     assert {one.user for one in submitted} == {begun, new}
     assert Attempt.objects.filter(quiz=task.quiz).count() == 2
+
+
+@contextmanager
+def run_web_process(log):
+    """The launcher's command, except that pages get only `BEAT_S` and a second after SIGTERM."""
+    url = urlsplit(os.environ["DATABASE_URL"])._replace(path=connection.settings_dict["NAME"])
+    with socket.create_server(("127.0.0.1", 0)) as listener, log.open("w") as output:
+        command = [sys.executable, "-m", "uvicorn", site_programs.SITE, *site_programs.WEB]
+        command += ["--fd", str(listener.fileno())]
+        command += ["--timeout-graceful-shutdown", str(heartbeat.BEAT_S + 1)]
+        process = subprocess.Popen(
+            command,
+            cwd=ROOT,
+            env={**os.environ, "DATABASE_URL": url.geturl(), "SECRET_KEY": settings.SECRET_KEY},
+            pass_fds=[listener.fileno()],
+            stderr=output,
+        )
+        try:
+            yield process, f"http://127.0.0.1:{listener.getsockname()[1]}"
+        finally:
+            process.kill()
+            process.wait()
+
+
+def test_a_process_that_is_stopped_stores_its_waiting_answers_first(course, eventually, tmp_path):
+    made, log = course(SLOTS + 2), tmp_path / "web.log"
+    attempts = made.begun(made.users)
+    down_since = Heartbeat.objects.create(pk=1, at=policy.now() - timedelta(minutes=1)).at
+    with run_web_process(log) as (process, address):
+        eventually("the first heartbeat", Outage.objects.filter(start=down_since).exists, STUCK_S)
+        blocker, *others = (Student(address, one) for one in attempts)
+        with holding(blocker.attempt):
+            saves = [blocker.save() for _ in range(SLOTS)]
+            eventually("the first saves", lambda: count_waiting(attempts) == SLOTS)
+            saves += [one.save() for one in others]
+            eventually("the other saves", lambda: count_waiting(attempts) == len(saves))
+            process.terminate()
+            eventually("the signal", lambda: "Shutting down" in log.read_text())
+            stopped_at = policy.now()
+            eventually("the timeout", lambda: "graceful shutdown exceeded" in log.read_text())
+        assert {status(line) for line in saves} == {200}
+        process.wait(STUCK_S)
+    assert ResponseEvent.objects.filter(answer="b").count() == len(attempts)
+    # While it took no new request, the site was down.
+    assert Heartbeat.objects.get().at < stopped_at + timedelta(seconds=1)

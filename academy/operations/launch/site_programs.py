@@ -2,20 +2,22 @@
 
 import sys
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes import Program
 from academy.runtime.paths import ROOT
+from academy.web.priorities import REPLY_S_MAX
 
 SITE = "academy.asgi:application"
 PRELOAD = "academy.preload"
 WEBS = ("web", "web-2")  # they share one socket, so one serves while the other is restarted
 # `academy.web.websocket_deflate` explains why frames are deflated. On SIGTERM, websockets are
-# closed with code 1012 and browsers reconnect.
+# closed with code 1012 and browsers reconnect. Pages get 10 s, and answers as long as they need.
 WEB = [
     *("--ws", "academy.web.websocket_deflate:Wire", "--ws-max-size", "262144"),
-    *("--ws-per-message-deflate", "true", "--timeout-graceful-shutdown", "10", "--lifespan", "off"),
+    *("--ws-per-message-deflate", "true", "--timeout-graceful-shutdown", "10"),
 ]
 # name: (queues, processes, niceness)
 WORKERS = {
@@ -49,7 +51,8 @@ def web(
     name: str = WEBS[0],
 ) -> Program:
     arguments = ["uvicorn", application, "--fd", str(listener), "--no-access-log", *WEB]
-    return program(name, ["-m", *arguments], data, environment, (listener,))
+    served = program(name, ["-m", *arguments], data, environment, (listener,))
+    return replace(served, grace_s=REPLY_S_MAX)
 
 
 def worker(data: DataDirectory, environment: Mapping[str, str], name: str) -> Program:

@@ -44,8 +44,9 @@ def as_written(answer: Any) -> str:
 
 @register.inclusion_tag("quizzes/staff/needs.html")
 def quiz_needs(school_class: SchoolClass, may: Access) -> dict[str, Any]:
-    """Entries of "Needs you". All staff mark, but only instructors accept late answers."""
-    late = waiting.find_late(school_class) if may.manage else []
+    """Entries of "Needs you". All staff mark, but only instructors decide about time."""
+    finders = (waiting.find_lost_time, waiting.find_late) if may.manage else ()
+    late = [one for find in finders for one in find(school_class)]
     return {"class": school_class, "waiting": [*waiting.find_unmarked(school_class), *late]}
 
 

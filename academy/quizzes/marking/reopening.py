@@ -28,7 +28,7 @@ RUNNING = "The student has another attempt of this quiz in progress. End that on
 
 
 @transaction.atomic
-def reopen(attempt: Attempt, *, minutes: int, actor: Any, reason: str) -> Attempt:
+def reopen(attempt: Attempt, *, minutes: float, actor: Any, reason: str) -> Attempt:
     """The attempt that continues it, with at least so many minutes from now. Raises Refused."""
     school_class = attempt.school_class
     if school_class is None:
@@ -80,6 +80,7 @@ def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
         started_at=ended.started_at,
         continues=ended,
         first_submitted_at=ended.counts_as_of,
+        made_up_until=ended.made_up_until,
     )
     if time is None:
         made.state, made.submitted_at = State.SUBMITTED, ended.submitted_at

@@ -16,6 +16,7 @@ from academy.quizzes.models.attempts import (
     State,
 )
 from academy.quizzes.models.notices import Notice
+from academy.quizzes.models.outages import Heartbeat, Outage
 from academy.quizzes.models.regrades import RegradeDelta, RegradeRun
 from academy.quizzes.models.schedules import PolicyOverride, QuizSchedule
 from academy.quizzes.models.sections import SectionDates
@@ -29,9 +30,11 @@ __all__ = [
     "ChallengeAttempt",
     "EndReason",
     "GradeEvent",
+    "Heartbeat",
     "LateFile",
     "Log",
     "Notice",
+    "Outage",
     "PolicyOverride",
     "QuizSchedule",
     "Receipt",

@@ -86,6 +86,8 @@ class Attempt(models.Model):
     first_submitted_at = models.DateTimeField(null=True, blank=True)
     # between `started_at` and the reopening, the time in which nobody could work on it
     closed_for = models.DurationField(default=timedelta(0))
+    # the end of the last outage whose time was given back, to it or to an attempt that it continues
+    made_up_until = models.DateTimeField(null=True, blank=True)
     is_review = models.BooleanField(default=False, db_default=False)
     # a review of one attempt's wrong answers
     is_retry = models.BooleanField(default=False, db_default=False)

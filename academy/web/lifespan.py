@@ -1,0 +1,64 @@
+"""What a web process does when it starts and stops.
+
+After SIGTERM, uvicorn accepts no new request, cancels those that are left after
+`--timeout-graceful-shutdown`, and exits when the lifespan has ended. Answers ignore that
+cancellation, and the lifespan waits for them. So a process stops at once if it is idle, soon if it
+has only pages, and otherwise when its last answer is stored.
+"""
+
+import asyncio
+import signal
+import threading
+from collections.abc import Callable, Coroutine
+from contextlib import suppress
+from typing import Any
+
+_unfinished: set[asyncio.Task[Any]] = set()
+
+
+async def finish_before_exit(work: Coroutine[Any, Any, None]) -> None:
+    """Runs `work` to its end, even if the server cancels the request."""
+    task, request = asyncio.ensure_future(work), asyncio.current_task()
+    assert request
+    _unfinished.add(request)
+    try:
+        while not task.done():
+            with suppress(asyncio.CancelledError):
+                await asyncio.wait({task})
+    finally:
+        _unfinished.discard(request)
+    task.result()
+
+
+class Lifespan:
+    """An ASGI application. `while_serving` runs for as long as the process accepts requests."""
+
+    def __init__(self, while_serving: Callable[[], Coroutine[Any, Any, None]]) -> None:
+        self.while_serving = while_serving
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        await receive()
+        serving = asyncio.ensure_future(self.while_serving())
+        cancel_on_stop_signal(serving)
+        await send({"type": "lifespan.startup.complete"})
+        await receive()
+        serving.cancel()
+        while _unfinished:
+            await asyncio.wait(set(_unfinished))
+        await send({"type": "lifespan.shutdown.complete"})
+
+
+def cancel_on_stop_signal(task: asyncio.Task[None]) -> None:
+    """ASGI has no message for the moment at which the server stops listening, so this goes in front
+    of the server's own signal handlers.
+    """
+    if threading.current_thread() is not threading.main_thread():
+        return
+    for number in (signal.SIGINT, signal.SIGTERM):
+        if callable(stop_server := signal.getsignal(number)):
+
+            def stop(*arguments: Any, stop_server: Any = stop_server) -> None:
+                task.get_loop().call_soon_threadsafe(task.cancel)
+                stop_server(*arguments)
+
+            signal.signal(number, stop)
