@@ -9,13 +9,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from datetime import timedelta
 
 from django.db import Error, close_old_connections, connection
 
 logger = logging.getLogger(__name__)
 BEAT_S = 2
-OUTAGE_MIN = timedelta(seconds=3 * BEAT_S)
+OUTAGE_S_MIN = 3 * BEAT_S
 # One statement, so that a process that freezes or dies cannot keep the lock from the others.
 BEAT = """
     WITH last AS (SELECT at FROM quizzes_heartbeat FOR UPDATE),
@@ -25,12 +24,12 @@ BEAT = """
         ON CONFLICT (id) DO UPDATE SET at = excluded.at RETURNING at
     )
     INSERT INTO quizzes_outage (start, "end")
-    SELECT last.at, new.at FROM last, new WHERE new.at - last.at >= %s"""
+    SELECT last.at, new.at FROM last, new WHERE new.at - last.at >= make_interval(secs => %s)"""
 
 
 def beat() -> None:
     with connection.cursor() as cursor:
-        cursor.execute(BEAT, [OUTAGE_MIN])
+        cursor.execute(BEAT, [OUTAGE_S_MIN])
 
 
 async def keep_beating() -> None:

@@ -101,7 +101,7 @@ def test_the_staff_see_an_outage_and_only_instructors_act(
     staff, overview = as_user(instructor), f"/classes/{held.school_class_id}/"
     assert "1 attempt lost time to an outage" in staff.get(overview).text
     assert "The site was down" in staff.get(address.replace("late/", "attempts/")).text
-    assert "<td>down</td><td>4 min</td>" in staff.get(address).text
+    assert "down for 4 min" in staff.get(address).text
 
     assistant, stranger = (django_user_model.objects.create_user(name) for name in ("tom", "eve"))
     enrolment = {"role": Role.ASSISTANT, "how": JoinMethod.CODE, "agreed_at": policy.now()}
@@ -115,7 +115,7 @@ def test_the_staff_see_an_outage_and_only_instructors_act(
 
     give_back()
     assert "lost time to an outage" not in staff.get(overview).text
-    assert "<td>down</td>" in staff.get(address).text
+    assert "down for 4 min" in staff.get(address).text
 
 
 def test_a_running_attempt_gets_each_outage_once_even_past_the_closing(
