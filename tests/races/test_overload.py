@@ -211,6 +211,7 @@ def run_web_process(log):
             process.wait()
 
 
+@pytest.mark.slow
 def test_a_process_that_is_stopped_stores_its_waiting_answers_first(course, eventually, tmp_path):
     made, log = course(SLOTS + 2), tmp_path / "web.log"
     attempts = made.begun(made.users)
