@@ -18,7 +18,7 @@ import redis
 import uvicorn
 
 from academy.operations.launch.processes import Program, last_lines, processes
-from academy.operations.testing.browser import chromium
+from academy.operations.testing.browser import find_chromium
 from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.runtime.paths import ROOT
 from labs.engine.garbage import collect_seldom
@@ -220,7 +220,7 @@ def browser_type_launch_args(browser_type_launch_args):
         "--host-resolver-rules=MAP player.test 127.0.0.1",
     ]
     root = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium refuses its own sandbox to root
-    return browser_type_launch_args | {"args": [*quiet, *root], "executable_path": chromium()}
+    return browser_type_launch_args | {"args": [*quiet, *root], "executable_path": find_chromium()}
 
 
 @pytest.fixture(scope="session")

@@ -151,7 +151,7 @@ def _run_tool(command: Sequence[str | Path], input: str, folder: Path) -> None:
     """Only for our own commands: the tool can read the whole machine."""
     mounts = ["--ro-bind", "/", "/", "--dev", "/dev", "--bind", str(folder), str(folder)]
     done = subprocess.run(  # noqa: S603
-        ["bwrap", *ISOLATION, *mounts, "--", *command],  # noqa: S607
+        [shutil.which("bwrap") or "bwrap", *ISOLATION, *mounts, "--", *command],
         input=input,
         env={"PATH": os.defpath},
         capture_output=True,

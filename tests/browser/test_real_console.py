@@ -11,6 +11,7 @@ from tests.lab_page import log_in
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.needs("bubblewrap")
 def test_a_student_completes_recalls_and_stops_commands(page, live_site, django_user_model):
     errors = []
     page.on("pageerror", lambda error: errors.append(str(error)))
@@ -66,6 +67,7 @@ def test_a_student_completes_recalls_and_stops_commands(page, live_site, django_
     assert errors == []
 
 
+@pytest.mark.needs("bubblewrap")
 def test_a_statement_typed_on_two_lines_runs_once_it_is_whole(page, live_site, django_user_model):
     real_queue.announce(Availability("server"))
     log_in(page, live_site, django_user_model.objects.create_user("alice"))

@@ -39,6 +39,7 @@ def press(within, name):
     within.get_by_role("button", name=name, exact=True).click(**PATIENT)
 
 
+@pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, django_user_model):
     errors = []
     page.on("pageerror", lambda error: errors.append(str(error)))

@@ -162,6 +162,7 @@ def picture(lab):
 @pytest.mark.parametrize(
     "name", [pytest.param(one, marks=[pytest.mark.soak] * (one != "pg-failover")) for one in GUIDES]
 )
+@pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide(page, live_site, django_user_model, name):
     lesson, steps, status = GUIDES[name]
     errors = []

@@ -68,6 +68,7 @@ def scan_until_the_result(lab, strip):
     ("lesson", "name"),
     [pytest.param(*key, marks=[pytest.mark.soak] * bool(at)) for at, key in enumerate(GUIDES)],
 )
+@pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide(page, live_site, django_user_model, lesson, name):
     errors = []
     page.on("pageerror", lambda error: errors.append(str(error)))

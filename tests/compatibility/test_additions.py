@@ -26,6 +26,7 @@ def test_the_labs_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extend
 
 
 @pytest.mark.slow
+@pytest.mark.needs("chromium")
 def test_the_figure_draws_its_own_picture_and_its_settings_are_accepted(extended):
     assert extended("tests/player/test_every_figure.py", "-k", "ferry", "-m", "not soak") >= 1
 

@@ -109,7 +109,7 @@ def test_a_file_where_a_directory_should_be_is_named_with_what_to_do(way_in):
         way_in.environment("site")
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can be somebody else")
+@pytest.mark.needs("root")
 def test_root_works_as_the_account_whose_site_it_is(tmp_path):
     """What root made here would be closed to the owner from then on."""
     code = (
@@ -131,7 +131,7 @@ def test_root_works_as_the_account_whose_site_it_is(tmp_path):
         assert ("so this command runs as 54321" in ended.stderr) == (uid != 0)
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can be somebody else")
+@pytest.mark.needs("root")
 def test_root_works_as_the_owner_of_the_data_that_it_names(tmp_path):
     """An installed package has no manage.py."""
     os.chown(tmp_path, 54321, 54322)

@@ -20,7 +20,11 @@ from academy.operations.launch.processes.account import server_account
 from academy.operations.testing.debian_packages import find_pgbouncer
 from labs.queries import fetch_rows
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.needs("pgbouncer"),
+    pytest.mark.django_db(transaction=True),
+]
 SESSIONS = 3
 CONFIG = """
 [databases]
@@ -53,7 +57,6 @@ def start_pooler(transactional_db, children, tmp_path, eventually):
 
     def start(mode):
         program, account, port = find_pgbouncer(), server_account(), free_port()
-        assert program, "These tests need PgBouncer. On Debian: apt-get install pgbouncer"
         config = tmp_path / "pgbouncer.ini"
         config.write_text(CONFIG.format(**direct, port=port, mode=mode, sessions=SESSIONS))
         command = [program, *(["--user", account.name] if account else []), str(config)]

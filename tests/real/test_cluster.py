@@ -184,6 +184,7 @@ class Chatty(System):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 @in_a_loop
 async def test_a_log_is_bounded_and_a_jail_over_its_limit_ends_the_cluster():
     async with Cluster(replace(UNRULY, system=Chatty), {}) as cluster:

@@ -20,7 +20,7 @@ from labs.sandbox.server import self_check, syscalls
 from labs.sandbox.server.jail import ServerJail, ServerLimits
 from tests.real.loops import in_a_loop, run, until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.needs("bubblewrap")]
 HOST = """
 import asyncio, time
 from labs.sandbox.jail.runtime import ENVIRONMENT, runtime

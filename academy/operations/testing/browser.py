@@ -43,16 +43,27 @@ def by_apt() -> str:
     return ""
 
 
+def find_chromium() -> str:
+    """The program's path, or "" if there is none. It installs nothing."""
+    return installed() or find_playwrights()
+
+
+def find_playwrights() -> str:
+    """Playwright's download counts only if it starts, since it needs libraries of the system."""
+    path = subprocess.run(
+        [sys.executable, "-c", ASK], capture_output=True, text=True
+    ).stdout.strip()
+    if not os.access(path, os.X_OK):
+        return ""
+    return "" if subprocess.run([path, "--version"], capture_output=True).returncode else path
+
+
 def by_playwright() -> str:
-    asked = subprocess.run([sys.executable, "-c", ASK], capture_output=True, text=True)
-    path = asked.stdout.strip()
-    if asked.returncode == 0 and os.access(path, os.X_OK):
+    if path := find_playwrights():
         return path
     say("No Chromium on PATH: fetching Playwright's.")
-    fetched = subprocess.run(
-        [sys.executable, "-m", "playwright", "install", "chromium"], capture_output=True, text=True
-    )
-    if fetched.returncode == 0 and os.access(path, os.X_OK):
+    subprocess.run([sys.executable, "-m", "playwright", "install", "chromium"], capture_output=True)
+    if path := find_playwrights():
         return path
     raise LaunchError(
         "The browser tests need Chromium. It is not on PATH, and it could not be installed "
@@ -65,7 +76,3 @@ def get_headless_shell() -> None:
     """For CI, which should not settle for a whole Chromium that the machine happens to have."""
     if not os.environ.get("CHROMIUM") and not shutil.which(SHELL):
         debian_packages.install(SHELL, "fonts-dejavu-core", SHELL)
-
-
-if __name__ == "__main__":
-    get_headless_shell()

@@ -3,7 +3,6 @@
 import os
 import shutil
 import subprocess
-import sys
 
 from academy.operations.launch.terminal import say
 
@@ -21,26 +20,6 @@ def install(missing: str, *packages: str) -> None:
         subprocess.run([*APT, *step], env=environment, capture_output=True)
 
 
-def get_bubblewrap() -> None:
-    if sys.platform != "linux" or shutil.which("bwrap"):
-        return
-    install("bwrap", "bubblewrap")
-    if not shutil.which("bwrap"):
-        say("The tests of the sandbox need bubblewrap. On Debian: apt-get install bubblewrap")
-
-
 def find_pgbouncer() -> str | None:
     """Debian puts it where only root's PATH looks."""
     return shutil.which("pgbouncer") or shutil.which("pgbouncer", path="/usr/sbin")
-
-
-def get_pgbouncer() -> None:
-    if not find_pgbouncer():
-        install("pgbouncer", "pgbouncer")
-    if not find_pgbouncer():
-        say("The tests of a pooler need PgBouncer. On Debian: apt-get install pgbouncer")
-
-
-if __name__ == "__main__":
-    get_bubblewrap()
-    get_pgbouncer()

@@ -6,6 +6,7 @@ A run prints its longest files and leaves the list in `.durations/`. The copies 
 
 import os
 from collections import Counter
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -45,8 +46,9 @@ class Durations:
         lines = [f"{seconds:5.0f} s  {file}" for file, seconds in longest_first]
         name = LEFT / f"{'-'.join(os.environ[VARIABLE].split())}.txt"
         path = terminalreporter.config.rootpath / name
-        path.parent.mkdir(exist_ok=True)
-        path.write_text("".join(f"{line}\n" for line in lines))
+        with suppress(PermissionError):  # a run as root may have left it
+            path.parent.mkdir(exist_ok=True)
+            path.write_text("".join(f"{line}\n" for line in lines))
         terminalreporter.section("longest files")
         for line in lines[:PRINTED_MAX]:
             terminalreporter.line(line)

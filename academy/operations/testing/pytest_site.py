@@ -16,8 +16,8 @@ import pytest
 
 from academy.operations.launch.errors import LaunchError
 from academy.operations.testing import pytest_databases, pytest_tiers
-from academy.operations.testing.browser import chromium
-from academy.operations.testing.debian_packages import get_bubblewrap, get_pgbouncer
+from academy.operations.testing.needs import NEEDS, install_if_missing, locate_own_bubblewrap
+from academy.operations.testing.pytest_left_out import list_machine_needs
 from academy.operations.testing.real_programs import get_real_programs
 from academy.operations.testing.throwaway_servers import ThrowawayServers
 from academy.runtime import open_files
@@ -27,7 +27,7 @@ TESTS = ROOT / "tests"
 # Everything else in tests/ gets the servers. A test in another place has to ask for them.
 WITHOUT_SERVERS = (
     *("engine", "exercises", "javascript", "maelstrom", "parts", "real", "studio", "tables"),
-    "test_docs.py",
+    *("test_changed.py", "test_docs.py"),
 )
 CONTROLLER = "ACADEMY_TEST_CONTROLLER"  # the id of the process that owns the servers
 # What a running site, or a pytest that started this one, may have left in the environment.
@@ -52,6 +52,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
             "DJANGO_SETTINGS_MODULE": "academy.settings",
             "PYTHONUNBUFFERED": "1",
         }
+        os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:{locate_own_bubblewrap()}"
         open_files.raise_limit()
     pytest_databases.choose(os.environ)
 
@@ -85,9 +86,7 @@ def locate_needs(worker: str) -> Path:
 
 def list_needs(item: pytest.Item) -> set[str]:
     fixtures = getattr(item, "fixturenames", ())
-    needs = {need for marker in item.iter_markers("needs") for need in marker.args}
-    if "playwright" in fixtures:
-        needs.add("chromium")
+    needs = list_machine_needs(item)
     uses_database = "django_db_setup" in fixtures or item.get_closest_marker("django_db")
     if uses_database or tests_the_site(item.path):
         needs.add("servers")
@@ -102,14 +101,15 @@ def provide(config: pytest.Config, needs: set[str]) -> None:
     if config.stash.get(PROVIDED, False):  # every worker collects the same tests
         return
     config.stash[PROVIDED] = True
+    if unknown := needs - {"servers", *NEEDS}:
+        pytest.exit(f"A test needs {', '.join(unknown)}, which needs.py does not know.", 4)
+    # Any test of the site may run student code, which is jailed with bubblewrap where possible.
+    for name in sorted({"bubblewrap" if need == "servers" else need for need in needs}):
+        install_if_missing(name)
+    if "bubblewrap" in needs and config.option.tiers:  # the quick tests start no real cluster
+        get_real_programs()
     try:
-        if "chromium" in needs:
-            chromium()
         if "servers" in needs:
-            get_bubblewrap()
-            get_pgbouncer()
             config.stash[SERVERS].start()
-            if config.option.tiers:  # the quick tests start no real cluster
-                get_real_programs()
     except LaunchError as error:
         pytest.exit(str(error), returncode=1)

@@ -8,7 +8,7 @@ from labs.sandbox.jail.program import Program
 from labs.sandbox.jail.session import Session
 
 
-@pytest.fixture(params=PROFILES)
+@pytest.fixture(params=[pytest.param("A", marks=pytest.mark.needs("bubblewrap")), "B"])
 def layers(request):
     return PROFILES[request.param]
 

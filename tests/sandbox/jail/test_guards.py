@@ -21,12 +21,14 @@ def test_there_are_at_least_forty_probes():
 
 
 @pytest.mark.parametrize("name", PROBES)
+@pytest.mark.needs("bubblewrap")
 def test_both_profiles_refuse_to(name):
     for layers in PROFILES.values():
         assert outcomes(layers)[name] == self_check.expected(name, layers) != ALLOWED
 
 
 @pytest.mark.parametrize("name", PROBES)
+@pytest.mark.needs("bubblewrap")
 def test_each_of_its_layers_alone_refuses_to(name):
     refusals = dict(REFUSALS[name])
     if name in SCOPED and landlock.abi() < landlock.ABI_SCOPES:

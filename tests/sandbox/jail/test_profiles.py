@@ -44,6 +44,7 @@ def assert_refuses(reason, remedy):
     assert remedy in said
 
 
+@pytest.mark.needs("bubblewrap")
 def test_with_bubblewrap_the_profile_is_a():
     assert availability() == profiles.Availability("A")
     assert "no issues" in checked()
@@ -57,6 +58,7 @@ def test_where_namespaces_are_forbidden_the_profile_is_b(monkeypatch, tmp_path):
     assert "bwrap: No permissions" in checked()
 
 
+@pytest.mark.needs("bubblewrap")
 def test_an_old_landlock_is_enough_with_bubblewrap(monkeypatch):
     monkeypatch.setattr(landlock, "abi", lambda: 1)
     assert availability().profile == "A"
@@ -99,7 +101,10 @@ def test_nothing_runs_if_a_layer_silently_has_no_effect(monkeypatch, lock, usele
 
 @pytest.mark.parametrize(
     ("layers", "refusal"),
-    [(Layer.NAMESPACES, "FileNotFoundError"), (Layer.LANDLOCK, "PermissionError")],
+    [
+        pytest.param(Layer.NAMESPACES, "FileNotFoundError", marks=pytest.mark.needs("bubblewrap")),
+        (Layer.LANDLOCK, "PermissionError"),
+    ],
 )
 def test_packages_inside_the_standard_library_are_hidden(start, monkeypatch, tmp_path, refusal):
     library = tmp_path / "library"

@@ -9,7 +9,7 @@ import psutil
 import pytest
 
 from academy.runtime.paths import ROOT
-from labs.sandbox.jail import Exited, Jail, Unavailable, seccomp
+from labs.sandbox.jail import Exited, Jail, Unavailable, availability, seccomp
 
 ECHO = "for line in sys.stdin: print(line, end='', flush=True)"
 
@@ -87,6 +87,7 @@ def test_the_guest_does_not_run_if_the_kernel_rejects_a_layer(start, monkeypatch
 
 def test_a_forgotten_jail_is_ended(tmp_path):
     (guest := tmp_path / "guest.py").write_text("import time; time.sleep(20)")
+    assert availability()  # now, or the traceback of a refused profile would keep the jail alive
     pid = Jail(guest).pid
     assert not psutil.pid_exists(pid)
 

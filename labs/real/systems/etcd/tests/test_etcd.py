@@ -29,6 +29,7 @@ def printed(played):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_command_shows_a_stale_read_with_its_evidence_and_exits_with_1(capsys):
     status = in_a_thread(command.main, ["etcd", "--scenario", "stale-read"], "real")
     said = capsys.readouterr().out
@@ -39,6 +40,7 @@ def test_the_command_shows_a_stale_read_with_its_evidence_and_exits_with_1(capsy
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_console_the_faults_and_the_decoder_work_on_one_cluster():
     async def script(user):
         cluster, leader = user.cluster, await user.find("leader")
@@ -87,6 +89,7 @@ def test_the_console_the_faults_and_the_decoder_work_on_one_cluster():
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_etcd_refuses_what_is_for_operators_and_a_restarted_member_still_serves_stale_reads():
     refusals, secrets = {}, []
 
@@ -129,6 +132,7 @@ def test_etcd_refuses_what_is_for_operators_and_a_restarted_member_still_serves_
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 def test_the_lock_waits_for_a_slow_reader_and_expires_once_its_holder_is_killed():
     async def script(user):
         await user.do("take_lock")
@@ -140,6 +144,7 @@ def test_the_lock_waits_for_a_slow_reader_and_expires_once_its_holder_is_killed(
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("challenge", LAB.challenges, ids=lambda one: one.name)
 def test_the_solution_of_a_challenge_meets_it(challenge):
     async def script(user):
@@ -153,6 +158,7 @@ def test_the_solution_of_a_challenge_meets_it(challenge):
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("scenario", sorted(set(LAB.scripts) - {"stale-read"}))
 def test_without_serializable_reads_a_history_is_linearizable(scenario):
     played = play(LAB.scripts[scenario], **LAB.scenario(scenario).parameters)

@@ -121,6 +121,7 @@ async def look_at_the_cluster(user, leader, follower):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_documented_commands_work_and_reach_the_history():
     async def script(user):
         cluster, leader = user.cluster, await user.find("leader")

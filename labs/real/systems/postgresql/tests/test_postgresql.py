@@ -51,6 +51,7 @@ def violated(played):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_command_shows_lost_commits_with_their_evidence_and_exits_with_1(capsys):
     status = in_a_thread(command.main, ["postgresql", "--scenario", "lost-commits"], "real")
     said = capsys.readouterr().out
@@ -60,6 +61,7 @@ def test_the_command_shows_lost_commits_with_their_evidence_and_exits_with_1(cap
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_a_dropped_table_comes_back_and_a_synchronous_failover_loses_nothing():
     async def script(user):
         await replication.dropped_table(user)
@@ -83,6 +85,7 @@ def test_a_dropped_table_comes_back_and_a_synchronous_failover_loses_nothing():
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 def test_a_standby_that_is_killed_just_after_it_has_confirmed_an_order_shows_that_order():
     async def script(user):
         cluster = user.cluster
@@ -118,6 +121,7 @@ BEYOND_THE_ROLE = (
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_sessions_show_each_anomaly_and_the_server_is_the_second_wall():
     async def script(user):
         await transactions.sell_twice(user, "REPEATABLE READ")
@@ -177,6 +181,7 @@ def loads(played, name):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_buffers_tell_indexes_apart_and_a_page_cannot_be_cheated():
     lines = (
         *queries.LINES["indexes"][1],
@@ -201,6 +206,7 @@ def test_buffers_tell_indexes_apart_and_a_page_cannot_be_cheated():
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize(
     ("lab", "challenge"),
     [pytest.param(lab, one, id=one.name) for lab in LABS for one in lab.challenges],

@@ -100,6 +100,7 @@ async def stop_statements(user):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_documented_commands_work_and_no_statement_outlives_its_console(tmp_path):
     async def script(user):
         await use_psql(user)

@@ -52,6 +52,7 @@ def messages(played):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_command_shows_lost_writes_with_their_evidence_and_exits_with_1(capsys):
     status = in_a_thread(command.main, ["valkey-sentinel", "--scenario", "lost-writes"], "real")
     said = capsys.readouterr().out
@@ -62,6 +63,7 @@ def test_the_command_shows_lost_writes_with_their_evidence_and_exits_with_1(caps
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_servers_refuse_the_console_user_what_the_console_does_not_offer():
     async def script(user):
         system = user.cluster.system
@@ -100,6 +102,7 @@ def test_the_servers_refuse_the_console_user_what_the_console_does_not_offer():
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_a_slot_moves_without_a_wrong_answer_and_a_cut_off_primary_loses_a_write():
     async def script(user):
         cluster = user.cluster
@@ -132,6 +135,7 @@ def test_a_slot_moves_without_a_wrong_answer_and_a_cut_off_primary_loses_a_write
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_a_full_cache_refuses_or_evicts_as_its_policy_says():
     async def script(user):
         await user.see("out_of_memory")
@@ -149,6 +153,7 @@ def test_a_full_cache_refuses_or_evicts_as_its_policy_says():
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_keys_with_a_ttl_are_those_that_the_picture_shows():
     async def script(user):
         await user.do("ttl", ttl="1s")
@@ -164,6 +169,7 @@ def test_the_keys_with_a_ttl_are_those_that_the_picture_shows():
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize(
     ("lab", "challenge"),
     [pytest.param(lab, one, id=one.name) for lab in LABS for one in lab.challenges],
@@ -180,6 +186,7 @@ def test_the_solution_of_a_challenge_meets_it(lab, challenge):
 
 
 @pytest.mark.soak
+@pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("scenario", ["wait", "stopped-replica", "stale-replica"])
 def test_these_scenarios_lose_nothing(scenario):
     assert rows(play(SENTINEL, SENTINEL.scripts[scenario]), "check") == []

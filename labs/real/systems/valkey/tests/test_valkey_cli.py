@@ -84,6 +84,7 @@ async def check_rights(system):
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_the_documented_commands_work_within_the_rights_of_the_user():
     async def script(user):
         await use_data_types(user)
@@ -101,6 +102,7 @@ def test_the_documented_commands_work_within_the_rights_of_the_user():
 
 
 @pytest.mark.slow
+@pytest.mark.needs("bubblewrap")
 def test_a_file_of_commands_gives_one_object_for_each_line(tmp_path, capsys):
     lines = ["SET a 1", "", json.dumps("GET a\nGET b"), "GTE a", "GET " + "x" * 3000]
     (tmp_path / "lines").write_text("\r\n".join(lines))

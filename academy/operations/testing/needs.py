@@ -1,0 +1,103 @@
+"""What some tests need from the machine: how it is found, how it is installed, and what to tell
+somebody for whom that failed. `python -m` installs all of it, for CI.
+"""
+
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.terminal import say
+from academy.operations.testing import browser, debian_packages, go_toolchain
+from labs.real import conda_forge
+from labs.sandbox import downloads
+from labs.sandbox.jail.bubblewrap import ISOLATION
+
+BUBBLEWRAP_VERSION = "0.11"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class Need:
+    title: str
+    find: Callable[[], object]
+    install: Callable[[], object]  # may fail silently, or with LaunchError
+    remedy: str
+
+
+def locate_own_bubblewrap() -> Path:
+    """The folder of the program, whether or not it has been fetched."""
+    return downloads.writable_home() / f"bubblewrap-{BUBBLEWRAP_VERSION}" / "bin"
+
+
+def install_bubblewrap() -> None:
+    """From Debian's packages as root, else from conda-forge."""
+    if sys.platform != "linux" or shutil.which("bwrap"):
+        return
+    debian_packages.install("bwrap", "bubblewrap")
+    if not shutil.which("bwrap"):
+        say("Fetching bubblewrap from conda-forge (once).")
+        arguments = [f"bubblewrap {BUBBLEWRAP_VERSION}.*", str(locate_own_bubblewrap().parent)]
+        fetch = [sys.executable, "-P", conda_forge.__file__, *arguments]
+        subprocess.run(fetch, capture_output=True)
+
+
+def try_bubblewrap() -> bool:
+    """Being installed is not enough, since a system may deny it user namespaces."""
+    command = ["bwrap", *ISOLATION, "--ro-bind", "/", "/", "--", "/bin/true"]
+    return (
+        bool(shutil.which("bwrap")) and not subprocess.run(command, capture_output=True).returncode
+    )
+
+
+NEEDS = {
+    "bubblewrap": Need(
+        title="bubblewrap with user namespaces (for Ubuntu, see docs/operating/sandbox.md)",
+        find=try_bubblewrap,
+        install=install_bubblewrap,
+        remedy="sudo apt-get install bubblewrap",
+    ),
+    "chromium": Need(
+        title="Chromium, on PATH or named in CHROMIUM",
+        find=browser.find_chromium,
+        install=browser.chromium,
+        remedy="sudo apt-get install chromium",
+    ),
+    "pgbouncer": Need(
+        title="PgBouncer",
+        find=debian_packages.find_pgbouncer,
+        install=lambda: debian_packages.install("pgbouncer", "pgbouncer"),
+        remedy="sudo apt-get install pgbouncer",
+    ),
+    "root": Need(
+        title="root, to act as other accounts",
+        find=lambda: os.geteuid() == 0,
+        install=lambda: None,
+        remedy="sudo .venv/bin/python -m pytest -m needs",
+    ),
+}
+
+
+def install_if_missing(name: str) -> None:
+    if not NEEDS[name].find():
+        with suppress(LaunchError):  # the tests that need it say what to do
+            NEEDS[name].install()
+
+
+@cache
+def explain_if_missing(name: str) -> str:
+    """Empty if the need is met."""
+    need = NEEDS[name]
+    return "" if need.find() else f"Needs {need.title}. To enable: {need.remedy}"
+
+
+if __name__ == "__main__":
+    browser.get_headless_shell()
+    for name in NEEDS:
+        install_if_missing(name)
+    go_toolchain.find_go()
