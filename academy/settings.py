@@ -413,6 +413,10 @@ STORAGES = {
     "staticfiles": {"BACKEND": "academy.web.static_files.StaticStorage"},
 }
 WHITENOISE_USE_FINDERS = DEBUG
+if env.bool("ACADEMY_RELOAD", False):  # set by `up --reload`: static files come from their sources
+    STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
+    WHITENOISE_USE_FINDERS = WHITENOISE_AUTOREFRESH = True
+    WHITENOISE_MAX_AGE = 0
 DATA_UPLOAD_MAX_MEMORY_SIZE = 2 * 1024 * 1024
 
 # --- Safety ---

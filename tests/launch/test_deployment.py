@@ -162,7 +162,7 @@ def test_the_example_names_every_variable_there_is_and_no_other():
     read = set(VARIABLE.findall((ROOT / "academy" / "settings.py").read_text()))
     composed = set(re.findall(r"\$\{([A-Z_]+)", (ROOT / "compose.yaml").read_text()))
     elsewhere = {"ACADEMY_LOCAL", "ACADEMY_PYTHON", "CHROMIUM", *OWN_FOLDERS}
-    assert named == read | composed | elsewhere
+    assert named == (read - {"ACADEMY_RELOAD"}) | composed | elsewhere  # `up` sets that itself
 
 
 def test_on_kubernetes_every_queue_has_workers_that_scale_by_metrics_that_exist():
@@ -237,7 +237,7 @@ def test_one_service_builds_the_image_and_the_others_wait_for_it():
         assert "prepare" in service["depends_on"]
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="an image is built as root")
+@pytest.mark.needs("root")
 @pytest.mark.slow
 def test_the_last_step_of_the_image_collects_static_files_that_its_user_can_read(tmp_path):
     """The step runs with /app and /data in a temporary directory, and makes no account."""

@@ -2,6 +2,7 @@
 
 import argparse
 import json
+import os
 import socket
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -9,7 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from academy.operations.launch import readiness, self_check, site_programs
+from academy.operations.launch import readiness, reload, self_check, site_programs
 from academy.operations.launch.data_directory import DataDirectory, write_private
 from academy.operations.launch.errors import LaunchError, Stopped
 from academy.operations.launch.ports import listen
@@ -31,6 +32,7 @@ class Site:
     environment: Mapping[str, str]
     host: str  # at which this machine reaches it
     port: int
+    listener: socket.socket
     first_login: str = ""  # the path of the instructor's one-time link, until it is used
 
     @property
@@ -53,13 +55,26 @@ def main(arguments: list[str]) -> int:
         action="store_true",
         help="start everything with throw-away data on free ports, check that it works, and stop",
     )
+    parser.add_argument(
+        "--reload",
+        action="store_true",
+        help="for development: pick up changes to Python, templates, static files and lessons",
+    )
     options = parser.parse_args(arguments)
     if options.check:
         return check()
+    if options.reload:
+        os.environ[reload.VARIABLE] = "1"
+    snapshot = reload.take_snapshot() if options.reload else {}
     with site(DataDirectory(), options.host, options.port) as running:
         try:
             welcome(running)
-            running.supervisor.run_forever()
+            if options.reload:
+                reload.Reloader(
+                    running.supervisor, running.environment, running.listener, snapshot
+                ).run_forever()
+            else:
+                running.supervisor.run_forever()
         except Stopped:
             say("\nStopping.")
     return 0
@@ -109,6 +124,7 @@ def site(
             environment=environment,
             host=EVERYWHERE.get(host, host),
             port=listener.getsockname()[1],
+            listener=listener,
         )
         shared = {name: environment[name] for name in services.SHARED if environment.get(name)}
         write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.address}))
@@ -133,6 +149,8 @@ def site(
 def prepare(running: Site, quick: bool) -> None:
     """Bring the database, the course and the static files up to date, and show the progress."""
     command = command_line("prepare", "--first-login", *(["--quick"] if quick else []))
+    if running.environment.get(reload.VARIABLE):  # or a later start would take them for hashed ones
+        command.append("--without-static")
 
     def show(line: str) -> None:
         if line.startswith("/accounts/"):  # a secret, so it is not logged
