@@ -9,6 +9,7 @@ from argparse import Namespace
 from types import SimpleNamespace
 
 import pytest
+import yaml
 
 from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.operations.testing.pytest_site import list_needs
@@ -80,6 +81,34 @@ def test_pytest_repeats_the_last_failure_and_starts_no_servers_for_the_other_tes
 def test_pytest_starts_its_own_servers_for_a_test_in_a_worker(run_pytest):
     output = run_pytest(PROBES, "-k", "with_servers", "-n", "1")
     assert "1 passed" in output, output
+
+
+# A machine on which PgBouncer is missing and cannot be installed.
+WITHOUT_PGBOUNCER = """
+from dataclasses import replace
+import pytest
+from academy.operations.testing.needs import NEEDS
+NEEDS["pgbouncer"] = replace(NEEDS["pgbouncer"], find=lambda: None, install=lambda: None)
+
+@pytest.mark.needs("pgbouncer")
+def test_pooler(): raise AssertionError
+def test_other(): pass
+"""
+
+
+@pytest.mark.slow
+def test_a_test_that_cannot_run_is_listed_with_its_remedy_and_fails_in_ci(run_pytest):
+    remedy = "Needs PgBouncer. To enable: sudo apt-get install pgbouncer"
+    output = run_pytest(WITHOUT_PGBOUNCER, ACADEMY_TEST_REQUIRE_ALL="")
+    assert f"    1 in test_sample.py\n{remedy}\n" in output and "1 passed, 1 skipped" in output
+    output = run_pytest(WITHOUT_PGBOUNCER, ACADEMY_TEST_REQUIRE_ALL="1")
+    assert remedy in output and "1 passed, 1 error" in output
+
+
+def test_the_workflow_runs_every_stage_of_ci(checkout):
+    stages = re.search(r"^stages=\((.*)\)", (checkout / ".ci/run").read_text(), re.MULTILINE)[1]
+    workflow = yaml.safe_load((checkout / ".github/workflows/ci.yml").read_text())
+    assert workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"] == stages.split()
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""`manage.py test [--slow | --soak] [-- ARGUMENTS]`: pytest, on all cores unless paths are named.
+"""`manage.py test`: pytest, on all cores unless paths are named.
 
 The plug-in `pytest_site` does the rest, so plain `pytest` behaves in the same way.
 """
@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 from academy.operations.launch.errors import LaunchError
+from academy.operations.testing.changed import run_changed
 from academy.operations.testing.pytest_tiers import FLAGS
 from academy.runtime.paths import COMMAND, INSTALLED, ROOT
 
@@ -25,9 +26,13 @@ def main(arguments: list[str]) -> int:
         )
     end = arguments.index("--") if "--" in arguments else len(arguments)
     options, for_pytest = parse(arguments[:end]), arguments[end + 1 :]
+    if options.changed is not None:
+        command = [*PYTEST, *options.tier, *ALL_CORES, *for_pytest]
+        return run_changed(options.changed, command, options.dry_run)
     cores = [] if named_paths(for_pytest) else ALL_CORES
     os.chdir(ROOT)
-    os.execv(sys.executable, [*PYTEST, *options.tier, *cores, *for_pytest])  # noqa: S606
+    command = [*PYTEST, *options.tier, *cores, *for_pytest]
+    return os.execv(sys.executable, command)  # noqa: S606
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -42,7 +47,20 @@ def parse(arguments: list[str]) -> argparse.Namespace:
         tier.add_argument(
             flag, dest="tier", action="store_const", const=[flag], default=[], help=meaning
         )
+    parser.add_argument(
+        "--changed",
+        nargs="?",
+        const="HEAD",
+        metavar="REF",
+        help="run the checks and tests for the files that differ from this commit or branch "
+        "(default: HEAD, which means the uncommitted and untracked files)",
+    )
+    parser.add_argument(
+        "--dry-run", action="store_true", help="with --changed, only print what it would run"
+    )
     options, unknown = parser.parse_known_args(arguments)
+    if options.dry_run and options.changed is None:
+        parser.error("--dry-run needs --changed")
     if unknown:
         raise LaunchError(
             f"Arguments for pytest go after `--`, as in: {COMMAND} test -- {' '.join(unknown)}"
