@@ -162,7 +162,7 @@ def test_the_example_names_every_variable_there_is_and_no_other():
     read = set(VARIABLE.findall((ROOT / "academy" / "settings.py").read_text()))
     composed = set(re.findall(r"\$\{([A-Z_]+)", (ROOT / "compose.yaml").read_text()))
     elsewhere = {"ACADEMY_LOCAL", "ACADEMY_PYTHON", "CHROMIUM", *OWN_FOLDERS}
-    assert named == (read - {"ACADEMY_RELOAD"}) | composed | elsewhere  # `up` sets that itself
+    assert named == read | composed | elsewhere
 
 
 def test_on_kubernetes_every_queue_has_workers_that_scale_by_metrics_that_exist():

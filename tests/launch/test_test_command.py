@@ -57,7 +57,7 @@ def run_pytest(tmp_path, checkout):
 
     def run(source, *arguments, **environment):
         (tmp_path / "test_sample.py").write_text(source)
-        options = ["-c", checkout / "pyproject.toml", "--rootdir", tmp_path, "-v"]
+        options = ["-c", checkout / "pyproject.toml", "--rootdir", tmp_path, "-v", "."]
         done = subprocess.run(
             [sys.executable, "-m", "pytest", *options, *arguments],
             cwd=tmp_path,
