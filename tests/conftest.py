@@ -45,8 +45,18 @@ def pytest_collection_modifyitems(config, items):
     items.sort(key=lambda item: (item.path in with_browser, -seconds[item.nodeid.split("::")[0]]))
 
 
-def pytest_collection_finish():
+def pytest_collection_finish(session):
+    """pytest-django makes the database only if some test asks for access to it. The worker and the
+    served site need it even if none does, as when such a test is run alone.
+    """
+    users = [item for item in session.items if "django_db_setup" in item.fixturenames]
+    if users and not any(map(accesses_database, session.items)):
+        users[0].add_marker(pytest.mark.django_db)
     collect_seldom()
+
+
+def accesses_database(item):
+    return item.get_closest_marker("django_db") or {"db", "transactional_db"} & {*item.fixturenames}
 
 
 def wait_for(what, condition, seconds=ANSWER_S):
