@@ -22,6 +22,8 @@ OF_ROSTER = {
 OF_RULES = {"section", "time_factor", "extra_attempts"}
 ALL = (*OF_ROSTER, "time_factor", "extra_attempts")
 EXPORTED = ("student_number", "first_name", "last_name", "section")
+# The reason of the override that a student gets if their new section takes a quiz later.
+KEPT_CLOSED = "The quiz had already closed when the student’s section changed."
 # What an enrolment loses with its account. The section stays, because late penalties depend on it.
 ERASED = {
     "listed_as": "",
@@ -50,6 +52,8 @@ def change(
     ]
     user_ids = [enrolment.user_id for enrolment, fields in changes if OF_RULES & fields.keys()]
     hold_attempts(school_class, user_ids)
+    if moves := [(one, fields["section"]) for one, fields in changes if "section" in fields]:
+        signals.sections_changing.send(sender=Membership, school_class=school_class, moves=moves)
     for enrolment, fields in sorted(changes, key=lambda change: change[0].pk):
         for name, value in fields.items():
             setattr(enrolment, name, value)

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET, require_http_methods
 from academy.audit.models import record
 from academy.classes import member_details, names, roster, roster_import
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
+from academy.classes.staff_views import managed, report_closed_work
 from academy.classes.views import seen
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
@@ -87,7 +87,8 @@ def told(counts: dict[str, int], words: dict[str, str]) -> str:
 
 def apply(request: HttpRequest, found: SchoolClass, read: roster.Roster) -> HttpResponse:
     try:
-        done = roster_import.apply(found, read.rows)
+        with report_closed_work(request, found):
+            done = roster_import.apply(found, read.rows)
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:roster", found.pk)

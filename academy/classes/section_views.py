@@ -13,7 +13,7 @@ from academy.classes import matching, names, sections
 from academy.classes.forms import SectionForm, SectionNameForm
 from academy.classes.invitation_views import number
 from academy.classes.models import Role, Section
-from academy.classes.staff_views import managed
+from academy.classes.staff_views import managed, report_closed_work
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 
@@ -75,7 +75,9 @@ def section(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     held, into = managed_section(request, pk, section), request.POST.get("do") == "in"
     try:
-        moved = sections.move(held, list(map(number, request.POST.getlist("student"))), into=into)
+        with report_closed_work(request, held.school_class):
+            chosen = list(map(number, request.POST.getlist("student")))
+            moved = sections.move(held, chosen, into=into)
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:class", pk)
@@ -89,7 +91,8 @@ def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 def delete(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     held = managed_section(request, pk, section)
     try:
-        sections.delete(held)
+        with report_closed_work(request, held.school_class):
+            sections.delete(held)
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:class", pk)

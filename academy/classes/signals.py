@@ -14,3 +14,7 @@ dropped = Signal()
 # `school_class` and `user_ids`: the section or the accommodation of these students has changed, and
 # with it perhaps their deadlines. Sent in the same way, with their attempts held.
 rules_changed = Signal()
+
+# `school_class` and `moves`, which are pairs of an enrolment and a section or None: these students
+# are about to change their section. Sent in the same way.
+sections_changing = Signal()

@@ -4,6 +4,8 @@ runs.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from copy import copy
 from typing import Any
 
@@ -12,8 +14,10 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.db import transaction
+from django.db.models import Count
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.accounts.models import User
@@ -21,8 +25,10 @@ from academy.classes import matching, members, names, time_zones
 from academy.classes.access import may_open_classes
 from academy.classes.codes import spelled
 from academy.classes.forms import AddForm, ClassForm, CodeForm, DetailsForm, NameForm
+from academy.classes.member_details import KEPT_CLOSED
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.classes.views import in_order, seen
+from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from labs.models import Run
 from labs.pages.runs import titles
@@ -45,6 +51,22 @@ def managed(request: HttpRequest, pk: int, *, archived: bool = False) -> SchoolC
 
 def first_error(form: Any) -> str:
     return " ".join(error for errors in form.errors.values() for error in errors)
+
+
+@contextmanager
+def report_closed_work(request: HttpRequest, school_class: SchoolClass) -> Iterator[None]:
+    """Around a change of sections. Says which quizzes it did not reopen."""
+    since = timezone.now()
+    yield
+    kept = school_class.quiz_schedules.filter(
+        overrides__reason=KEPT_CLOSED, overrides__created_at__gte=since
+    )
+    for schedule in kept.annotate(count=Count("overrides")).select_related("quiz"):
+        messages.warning(
+            request,
+            f"“{schedule.quiz}” had already closed for {counted(schedule.count, 'student')}, and "
+            "stays closed. To reopen it, change their dates under “For one student”.",
+        )
 
 
 @login_required
@@ -72,7 +94,9 @@ def settings(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         with transaction.atomic():
             form.save()
-        messages.success(request, "Saved the class settings.")
+        kept = " Graded work and other fixed dates stay at the same moments."
+        is_rezoned = "time_zone" in form.changed_data
+        messages.success(request, f"Saved the class settings.{kept * is_rezoned}")
         return redirect("classes:class", pk)
     return render(
         request,
@@ -236,7 +260,8 @@ def details(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     form = DetailsForm(held, request.POST or None)
     if form.is_valid():
         try:
-            members.set_details(held, form.cleaned_data)
+            with report_closed_work(request, found):
+                members.set_details(held, form.cleaned_data)
         except Refused as refused:
             form.add_error(None, str(refused))
         else:

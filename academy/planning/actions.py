@@ -12,8 +12,10 @@ from academy.classes.staff_views import first_error
 from academy.formats.plurals import counted
 from academy.planning import editing, weeks
 from academy.planning.plan_forms import FirstDayForm
+from academy.planning.postponing import Postponement
 from academy.planning.terms import STATUSES, Entry
 from academy.site.refusals import Refused
+from academy.tables.notes import listed
 
 
 def perform(school_class: SchoolClass, sent: QueryDict) -> str:
@@ -38,8 +40,21 @@ def name_entries(entries: Sequence[Entry]) -> str:
     return f"“{entries[0].label}”" if len(entries) == 1 else f"{len(entries)} items"
 
 
-def describe_shift(graded_count: int) -> str:
-    return f" {counted(graded_count, 'graded deadline')} moved too." if graded_count else ""
+def describe_shift(change: Postponement) -> str:
+    moved = f" {counted(len(change.moved), 'graded deadline')} moved too." if change.moved else ""
+    return moved + describe_kept(change)
+
+
+def describe_kept(change: Postponement) -> str:
+    said = ""
+    if change.stayed:
+        said += (
+            f" Deadlines that have passed did not move: {listed(change.stayed)}. To move one, "
+            "edit its dates."
+        )
+    if change.kept_open:
+        said += f" What had opened stays open: {listed(change.kept_open)}."
+    return said
 
 
 def add(school_class: SchoolClass, keys: Sequence[str], week_pk: int, before: str = "") -> str:
@@ -55,10 +70,11 @@ def add_before(school_class: SchoolClass, sent: QueryDict) -> str:
 
 
 def move(school_class: SchoolClass, sent: QueryDict) -> str:
-    moved, week = editing.move(
+    moved, week, change = editing.move(
         school_class, read_keys(sent), read_week(sent), str(sent.get("before", ""))
     )
-    return f"Moved {name_entries(moved)} to {week.title.lower()}."
+    done = f"Moved {name_entries(moved)} to {week.title.lower()}." if moved else ""
+    return (done + describe_kept(change)).strip()
 
 
 def remove(school_class: SchoolClass, sent: QueryDict) -> str:
@@ -76,18 +92,18 @@ def set_status(school_class: SchoolClass, sent: QueryDict) -> str:
 
 
 def skip_week(school_class: SchoolClass, sent: QueryDict) -> str:
-    count = weeks.insert(school_class, read_week(sent), is_holiday=True)
-    return f"Added a holiday, so the following weeks are a week later.{describe_shift(count)}"
+    change = weeks.insert(school_class, read_week(sent), is_holiday=True)
+    return f"Added a holiday, so the following weeks are a week later.{describe_shift(change)}"
 
 
 def insert_week(school_class: SchoolClass, sent: QueryDict) -> str:
-    count = weeks.insert(school_class, read_week(sent) or None, is_holiday=False)
-    return f"Added an empty week.{describe_shift(count)}"
+    change = weeks.insert(school_class, read_week(sent) or None, is_holiday=False)
+    return f"Added an empty week.{describe_shift(change)}"
 
 
 def remove_week(school_class: SchoolClass, sent: QueryDict) -> str:
-    count = weeks.remove(school_class, read_week(sent))
-    return f"Removed the week, so the term ends a week earlier.{describe_shift(count)}"
+    change = weeks.remove(school_class, read_week(sent))
+    return f"Removed the week, so the term ends a week earlier.{describe_shift(change)}"
 
 
 def move_first_day(school_class: SchoolClass, sent: QueryDict) -> str:
@@ -95,8 +111,8 @@ def move_first_day(school_class: SchoolClass, sent: QueryDict) -> str:
     if not form.is_valid():
         raise Refused(first_error(form))
     day = form.cleaned_data["first_day"]
-    count = weeks.move_first_day(school_class, day)
-    return f"The plan now begins on {day:%A} {day.day} {day:%B %Y}.{describe_shift(count)}"
+    change = weeks.move_first_day(school_class, day)
+    return f"The plan now begins on {day:%A} {day.day} {day:%B %Y}.{describe_shift(change)}"
 
 
 ACTIONS: dict[str, Callable[[SchoolClass, QueryDict], str]] = {

@@ -14,7 +14,7 @@ from django.db import transaction
 from academy.audit.models import record
 from academy.classes import members, sections
 from academy.classes.models import SchoolClass, Section
-from academy.planning import postponing, section_dates
+from academy.planning import section_dates
 from academy.planning.balance import divide_steps, starts_optional
 from academy.planning.catalogue import (
     Course,
@@ -24,6 +24,7 @@ from academy.planning.catalogue import (
     load_public_course,
 )
 from academy.planning.models import ITEMS_MAX, NAME_MAX, Item, Plan, Week
+from academy.planning.postponing import Postponement
 from academy.planning.terms import WEEK, Entry, Term, TermWeek, find_deadline, load_term, read_plan
 from academy.quiz_management import graded_items
 from academy.quizzes.models import QuizSchedule
@@ -150,15 +151,21 @@ def make_item(plan: Plan, key: str, course: Course) -> Item:
 @transaction.atomic
 def move(
     school_class: SchoolClass, keys: Collection[str], week_pk: int, before: str = ""
-) -> tuple[list[Entry], TermWeek]:
-    """To the end of the week, unless `before` is in it. Dates move by as many weeks."""
+) -> tuple[list[Entry], TermWeek, Postponement]:
+    """To the end of the week, unless `before` is in it. Dates move by as many weeks. Graded work
+    whose deadline has passed stays where it is.
+    """
     term = lock_term(school_class)
     target, moved = get_week(term, week_pk), add_quizzes(term, get_entries(term, keys))
     moved_keys = {entry.key for entry in moved}
+    change = Postponement(term=term)
     for week in term.weeks:
         for entry in week.entries:
             if entry.key in moved_keys and week.pk != target.pk:
-                postponing.shift_entry(term, entry, count_days(entry, week, target))
+                change.shift_entry(entry, count_days(entry, week, target), is_chosen=True)
+                if entry.schedule and has_passed(entry):
+                    moved_keys.remove(entry.key)
+    moved = [entry for entry in moved if entry.key in moved_keys]
     present = [entry.key for entry in target.entries]
     at = present.index(before) if before in present else len(present)
     first, last = (
@@ -166,7 +173,12 @@ def move(
         for part in (target.entries[:at], target.entries[at:])
     )
     store_order(target, [entry.item for entry in (*first, *moved, *last)])
-    return moved, target
+    return moved, target, change
+
+
+def has_passed(dates: Any) -> bool:
+    at = find_deadline(dates)
+    return at is not None and at <= policy.now()
 
 
 def count_days(entry: Entry, source: TermWeek, target: TermWeek) -> int:
@@ -260,11 +272,9 @@ def choose_graded_dates(
 
 
 def ungrade(entry: Entry, schedule: QuizSchedule) -> None:
-    """The item takes the dates back."""
-    item = entry.item
-    item.opens_at, item.due_at = (
-        (entry.opens_at, entry.due_at) if entry.has_own_dates else (None, None)
-    )
+    """The item takes the dates back. A deadline that has passed no longer follows its week."""
+    item, keeps_dates = entry.item, entry.has_own_dates or has_passed(entry)
+    item.opens_at, item.due_at = (entry.opens_at, entry.due_at) if keeps_dates else (None, None)
     item.has_own_dates = bool(item.opens_at or item.due_at)
     for section_id, own in entry.sections.items():
         dates = {"opens_at": own.opens_at, "due_at": own.due_at or own.closes_at}

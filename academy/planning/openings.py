@@ -73,9 +73,7 @@ def list_openings(user: Any) -> dict[str, Opening]:
 
 
 def find_opening(item: Any) -> Opening | None:
-    """None if only other sections have the item. One that has a due date and no opening opens with
-    its week, and at least a week before it is due.
-    """
+    """None if only other sections have the item."""
     school_class = item.plan.school_class
     if item.is_staff:
         return Opening(at=None, school_class=school_class)
@@ -86,6 +84,11 @@ def find_opening(item: Any) -> Opening | None:
         opens_at, due_at = item.opens_at, item.due_at
         if not (opens_at or due_at):
             return None
-    if opens_at or due_at:
-        at = opens_at or min(at, due_at - WEEK)
-    return Opening(at=at, school_class=school_class)
+    return Opening(at=choose_opening(at, opens_at, due_at), school_class=school_class)
+
+
+def choose_opening(
+    week_starts_at: datetime, opens_at: datetime | None, due_at: datetime | None
+) -> datetime:
+    """An item without an opening opens with its week, and at least a week before it is due."""
+    return opens_at or (min(week_starts_at, due_at - WEEK) if due_at else week_starts_at)

@@ -190,8 +190,13 @@ def save_item(
     if status not in (entry.status, "graded"):
         editing.set_status(school_class, entry.key, status)
     if "week" in form.changed_data:
-        editing.move(school_class, [entry.key], data["week"])
+        *_, change = editing.move(school_class, [entry.key], data["week"])
+        if change.stayed and not form.has_new_dates:
+            form.notes.append(actions.describe_kept(change).strip())
     if form.has_new_dates:
         editing.set_dates(school_class, entry.key, section, data["opens_at"], data["due_at"])
+        is_partly_over = any(map(editing.has_passed, entry.sections.values()))
+        if entry.schedule and is_partly_over and not editing.has_passed(entry):
+            form.notes.append("Sections whose deadline has passed keep their dates.")
     if status == "graded" != entry.status:
         editing.set_status(school_class, entry.key, status)

@@ -1,6 +1,6 @@
 """Changing a plan's weeks, which moves the later weeks and their deadlines.
 
-Each function is one transaction, raises Refused, and returns how many graded deadlines moved.
+Each function is one transaction, raises Refused, and returns what moved and what stayed.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ from django.db.models import F
 from academy.classes.models import SchoolClass
 from academy.planning.editing import count_days, get_week, lock_term, store_order
 from academy.planning.models import WEEKS_MAX
-from academy.planning.postponing import shift_entry, shift_term
+from academy.planning.postponing import Postponement
 from academy.site.refusals import Refused
 
 
 @transaction.atomic
-def insert(school_class: SchoolClass, before_pk: int | None, *, is_holiday: bool) -> int:
+def insert(school_class: SchoolClass, before_pk: int | None, *, is_holiday: bool) -> Postponement:
     """An empty week in the place of another, or else at the end."""
     term = lock_term(school_class)
     if len(term.weeks) >= WEEKS_MAX:
@@ -27,11 +27,15 @@ def insert(school_class: SchoolClass, before_pk: int | None, *, is_holiday: bool
     position = term.weeks.index(later) if later else len(term.weeks)
     term.plan.weeks.filter(position__gte=position).update(position=F("position") + 1)
     term.plan.weeks.create(position=position, is_holiday=is_holiday)
-    return shift_term(term, 7, later.starts_at) if later else 0
+    change = Postponement(term=term)
+    if later:
+        change.shift_term(7, later.starts_at)
+        change.keep_lessons_open()
+    return change
 
 
 @transaction.atomic
-def remove(school_class: SchoolClass, pk: int) -> int:
+def remove(school_class: SchoolClass, pk: int) -> Postponement:
     """Its items join the week that takes its dates, or the week before if it is the last."""
     term = lock_term(school_class)
     week = get_week(term, pk)
@@ -44,24 +48,26 @@ def remove(school_class: SchoolClass, pk: int) -> int:
     )
     heir = after[0] if after else before[-1]
     first, second = (week, heir) if after else (heir, week)
-    moved = {
-        one.key
-        for one in term.entries
-        if one.item.week_id != pk and shift_entry(term, one, -7, week.ends_at)
-    }
+    change = Postponement(term=term)
+    for entry in term.entries:
+        if entry.item.week_id != pk:
+            change.shift_entry(entry, -7, week.ends_at)
     for entry in week.entries:  # the heir moves up as well if it comes later
-        if shift_entry(term, entry, count_days(entry, week, heir) - (7 if after else 0)):
-            moved.add(entry.key)
+        change.shift_entry(entry, count_days(entry, week, heir) - (7 if after else 0))
     store_order(heir, [entry.item for entry in (*first.entries, *second.entries)])
     term.plan.weeks.filter(pk=pk).delete()
     term.plan.weeks.filter(position__gt=position).update(position=F("position") - 1)
-    return len(moved)
+    change.keep_lessons_open()
+    return change
 
 
 @transaction.atomic
-def move_first_day(school_class: SchoolClass, first_day: date) -> int:
+def move_first_day(school_class: SchoolClass, first_day: date) -> Postponement:
     term = lock_term(school_class)
     days = (first_day - term.plan.first_day).days
     term.plan.first_day = first_day
     term.plan.save()
-    return shift_term(term, days)
+    change = Postponement(term=term)
+    change.shift_term(days)
+    change.keep_lessons_open()
+    return change

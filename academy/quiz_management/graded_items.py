@@ -80,7 +80,8 @@ def move(
     schedule: QuizSchedule, *, due_at: datetime, opens_at: datetime | EllipsisType | None = KEEP
 ) -> QuizSchedule:
     """The opening, the closing and the sections' dates move as far on the class's clock as the due
-    date does. A student's extension stays where it is, and holds while it is the later date.
+    date does. A student's extension stays where it is, and holds while it is the later date. So
+    does a section that has finished before the class, which the change is not meant to reopen.
     """
     zone = members.lock_open(schedule.school_class_id).zone
     held = scheduling.lock(schedule)
@@ -95,7 +96,11 @@ def move(
         return held
     scheduling.check(held)
     held.save(update_fields=DATES)
+    now = policy.now()
     for own in held.section_dates.all() if distance else ():
+        ends_at = own.due_at or own.closes_at
+        if ends_at and anchor and ends_at <= now < anchor:
+            continue
         shift_dates(own, distance, zone)
         own.save(update_fields=DATES)
     deadlines.redate(held)

@@ -1,6 +1,7 @@
 from django.apps import AppConfig
 from django.db.models.signals import pre_save
 
+from academy.classes.signals import sections_changing
 from academy.quizzes import signals
 
 
@@ -13,9 +14,10 @@ class QuizzesConfig(AppConfig):
         from academy.quizzes import tasks
         from academy.quizzes.marking import jobs
         from academy.quizzes.regrades import requests  # noqa: F401
-        from academy.quizzes.schedules import embargoes
+        from academy.quizzes.schedules import closed_work, embargoes
         from lessons.models import Quiz
 
         pre_save.connect(embargoes.remember, sender=Quiz)
+        sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.verdict_wanted.connect(tasks.ask_to_verify)

@@ -145,6 +145,8 @@ def of_schedule(
 ) -> Policy:
     """For the rules of a student, ask `for_user`, `of_students` or `of_quizzes`."""
     placed = placement.applied(schedule)
+    # A student who must finish before the class waits for it, as an earlier section does.
+    usual = {name: getattr(schedule, name) for name in (override.stricter if override else ())}
     return Policy(
         opens_at=chosen("opens_at", placed, override),
         due_at=chosen("due_at", placed, override),
@@ -163,8 +165,8 @@ def of_schedule(
         released_at=schedule.released_at,
         reason=f"{placement.reason(schedule)} {override.reason if override else ''}".strip(),
         has_section_dates=placement.has_dates,
-        last_due_at=placement.last_due_at,
-        last_closes_at=placement.last_closes_at,
+        last_due_at=placement.last_due_at or usual.get("due_at"),
+        last_closes_at=placement.last_closes_at or usual.get("closes_at"),
     )
 
 

@@ -1,33 +1,39 @@
 """A class's plan: how it is started, changed, read and copied. The term spans a clock change."""
 
 import re
-from datetime import UTC, date, datetime
+from contextlib import suppress
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from html import unescape
 from itertools import combinations, pairwise
+from random import Random
 from statistics import pvariance
+from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
 import pytest
 from django.db import connection
+from django.http import QueryDict
 from django.test.utils import CaptureQueriesContext
 from hypothesis import given
 from hypothesis import strategies as st
 
 from academy.classes import members, sections
 from academy.classes.models import Membership
-from academy.planning import copies, editing, section_dates, terms
+from academy.planning import actions, copies, editing, openings, section_dates, terms
 from academy.planning.balance import divide_steps
 from academy.quiz_management import scheduling
 from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 from lessons.content.route_lines import Line
-from lessons.models import Lesson, Quiz
+from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from lessons.routes import files
 from lessons.routes.steps import Step
 from tests.quiz_source import VOTES, quiz_of
+from tests.tiers import repeats
 from tests.web.learning.small_course import make_route, write_first, write_lesson
 
 pytestmark = pytest.mark.django_db
@@ -369,3 +375,103 @@ def test_a_copy_for_next_term_has_the_plan(ines, evening, instructor):
     entry = term.find("page:9.2/b")
     assert entry.due_at == berlin(10, 28, 12, 0)
     assert entry.sections[made.school.sections.get().pk].due_at == berlin(10, 29, 12, 0)
+
+
+def close_on(day):
+    return {"opens_at": day - timedelta(hours=2), "due_at": day, "closes_at": day}
+
+
+@pytest.mark.parametrize("action", ["holiday", "insert-week", "first-day", "move"])
+def test_an_exam_that_has_closed_stays_closed_and_the_instructor_is_told(ines, monkeypatch, action):
+    schedule = set_quiz(ines.school, **close_on(berlin(3, 17)))
+    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    week = ines.week(2 if action == "move" else 0)
+    said = ines.do(action, QUIZ, week=week, first_day="2037-03-30")
+    assert f"did not move: “{schedule.quiz}”" in said and "Moved" not in said
+    assert ines.term.find(QUIZ).closes_at == berlin(3, 17)
+    ines.edit(QUIZ, due_at="2037-04-02T23:59")
+    assert ines.term.find(QUIZ).closes_at == berlin(4, 2)
+
+
+def test_postponing_the_class_does_not_reopen_a_section(ines, evening, alice, monkeypatch):
+    schedule = set_quiz(ines.school, **close_on(berlin(3, 19)))
+    section_dates.change(schedule, evening, close_on(berlin(3, 17)))
+    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    assert "keep their dates" in ines.edit(QUIZ, due_at="2037-03-26T23:59")
+    assert "for Evening" in ines.do("holiday", week=ines.week(0))
+    assert find_due(alice, QUIZ) == berlin(3, 17)
+
+
+@pytest.mark.parametrize("action", ["students", "delete"])
+def test_leaving_a_section_reopens_nothing_and_shows_no_key(
+    ines, evening, instructor, alice, monkeypatch, action
+):
+    schedule = set_quiz(ines.school, **close_on(berlin(3, 19)))
+    section_dates.change(schedule, evening, close_on(berlin(3, 17)))
+    scheduling.override(schedule, alice, actor=instructor, reason="Ill", attempts_max=5)
+    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    address = f"/classes/{ines.school.pk}/sections/{evening.pk}/{action}/"
+    sent = {"student": Membership.objects.get(user=alice).pk}
+    assert "closed for 1 student, and stays" in ines.client.post(address, sent, follow=True).text
+    rules = policy.for_user(schedule, alice)
+    assert (rules.closes_at, rules.attempts_max) == (berlin(3, 17), 5)
+    assert not rules.shows("key", berlin(3, 18)) and rules.shows("key", berlin(3, 20))
+    scheduling.override(schedule, alice, actor=instructor, reason="She may sit it with the class")
+    assert policy.for_user(schedule, alice).closes_at == berlin(3, 19)
+
+
+def test_a_holiday_does_not_hide_a_lesson_that_had_opened(ines, alice, monkeypatch):
+    Lesson.objects.filter(number="9.1").update(audience=Audience.DATED)
+    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    ines.edit("page:9.1/b", due_at="2037-03-26T12:00")
+    assert "stays open: “Page a”" in ines.do("holiday", week=ines.week(0))
+    assert openings.list_openings(alice)["9.1"].at == berlin(3, 16, 0, 0)
+    assert ines.term.find("page:9.1/a").due_at == berlin(3, 29)
+    assert ines.term.find("page:9.1/b").opens_at == berlin(3, 16, 0, 0)
+
+
+@pytest.mark.parametrize("seed", range(repeats(2, 40)))
+def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, monkeypatch, seed):
+    dice, school, now = Random(seed), ines.school, NOW
+    monkeypatch.setattr(policy, "now", lambda: now)
+    keys = [QUIZ, "quiz:labs-9-1", "exercise:echo"]
+    editing.add(school, ines.week(1), keys)
+    editing.set_status(school, keys, "graded")
+    for schedule in school.quiz_schedules.all():
+        own = close_on(berlin(3, 17) + timedelta(days=dice.randrange(18)))
+        section_dates.change(schedule, evening, own)
+
+    def list_closings():
+        rules = {
+            (one.pk, user.pk): policy.for_user(one, user)
+            for one in school.quiz_schedules.all()
+            for user in (alice, bob)
+        }
+        return {key: one.closes_at for key, one in rules.items()}
+
+    def change_term():
+        do = dice.choice(["holiday", "insert-week", "remove-week", "first-day", "move", "", "zone"])
+        if do == "zone":
+            school.time_zone = dice.choice(["Pacific/Auckland", "America/Los_Angeles"])
+            return school.save()
+        if not do:
+            student = Membership.objects.get(user=dice.choice([alice, bob]))
+            return sections.move(evening, [student.pk], into=student.section_id is None)
+        sent = {
+            "do": do,
+            "week": dice.choice(school.plan.weeks.values_list("pk", flat=True)),
+            "keys": dice.choice(keys),
+            "first_day": FIRST_DAY + timedelta(days=dice.randint(-10, 20)),
+        }
+        return actions.perform(school, QueryDict(urlencode(sent)))
+
+    now, checked = berlin(3, 20), 0
+    for _ in range(25):
+        now += timedelta(hours=dice.randrange(72))
+        closed = [key for key, at in list_closings().items() if at <= now]
+        with suppress(Refused):
+            change_term()
+        after = list_closings()
+        assert [key for key in closed if after[key] > now] == []
+        checked += len(closed)
+    assert checked
