@@ -46,7 +46,7 @@ class Assignment:
     @property
     def is_held_back(self) -> bool:
         entry = self.entry
-        return not entry.schedule and entry.lesson not in ("", *self.agenda.path.shapes)
+        return bool(entry.lesson) and not (entry.schedule or entry.url)
 
     @property
     def opens_later(self) -> bool:

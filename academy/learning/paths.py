@@ -53,6 +53,7 @@ from lessons.routes.steps import (
     make_page_step,
     name_page,
     outline_lessons,
+    outline_open_pages,
 )
 
 # Reading a page moves the student's position there only after so many finished pages in a row,
@@ -138,7 +139,7 @@ class Path:
 
     @cached_property
     def course(self) -> tuple[Outline, ...]:
-        return outline_lessons(self.lessons)
+        return outline_open_pages(self.user, self.lessons)
 
     @cached_property
     def shapes(self) -> dict[str, Shape]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 from functools import cached_property
@@ -10,6 +10,7 @@ from functools import cached_property
 from academy.classes.models import SchoolClass
 from academy.planning.terms import Entry, Term, TermWeek, find_deadline
 from lessons.content.route_lines import Line
+from lessons.course.outlines import Shape
 from lessons.routes.files import Route
 from lessons.routes.steps import Step
 
@@ -66,19 +67,27 @@ class PlanRoute:
         return set(lines[: lines.index(line)]) if line in lines else None
 
 
-def mask_held_back(term: Term, readable: Container[str]) -> Term:
-    """Students see when a lesson that is held back opens and is due, but nothing that it says. Its
-    entries of one date become one, which has only the lesson's number and no steps.
+def mask_held_back(term: Term, shapes: Mapping[str, Shape]) -> Term:
+    """Students see when a lesson or a page that is held back opens and is due, but nothing that it
+    says. Its entries of one date become one, which has only the lesson's number and no steps.
+    `shapes` are those of what the student may read.
     """
+
+    def is_open(step: Step) -> bool:
+        return not (step.page and step.page.id in shapes[step.lesson].held)
 
     def list_entries(week: TermWeek) -> Iterator[Entry]:
         masked = set()
         for entry in week.entries:
-            if entry.schedule or not entry.lesson or entry.lesson in readable:
+            shape = shapes.get(entry.lesson)
+            if entry.schedule or not entry.lesson or (shape and not shape.held):
                 yield entry
+            elif shape and (steps := tuple(filter(is_open, entry.steps))):
+                yield replace(entry, steps=steps)
             elif (entry.lesson, entry.due_at) not in masked:
                 masked.add((entry.lesson, entry.due_at))
-                yield replace(entry, title=f"Lesson {entry.lesson}", url="", steps=(), minutes=0)
+                title = f"{'More of lesson' if shape else 'Lesson'} {entry.lesson}"
+                yield replace(entry, title=title, url="", steps=(), minutes=0)
 
     weeks = (replace(week, entries=tuple(list_entries(week))) for week in term.weeks)
     return replace(term, weeks=tuple(weeks))

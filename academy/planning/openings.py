@@ -6,6 +6,8 @@ does not build a whole `Term`. A test compares the two.
 
 from __future__ import annotations
 
+from collections import defaultdict
+from dataclasses import replace
 from datetime import datetime, time
 from typing import Any
 
@@ -27,7 +29,7 @@ from academy.classes.access import STAFF, is_somebody
 from academy.classes.models import Membership
 from academy.planning.models import Item, ItemDates, Week
 from academy.planning.terms import WEEK
-from lessons.access.readers import Opening
+from lessons.access.readers import Opening, find_earliest
 from lessons.models import Audience, Lesson
 
 LESSON_NUMBER = Func(
@@ -67,9 +69,13 @@ def list_openings(user: Any) -> dict[str, Opening]:
             Subquery(earlier.order_by().values("plan").annotate(n=Count("pk")).values("n")), 0
         ),
     )
-    found = [(item.number, opening) for item in items if (opening := find_opening(item))]
-    found.sort(key=lambda pair: pair[1].at.timestamp() if pair[1].at else 0, reverse=True)
-    return dict(found)
+    found = defaultdict(list)
+    for item in items:
+        if opening := find_opening(item):
+            found[item.number].append(replace(opening, anchor=item.name.partition("/")[2]))
+    return {
+        number: replace(find_earliest(parts), parts=tuple(parts)) for number, parts in found.items()
+    }
 
 
 def find_opening(item: Any) -> Opening | None:

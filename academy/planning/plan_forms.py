@@ -89,8 +89,8 @@ class DatesForm(OnTheClassClock):
         usual = entry if entry.schedule or entry.has_own_dates else replace(entry, opens_at=None)
         self.begin(school_class, entry.sections.get(section.pk, usual) if section else usual)
         self.fields["opens_at"].help_text = (
-            "If empty, an exam or a held-back lesson opens with its week, and anything else is "
-            "open now."
+            "This date hides only graded work and held-back lessons. If it is empty, an exam or a "
+            "held-back lesson opens with its week."
         )
         del self.fields["closes_at"]
 

@@ -21,7 +21,8 @@ from labs.catalog.studio.brief import Brief
 from labs.models import Run
 from labs.studio import library
 from lessons.access import readers
-from lessons.models import Question, QuestionVersion
+from lessons.course.outlines import may_read_quiz
+from lessons.models import Lesson, Question, QuestionVersion
 from lessons.questions.briefs import brief_of
 from lessons.questions.rendering import words
 from lessons.quizzes import question_store
@@ -68,9 +69,16 @@ def from_lessons(user: Any, questions: QuerySet[Question]) -> Iterator[Task]:
     )
     for version in versions.select_related("question__lesson").order_by("question"):
         uid, lesson = version.question.uid, version.question.lesson
-        is_readable = lesson is not None and readers.may_read(user, lesson)
+        is_readable = lesson is not None and may_read_question(user, lesson, uid)
         if version.spec["studio_brief"] == uid and is_readable and not why_embargoed(user, uid):
             yield asked_by(version)
+
+
+def may_read_question(user: Any, lesson: Lesson, uid: str) -> bool:
+    if not readers.is_waiting(user, lesson):
+        return readers.may_read(user, lesson)
+    asking = (quiz for quiz in lesson.quizzes.filter(is_asked=True) if uid in quiz.uids)
+    return any(may_read_quiz(user, quiz) for quiz in asking)
 
 
 def why_embargoed(user: Any, slug: str) -> str:

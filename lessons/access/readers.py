@@ -1,14 +1,16 @@
 """Decides who may read a lesson. Everything that shows a lesson or a part of one asks here.
 
 A lesson is for everyone, or only for the classes that have it in their plan, in which case it can
-also be held back until the plan opens it. Authors read every lesson. Lessons know no classes, so
-the function that `LESSONS_OPENINGS` names says what the plans contain. It is called at most once in
-a request, and only after a limited lesson has come up, so a public course costs no query.
+also be held back, page by page, until the plan opens it. Authors read every lesson. Lessons know no
+classes, so the function that `LESSONS_OPENINGS` names says what the plans contain. It is called at
+most once in a request, and only after a limited lesson has come up, so a public course costs no
+query.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -21,6 +23,7 @@ from django.utils.module_loading import import_string
 
 from labs.queries import compile_once, take_first
 from lessons.access.rights import may_write
+from lessons.content.pages import Page
 from lessons.models import Audience, Lesson
 
 VISITOR = AnonymousUser()
@@ -32,6 +35,16 @@ class Opening:
 
     at: datetime | None  # None for its staff, who never wait
     school_class: Any
+    anchor: str = ""  # on the page that it opens, or "" for the whole lesson
+    parts: tuple[Opening, ...] = ()  # in a lesson's earliest opening, all that it has
+
+    @property
+    def has_come(self) -> bool:
+        return self.at is None or self.at <= timezone.now()
+
+
+def find_earliest(openings: Iterable[Opening]) -> Opening:
+    return min(openings, key=lambda opening: opening.at.timestamp() if opening.at else 0)
 
 
 def list_openings(user: Any) -> Mapping[str, Opening]:
@@ -52,7 +65,46 @@ def may_read(user: Any, lesson: Lesson) -> bool:
     opening = list_openings(user).get(lesson.number)
     if opening is None:
         return False
-    return lesson.audience != Audience.DATED or opening.at is None or opening.at <= timezone.now()
+    return lesson.audience != Audience.DATED or opening.has_come
+
+
+def is_waiting(user: Any, lesson: Lesson) -> bool:
+    """Whether some part of a held-back lesson opens later in one of the user's plans."""
+    if lesson.audience != Audience.DATED or may_write(user):
+        return False
+    opening = list_openings(user).get(lesson.number)
+    return opening is not None and not all(part.has_come for part in opening.parts)
+
+
+def find_held_pages(user: Any, lesson: Lesson, pages: Sequence[Page]) -> dict[Page, Opening]:
+    """Those of a lesson's pages that none of the user's classes has opened yet."""
+    if not is_waiting(user, lesson):
+        return {}
+    by_class = defaultdict(list)
+    for part in list_openings(user)[lesson.number].parts:
+        by_class[part.school_class].append(part)
+    plans = [open_pages(parts, pages) for parts in by_class.values()]
+    earliest = {page: find_earliest(plan[page] for plan in plans) for page in pages}
+    return {page: opening for page, opening in earliest.items() if not opening.has_come}
+
+
+def open_pages(parts: Sequence[Opening], pages: Sequence[Page]) -> dict[Page, Opening]:
+    """When one plan opens each page. A page that it lacks opens with the whole lesson if the plan
+    has that, or else with the page before it. The first pages then open with the earliest one.
+    """
+    whole = next((part for part in parts if not part.anchor), None)
+    found, previous = {}, find_earliest(parts)
+    for page in pages:
+        own = [part for part in parts if part.anchor and part.anchor in page.anchors]
+        found[page] = previous = find_earliest(own) if own else whole or previous
+    return found
+
+
+def list_anchors(held: Iterable[Page], pages: Sequence[Page]) -> frozenset[str]:
+    """Those that only the `held` pages have. The text before the first section has ""."""
+    places = {page: {*page.anchors, *([""] if page == pages[0] else ())} for page in pages}
+    hidden = {anchor for page in held for anchor in places.pop(page)}
+    return frozenset(hidden.difference(*places.values()))
 
 
 def keep_readable(user: Any, lessons: Iterable[Lesson]) -> list[Lesson]:

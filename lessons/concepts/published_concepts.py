@@ -12,7 +12,7 @@ from lessons.content.blocks import LabBlock
 from lessons.content.concepts import Concept
 from lessons.content.markdown import inline
 from lessons.content.text import Prose, Text, parse
-from lessons.course import embeds
+from lessons.course import embeds, outlines
 from lessons.models import Lesson
 
 
@@ -45,7 +45,10 @@ def load_readable_concepts(
     """Returns the concepts that the user may read, by slug and in the order of the course."""
     known = own_concepts.list_concepts() if slugs is None else own_concepts.find_concepts(slugs)
     published = {lesson.number: lesson for lesson in readers.list_readable(user)}
-    concepts = [concept for concept in known if concept.lesson in published]
+    hidden = {number: outlines.list_hidden_anchors(user, one) for number, one in published.items()}
+    concepts = [
+        one for one in known if one.lesson in hidden and one.section not in hidden[one.lesson]
+    ]
     concepts.sort(key=lambda concept: published[concept.lesson].order)
     return {
         concept.slug: Taught(concept=concept, lesson=published[concept.lesson])

@@ -6,7 +6,7 @@ texts: a site that was just started has it for the first who logs in.
 """
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field, replace
 from functools import lru_cache
 from typing import Any
 
@@ -18,7 +18,7 @@ from lessons.content.pages import Page, divide, section_at
 from lessons.content.reader_text import minutes_of
 from lessons.content.sections import plain
 from lessons.content.text import Text, parse
-from lessons.models import Lesson, LessonShape
+from lessons.models import Lesson, LessonShape, Quiz
 
 # of what is kept; another one is read anew. Raise it when the same text comes to another shape
 FORM = 6
@@ -58,11 +58,14 @@ class Shape:
     moved: Mapping[str, str]  # ids that the text no longer has -> "8.3#range" or "#range"
     quizzes: Mapping[str, QuizShape]  # by name
     predictions: Mapping[str, PredictionShape]  # by `GuideStep.key`
+    # What `load_open_shape` has left out for one reader: when pages open, by id, and their anchors.
+    held: Mapping[str, readers.Opening] = field(default_factory=dict)
+    hidden: frozenset[str] = frozenset()
 
     @property
     def is_divided(self) -> bool:
         """Whether the lesson has an overview and pages, or is shown whole."""
-        return len(self.pages) > 1
+        return len(self.pages) + len(self.held) > 1
 
     def page_of(self, anchor: str) -> Page | None:
         """The page that has this heading, `lab-NAME`, `guide-KEY` or footnote."""
@@ -93,11 +96,56 @@ def load_shape(lesson: Lesson) -> Shape:
         row = LessonShape.objects.filter(sha256=revision.sha256, form=FORM).first()
         if row is None:
             data = asdict(build_shape(parse(revision.source)))
+            del data["held"], data["hidden"]
             row, _ = LessonShape.objects.update_or_create(
                 sha256=revision.sha256, defaults={"form": FORM, "data": data}
             )
         cached.append(decode_shape(row.data))
     return cached[0]
+
+
+def load_open_shape(user: Any, lesson: Lesson) -> Shape:
+    """Returns the shape without the pages that the user's plans still hold back."""
+    shape = load_shape(lesson)
+    held = readers.find_held_pages(user, lesson, shape.pages)
+    if not held:
+        return shape
+    hidden = readers.list_anchors(held, shape.pages)
+
+    def keep_open(pairs: tuple[tuple[str, str], ...], prefix: str = "") -> Any:
+        return tuple(pair for pair in pairs if prefix + pair[0] not in hidden)
+
+    return replace(
+        shape,
+        sections=keep_open(shape.sections),
+        optional=keep_open(shape.optional),
+        within={id: section for id, section in shape.within.items() if id not in hidden},
+        labs=keep_open(shape.labs, "lab-"),
+        guides=keep_open(shape.guides, "guide-"),
+        pages=tuple(page for page in shape.pages if page not in held),
+        quizzes={name: one for name, one in shape.quizzes.items() if one.section not in hidden},
+        predictions={
+            key: one for key, one in shape.predictions.items() if f"guide-{one.guide}" not in hidden
+        },
+        held={page.id: opening for page, opening in held.items()},
+        hidden=hidden,
+    )
+
+
+def list_hidden_anchors(user: Any, lesson: Lesson) -> frozenset[str]:
+    """Those of the pages that are held back. It loads no shape unless the user waits for one."""
+    is_waiting = readers.is_waiting(user, lesson) and lesson.published_id is not None
+    return load_open_shape(user, lesson).hidden if is_waiting else frozenset()
+
+
+def may_read_quiz(user: Any, quiz: Quiz) -> bool:
+    """Whether the page on which it stands is open to the user. That of a task stands on none."""
+    lesson = quiz.lesson
+    if lesson is None:
+        return True
+    hidden = list_hidden_anchors(user, lesson)
+    place = load_shape(lesson).quizzes.get(quiz.name) if hidden else None
+    return readers.may_read(user, lesson) and not (place and place.section in hidden)
 
 
 def load_shapes() -> dict[str, Shape]:

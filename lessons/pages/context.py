@@ -7,7 +7,7 @@ from django.utils.functional import SimpleLazyObject
 from lessons.access import readers
 from lessons.content.front_matter import NUMBER
 from lessons.course import addresses
-from lessons.course.outlines import Shape, load_shape
+from lessons.course.outlines import Shape, load_open_shape, load_shape
 from lessons.progress import tracking
 from lessons.progress.tracking import SECTION_COOKIE
 
@@ -33,7 +33,7 @@ def find_resume_link(request: HttpRequest) -> dict[str, str]:
         return {}
     if tracking.has_read(user, place.lesson):
         return {}
-    number, shape = place.lesson.number, load_shape(place.lesson)
+    number, shape = place.lesson.number, load_open_shape(user, place.lesson)
     words = dict(shape.sections).get(place.section, "")
     return make_link({number: shape}, number, place.section) | {"section": words}
 

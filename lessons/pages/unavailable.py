@@ -16,8 +16,7 @@ def render_unavailable(request: HttpRequest, number: str) -> HttpResponse:
         opening = readers.list_openings(request.user).get(number)
         if opening is None or found.published_id is None:
             raise Http404(f"There is no lesson {number}.")
-        context = {"number": number, "opening": opening}
-        return render(request, "lessons/held_back.html", context, status=403)
+        return render_held_back(request, number, opening, "lesson")
     lesson = found if found and found.withdrawn_id else None
     fault = FileFault.objects.filter(number=number).first() if lesson is None else None
     if lesson is None and fault is None:
@@ -34,3 +33,10 @@ def render_unavailable(request: HttpRequest, number: str) -> HttpResponse:
         "after": next((other for other in readable if lesson and other.order > lesson.order), None),
     }
     return render(request, "lessons/absent.html", page, status=404 if lesson is None else 410)
+
+
+def render_held_back(
+    request: HttpRequest, number: str, opening: readers.Opening, what: str
+) -> HttpResponse:
+    context = {"number": number, "opening": opening, "what": what}
+    return render(request, "lessons/held_back.html", context, status=403)

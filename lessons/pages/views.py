@@ -38,7 +38,9 @@ def show_page(request: HttpRequest, number: str, page_id: str) -> HttpResponse:
     lesson = readers.find_readable(request.user, number)
     if lesson is None:
         return unavailable.render_unavailable(request, number)
-    shape = outlines.load_shape(lesson)
+    shape = outlines.load_open_shape(request.user, lesson)
+    if page_id in shape.held:
+        return unavailable.render_held_back(request, number, shape.held[page_id], "page")
     shown = next((page for page in shape.pages if page.id == page_id), None)
     if shown is None or not shape.is_divided:  # the lesson was divided differently once
         if shape.page_of(page_id) is None and page_id not in shape.moved:
@@ -53,11 +55,11 @@ def show_page(request: HttpRequest, number: str, page_id: str) -> HttpResponse:
 def show_whole_lesson(request: HttpRequest, number: str) -> HttpResponse:
     """Shows all pages as one, for printing and for the browser's search."""
     lesson = readers.find_readable(request.user, number)
-    return (
-        unavailable.render_unavailable(request, number)
-        if lesson is None
-        else render_whole(request, lesson)
-    )
+    if lesson is None:
+        return unavailable.render_unavailable(request, number)
+    if outlines.list_hidden_anchors(request.user, lesson):
+        return redirect("lesson", number)
+    return render_whole(request, lesson)
 
 
 def list_linked(request: HttpRequest) -> frozenset[str]:
@@ -86,7 +88,7 @@ def build_context(
     """Without `parts` for the overview, and without a `page` for the whole text. Also records that
     the reader has opened the lesson.
     """
-    shape = outlines.load_shape(lesson)
+    shape = outlines.load_open_shape(request.user, lesson)
     mine = stop = None
     if request.user.is_authenticated:
         mine = tracking.load_reading(request.user, lesson)
@@ -98,6 +100,7 @@ def build_context(
         "lesson": lesson,
         "text": parse(get_source(lesson)),
         "shape": shape,
+        "next_opening": readers.find_earliest(shape.held.values()) if shape.held else None,
         "page": page,
         "parts": embeds.embed_parts(parts, request, place=lesson.number),
         "kinds": {part.kind for part in parts},

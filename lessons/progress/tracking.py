@@ -22,7 +22,7 @@ from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 from lessons.course import embeds
-from lessons.course.outlines import load_shape
+from lessons.course.outlines import Shape, load_open_shape, load_shape
 from lessons.models import GuideDone, Lesson, LessonPlace, Prediction, SectionRead
 
 SECTION_COOKIE = "section"  # static/js/outline.js sets it for visitors
@@ -123,7 +123,7 @@ def record_reading(
     """Stores what was read and finished, and where the reader is now. Returns how many of the ids
     the lesson has.
     """
-    shape = load_shape(lesson)
+    shape = load_open_shape(user, lesson)
     read = [id for id, _ in shape.sections + shape.optional if id in sections]
     finished = [key for key, _ in shape.guides if key in guides]
     SectionRead.objects.bulk_create(
@@ -141,9 +141,10 @@ def record_predictions(user: Any, lesson: Lesson, choices: Sequence[str]) -> int
     """Keeps the reader's first answer to each question, and returns how many of the `choices` the
     lesson has. Each is the key of a prediction and the index of an answer, as in `0f3a9c:1`.
     """
+    asked = load_open_shape(user, lesson).predictions if choices else {}
     offered = {
         f"{key}:{n}": {"key": key, "question": prediction.question, "choice": words}
-        for key, prediction in (load_shape(lesson).predictions.items() if choices else ())
+        for key, prediction in asked.items()
         for n, words in enumerate(prediction.choices)
     }
     rows = [Prediction(user=user, lesson=lesson, **offered[id]) for id in choices if id in offered]
@@ -263,18 +264,19 @@ def list_published(numbers: Collection[str] | None = None) -> list[Lesson]:
 
 def load_progress(user: Any, lesson: Lesson) -> Progress:
     return build_progress(
-        lesson, load_records(user), own_concepts.list_lesson_concepts(lesson.number)
+        lesson, load_records(user), own_concepts.list_lesson_concepts(lesson.number), user
     )
 
 
 def load_reading(user: Any, lesson: Lesson) -> Reading:
-    return build_reading(lesson, set(_list_sections(user.pk)), set(_list_guides(user.pk)))
+    shape = load_open_shape(user, lesson)
+    return build_reading(lesson, shape, set(_list_sections(user.pk)), set(_list_guides(user.pk)))
 
 
 def load_course_progress(user: Any) -> list[Progress]:
     """Loads the progress in every lesson that the user may read, in order."""
     records, taught = load_records(user), own_concepts.list_concepts()
-    return [build_progress(lesson, records, taught) for lesson in readers.list_readable(user)]
+    return [build_progress(lesson, records, taught, user) for lesson in readers.list_readable(user)]
 
 
 def load_records(user: Any) -> ReaderRecords:
@@ -306,9 +308,11 @@ def _list_passed(user: int) -> QuerySet[ChallengePassed]:
 
 
 def build_reading(
-    lesson: Lesson, read: Collection[tuple[int, str]], finished: Collection[tuple[int, str]]
+    lesson: Lesson,
+    shape: Shape,
+    read: Collection[tuple[int, str]],
+    finished: Collection[tuple[int, str]],
 ) -> Reading:
-    shape = load_shape(lesson)
     sections = [
         Part(id=id, title=words, done=(lesson.pk, id) in read, minutes=shape.minutes.get(id, 0))
         for id, words in shape.sections
@@ -324,9 +328,12 @@ def build_reading(
     return Reading(lesson=lesson, sections=sections, optional=optional, guides=guides)
 
 
-def build_progress(lesson: Lesson, records: ReaderRecords, taught: Collection[Concept]) -> Progress:
+def build_progress(
+    lesson: Lesson, records: ReaderRecords, taught: Collection[Concept], user: Any = readers.VISITOR
+) -> Progress:
     """`taught` includes the lesson's concepts, so that many lessons can share one query."""
-    shape, reading = load_shape(lesson), build_reading(lesson, records.sections, records.guides)
+    shape = load_open_shape(user, lesson)
+    reading = build_reading(lesson, shape, records.sections, records.guides)
     infos = {
         slug: embeds.find_lab_info(slug) or {"title": slug, "challenges": []}
         for _, slug in shape.labs

@@ -16,6 +16,7 @@ from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
 from lessons.content.problems import Problem
 from lessons.content.text import Text, inner
+from lessons.course.outlines import may_read_quiz
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
 
@@ -128,7 +129,7 @@ def build_slots(block: blocks.QuizBlock) -> list[dict[str, Any]]:
 def list_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
     """Those of the lessons that the user may read, or only the one with this name."""
     asked = _list_asked() if name is None else _list_named(name)
-    return [quiz for quiz in asked if quiz.lesson and readers.may_read(user, quiz.lesson)]
+    return [quiz for quiz in asked if quiz.lesson and may_read_quiz(user, quiz)]
 
 
 def _select_asked() -> QuerySet[Quiz]:

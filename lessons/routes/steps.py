@@ -8,6 +8,7 @@ lesson in which no line finds anything contributes all of its main pages.
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from typing import Any
 
 from django.urls import reverse
 
@@ -20,7 +21,7 @@ from labs.studio.incidents.files import load_library
 from lessons.content.pages import Page
 from lessons.content.reader_text import QUESTION_S
 from lessons.content.route_lines import Kind, Line
-from lessons.course.outlines import Shape, load_shape
+from lessons.course.outlines import Shape, load_open_shape, load_shape
 from lessons.models import Lesson
 from lessons.questions.registry import is_quick
 from lessons.routes.files import Route
@@ -54,6 +55,15 @@ class Step:
     @property
     def name(self) -> str:
         return self.line.name
+
+
+def outline_open_pages(user: Any, lessons: Iterable[Lesson]) -> tuple[Outline, ...]:
+    """Without the pages that are held back from this user."""
+    shapes = ((one, one.published, load_open_shape(user, one)) for one in lessons if one.published)
+    return tuple(
+        Outline(number=lesson.number, version=" ".join([text.sha256, *shape.held]), shape=shape)
+        for lesson, text, shape in shapes
+    )
 
 
 def outline_lessons(lessons: Iterable[Lesson]) -> tuple[Outline, ...]:

@@ -25,7 +25,8 @@ from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
 from lessons.access import readers
-from lessons.course.outlines import load_shape
+from lessons.concepts import own_concepts
+from lessons.course.outlines import list_hidden_anchors, load_shape
 from lessons.models import SearchEntry
 from lessons.search.english import FILLERS, SYNONYMS, replace_idioms
 
@@ -118,8 +119,17 @@ def build_results(words: str, meant: str, query: SearchQuery, chosen: list[int])
 
 
 def select_readable(user: Any) -> QuerySet[SearchEntry]:
-    numbers = readers.list_numbers(user)
-    return SearchEntry.objects.filter(Q(lesson__isnull=True) | Q(lesson__number__in=numbers))
+    lessons = readers.list_readable(user)
+    entries = SearchEntry.objects.filter(Q(lesson__isnull=True) | Q(lesson__in=lessons))
+    for lesson in lessons:
+        if hidden := list_hidden_anchors(user, lesson):
+            taught = own_concepts.list_lesson_concepts(lesson.number)
+            slugs = [concept.slug for concept in taught if concept.section in hidden]
+            entries = entries.exclude(kind=SearchEntry.Kind.CONCEPT, key__in=slugs)
+            entries = entries.exclude(
+                kind=SearchEntry.Kind.SECTION, lesson=lesson, place__in=hidden
+            )
+    return entries
 
 
 def parse_terms(words: str, entries: QuerySet[SearchEntry]) -> tuple[list[Term], list[str]]:

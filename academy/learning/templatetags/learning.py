@@ -15,7 +15,7 @@ from academy.quizzes.models import Attempt
 from academy.quizzes.pages.presentation import Row
 from lessons.content.pages import Page, label_page
 from lessons.content.route_lines import Kind, Line
-from lessons.course.outlines import load_shape
+from lessons.course.outlines import load_open_shape
 from lessons.models import Lesson
 from lessons.routes.steps import Step, name_page
 from lessons.templatetags.lesson_pages import is_read
@@ -51,7 +51,7 @@ def route_pages(context: Any, lesson: Lesson, done: Collection[str] = ()) -> dic
     """
     path = find_path(context.request)
     taken = [step.page for step in path.list_pages(lesson.number) if step.page]
-    pages = load_shape(lesson).pages
+    pages = load_open_shape(path.user, lesson).pages
     return {
         "route": path.route,
         "taken": taken,

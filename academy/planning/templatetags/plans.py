@@ -41,8 +41,16 @@ def list_needs(entry: Entry, needs: Mapping[str, list[str]]) -> list[str]:
 
 @register.filter
 def describe_audience(entry: Entry, lessons: Mapping[str, Lesson]) -> str:
-    lesson = lessons.get(entry.lesson) if entry.kind != "quiz" else None
-    return AUDIENCES.get(lesson.audience, "") if lesson else ""
+    """An opening date that hides nothing is pointed out, because it looks as if it did."""
+    lesson = lessons.get(entry.lesson)
+    audience = lesson.audience if lesson else Audience.EVERYONE
+    if entry.kind != "quiz" and audience == Audience.DATED:
+        return AUDIENCES[audience]
+    has_opening = entry.item.opens_at or any(own.opens_at for own in entry.sections.values())
+    if has_opening and entry.steps and not entry.schedule:
+        is_held = audience == Audience.DATED
+        return "Opens with its page" if is_held else "Not hidden: students can start early"
+    return AUDIENCES.get(audience, "") if entry.kind != "quiz" else ""
 
 
 @register.simple_tag

@@ -19,7 +19,7 @@ from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from lessons.access import readers
 from lessons.course import embeds
-from lessons.course.outlines import load_shape
+from lessons.course.outlines import load_open_shape
 from lessons.models import Lesson, Quiz
 from lessons.quizzes import question_store
 
@@ -152,7 +152,7 @@ def remains(
     """
     if lesson is None or not readers.may_read(user, lesson):
         return {}
-    shown = load_shape(lesson).labs if lesson.published is not None else ()
+    shown = load_open_shape(user, lesson).labs if lesson.published is not None else ()
     labs = [(info["title"], name) for name, slug in shown if (info := embeds.find_lab_info(slug))]
     return {
         "lesson": lesson,

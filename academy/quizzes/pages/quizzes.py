@@ -19,8 +19,8 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.pages import assignments, available_quizzes
 from academy.quizzes.pages.attempts import whole
 from academy.site.refusals import Refused
-from lessons.access import readers
 from lessons.access.rights import may_write
+from lessons.course.outlines import may_read_quiz
 from lessons.models import Quiz
 
 
@@ -37,7 +37,7 @@ def known(request: HttpRequest, quizzes: QuerySet[Quiz], name: str) -> Quiz:
 def is_listed_for(found: Quiz, user: Any) -> bool:
     if found.is_exam:
         return may_write(user)
-    return found.lesson is None or readers.may_read(user, found.lesson)
+    return may_read_quiz(user, found)
 
 
 def is_set_for(found: Quiz, user: Any) -> bool:
@@ -55,7 +55,7 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     found = known(request, taken | Quiz.objects.exclude(task=""), name)
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
     if not found.task:
-        page["is_held_back"] = found.lesson and not readers.may_read(request.user, found.lesson)
+        page["is_held_back"] = not may_read_quiz(request.user, found)
         return render(request, "quizzes/quiz.html", page)
     task = assignments.find_task(found)
     if task and not (page["offers"] or page.get("former")):

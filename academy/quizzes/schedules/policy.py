@@ -24,7 +24,7 @@ from academy.quizzes.schedules import embargoes, late_penalty, placements
 from academy.quizzes.schedules.placements import USUAL, Placement
 from academy.web import arrivals
 from labs.queries import compile_once, fetch_rows, take_first
-from lessons.access import readers
+from lessons.course.outlines import may_read_quiz
 from lessons.models import Quiz
 
 ALL = Decimal(1)
@@ -344,7 +344,7 @@ def asked_now(user: Any) -> set[str]:
 def why_no_practice(user: Any, quiz: Any, at: datetime) -> str:
     """Why this user must not practise this quiz now; nothing where they may."""
     found = quiz if isinstance(quiz, Quiz) else Quiz.objects.get(pk=quiz)
-    if found.lesson and not readers.may_read(user, found.lesson):
+    if not may_read_quiz(user, found):
         return "The lesson of this quiz is not open to you, so you cannot practise it."
     return counts_now(user, found.pk) or refusal(embargoes.of(found.uids, user, at))
 

@@ -29,6 +29,7 @@ from lessons.routes.steps import EVERYTHING
 from tests.documents import picture
 from tests.quiz_source import VOTES, quiz_of
 from tests.studio_cases import QUESTION
+from tests.web.learning.small_course import write_lesson
 from tests.web.site.addresses import list_url_patterns
 
 pytestmark = pytest.mark.django_db
@@ -258,3 +259,55 @@ def test_the_public_course_cannot_be_limited(as_user, instructor, lesson_source)
     choice = reverse("admin:lessons_lesson_audience", args=[built_in.pk])
     assert "hide nothing" in as_user(instructor).post(choice, {"audience": "dated"}).text
     assert not Lesson.objects.get().is_limited
+
+
+@pytest.fixture
+def paged(own, school):
+    """Its first page has opened, and the others open next week."""
+    source = write_lesson("9.1", b=EXTRA).replace("b: Page b", "b: Zebra page")
+    revisions.take_file(source.replace("On b", "Zebra section").replace("Page c", "Zebra too"))
+    first = plan(school, week=1, kind="page", name="9.1/a")
+    week = first.plan.weeks.last()
+    first.plan.items.create(week=week, kind="quiz", name="check-9-1")
+    return first.plan.items.create(week=week, kind="page", name="9.1/b")
+
+
+def test_a_later_page_is_hidden_although_its_lesson_has_opened(paged, school, as_user, alice):
+    hers, later = as_user(alice), [one.replace("first", "b") for one in PARTS[2:]]
+    later = [*(one for one in later if "?lesson" not in one), "/lessons/9.1/page/c/"]
+    opened = ["/lessons/9.1/", "/lessons/9.1/all/", "/lessons/9.1/page/a/"]
+    assert {hers.get(one, follow=True).status_code for one in opened} == {200}
+    assert "3 more pages are not open yet" in hers.get(opened[0]).text
+    assert "This page is not open yet" in hers.get(later[0]).text
+    assert [one for one in later if hers.get(one, follow=True).status_code == 200] == []
+    hers.post("/lessons/9.1/read/")
+    assert [row.section for row in SectionRead.objects.all()] == ["a"]
+    hers.post("/calendar/")
+    named = {name for name, parameters in list_url_patterns() if not parameters} - {"readyz"}
+    pages = {*map(reverse, named), *LISTS, *opened, f"/classes/{school.pk}/", "/search/?q=section"}
+    pages.add(hers.get("/calendar/").context["address"])
+    assert find_mentions(hers, sorted(pages)) == []
+    assert "More of lesson 9.1" in hers.get(f"/classes/{school.pk}/").text
+    assert hers.post("/quizzes/check-9-1/begin/").status_code == 404
+    with pytest.raises(Refused, match="not open to you"):
+        lifecycle.begin(alice, Quiz.objects.get())
+    assert reviews.scheduled(alice, {"q-votes": timezone.now().date()}, timezone.now()) == []
+
+    Item.objects.filter(pk=paged.pk).update(has_own_dates=True, opens_at=ahead(minutes=-1))
+    hers = as_user(alice)
+    assert {hers.get(one, follow=True).status_code for one in later} == {200}
+    assert find_mentions(hers, opened) == opened
+
+
+def test_a_page_opens_with_the_earliest_of_a_students_classes(paged, taught, as_user, alice):
+    plan(taught(alice, name="Other"), week=0)
+    assert as_user(alice).get("/lessons/9.1/page/b/").status_code == 200
+
+
+def test_the_plan_says_which_openings_hide_something(paged, school, as_user, instructor):
+    address = f"/classes/{school.pk}/plan/"
+    Item.objects.filter(pk=paged.pk).update(has_own_dates=True, opens_at=ahead(days=5))
+    assert as_user(instructor).get(address).text.count("Hidden until it opens") == 2
+    Lesson.objects.update(audience=Audience.EVERYONE)
+    shown = as_user(instructor).get(address).text
+    assert "Hidden until" not in shown and shown.count("Not hidden") == 1
