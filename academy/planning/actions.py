@@ -14,8 +14,10 @@ from academy.planning import editing, weeks
 from academy.planning.plan_forms import FirstDayForm
 from academy.planning.postponing import Postponement
 from academy.planning.terms import STATUSES, Entry
+from academy.quizzes.schedules.exposure import describe_twins
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
+from lessons.models import Quiz
 
 
 def perform(school_class: SchoolClass, sent: QueryDict) -> str:
@@ -88,7 +90,15 @@ def set_status(school_class: SchoolClass, sent: QueryDict) -> str:
     changed = editing.set_status(school_class, keys, status)
     others = len(set(keys)) - len(changed)
     rest = f" {counted(others, 'item')} cannot be graded." if others else ""
-    return f"Made {name_entries(changed)} {status}.{rest}"
+    twins = list_twins(school_class, changed) if status == "graded" else []
+    return " ".join([f"Made {name_entries(changed)} {status}.{rest}", *twins])
+
+
+def list_twins(school_class: SchoolClass, entries: Sequence[Entry]) -> list[str]:
+    """A warning for each quiz that has copies of questions which readers can practise."""
+    quizzes = Quiz.objects.filter(name__in=[one.name for one in entries if one.kind == "quiz"])
+    found = ((quiz, describe_twins(quiz, school_class)) for quiz in quizzes)
+    return [f"“{quiz}”: {warning}" for quiz, warning in found if warning]
 
 
 def skip_week(school_class: SchoolClass, sent: QueryDict) -> str:

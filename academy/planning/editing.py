@@ -12,7 +12,7 @@ from auditlog.context import disable_auditlog
 from django.db import transaction
 
 from academy.audit.models import record
-from academy.classes import members, sections
+from academy.classes import holds, members, sections
 from academy.classes.models import SchoolClass, Section
 from academy.planning import section_dates
 from academy.planning.balance import divide_steps, starts_optional
@@ -123,6 +123,8 @@ def add(school_class: SchoolClass, week_pk: int, keys: Sequence[str], before: st
     held = {entry.key for entry in term.entries}
     new = [make_item(term.plan, key, course) for key in dict.fromkeys(keys) if key not in held]
     check_size(len(held) + len(new))
+    materials = (find_material(item.kind, item.name, course) for item in new)
+    holds.check_available(school_class, [one.lesson for one in materials if one])
     rank = {f"{kind}:{name}": n for n, (kind, name) in enumerate(index_course(course))}
     items = [entry.item for entry in week.entries]
     for item in new:

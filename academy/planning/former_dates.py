@@ -17,7 +17,7 @@ from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 
-from academy.classes import members, sections
+from academy.classes import holds, members, sections
 from academy.classes.access import managed_by
 from academy.classes.forms import check_printable, section_field
 from academy.classes.invitation_views import number
@@ -117,6 +117,7 @@ def add_date(
         editing.check_size(len(term.entries) + 1)
         week = next((week for week in term.weeks if at < week.ends_at), term.weeks[-1])
         kind, _, name = key.partition(":")
+        holds.check_available(held, [name] if kind == "lesson" else [])
         item = term.plan.items.create(
             week_id=week.pk, position=len(week.entries), kind=kind, name=name, has_own_dates=True
         )

@@ -18,7 +18,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 from django_htmx.http import retarget
 
-from academy.classes import sections
+from academy.classes import holds, sections
 from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
 from academy.classes.staff_views import managed
@@ -31,6 +31,7 @@ from academy.planning.plan_forms import NO_ROUTE, AddForm, DatesForm, ItemForm, 
 from academy.planning.prerequisites import list_prerequisites
 from academy.planning.terms import Entry, load_term
 from academy.site.refusals import Refused
+from lessons.access import rights
 from lessons.content.course_files import is_built_in
 from lessons.models import Lesson
 from lessons.progress import tracking
@@ -138,7 +139,10 @@ def add(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error(None, str(refused))
         else:
             return show_change(request, found)
-    groups = list_offers(term, course, tracking.list_published())
+    withheld = set(holds.select_withheld(found))
+    groups = list_offers(
+        term, course, (one for one in tracking.list_published() if one not in withheld)
+    )
     page = {"class": found, "week": week, "form": form, "groups": groups, "chosen": keys}
     return show_form(request, "add", page | {"title": f"Add to {week.title.lower()}"})
 
@@ -176,7 +180,8 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     rows = [(one, entry.sections.get(one.pk)) for one in sections.in_order(found.sections.all())]
     page = {"class": found, "entry": entry, "form": form, "section": section, "sections": rows}
     if entry.kind in ("page", "lesson") and not is_built_in(entry.lesson):
-        page["own_lesson"] = Lesson.objects.filter(number=entry.lesson).first()
+        lesson = Lesson.objects.filter(number=entry.lesson).first()
+        page["own_lesson"] = lesson if rights.may_publish(request.user, lesson) else None
     return show_form(request, "item", page | {"title": entry.label})
 
 
@@ -200,3 +205,4 @@ def save_item(
             form.notes.append("Sections whose deadline has passed keep their dates.")
     if status == "graded" != entry.status:
         editing.set_status(school_class, entry.key, status)
+        form.notes += actions.list_twins(school_class, [entry])

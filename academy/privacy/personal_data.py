@@ -99,6 +99,7 @@ OF_ACCOUNTS = (
     Line("learning.RouteChoice", "user", "route", DELETED),
     Line("lessons.Draft", "author", "drafts", DELETED),
     Line("lessons.GuideDone", "user", "guides_done", DELETED),
+    Line("lessons.Lesson", "held_by", "", EMPTIED, "not exported: it is the course's"),
     Line("lessons.LessonPlace", "user", "places", DELETED),
     Line(
         "lessons.LessonRevision",

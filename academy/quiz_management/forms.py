@@ -13,6 +13,7 @@ from django import forms
 
 from academy.classes import time_zones
 from academy.classes.forms import WALL_FORMAT, WallField
+from academy.classes.holds import select_withheld
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook.models import WEIGHT_MAX, Column
@@ -336,6 +337,7 @@ def free_quizzes(school_class: SchoolClass) -> list[Quiz]:
     return list(
         Quiz.objects.filter(is_asked=True, lesson__withdrawn=None)
         .exclude(pk__in=taken)
+        .exclude(lesson__in=select_withheld(school_class))
         .select_related("lesson")
     )
 

@@ -17,7 +17,12 @@ KINDS = {" ": "same", "-": "gone", "+": "new", "@": "place"}
 def build_lesson_context(
     admin: Any, request: HttpRequest, lesson: Lesson, title: str
 ) -> dict[str, Any]:
-    return build_site_context(admin, request, title) | {"original": lesson, "lesson": lesson}
+    return build_site_context(admin, request, title) | {
+        "original": lesson,
+        "lesson": lesson,
+        "may_publish": rights.may_publish(request.user, lesson),
+        "holder": lesson.held_by if rights.is_held_from(request.user, lesson) else None,
+    }
 
 
 def build_site_context(admin: Any, request: HttpRequest, title: str) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from lessons.models import Audience, Lesson
 
 EFFECTS: dict[str, str] = {
     Audience.DATED: "Students can read it once their class’s plan contains it and its week or its "
-    "own date has come.",
+    "own date has come. Only the classes of whoever holds it back can plan it.",
     Audience.CLASSES: "Students can read it as soon as their class’s plan contains it.",
     Audience.EVERYONE: "It is on the home page and in the search for every visitor.",
 }
@@ -26,10 +26,11 @@ class AudienceForm(forms.Form):
 
 
 def choose_audience(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
-    rights.require_publisher(request)
+    rights.require_publisher(request, lesson)
     is_built_in = course_files.is_built_in(lesson.number)
     form = AudienceForm(request.POST or None)
     if not is_built_in and form.is_valid():
+        rights.take_hold(request.user, lesson)
         lesson.audience = form.cleaned_data["audience"]
         lesson.save(update_fields=["audience"])
         messages.success(request, f"Saved. {describe_audience(lesson)}")

@@ -5,6 +5,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from typing import Any
 
 from django.template import TemplateDoesNotExist
 from django.template.loader import get_template
@@ -21,6 +22,7 @@ from lessons.media import folders
 from lessons.models import Lesson
 from lessons.publishing import importing
 from lessons.questions import item_flaws, registry
+from lessons.quizzes.twins import check_twins
 
 SHOWN_MAX = 50
 PAGE_MINUTES_MAX = 20
@@ -32,13 +34,14 @@ TITLE = re.compile(r"<title[^>]*>\s*\S")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Checklist:
-    """Both in the order of the lines."""
+    """In the order of the lines, except that the warnings begin with the `twins`."""
 
     errors: tuple[Problem, ...]
     warnings: tuple[Problem, ...]
+    twins: tuple[Problem, ...] = ()  # repeated after publishing, because they give answers away
 
 
-def check_lesson(lesson: Lesson, source: str) -> Checklist:
+def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     text = parse(source)
     errors = list(text.problems)
     if text.matter is not NOTHING and text.matter.number != lesson.number:
@@ -52,9 +55,9 @@ def check_lesson(lesson: Lesson, source: str) -> Checklist:
             *check_headings(text),
             *check_lost_anchors(lesson, text),
         ]
-    return Checklist(
-        errors=sort_problems(errors), warnings=sort_problems(list(find_warnings(text, source)))
-    )
+    twins = sort_problems(list(check_twins(lesson, text, author)))
+    warnings = sort_problems(list(find_warnings(text, source)))
+    return Checklist(errors=sort_problems(errors), warnings=twins + warnings, twins=twins)
 
 
 def drop_unreadable_parts(text: Text) -> Text:

@@ -55,7 +55,7 @@ def show_conflict(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespo
 
 
 def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
-    rights.require_publisher(request)
+    rights.require_publisher(request, lesson)
     choice, revision_numbers = (
         request.POST.get("choice"),
         [request.POST.get(name, "") for name in ("pending", "published")],

@@ -147,7 +147,8 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
         new_form = NewForm(request.POST)
         if new_form.is_valid() and (
             lesson := create_lesson(
-                *(new_form.cleaned_data[name] for name in ("number", "title", "audience"))
+                *(new_form.cleaned_data[name] for name in ("number", "title", "audience")),
+                request.user,
             )
         ):
             drafts.save_draft(lesson, request.user, new_form.write_source(), base=0, saves=None)
@@ -165,12 +166,16 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
     return TemplateResponse(request, "admin/lessons/new.html", context)
 
 
-def create_lesson(number: str, title: str, audience: str) -> Lesson | None:
+def create_lesson(number: str, title: str, audience: str, author: Any) -> Lesson | None:
     """Creates a lesson, or returns None if somebody has just taken its number."""
     try:
         with transaction.atomic():
             return Lesson.objects.create(
-                number=number, order=modules.choose_order(number), title=title, audience=audience
+                number=number,
+                order=modules.choose_order(number),
+                title=title,
+                audience=audience,
+                held_by=author,
             )
     except IntegrityError:
         return None
@@ -196,7 +201,9 @@ def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | Non
         return None
     matter = parse(form.source).matter
     title = form.number if matter is NOTHING else matter.title
-    lesson = lesson or create_lesson(form.number, title, form.cleaned_data["audience"])
+    lesson = lesson or create_lesson(
+        form.number, title, form.cleaned_data["audience"], request.user
+    )
     if lesson is None:
         form.add_error(
             "file",

@@ -180,7 +180,7 @@ def check_draft(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceFo
 
 
 def run_checks(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, Any]:
-    checked = checklist.check_lesson(lesson, source)
+    checked = checklist.check_lesson(lesson, source, request.user)
     affected = [] if checked.errors else quiz_changes.describe_effects(source, request.user)
     return {"checked": checked, "affected": affected}
 
@@ -188,7 +188,7 @@ def run_checks(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, A
 def publish_draft(
     admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
-    rights.require_publisher(request)
+    rights.require_publisher(request, lesson)
     data = form.cleaned_data
     results = run_checks(request, lesson, data["source"])
     if results["checked"].errors:
@@ -208,7 +208,8 @@ def publish_draft(
     message = f"Revision {revision.n} is published."
     if lesson.is_limited or lesson.published is None:
         message += f" {audience.EFFECTS[lesson.audience]}"
-    announce_publication(request, message, results["affected"])
+    twins = [f"Line {twin.line}: {twin.what}" for twin in results["checked"].twins]
+    announce_publication(request, message, results["affected"] + twins)
     return redirect("admin:lessons_lesson_change", lesson.pk)
 
 

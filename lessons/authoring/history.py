@@ -42,7 +42,7 @@ def restore_revision(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     """Publishes an old text as the newest revision. It is checked first, because labs and other
     lessons may have changed.
     """
-    rights.require_publisher(request)
+    rights.require_publisher(request, lesson)
     wanted, base = (
         find_revision(lesson, request.POST.get("restore", "")),
         request.POST.get("published", ""),

@@ -61,7 +61,7 @@ def show_preview(request: HttpRequest, number: str) -> HttpResponse:
 
 
 def build_preview_context(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, Any]:
-    text, checked = parse(source), checklist.check_lesson(lesson, source)
+    text, checked = parse(source), checklist.check_lesson(lesson, source, request.user)
     errors_by_start = {
         span.start: errors
         for span in text.spans

@@ -21,7 +21,7 @@ from lessons.quizzes import quiz_changes
 
 
 def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
-    rights.require_publisher(request)
+    rights.require_publisher(request, lesson)
     if request.method == "POST":
         return withdraw_or_republish(request, lesson)
     if lesson.published is None:
@@ -57,6 +57,7 @@ def withdraw_or_republish(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     revision_number = int(base) if base.isdecimal() and len(base) < 10 else 0
     try:
         if "again" not in request.POST:
+            rights.take_hold(request.user, lesson)
             revisions.withdraw_lesson(
                 lesson, revision_number, " ".join(request.POST.get("farewell", "").split())
             )

@@ -85,6 +85,15 @@ class Lesson(models.Model):
         default=Audience.EVERYONE,
         db_default=Audience.EVERYONE,
     )
+    # Who began, limited or withdrew it. It counts only while the lesson `is_held`.
+    held_by = models.ForeignKey(
+        settings.AUTH_USER_MODEL,
+        null=True,
+        editable=False,
+        db_index=False,
+        on_delete=models.SET_NULL,
+        related_name="+",
+    )
 
     class Meta:
         ordering = ["order"]
@@ -107,6 +116,11 @@ class Lesson(models.Model):
     @property
     def is_limited(self) -> bool:
         return self.audience != Audience.EVERYONE
+
+    @property
+    def is_held(self) -> bool:
+        """Whether some readers are kept from it."""
+        return self.is_limited or self.published_id is None
 
     @property
     def standing(self) -> "LessonRevision | None":

@@ -28,6 +28,8 @@ class Question(models.Model):
     current = models.ForeignKey(
         "lessons.QuestionVersion", null=True, on_delete=models.PROTECT, related_name="+"
     )
+    # Of the current version. Its twins have the same (`lessons.quizzes.twins`).
+    fingerprint = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
         default_permissions = ()

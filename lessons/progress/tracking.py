@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, QuerySet, Value
+from django.db.models import Count, Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import Concat
 from django.utils import timezone
 
@@ -173,6 +173,27 @@ def carry_over_splits(lesson: Lesson, splits: Mapping[str, str]) -> None:
         original = read.filter(section=old, user=OuterRef("user"))
         read.filter(Exists(original), section=new).update(read_at=original.values("read_at"))
     lesson.splits += [list(split) for split in splits.items()]
+    lesson.save(update_fields=["splits"])
+
+
+def keep_finished(lesson: Lesson, required: Sequence[str], promoted: Sequence[str]) -> None:
+    """Counts the sections that are no longer optional as read by those who had read all `required`
+    ones. For a visitor's browser, which knows only splits, the last of these stands for all.
+    """
+    if not (required and promoted):
+        return
+    read = SectionRead.objects.filter(lesson=lesson)
+    counts = read.filter(section__in=required).values("user").annotate(count=Count("pk"))
+    finished = list(counts.filter(count=len(required)).values_list("user", flat=True))
+    rows = [
+        SectionRead(user_id=pk, lesson=lesson, section=id) for pk in finished for id in promoted
+    ]
+    since = timezone.now()
+    SectionRead.objects.bulk_create(rows, ignore_conflicts=True, batch_size=2000)
+    first = read.filter(section=required[0], user=OuterRef("user")).values("read_at")
+    added = read.filter(user__in=finished, section__in=promoted, read_at__gte=since)
+    added.update(read_at=first)  # a route goes on after what was read last
+    lesson.splits += [[id, required[-1]] for id in promoted]
     lesson.save(update_fields=["splits"])
 
 

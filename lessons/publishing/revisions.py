@@ -9,12 +9,15 @@ publishes it: what a file brings until then waits.
 
 from typing import Any, Literal
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
 from lessons.concepts import own_concepts
 from lessons.content.merge import hunks
+from lessons.content.pages import divide
 from lessons.content.reader_text import minutes_of
 from lessons.content.splits import find_splits
 from lessons.content.text import Text, parse
@@ -61,7 +64,7 @@ def take_file(source: str, note: str = "") -> tuple[Lesson, Outcome]:
         return lesson, "withdrawn" if lesson.withdrawn else "unchanged" if known else "kept aside"
     lesson.common = revision
     if lesson.withdrawn is not None:
-        tracking.carry_over_splits(lesson, find_splits(parse(lesson.withdrawn.source), text))
+        carry_over(lesson, parse(lesson.withdrawn.source), text)
         lesson.withdrawn = revision
         lesson.save(update_fields=["withdrawn", "common"])
         return lesson, "withdrawn"
@@ -204,7 +207,7 @@ def publish_revision(
 ) -> None:
     text: Text = parse(revision.source)
     if lesson.standing is not None:
-        tracking.carry_over_splits(lesson, find_splits(parse(lesson.standing.source), text))
+        carry_over(lesson, parse(lesson.standing.source), text)
     lesson.published = revision
     lesson.withdrawn, lesson.withdrawn_at, lesson.farewell = None, None, ""
     lesson.title, lesson.lead, lesson.minutes = (
@@ -218,3 +221,15 @@ def publish_revision(
     own_concepts.publish_concepts(lesson, text)
     question_store.publish_quizzes(lesson, text)
     indexing.index_lesson(lesson, text)
+
+
+def carry_over(lesson: Lesson, old: Text, new: Text) -> None:
+    """Keeps readers' progress and classes' plans whole when one text replaces another."""
+    splits = find_splits(old, new)
+    optional = {heading.id for heading in old.optional_sections}
+    promoted = [one.id for one in new.main_sections if splits.get(one.id, one.id) in optional]
+    tracking.carry_over_splits(lesson, splits)
+    tracking.keep_finished(lesson, [heading.id for heading in old.main_sections], promoted)
+    before, after = divide(old), divide(new)
+    if [page.id for page in before] != [page.id for page in after]:
+        import_string(settings.LESSONS_PAGES_CHANGED)(lesson.number, before, after, splits)

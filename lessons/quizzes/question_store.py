@@ -19,6 +19,7 @@ from lessons.content.text import Text, inner
 from lessons.course.outlines import may_read_quiz
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
+from lessons.quizzes.twins import fingerprint_question
 
 CACHED_MAX = 2_000  # questions read back, in a process
 
@@ -85,8 +86,18 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
         row = rows[question.uid]
         if (row.current_id, row.lesson_id) != (stored[key], lesson and lesson.pk):
             row.current_id, row.lesson = stored[key], lesson
+            row.fingerprint = fingerprint_question(question)
             changed.append(row)
-    Question.objects.bulk_update(changed, ["current", "lesson"])
+    Question.objects.bulk_update(changed, ["current", "lesson", "fingerprint"])
+
+
+def store_fingerprints() -> None:
+    """Gives one to each question that was stored before there were any."""
+    rows = list(Question.objects.filter(fingerprint="").select_related("current__question"))
+    for row in rows:
+        if row.current and row.type in registry.types():
+            row.fingerprint = fingerprint_question(load_question(row.current))
+    Question.objects.bulk_update(rows, ["fingerprint"])
 
 
 def hash_question(question: model.Question) -> str:

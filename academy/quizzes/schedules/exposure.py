@@ -9,10 +9,11 @@ from typing import Any
 
 from django.db.models import Count, Exists, F, Min, OuterRef, Q
 
-from academy.classes.models import SchoolClass
+from academy.classes.models import Role, SchoolClass
 from academy.quizzes.models import OVER, AttemptItem, ResponseEvent
+from academy.tables.notes import listed
 from lessons.models import Question, Quiz
-from lessons.quizzes import question_store
+from lessons.quizzes import question_store, twins
 
 WORDS_MAX = 80  # of a question, in characters
 
@@ -38,6 +39,7 @@ class Exposure:
     quiz: Quiz
     size: int  # questions that it may ask
     seen: Sequence[QuestionExposure]  # the best known first
+    twins: str  # a warning, if it has any
 
 
 def of(quiz: Quiz, school_class: SchoolClass) -> Exposure:
@@ -50,7 +52,22 @@ def of(quiz: Quiz, school_class: SchoolClass) -> Exposure:
     }
     seen = [QuestionExposure(words=words.get(uid, uid), **row) for uid, row in rows.items()]
     seen.sort(key=lambda one: (-one.told, -one.practised, -one.students, one.uid))
-    return Exposure(quiz=quiz, size=len(quiz.uids), seen=seen)
+    return Exposure(
+        quiz=quiz, size=len(quiz.uids), seen=seen, twins=describe_twins(quiz, school_class)
+    )
+
+
+def describe_twins(quiz: Quiz, school_class: SchoolClass) -> str:
+    """Looks in the public lessons and in those of the class's instructors, but not in others'."""
+    instructors = school_class.memberships.agreed().filter(role=Role.INSTRUCTOR).values("user")
+    found = twins.find_open_twins(quiz.uids, twins.PUBLIC | Q(held_by__in=instructors))
+    pairs = [f"{uid} as {twin.uid} in “{place.label}”" for uid, twin, place in found]
+    if not pairs:
+        return ""
+    return (
+        f"Readers can practise copies of its questions and see the right answers: {listed(pairs)}. "
+        "The embargo does not cover a copy, so change one of the two questions."
+    )
 
 
 def counted(quiz: Quiz, school_class: SchoolClass) -> Any:

@@ -12,7 +12,7 @@ from academy.classes import matching, names
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import OVER, Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import When
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import embargoes, exposure, policy
 from academy.tables.notes import listed
 from lessons.content import course_files
 from lessons.models import Question, Quiz
@@ -69,6 +69,12 @@ def practice_is_open(schedule: QuizSchedule, at: datetime) -> str:
         "Practice is open. Everybody, also without an account, can read these questions with "
         "the right answers before the quiz closes. You can close practice in the rules."
     )
+
+
+def find_twins(schedule: QuizSchedule, at: datetime) -> str:
+    """It matters until the last section has closed."""
+    found = exposure.describe_twins(schedule.quiz, schedule.school_class)
+    return found if found and schedule in embargoes.schedules(at) else ""
 
 
 def asked_elsewhere(schedule: QuizSchedule, at: datetime) -> str:
@@ -291,6 +297,7 @@ DATE_CHECKS: tuple[Callable[[QuizSchedule, datetime], str], ...] = (
 )
 CHECKS = (
     practice_is_open,
+    find_twins,
     asked_elsewhere,
     key_while_open,
     feedback_between_attempts,

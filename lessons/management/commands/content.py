@@ -144,7 +144,7 @@ class Command(BaseCommand):
     def do_import(self, options: dict[str, Any]) -> None:
         from lessons.models import Lesson
         from lessons.publishing import importing
-        from lessons.quizzes import quiz_changes, task_quizzes
+        from lessons.quizzes import question_store, quiz_changes, task_quizzes
         from lessons.search import indexing
 
         files = self.read(options["folder"])
@@ -168,6 +168,7 @@ class Command(BaseCommand):
         self.stdout.write(f"{indexing.rebuild_index()} entries to search.")
         importing.store_shapes()
         task_quizzes.refresh_quizzes()
+        question_store.store_fingerprints()
         if not (options["no_posters"] or quick):
             posters, broken = importing.make_posters()
             faults += broken

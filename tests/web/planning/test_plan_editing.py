@@ -475,3 +475,20 @@ def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, mo
         assert [key for key in closed if after[key] > now] == []
         checked += len(closed)
     assert checked
+
+
+def test_pages_that_are_cut_from_a_planned_page_join_it(ines, evening, alice):
+    revisions.take_file(write_lesson("9.4", marked="ad"))
+    editing.add(ines.school, ines.week(0), ["page:9.4/a"], before="page:9.1/c")
+    ines.edit("page:9.4/a", f"&section={evening.pk}", due_at="2037-03-24T09:00")
+    ines.do("remove", "page:9.2/b")
+    revisions.take_file(write_lesson("9.4"))
+    assert ines.list_weeks()[0] == "9.1/a check-9-1 9.1/b 9.4/a 9.4/b 9.4/c 9.1/c"
+    assert find_due(alice, "page:9.4/c") == berlin(3, 24, 9, 0)
+    for number in ("9.2", "9.3"):
+        source = write_lesson(number, "abecd", b="\n## New {#e}\n\nNothing like it was here.\n")
+        revisions.take_file(source)
+    assert ines.list_weeks()[1:] == ["9.2/a 9.2/c", "9.3/a 9.3/b 9.3/e 9.3/c"]
+    renamed = source.replace("{#c}", "{#z}").replace("c: Page", "z: Page")
+    revisions.take_file(renamed.replace("optional:", 'moved: {c: "#z"}\noptional:'))
+    assert ines.list_weeks()[2] == "9.3/a 9.3/b 9.3/e 9.3/z"

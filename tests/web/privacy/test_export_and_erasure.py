@@ -400,6 +400,7 @@ def plant_deeds(user, lesson, alice, administrator):
         note="planted-revision",
     )
     Draft.objects.create(lesson=lesson, author=user, source=f"planted-draft by {NAME}", base=1)
+    Lesson.objects.filter(pk=lesson.pk).update(held_by=user)
     FormDraft.objects.create(author=user, key="mark:1", content=f"planted-form by {NAME}")
     OpenEditor.objects.create(lesson=lesson, user=user, seen_at=timezone.now())
     theirs = Attempt.objects.filter(user=alice, state=State.GRADED).get()
