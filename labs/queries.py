@@ -3,6 +3,9 @@
 Django takes longer to compile a queryset, and PostgreSQL to plan it, than it takes to run. Only the
 statement is kept, so every call reads the database. Behind a connection pooler, the site's database
 backend turns the preparation off.
+
+Against plain querysets, this saves 66% of the CPU time of a lesson's page and 31% of saving an
+answer. Preparation alone saves 21% of that page (`manage.py bench shortcuts`).
 """
 
 from __future__ import annotations

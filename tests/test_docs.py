@@ -5,6 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from academy.version import VERSION
+
 ROOT = Path(__file__).parents[1]
 DOCS = ROOT / "docs"
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(DOCS.rglob("*.md"))]
@@ -62,6 +64,15 @@ def source():
 def test_the_pages_that_the_code_names_exist(source):
     named = set(re.findall(r"(?<![\w/])docs/[\w/-]+\.md", source))
     assert named and [name for name in sorted(named) if not (ROOT / name).exists()] == []
+
+
+def test_releases_are_named_by_their_numbers():
+    notes = DOCS / "operating/releases.md"
+    text = notes.read_text(encoding="utf-8")
+    assert "## Unreleased\n" in text and f"## {VERSION}\n" in text and f"| {VERSION} |" in text
+    commit = re.compile(r"(?<![\w#./-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,8}(?![\w-])")
+    named = {page: commit.findall(page.read_text(encoding="utf-8")) for page in PAGES}
+    assert [page for page in PAGES if named[page]] == [notes]
 
 
 def test_every_page_is_in_an_index():

@@ -2,8 +2,10 @@
 
 All views are synchronous, and so is much of the middleware. Django's own handler starts a thread
 for every request and passes the request between it and the event loop at each change between the
-two kinds. Here one of a pool's threads runs the whole chain, as a WSGI server would. `manage.py
-bench requests` measures both handlers.
+two kinds. Here one of a pool's threads runs the whole chain, as a WSGI server would.
+
+That saves about 2 ms of CPU time, which is a quarter of a small request such as a report of what
+was read, and a seventh of saving an answer (`manage.py bench shortcuts`).
 """
 
 import asyncio

@@ -4,7 +4,8 @@
 
 `first_motion_ms` is the time from a cold load of a page, with 150 ms of round-trip time and
 4 Mbit/s, until its first figure moves: directly over HTTP/1.1, and over HTTP/2 behind the nginx of
-`deploy/nginx.conf`, which needs `nginx` and `openssl` on the PATH. `control_ms` is the time on
+`deploy/nginx.conf`, which needs `nginx` and `openssl` on the PATH. It is the median of `ROUNDS`
+loads, which alternate between the bundles and the single files. `control_ms` is the time on
 loopback from a slider's input event until the frame that shows its command.
 """
 
@@ -12,20 +13,26 @@ import json
 import re
 import socket
 import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from statistics import median
 from typing import Any
+from unittest.mock import patch
 
 import pytest
+from playwright.sync_api import TimeoutError as PlaywrightTimeout
 
 from academy.runtime.paths import ROOT
+from labs.pages import bundles
 from lessons.content import course_files
 from lessons.publishing import importing
 from tests.conftest import wait_for
 from tests.course import address_of
 from tests.lab_page import until
 
+ROUNDS = 3
+LOAD_MS_MAX = 15_000
 SLOW_NETWORK = {
     "offline": False,
     "latency": 150,
@@ -75,14 +82,33 @@ def behind_nginx(live_site: str, tmp_path: Path) -> Iterator[str]:
 
 
 def cold_load(browser: Any, address: str) -> dict[str, int]:
+    """A load that stalls counts as `LOAD_MS_MAX`, and is reported."""
     page = browser.new_page(ignore_https_errors=True)
-    kinds: list[str] = []
-    page.on("request", lambda asked: kinds.append(asked.resource_type))
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url))
     page.context.new_cdp_session(page).send("Network.emulateNetworkConditions", SLOW_NETWORK)
     page.goto(address, wait_until="commit")
-    first_ms = page.wait_for_function(MOVES).json_value()
+    try:
+        first_ms = page.wait_for_function(MOVES, timeout=LOAD_MS_MAX).json_value()
+    except PlaywrightTimeout:
+        first_ms = LOAD_MS_MAX
+        print(f"{address} stalled after {len(asked)} requests.", file=sys.stderr)
     page.close()
-    return {"first_motion_ms": round(first_ms), "scripts": kinds.count("script")}
+    return {"first_motion_ms": round(first_ms), "requests": len(asked)}
+
+
+def compare_loads(browser: Any, address: str) -> dict[str, Any]:
+    bundled, single = [], []
+    for _ in range(ROUNDS):
+        bundled.append(cold_load(browser, address))
+        with patch.object(bundles, "are_served", return_value=False):
+            single.append(cold_load(browser, address))
+    fast, plain = (
+        {key: median(load[key] for load in loads) for key in loads[0]}
+        for loads in (bundled, single)
+    )
+    saved = 1 - fast["first_motion_ms"] / plain["first_motion_ms"]
+    return {"bundles": fast, "single files": plain, "percent_saved": round(100 * saved)}
 
 
 def find_pages_with_figures() -> list[str]:
@@ -104,7 +130,7 @@ def test_figures(browser: Any, page: Any, live_site: str, behind_nginx: str) -> 
     for path in find_pages_with_figures():
         page.request.get(live_site + path)  # the site computes its posters
         for protocol, site in (("HTTP/1.1", live_site), ("HTTP/2", behind_nginx)):
-            figures[f"{path} {protocol}"] = cold_load(browser, site + path)
+            figures[f"{path} {protocol}"] = compare_loads(browser, site + path)
     page.emulate_media(reduced_motion="no-preference")
     page.goto(f"{live_site}/labs/balancing/")
     until(page, "p.view.isDrawn")
