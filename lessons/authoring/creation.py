@@ -148,7 +148,7 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
         if new_form.is_valid() and (
             lesson := create_lesson(
                 *(new_form.cleaned_data[name] for name in ("number", "title", "audience")),
-                request.user,
+                author=request.user,
             )
         ):
             drafts.save_draft(lesson, request.user, new_form.write_source(), base=0, saves=None)
@@ -166,7 +166,7 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
     return TemplateResponse(request, "admin/lessons/new.html", context)
 
 
-def create_lesson(number: str, title: str, audience: str, author: Any) -> Lesson | None:
+def create_lesson(number: str, title: str, audience: str, *, author: Any) -> Lesson | None:
     """Creates a lesson, or returns None if somebody has just taken its number."""
     try:
         with transaction.atomic():
@@ -202,7 +202,7 @@ def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | Non
     matter = parse(form.source).matter
     title = form.number if matter is NOTHING else matter.title
     lesson = lesson or create_lesson(
-        form.number, title, form.cleaned_data["audience"], request.user
+        form.number, title, form.cleaned_data["audience"], author=request.user
     )
     if lesson is None:
         form.add_error(
