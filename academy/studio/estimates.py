@@ -1,7 +1,7 @@
 """The estimate sheet: notes on the four steps of a design, and five numbers to compare with a run.
 
 Fields are stored as they were typed. The page always says how it read a number, so 1,500 and 1.500
-are read as in English and not refused, as they are in a quiz.
+are read as in English.
 """
 
 from __future__ import annotations

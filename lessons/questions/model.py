@@ -73,8 +73,8 @@ class Question:
 
 
 class Unreadable(ValueError):
-    """An answer that means nothing to its question. It is not wrong and costs nothing; the text
-    says what was expected and what came.
+    """An answer that its question cannot read. The text tells the student what to change. The
+    attempt stores what was typed, which is marked as a blank and shown to the instructor.
     """
 
 
@@ -231,8 +231,8 @@ class QuestionType(ABC):
     def view_sent(
         self, question: Question, dealt: Mapping[str, Any], fields: Mapping[str, Sequence[str]]
     ) -> dict[str, Any]:
-        """The same for what a form sent and `read` refused, so that nothing that was typed
-        is lost.
+        """The same for the fields as they were typed, if `read` refused them or
+        `describe_reading` has something to say.
         """
         return {
             **self.view(question, dealt, None),
@@ -252,6 +252,12 @@ class QuestionType(ABC):
         for a blank. Raises Unreadable.
         """
         raise NotImplementedError
+
+    def describe_reading(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> str:
+        """A sentence that tells the student how `read` understood what they typed, if that is
+        not obvious.
+        """
+        return ""
 
     def seal(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Any:
         """The answer as it is kept when the attempt ends: with it everything that grading needs and

@@ -1,5 +1,5 @@
-"""Numbers as students type them: 640,000; 640 000; 640'000; 2,50; 1.234.567,8; 2.5e-3; 640,000
-requests.
+"""Numbers as people type them: 640,000; 640 000; 640'000; 2,50; 1.234.567,8; 2.5e-3; 640,000
+requests. These are the rules for authors' keys; `quantities` builds on them for students' answers.
 
 What is kept is one spelling, which `lines.number` reads: digits, a decimal point, a power of ten.
 One comma or point before three digits may set thousands or decimals apart: such a number is refused

@@ -9,8 +9,8 @@ from decimal import Context, Decimal, localcontext
 from typing import Any
 
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, numbers, value_answers
-from lessons.questions.forms import TOLERANCES, Field, Form, Options
+from lessons.questions import answer_fields, body_lines, numbers, quantities, value_answers
+from lessons.questions.forms import TOLERANCES, Field, Form, Options, select
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent, Unreadable
 
 # digits: those of the product of any two numbers that can be written, and of their sums
@@ -23,9 +23,9 @@ class Numeric(value_answers.Values):
     name = "numeric"
     title = "A number"
     example = "- [x] 150 | Two round trips of 75 ms."
-    options = frozenset({"atol", "rtol", "unit"})
+    options = frozenset({"atol", "rtol", "unit", "convert"})
     length_max = value_answers.NUMBER_LENGTH_MAX
-    control = "decimal"
+    control = "text"  # a phone's keypad for decimals has neither a minus nor letters
     shared_key = True
 
     def parse(self, raw: Raw) -> Answers:
@@ -34,13 +34,19 @@ class Numeric(value_answers.Values):
         bands = [self.band(item, unit, answers) for item in answers.items]
         tolerance = {name: self.tolerance(name, raw, answers) for name in ("atol", "rtol")}
         answers.spec = {"unit": unit}
+        if (convert := raw.options.get("convert", "yes").lower()) == "no":
+            answers.spec["convert"] = convert
+        elif convert != "yes":
+            what = f"`convert` is {convert[:40]!r}."
+            answers.problems.append(self.problem(raw.line, what, "yes or no.", ":convert: no"))
         answers.key = tolerance | {"bands": bands}
         return answers
 
     def author_form(self, options: Options) -> Form:
+        other_units = select("convert", "Answers in other units", [("no", "Refuse")], "Convert")
         return Form(
             about="Students type a number.",
-            fields=(Field(name="unit", label="Unit"), *TOLERANCES),
+            fields=(Field(name="unit", label="Unit"), other_units, *TOLERANCES),
             rows=value_answers.rows(
                 "A number, or a range such as 75..300. The first match counts."
             ),
@@ -80,11 +86,11 @@ class Numeric(value_answers.Values):
         self, question: Question, dealt: Mapping[str, Any], fields: answer_fields.Fields
     ) -> str | None:
         typed = answer_fields.line(fields, value_answers.VALUE_FIELD, self.length_max)
-        return numbers.read(typed, question.spec.get("unit", "")) if typed else None
+        unit, converts = question.spec.get("unit", ""), "convert" not in question.spec
+        return quantities.read_quantity(typed, unit, converts=converts) if typed else None
 
-    def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
-        view = super().view(question, dealt, answer)
-        return view | {"value": numbers.certain(view["value"], view["unit"])}
+    def describe_reading(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> str:
+        return quantities.describe_reading(answer, question.spec.get("unit", ""))
 
     def match(self, question: Question, answer: str) -> tuple[Decimal, Item | None]:
         value = body_lines.number(answer)
@@ -151,7 +157,7 @@ def ends(text: str, unit: str = "") -> tuple[Decimal, Decimal] | None:
 
 
 def number(written: str, unit: str) -> Decimal | None:
-    """As lessons write it, where 1.234 has a decimal point, else as students do."""
+    """As lessons write it, where 1.234 has a decimal point, else in any clear spelling."""
     if (value := body_lines.number(written)) is not None:
         return value
     try:

@@ -20,7 +20,7 @@ from labs.engine.definition import ENGINE_VERSION
 from labs.engine.measures import MOMENT_US_MAX, Table
 from labs.replay import predictions
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, forms, labs, numbers
+from lessons.questions import answer_fields, body_lines, forms, labs, numbers, quantities
 from lessons.questions.forms import Field, Form, Options
 from lessons.questions.model import (
     Answers,
@@ -300,9 +300,7 @@ class Predict(QuestionType):
         return {
             **{name: dealt[name] for name in ("title", "kind", "unit", "told", "tables")},
             "options": [{"text": one, "marked": one == answer} for one in dealt["options"]],
-            "value": numbers.certain(answer or "", dealt["unit"])
-            if dealt["kind"] == "number"
-            else answer or "",
+            "value": answer or "",
             "blank": answer is None,
         }
 
@@ -313,7 +311,11 @@ class Predict(QuestionType):
             chosen = answer_fields.one(fields, VALUE_FIELD)
             return answer_fields.known(chosen, dealt["options"], "An answer") if chosen else None
         typed = answer_fields.line(fields, VALUE_FIELD, NUMBER_LENGTH_MAX)
-        return numbers.read(typed, dealt["unit"]) if typed else None
+        return quantities.read_quantity(typed, dealt["unit"]) if typed else None
+
+    def describe_reading(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> str:
+        is_number = dealt["kind"] == "number"
+        return quantities.describe_reading(answer, dealt["unit"]) if is_number else ""
 
     # The key
 

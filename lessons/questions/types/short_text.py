@@ -1,5 +1,8 @@
-"""A word or a few, compared without case, width or spaces around them."""
+"""A word or a few, compared without case, width or spaces around them. If that finds no answer,
+both sides are compared again without the differences that keyboards and habits cause.
+"""
 
+import re
 import unicodedata
 from collections.abc import Mapping
 from decimal import Decimal
@@ -10,10 +13,27 @@ from lessons.questions.forms import Form, Options
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent
 
 LENGTH_MAX = 120
+# Folding turns the acute accent, which some keyboards offer as an apostrophe, into two characters.
+QUOTES = re.compile('["`\u2018-\u201f\u2039\u203a\u00ab\u00bb\u02bc\u2032]| \u0301')
+DASHES = re.compile("[\u2010-\u2015\u2212]")
+# Beside a word of two letters or more, so that -1, n-1 and 1-2 keep theirs.
+HYPHEN = re.compile(
+    r"(?<=[^\W\d]{2})-(?=\w)|(?<=\w)-(?=[^\W\d]{2})|(?<=[^\W\d]{2}) - (?=[^\W\d]{2})"
+)
+SENTENCE_END = re.compile(r"(?<=[\w')])[.,;]$|(?<=[^\W\d]{2})[.!?]+$")
 
 
 def folded(text: str) -> str:
     return " ".join(unicodedata.normalize("NFKC", text).casefold().split())
+
+
+def loosen(text: str) -> str:
+    """Fold a text, and drop the punctuation that cannot change its meaning."""
+    visible = "".join(char for char in folded(text) if unicodedata.category(char) != "Cf")
+    plain = SENTENCE_END.sub("", QUOTES.sub("'", DASHES.sub("-", visible)).strip())
+    if quoted := re.fullmatch("'(.+)'", plain):
+        plain = SENTENCE_END.sub("", quoted[1].strip())
+    return " ".join(HYPHEN.sub(" ", plain).split())
 
 
 class ShortText(value_answers.Values):
@@ -23,6 +43,7 @@ class ShortText(value_answers.Values):
     length_max = LENGTH_MAX
     control = "text"
     shared_key = True
+    grader_version = 2
 
     def parse(self, raw: Raw) -> Answers:
         answers = value_answers.read(raw, self.example)
@@ -57,7 +78,10 @@ class ShortText(value_answers.Values):
     def author_form(self, options: Options) -> Form:
         return Form(
             about="Students type a word or a few.",
-            rows=value_answers.rows("List every spelling that you accept. Case does not matter."),
+            rows=value_answers.rows(
+                "List every wording that you accept. Case, hyphens between words and a final "
+                "full stop do not matter."
+            ),
         )
 
     def read(
@@ -66,10 +90,11 @@ class ShortText(value_answers.Values):
         return answer_fields.line(fields, value_answers.VALUE_FIELD, LENGTH_MAX) or None
 
     def match(self, question: Question, answer: str) -> tuple[Decimal, Item | None]:
-        typed = folded(answer)
-        for accepted in question.key["accepted"]:
-            if accepted["text"] == typed:
-                return Decimal(accepted["share"]), written(question, typed)
+        for normalise in folded, loosen:
+            typed = normalise(answer)
+            for accepted in question.key["accepted"]:
+                if normalise(accepted["text"]) == typed:
+                    return Decimal(accepted["share"]), written(question, accepted["text"])
         return Decimal(0), None
 
     def right(self, question: Question) -> list[str]:
@@ -82,7 +107,7 @@ class ShortText(value_answers.Values):
         return [item.text if (item := written(question, text)) else text for text in texts]
 
     def normalized_answer(self, answer: Any) -> str:
-        return folded(answer)
+        return loosen(answer)
 
     def simulated_answer(
         self, question: Question, dealt: Mapping[str, Any], student: SimulatedStudent

@@ -207,8 +207,9 @@ def test_an_answer_is_one_of_the_servers_or_a_number():
         TYPE.read(found, dealt, {"value": ["n9"]})
     found, dealt = dealt_with(TERM)
     assert TYPE.read(found, dealt, {"value": [" 5 "]}) == "5"
-    with pytest.raises(Unreadable, match="A number was expected"):
-        TYPE.read(found, dealt, {"value": ["five"]})
+    assert TYPE.read(found, dealt, {"value": ["1,500"]}) == "1500"
+    with pytest.raises(Unreadable, match="cannot be read as a number"):
+        TYPE.read(found, dealt, {"value": ["many"]})
 
 
 def test_the_key_is_what_the_engine_measures():

@@ -161,45 +161,10 @@ def test_a_right_answer_is_worth_all_points_and_a_blank_is_no_answer(kind):
         ("single", {"choice": "ab"}, "should be a list of texts"),
         ("single", {"choice": [7]}, "should be a list of texts"),
         ("multiple", {"choice": ["a", "z"]}, "the question does not have 'z'"),
-        (
-            "numeric",
-            {"value": ["abc"]},
-            "A number in ms was expected and 'abc' came. Write it like",
+        *(
+            ("numeric", {"value": [typed]}, f"“{typed}” cannot be read as a number.")
+            for typed in ("abc", "15 00", "1,5,0", "NaN", "Infinity", "0x10", "1_0", "ms")
         ),
-        (
-            "numeric",
-            {"value": ["1,234"]},
-            "'1,234' can be read as 1234 or as 1.234. Write 1234 or 1.2340.",
-        ),
-        (
-            "numeric",
-            {"value": ["12,500 ms"]},
-            "'12,500 ms' can be read as 12500 or as 12.500. Write 12500 or 12.5.",
-        ),
-        (
-            "numeric",
-            {"value": ["12.500"]},
-            "'12.500' can be read as 12500 or as 12.500. Write 12500 or 12.5.",
-        ),
-        (
-            "numeric",
-            {"value": ["-1.234"]},
-            "'-1.234' can be read as -1234 or as -1.234. Write -1234 or -1.2340.",
-        ),
-        (
-            "numeric",
-            {"value": ["150.000"]},
-            "'150.000' can be read as 150000 or as 150.000. Write 150000 or 150.",
-        ),
-        ("numeric", {"value": ["15 00"]}, "'15 00' came"),
-        ("numeric", {"value": ["1\u00bd"]}, "'1\u00bd' came"),
-        ("numeric", {"value": ["1,5,0"]}, "'1,5,0' came"),
-        ("numeric", {"value": ["NaN"]}, "'NaN' came"),
-        ("numeric", {"value": ["Infinity"]}, "'Infinity' came"),
-        ("numeric", {"value": ["0x10"]}, "'0x10' came"),
-        ("numeric", {"value": ["1_0"]}, "'1_0' came"),
-        ("numeric", {"value": ["ms"]}, "'ms' came"),
-        ("numeric", {"value": ["150 s"]}, "'150 s' came"),
         (
             "numeric",
             {"value": ["9" * 61]},

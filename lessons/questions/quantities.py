@@ -1,0 +1,151 @@
+"""Reads a student's answer to a number question, and converts it into the question's unit.
+
+The site is in English, so 1,500 is fifteen hundred and 1.500 is one and a half. An answer can also
+be a fraction, a number in words, a number in another unit, or a duration such as `1 h 30 min`.
+Whatever `numbers.read` accepts keeps the value that it has there, so the question's own unit is
+matched first. Authors' keys use only `numbers`, which refuses what is ambiguous.
+"""
+
+import re
+import unicodedata
+from contextlib import suppress
+from dataclasses import replace
+from decimal import Context, Decimal
+from fractions import Fraction
+
+from lessons.questions import body_lines, numbers, units
+from lessons.questions.model import Unreadable
+from lessons.questions.units import Unit
+
+KEPT = Context(prec=20)  # digits of a fraction or a conversion that does not come out even
+SHOWN = Context(prec=10)
+HALF = Fraction(1, 2)
+SLASHES = str.maketrans(dict.fromkeys("\u2044\u2215\u00f7", "/"))
+EXAMPLES = "Write it like 1500, 0.25, 3/2 or 2.5e-3."
+SMALL = (
+    "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen "
+    "sixteen seventeen eighteen nineteen"
+)
+TENS = "twenty thirty forty fifty sixty seventy eighty ninety"
+WORDS = {word: value for value, word in enumerate(SMALL.split())}
+WORDS |= {word: 10 * tens for tens, word in enumerate(TENS.split(), 2)}
+IN_WORDS = re.compile(
+    rf"(?P<words>(?:{'|'.join(TENS.split())})[ -](?:{'|'.join(SMALL.split()[1:10])})"
+    rf"|{'|'.join(WORDS)}|half(?: an?)?|an?)\b(?P<half> and a half)?",
+    re.IGNORECASE,
+)
+DIGITS = r"(?:\d+(?:[.,' ]\d+)*|[.,]\d+)"
+POWER = r"10 ?\^ ?[+-]?\d{1,2}"
+DECIMAL = rf"(?:{POWER}|{DIGITS}(?:[eE][+-]?\d{{1,2}}| ?[x*×·⋅] ?{POWER})?)"
+FRACTION = re.compile(
+    rf"(?:(?P<whole>\d+) (?=\d\d?/))?(?P<top>{DECIMAL}) ?/ ?(?P<bottom>{DECIMAL})"
+)
+FRAME = re.compile(
+    r"(?:[~≈=]|(?:about|around|roughly|approximately|approx|ca)\b\.?)? ?(?P<sign>[+-]|minus )? ?"
+    r"(?P<currency>[$€£]?) ?(?P<rest>.*?)\.?",
+    re.IGNORECASE,
+)
+NEXT_TERM = re.compile(r"(?<=[^\W\d])(?<!\d[eE]|\dx)(?<! x),? ?(?:and )?(?=\d)")
+
+
+def read_quantity(typed: str, unit: str = "", *, converts: bool = True) -> str:
+    """The number in `unit`, spelled as `body_lines.number` reads it. Without `converts`, only
+    other spellings of that unit are accepted. Raises Unreadable.
+    """
+    if not _swaps_bits_and_bytes(numbers.plain(typed), numbers.plain(unit)):
+        with suppress(Unreadable):
+            return numbers.read(typed, unit)
+    frame = FRAME.fullmatch(_normalise(typed))
+    assert frame is not None  # every part of it is optional
+    expected, total = units.parse_unit(numbers.plain(unit)), Fraction(0)
+    terms = NEXT_TERM.split(frame["rest"])
+    for term in terms:
+        amount, written = _split_amount(term, numbers.is_percent(unit))
+        if amount is None or re.search(r"\d", written):
+            raise _refuse(typed)
+        found = _parse_unit(written, frame["currency"], expected)
+        if len(terms) > 1 and (found.quantity != units.TIME or found.period):
+            raise _refuse(typed)
+        factor = units.find_factor(found, expected) if written or frame["currency"] else Fraction(1)
+        is_converted = bool(found.quantity or found.period) and found.size != expected.size
+        if factor is None or (is_converted and not converts):
+            wanted = f"in {unit}" if unit else "as a number alone, without a unit"
+            raise Unreadable(f"“{typed}” cannot be marked. Give your answer {wanted}.")
+        total += amount * factor
+    number = _spell(total if frame["sign"] in (None, "+") else -total)
+    if body_lines.number(number) is None:
+        raise _refuse(typed)
+    return number
+
+
+def describe_reading(number: str, unit: str) -> str:
+    """The sentence that tells a student how their answer was read."""
+    exact = Decimal(number)
+    shown = SHOWN.plus(exact) if exact != exact.to_integral_value() else exact
+    about = "" if shown == exact else "about "
+    return f"Read as {about}{_spell(Fraction(shown))} {unit}".rstrip() + "."
+
+
+def _swaps_bits_and_bytes(typed: str, unit: str) -> bool:
+    """As in Mb/s for MB/s. `numbers` ignores the case of so long a unit."""
+    ending = typed[len(typed) - len(unit) :]
+    if ending.casefold() != unit.casefold() or ending.islower() or ending.isupper():
+        return False
+    return units.parse_unit(ending).is_in_bytes != units.parse_unit(unit).is_in_bytes
+
+
+def _normalise(typed: str) -> str:
+    """As `numbers.plain`, which alone would turn 1½ into 11/2."""
+    spaced = "".join(
+        f" {char}" if unicodedata.decomposition(char).startswith("<fraction>") else char
+        for char in typed
+    )
+    return numbers.plain(spaced).replace("**", "^").translate(SLASHES)
+
+
+def _split_amount(text: str, is_percent: bool) -> tuple[Fraction | None, str]:
+    """The number with which the text begins, if it has one, and the text after it."""
+    amount = None
+    if found := FRACTION.match(text):
+        top, bottom = (_parse_decimal(found[part], False) for part in ("top", "bottom"))
+        if top is not None and bottom:
+            amount = int(found["whole"] or 0) + top / bottom
+    elif found := re.match(DECIMAL, text):
+        amount = _parse_decimal(found[0], is_percent)
+    elif found := IN_WORDS.match(text):
+        words = re.split("[ -]", found["words"].casefold())
+        whole = HALF if words[0] == "half" else sum(WORDS.get(word, 1) for word in words)
+        amount = whole + (HALF if found["half"] else Fraction(0))
+        if words[0] in ("a", "an") and found.end() == len(text):
+            amount = None
+    return amount, text[found.end() :].strip() if found else text
+
+
+def _parse_decimal(text: str, is_percent: bool) -> Fraction | None:
+    readings = numbers.readings(text)  # with thousands first, and with decimals last
+    if not readings:
+        return None
+    return Fraction(Decimal(readings[0 if "," in text and not is_percent else -1]))
+
+
+def _parse_unit(written: str, currency: str, expected: Unit) -> Unit:
+    """A currency's sign stands before the number, and what follows cannot name anything else."""
+    found = units.parse_unit(written, expected)
+    if not currency:
+        return found
+    money = units.parse_unit(currency).quantity
+    if found.quantity not in ("", money):
+        return Unit(quantity=f"{currency} {found.quantity}")
+    if not found.period:  # "$77" answers a question in dollars a month
+        found = replace(found, period=expected.period, size=expected.size)
+    return replace(found, quantity=money)
+
+
+def _spell(value: Fraction) -> str:
+    number = KEPT.divide(value.numerator, value.denominator).normalize(KEPT)
+    digits = f"{number:f}"
+    return digits if body_lines.number(digits) is not None else f"{number:e}"
+
+
+def _refuse(typed: str) -> Unreadable:
+    return Unreadable(f"“{typed}” cannot be read as a number. {EXAMPLES}")
