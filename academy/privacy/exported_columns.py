@@ -258,7 +258,7 @@ SHAPES: dict[str, ExportedColumns] = {
         },
     ),
     "quizzes.AttemptItem": ExportedColumns(
-        told=("slot", "question_version", "draft", "draft_rev", "drafted_at"),
+        told=("slot", "question_version", "draft", "typed", "draft_rev", "drafted_at"),
         left={"id": OURS, "seed": DEALT, "dealt": DEALT, "draft_event": OURS},
     ),
     "quizzes.AttemptRun": ExportedColumns(told=("run", "created_at"), left={"id": OURS}),
@@ -333,6 +333,7 @@ SHAPES: dict[str, ExportedColumns] = {
         left={
             "id": OURS,
             "to_version": OURS,
+            "accepted": OURS,
             "error": OURS,
             "reason": OTHERS,
             "revert_reason": OTHERS,
@@ -341,7 +342,7 @@ SHAPES: dict[str, ExportedColumns] = {
         },
     ),
     "quizzes.ResponseEvent": ExportedColumns(
-        told=("seq", "kind", "answer", "received_at"),
+        told=("seq", "kind", "answer", "typed", "received_at"),
         left={"id": OURS, "client_event_id": OURS, "waited": OURS},
     ),
     "socialaccount.SocialAccount": ExportedColumns(

@@ -5,17 +5,26 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import Count, Exists, OuterRef
+from django.db.models import Count, Exists, F, OuterRef, Q
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import SchoolClass
 from academy.quiz_management import lost_time, marking
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.marking import late_answers
-from academy.quizzes.models import Attempt, Outage, QuizSchedule, State
+from academy.quizzes.marking import late_answers, marks
+from academy.quizzes.models import (
+    OVER,
+    Attempt,
+    GradeEvent,
+    Outage,
+    QuizSchedule,
+    ResponseEvent,
+    State,
+)
 from academy.quizzes.schedules import policy
 
-# An instructor declines a late answer by leaving it, so the overview cannot mention it for ever.
+# An instructor declines a late or unreadable answer by leaving it, so the overview cannot mention
+# it for ever.
 LATE_MENTIONED_FOR = timedelta(days=7)
 # The window with which the page of late answers opens, so that both show the same number.
 LATE_WINDOW = timedelta(minutes=5)
@@ -70,6 +79,22 @@ def find_lost_time(school_class: SchoolClass) -> list[Waiting]:
         for schedule in select_schedules(school_class, quizzes)
         if (losses := lost_time.find(schedule, now))
     ]
+
+
+def count_unreadable(school_class: SchoolClass) -> list[tuple[str, int]]:
+    """By the id of the question: the recent answers that nobody has marked or accepted."""
+    decided = GradeEvent.objects.filter(item=OuterRef("item")).exclude(kind=GradeEvent.Kind.AUTO)
+    finals = ResponseEvent.objects.filter(
+        ~Exists(decided.filter(Q(kind__in=marks.BY_HAND) | Q(points=F("points_max")))),
+        item__attempt__school_class=school_class,
+        item__attempt__state__in=OVER,
+        item__attempt__submitted_at__gt=policy.now() - LATE_MENTIONED_FOR,
+        kind=ResponseEvent.Kind.FINAL,
+        answer__isnull=True,
+        typed__isnull=False,
+    )
+    uid = "item__question_version__question__uid"
+    return list(finals.order_by(uid).values_list(uid).annotate(Count("pk")))
 
 
 def list_coming(school_class: SchoolClass) -> list[QuizSchedule]:

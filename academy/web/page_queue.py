@@ -49,7 +49,7 @@ class PageQueue:
         self, line: arrivals.Line, scope: Any, body: list[Any], send: Any
     ) -> None:
         async with arrivals.announce(line):
-            if not scope["path"].endswith("/draft/"):  # revisions keep drafts in order
+            if not scope["path"].endswith(("/draft/", "/drafts/")):  # revisions order those
                 await arrivals.wait_for_earlier(line)
             # Django cancels a request whose client has left, so it never hears of that here.
             await self.serve(scope, body, asyncio.Future(), send)

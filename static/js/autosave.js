@@ -1,9 +1,9 @@
 // Saves what somebody edits: a quiz answer, the code of an exercise, a design or a draft.
 //
-// A change is sent after a short delay. Until a deadline, only one request runs at a time, and
-// whatever changes meanwhile goes with the next one. A request that gets no answer is retried later,
-// or as soon as the browser is online again. The retries have jitter, so that a whole class does not
-// come back at the same moment.
+// A change is sent after a short delay. Only one request runs at a time, and whatever changes
+// meanwhile goes with the next one, unless a deadline is near or the page is hidden. A request that
+// gets no answer is retried later, or as soon as the browser is online again. The retries have
+// jitter, so that a whole class does not come back at the same moment.
 //
 // A subclass knows its data and its protocol. It provides:
 //
@@ -20,6 +20,9 @@ export class Autosave extends EventTarget {
     Object.assign(this, { delay_ms, retry_ms, failures: 0, timer: null, running: null });
     addEventListener("online", () => this.flush(), { signal });
     addEventListener("deadline", () => this.overtake(), { signal });
+    // A phone may never wake a hidden page again, and it stops the page's timers meanwhile.
+    const turn = () => (document.hidden ? this.leave() : this.flush());
+    addEventListener("visibilitychange", turn, { signal, capture: true });
     addEventListener("beforeunload", (event) => this.atRisk && event.preventDefault(), { signal });
     signal?.addEventListener("abort", () => clearTimeout(this.timer));
   }
@@ -51,6 +54,10 @@ export class Autosave extends EventTarget {
     if (!this.dirty) return;
     if (!this.running) this.flush();
     else if (this.isBehind) this.sendNewest();
+  }
+
+  leave() {
+    this.overtake();
   }
 
   async sendAll() {

@@ -17,7 +17,7 @@ from academy.web import busy, page_queue, priorities
 from tests.browser.test_exam_day import let_pass
 from tests.browser.test_exam_day import page as page
 from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import begin, saved
+from tests.browser.test_quizzes import begin, cut_off, saved
 from tests.browser.test_quizzes import scheduled as scheduled
 from tests.lab_page import log_in
 
@@ -74,16 +74,54 @@ def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_sit
 
     alice.clock.install()
     begin(alice, live_site)
-    alice.route("**/draft/", swallow_first_reply)
-    with alice.expect_request("**/draft/"):
+    alice.route("**/drafts/", swallow_first_reply)
+    with alice.expect_request("**/drafts/"):
         alice.get_by_label("Two", exact=True).check()
     eventually("the first answer", lambda: alice.evaluate("true") and draft() == "a")
     alice.get_by_label("Three", exact=True).check()
-    with alice.expect_response("**/draft/") as last:
+    with alice.expect_response("**/drafts/") as last:
         alice.clock.fast_forward("01:00:00")
     assert parse_qs(last.value.request.post_data)["follows"]
     assert (last.value.status, draft()) == (200, "b")
     unanswered[0].abort()
+
+
+HIDE = """() => {
+  Object.defineProperty(document, "hidden", { value: true });
+  document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+}"""
+
+
+def test_a_hidden_page_sends_all_pending_answers_at_once_in_one_request(alice, live_site):
+    held = []
+    alice.clock.install()
+    begin(alice, live_site)
+    alice.route("**/drafts/", lambda route: route.continue_() if held else held.append(route))
+    with alice.expect_request("**/drafts/"):
+        alice.get_by_label("Three", exact=True).check()
+    alice.clock.pause_at(alice.evaluate("Date.now()") / 1000 + 60)  # no timer runs from here on
+    alice.locator("#q3").get_by_role("textbox").fill("150")
+    alice.locator("#q4").get_by_role("textbox").fill("majority")
+    with alice.expect_response("**/drafts/") as reply:
+        alice.evaluate(HIDE)
+    assert list(reply.value.json()["answers"]) == ["1", "3", "4"]
+    drafts = AttemptItem.objects.exclude(draft=None).values_list("draft", flat=True)
+    assert list(drafts) == ["b", "150", "majority"]
+    held[0].abort()
+
+
+def test_an_answer_that_is_typed_back_after_a_lost_reply_is_saved_again(alice, live_site):
+    begin(alice, live_site)
+    box = alice.locator("#q3").get_by_role("textbox")
+    box.fill("150")
+    saved(alice)
+    alice.route("**/drafts/", lambda route: route.fetch() and route.abort())
+    box.fill("1500")
+    expect(alice.locator("[data-said]")).to_contain_text("This browser keeps")
+    box.fill("150")
+    alice.unroute_all(behavior="wait")
+    saved(alice)
+    assert AttemptItem.objects.get(slot=3).draft == "150"
 
 
 def test_answers_are_saved_on_a_site_without_tls(alice, live_site):
@@ -97,11 +135,10 @@ def test_answers_are_saved_on_a_site_without_tls(alice, live_site):
 def test_an_answer_that_stayed_in_the_browser_is_sent_as_a_late_one(alice, live_site, scheduled):
     begin(alice, live_site)
     address = alice.url
-    alice.route("**/draft/", lambda route: route.abort())
+    cut_off(alice)
     alice.get_by_label("Three", exact=True).check()
     alice.on("dialog", lambda dialog: dialog.accept())
     alice.goto(f"{live_site}/healthz")
-    alice.unroute("**/draft/")
     let_pass(scheduled, 3700)
     alice.goto(address)
     expect(alice.get_by_text("question 1 arrived after the time was up")).to_be_visible()

@@ -87,6 +87,11 @@ def order(page, name, wanted):
         keep.click()
 
 
+def cut_off(page):
+    """Unlike a route, this also stops the request that the page sends as it is closed."""
+    page.evaluate("() => { window.fetch = () => Promise.reject(new TypeError()); }")
+
+
 def saved(page):
     expect(page.locator("[data-said]")).to_have_text("All saved")
 
@@ -161,12 +166,11 @@ def test_what_was_answered_before_the_script_came_is_kept(alice, live_site):
 def test_what_was_never_confirmed_is_offered_and_not_sent(alice, live_site):
     begin(alice, live_site)
     url = alice.url
-    alice.route("**/draft/", lambda route: route.abort())
+    cut_off(alice)
     alice.locator("#q4").get_by_role("textbox").fill("majority")
     expect(alice.locator("[data-said]")).to_contain_text("This browser keeps")
     alice.on("dialog", lambda dialog: dialog.accept())
     alice.goto("about:blank")
-    alice.unroute("**/draft/")
     alice.goto(url)
     expect(alice.locator("#q4")).to_contain_text("has not confirmed")
     assert Attempt.objects.get().items.get(slot=4).draft is None
@@ -179,13 +183,12 @@ def test_what_cannot_be_read_is_said_and_stays(alice, live_site):
     begin(alice, live_site)
     box = alice.locator("#q3").get_by_role("textbox")
     box.fill("soon")
-    expect(alice.locator("#q3 [data-question-said]")).to_contain_text("number")
+    expect(alice.locator("#q3 [data-reading]")).to_contain_text("cannot be read as a number")
+    expect(alice.locator("[data-count]")).to_have_text("0 of 7 answered, 1 cannot be read")
     alice.get_by_role("button", name="Submit").click()
-    expect(alice.locator("#q3 [role=alert]")).to_contain_text("number")
-    top = alice.get_by_role("alert").filter(
-        has_text="The site cannot read your answer to question 3."
-    )
+    top = alice.get_by_role("alert").filter(has_text="Question 3: the answer cannot be read")
     expect(top).to_be_focused()
+    expect(top).to_be_in_viewport()
     expect(top.get_by_role("link", name="3")).to_have_attribute("href", "#q3")
     expect(box).to_have_value("soon")
     assert Attempt.objects.get().state == State.IN_PROGRESS
@@ -260,12 +263,13 @@ def test_without_javascript(browser, live_site, scheduled, width):
     page.get_by_label("Three", exact=True).check()
     page.locator("#q3").get_by_role("textbox").fill("soon")
     page.get_by_role("button", name="Submit").click()
-    expect(page.locator("#q3 [role=alert]")).to_contain_text("number")
+    expect(page.locator("#q3 [data-reading]")).to_contain_text("number")
     expect(page.get_by_label("Three", exact=True)).to_be_checked()
     page.locator("#q3").get_by_role("textbox").fill("150")
     for step, place in (("append", "1"), ("store", "2"), ("commit", "3")):
         page.locator(f"select[name='q6-place-{step}']").select_option(place)
-    page.get_by_role("button", name="Submit").click()
+    page.get_by_role("button", name="Submit", exact=True).click()
+    expect(page.get_by_role("alert")).not_to_contain_text("cannot be read")
     page.get_by_role("button", name="Submit anyway").click()
     page.goto(page.url)
     expect(page.get_by_text("Receipt")).to_be_visible()

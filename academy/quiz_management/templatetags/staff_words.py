@@ -47,7 +47,11 @@ def quiz_needs(school_class: SchoolClass, may: Access) -> dict[str, Any]:
     """Entries of "Needs you". All staff mark, but only instructors decide about time."""
     finders = (waiting.find_lost_time, waiting.find_late) if may.manage else ()
     late = [one for find in finders for one in find(school_class)]
-    return {"class": school_class, "waiting": [*waiting.find_unmarked(school_class), *late]}
+    return {
+        "class": school_class,
+        "waiting": [*waiting.find_unmarked(school_class), *late],
+        "unreadable": waiting.count_unreadable(school_class) if may.manage else [],
+    }
 
 
 @register.inclusion_tag("quizzes/staff/coming.html")

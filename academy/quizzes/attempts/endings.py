@@ -153,7 +153,7 @@ def write_ends(endings: Iterable[Ending]) -> None:
         answers = [sealed(item, one) for item in one.items]
         final = {"kind": ResponseEvent.Kind.FINAL, "received_at": written, "waited": waited}
         finals += [
-            ResponseEvent(item=item, answer=answer, **final)
+            ResponseEvent(item=item, answer=answer, typed=item.typed, **final)
             for item, answer in zip(one.items, answers, strict=True)
         ]
         lines = list(map(line, one.items, answers))
@@ -224,7 +224,7 @@ def line(item: AttemptItem, final: Any) -> dict[str, Any]:
     return {
         "slot": item.slot,
         "question": item.question_version.question.uid,
-        "answered": final is not None,
+        "answered": final is not None or item.typed is not None,
         "received_at": arrived,
     }
 

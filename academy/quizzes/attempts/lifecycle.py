@@ -51,13 +51,26 @@ Kind = ResponseEvent.Kind
 class Sent:
     """An answer as it arrived: plain data that its type has read, the revision it was based on, the
     browser's id for it. `follows`: the ids of the same page's earlier saves that got no reply, so
-    that a page is never in conflict with itself.
+    that a page is never in conflict with itself. `typed`: as in AttemptItem.
     """
 
     answer: Any
     base_rev: int
     client_event_id: uuid.UUID | None = None
     follows: Collection[uuid.UUID] = ()
+    typed: Mapping[str, Any] | None = None
+
+    @property
+    def is_unreadable(self) -> bool:
+        return self.answer is None and self.typed is not None
+
+    def means(self, answer: Any, typed: Any) -> bool:
+        """Two spellings of a readable answer mean the same."""
+        return bool(self.answer == answer and (answer is not None or self.typed == typed))
+
+    def is_stale(self, item: AttemptItem) -> bool:
+        """Whether another page has saved something that this one has not seen."""
+        return item.draft_rev != self.base_rev and item.draft_event not in self.follows
 
 
 def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Attempt:
@@ -268,18 +281,22 @@ def is_repeated(item: AttemptItem, sent: Sent) -> bool:
 
 def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
     """The caller holds the attempt and the item."""
-    if item.draft == sent.answer:
+    if sent.means(item.draft, item.typed) and (sent.is_stale(item) or item.typed == sent.typed):
+        if sent.client_event_id and sent.follows and not sent.is_stale(item):
+            # A save that this one has overtaken may still arrive, and must find itself outdated.
+            item.draft_rev, item.draft_event = item.draft_rev + 1, sent.client_event_id
+            item.save(update_fields=["draft_rev", "draft_event"])
         return item
     last_seq, is_logged = logged(item, sent.client_event_id)
     if is_logged:
         return item
-    if item.draft_rev != sent.base_rev and item.draft_event not in sent.follows:
+    if sent.is_stale(item):
         raise Conflict([item])
     item.draft, item.draft_rev, item.drafted_at = sent.answer, item.draft_rev + 1, at
-    item.draft_event = sent.client_event_id
-    item.save(update_fields=["draft", "draft_rev", "drafted_at", "draft_event"])
-    if item.draft_rev <= logged_max(sent.answer):
-        log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id, last_seq)
+    item.typed, item.draft_event = sent.typed, sent.client_event_id
+    item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at", "draft_event"])
+    if item.draft_rev <= logged_max(sent.typed or sent.answer):
+        log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id, last_seq, typed=sent.typed)
     return item
 
 
@@ -294,6 +311,8 @@ def log(
     at: datetime,
     client_event_id: uuid.UUID | None = None,
     last_seq: int | None = None,
+    *,
+    typed: Any = None,
 ) -> ResponseEvent:
     """One more line of an item's log. The caller holds the attempt, and may know `last_seq`."""
     return ResponseEvent.objects.create(
@@ -301,6 +320,7 @@ def log(
         seq=(logged(item)[0] if last_seq is None else last_seq) + 1,
         kind=kind,
         answer=answer,
+        typed=typed,
         received_at=at,
         waited=arrivals.measure_wait(),
         client_event_id=client_event_id,
@@ -341,7 +361,8 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
             raise Refused(why)
         question_selection.deal_again(item)
         item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
-        item.save(update_fields=["seed", "dealt", "draft", "draft_rev", "draft_event"])
+        item.typed = None
+        item.save(update_fields=["seed", "dealt", "draft", "typed", "draft_rev", "draft_event"])
     return item
 
 
@@ -401,15 +422,17 @@ def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
     """Only what is new: a hand-in repeats the last save, and a stale page repeats older ones. The
     browser's id is left out, because it marks an answer that has counted.
     """
-    if sent.answer is None or sent.answer == item.draft or logged(item, sent.client_event_id)[1]:
+    is_blank = sent.means(None, None)
+    if is_blank or sent.means(item.draft, item.typed) or logged(item, sent.client_event_id)[1]:
         return
-    is_stale = item.draft_rev != sent.base_rev and item.draft_event not in sent.follows
-    if is_stale and item.responses.filter(kind=Kind.DRAFT, answer=sent.answer).exists():
+    drafts = item.responses.filter(kind=Kind.DRAFT).values_list("answer", "typed")
+    if sent.is_stale(item) and any(sent.means(*draft) for draft in drafts):
         return
     late = item.responses.filter(kind=Kind.LATE)
     newest = late.order_by("received_at").last()
-    if (newest is None or newest.answer != sent.answer) and late.count() < logged_max(sent.answer):
-        log(item, Kind.LATE, sent.answer, at)
+    is_new = newest is None or not sent.means(newest.answer, newest.typed)
+    if is_new and late.count() < logged_max(sent.typed or sent.answer):
+        log(item, Kind.LATE, sent.answer, at, typed=sent.typed)
 
 
 def select_late() -> QuerySet[ResponseEvent]:

@@ -157,13 +157,13 @@ def take_over(was: AttemptItem, item: AttemptItem, accepted: ResponseEvent | Non
     """The accepted answer becomes the draft. Those that came even later can still be accepted."""
     if accepted:
         item.draft, item.drafted_at = accepted.answer, accepted.received_at
-        item.draft_rev += 1
-        item.save(update_fields=["draft", "draft_rev", "drafted_at"])
-        lifecycle.log(item, Kind.DRAFT, accepted.answer, accepted.received_at)
+        item.typed, item.draft_rev = accepted.typed, item.draft_rev + 1
+        item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at"])
+        lifecycle.log(item, Kind.DRAFT, item.draft, accepted.received_at, typed=item.typed)
     if accepted and files.takes_file(item):
         AnswerFile.objects.update_or_create(item=item, defaults={"data": files.read_late(was)})
         LateFile.objects.filter(item=was).delete()
     LateFile.objects.filter(item=was).update(item=item)
     for event in was.responses.filter(kind=Kind.LATE):
         if item.drafted_at is None or event.received_at > item.drafted_at:
-            lifecycle.log(item, Kind.LATE, event.answer, event.received_at)
+            lifecycle.log(item, Kind.LATE, event.answer, event.received_at, typed=event.typed)

@@ -21,7 +21,7 @@ from django.db.models import QuerySet
 
 from academy.quizzes import signals
 from academy.quizzes.attempts import challenges, endings, locks
-from academy.quizzes.marking import judges, rubric_versions
+from academy.quizzes.marking import accepted_answers, judges, rubric_versions
 from academy.quizzes.models import (
     OVER,
     Attempt,
@@ -320,6 +320,7 @@ def settle_all(held: Sequence[Attempt], error: str = "", **by: Any) -> None:
         if attempt.continues is not None:
             carry_decisions(attempt.continues, attempt)
     marks, unmarked = graded(held), []
+    accepted_answers.apply_to_new_marks(held, marks)
     for attempt in held:
         waiting = [row for row in marks[attempt.pk] if row.grade is None]
         done = all(waits_for_staff(row, attempt) for row in waiting)  # as far as workers go

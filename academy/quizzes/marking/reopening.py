@@ -95,10 +95,11 @@ def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
 
 def carry(item: AttemptItem, attempt: Attempt) -> AttemptItem:
     """The same question with the same answer in that attempt, which gets its runs."""
-    names = ("slot", "question_version", "seed", "dealt", "draft", "draft_rev", "drafted_at")
+    names: tuple[str, ...] = ("slot", "question_version", "seed", "dealt")
+    names += ("draft", "typed", "draft_rev", "drafted_at")
     made = attempt.items.create(**{name: getattr(item, name) for name in names})
     if made.drafted_at:
-        lifecycle.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at)
+        lifecycle.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at, typed=made.typed)
     files.copy(item, made)
     item.runs.update(item=made)
     played = Run.objects.filter(owner=attempt.user_id, place=challenges.place_of(item))

@@ -180,6 +180,9 @@ class AttemptItem(models.Model):
     seed = models.CharField(max_length=32)
     dealt = models.JSONField(default=dict)
     draft = models.JSONField(null=True, blank=True)
+    # {"fields", "note"}: what was typed and what the student was told about it, if the question
+    # read it as another text, or could not read it. In the second case the draft is null.
+    typed = models.JSONField(null=True, blank=True)
     draft_rev = models.PositiveIntegerField(default=0)
     drafted_at = models.DateTimeField(null=True, blank=True)
     draft_event = models.UUIDField(null=True, blank=True)  # the browser's id for the draft
@@ -209,7 +212,8 @@ class ResponseEvent(Log):
     item = models.ForeignKey(AttemptItem, on_delete=models.CASCADE, related_name="responses")
     seq = models.PositiveIntegerField()  # 1, 2, 3 ... of the item
     kind = models.CharField(max_length=5, choices=Kind.choices)
-    answer = models.JSONField(null=True)  # None: blank
+    answer = models.JSONField(null=True)  # None: blank or unreadable
+    typed = models.JSONField(null=True, blank=True)  # as in AttemptItem
     client_event_id = models.UUIDField(null=True, blank=True)
     received_at = models.DateTimeField()
     # from then until it was stored
@@ -230,6 +234,12 @@ class ResponseEvent(Log):
 
     def __str__(self) -> str:
         return f"{self.item_id} {self.kind} {self.seq}"
+
+    @property
+    def typed_text(self) -> str:
+        """The fields of `typed` on one line, or "" if there are none."""
+        fields = self.typed["fields"] if self.typed else {}
+        return ", ".join(value for values in fields.values() for value in values if value)
 
 
 class Receipt(Log):

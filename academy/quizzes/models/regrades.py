@@ -21,6 +21,7 @@ class RegradeRun(models.Model):
         ACCEPT_BOTH = "accept_both", "accept the old and the new key"
         FULL_CREDIT = "full_credit", "full marks for everybody"
         DROP_ITEM = "drop_item", "leave the question out"
+        ACCEPT_ONE = "accept_one", "accept an answer"
 
     class State(models.TextChoices):
         DRAFT = "draft", "being computed"
@@ -40,6 +41,8 @@ class RegradeRun(models.Model):
         "lessons.QuestionVersion", on_delete=models.PROTECT, related_name="+"
     )
     mode = models.CharField(max_length=12, choices=Mode.choices)
+    # The answer that `accept_one` accepts, as `marking.accepted_answers` fingerprints it.
+    accepted = models.CharField(max_length=64, blank=True, default="", db_default="")
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     reason = models.CharField(max_length=300)
     error = models.CharField(max_length=500, blank=True)

@@ -14,6 +14,7 @@ from django.contrib import messages
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
@@ -28,9 +29,10 @@ from academy.quizzes.pages import available_quizzes, lost_session, presentation
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
-from lessons.questions.model import Unreadable
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
+SAVED = "Your answers are saved. You can continue the attempt."
+CONFIRM = "confirm"  # in the attempt's address: ask whether to submit in spite of doubts
 EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 
 
@@ -60,16 +62,28 @@ def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     found = own(request, pk)
     if form := lost_session.take_form(request, pk):
         request.POST = form  # type: ignore[assignment]
-        if trouble := save_all(request, found, *in_form(request, items_of(found))):
+        if trouble := save_all(request, found, in_form(request, items_of(found))):
             return trouble
     if found.state == State.IN_PROGRESS and endings.finalize(pk):
         found = own(request, pk)
     if found.state == State.IN_PROGRESS:
-        return answering(request, found, presentation.rows(found))
+        rows = presentation.rows(found)
+        blank = list_doubts(rows) if CONFIRM in request.GET else []
+        return answering(request, found, rows, blank=blank)
     continued = getattr(found, "continued_by", None) if found.state == State.VOIDED else None
     if continued is not None and continued.state == State.IN_PROGRESS:
         return redirect("quizzes:attempt", continued.pk)
     return over(request, found)
+
+
+def list_doubts(rows: list[presentation.Row]) -> list[presentation.Doubt]:
+    """About the answers as they are saved."""
+    items = {row.item.slot: row.item for row in rows}
+    saved = {
+        slot: Sent(answer=item.draft, typed=item.typed, base_rev=item.draft_rev)
+        for slot, item in items.items()
+    }
+    return presentation.doubts(items, saved)
 
 
 def answering(
@@ -176,75 +190,74 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     return response
 
 
-@require_POST
-@never_cache
 def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
-    """The whole form: saved, or handed in. Nothing of what was typed is lost, whatever is wrong
-    with it.
+    """The whole form of a page without JavaScript: saved, or handed in. Nothing of what was typed
+    is lost, whatever is wrong with it.
     """
     found = own(request, pk)
     items = items_of(found)
-    sent, unread = in_form(request, items)
+    sent = in_form(request, items)
     blank = presentation.doubts(items, sent)
-    goes_on = (
-        unread or request.POST.get("do") != "submit" or (blank and not request.POST.get("sure"))
-    )
-    if found.state == State.IN_PROGRESS and goes_on:
-        return keep(
-            request, found, sent, unread, blank if request.POST.get("do") == "submit" else ()
-        )
+    if try_to_hand_in(request, found, sent, blank):
+        return redirect("quizzes:attempt", pk)
+    if trouble := save_all(request, found, sent):
+        return trouble
+    if blank and request.POST.get("do") == "submit":
+        return answering(request, found, presentation.rows(found), blank=blank)
+    tell_saved(request, sent)
+    return redirect("quizzes:attempt", pk)
+
+
+def try_to_hand_in(
+    request: HttpRequest, found: Attempt, sent: Mapping[int, Sent], blank: list[presentation.Doubt]
+) -> bool:
+    """False if the answers are only to be saved, or if the student must decide something first."""
+    is_sure = bool(request.POST.get("sure"))
+    action = request.POST.get("do", "submit" if is_sure else "save")
+    is_wanted = action == "submit" and (is_sure or not blank)
+    if found.state == State.IN_PROGRESS and not is_wanted:
+        return False
     try:
-        lifecycle.submit(pk, request.user, key_of(request), sent)
+        lifecycle.submit(found.pk, request.user, key_of(request), sent)
     except Conflict:
-        # what is not in conflict is saved, so that the page that comes back shows all that was sent
-        return keep(request, found, sent, {})
+        return False
     except Refused as refused:
         messages.error(request, str(refused))
-    return redirect("quizzes:attempt", pk)
+    return True
+
+
+def tell_saved(request: HttpRequest, sent: Mapping[int, Sent]) -> None:
+    if slots := [str(slot) for slot, one in sorted(sent.items()) if one.is_unreadable]:
+        which = f"question{pluralize(slots)} {', '.join(slots)}"
+        messages.warning(request, f"Your answers are saved, but the site cannot read {which}.")
+    else:
+        messages.success(request, SAVED)
 
 
 def items_of(found: Attempt) -> dict[int, AttemptItem]:
     return {item.slot: item for item in presentation.list_items(found)}
 
 
-def in_form(
-    request: HttpRequest, items: Mapping[int, AttemptItem]
-) -> tuple[dict[int, Sent], dict[int, Any]]:
-    """The answers that were sent, and those that cannot be read: why, and their fields."""
-    sent, unread = {}, {}
-    for slot, item in items.items():
-        fields = presentation.fields_of(request.POST, slot)
-        try:
-            sent[slot] = Sent(
-                answer=presentation.read(item, fields),
-                base_rev=whole(fields.get("rev", [""])[0]),
-                follows=read_event_ids(request.POST.get("follows")),
-            )
-        except Unreadable as error:
-            unread[slot] = (str(error), fields)
-    return sent, unread
+def in_form(request: HttpRequest, items: Mapping[int, AttemptItem]) -> dict[int, Sent]:
+    return {slot: read_sent(request, item) for slot, item in items.items()}
 
 
-def keep(
-    request: HttpRequest,
-    found: Attempt,
-    sent: dict[int, Sent],
-    unread: dict[int, Any],
-    blank: Any = (),
-) -> HttpResponse:
-    """Save what can be read, and show the page again with what is still to do."""
-    if trouble := save_all(request, found, sent, unread):
-        return trouble
-    if blank:
-        return answering(request, found, presentation.rows(found), blank=list(blank))
-    messages.success(request, "Your answers are saved. You can continue the attempt.")
-    return redirect("quizzes:attempt", found.pk)
+def read_sent(request: HttpRequest, item: AttemptItem) -> Sent:
+    fields = presentation.fields_of(request.POST, item.slot)
+    base_rev = whole(fields.get("rev", [""])[0])
+    return presentation.read_sent(item, fields, base_rev=base_rev, **read_ids(request.POST))
 
 
-def save_all(
-    request: HttpRequest, found: Attempt, sent: dict[int, Sent], unread: dict[int, Any]
-) -> HttpResponse | None:
-    """Save what can be read. The page to show where something needs the student first."""
+def read_ids(fields: Mapping[str, Any]) -> dict[str, Any]:
+    """The parts of Sent that a request has in `event` and `follows`."""
+    return {
+        "client_event_id": next(iter(read_event_ids(fields.get("event"))), None),
+        "follows": read_event_ids(fields.get("follows")),
+    }
+
+
+def save_all(request: HttpRequest, found: Attempt, sent: Mapping[int, Sent]) -> HttpResponse | None:
+    """Save the answers. Returns the page to show where something needs the student first."""
     conflict: list[Any] = []
     lost: list[int] = []
     too_late = None
@@ -261,34 +274,13 @@ def save_all(
         messages.error(request, str(too_late))
         return redirect("quizzes:attempt", found.pk)
     embargo = policy.embargo_of(found)
-    if embargo is not None and embargo.hides and (unread or lost):
-        return paused(
-            request,
-            found,
-            embargo,
-            {slot: typed(request, slot) for slot in sorted({*unread, *lost})},
-        )
-    if conflict:
-        return conflicted(request, found, Conflict(conflict), sent)
-    if not unread:
-        return None
-    rows = presentation.rows(found)
-    for row in rows:
-        if row.item.slot in unread:
-            row.error, fields = unread[row.item.slot]
-            row.view = presentation.as_sent(row, fields)
-    return answering(
-        request,
-        found,
-        rows,
-        status=422,
-        unread=sorted(unread),
-        handing_in=request.POST.get("do") == "submit",
-    )
+    if embargo is not None and embargo.hides and lost:
+        return paused(request, found, embargo, {slot: typed(request, slot) for slot in lost})
+    return conflicted(request, found, Conflict(conflict), sent) if conflict else None
 
 
 def conflicted(
-    request: HttpRequest, found: Attempt, conflict: Conflict, sent: dict[int, Sent]
+    request: HttpRequest, found: Attempt, conflict: Conflict, sent: Mapping[int, Sent]
 ) -> HttpResponse:
     """Both answers, side by side: the page's stands in the form, based on what is stored now; the
     stored one is shown above it.
@@ -299,7 +291,7 @@ def conflicted(
         slot = row.item.slot
         if slot in stored:
             theirs = row
-            row = presentation.asked(row.item, answer=sent[slot].answer, conflict=theirs)
+            row = presentation.asked(row.item, sent[slot], conflict=theirs)
             theirs.locked = True
         rows.append(row)
     return answering(request, found, rows, status=409, conflicts=sorted(stored))

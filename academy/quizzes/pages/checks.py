@@ -39,7 +39,7 @@ def check(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     piece = request.htmx  # type: ignore[attr-defined]
     if not piece and item.attempt.practice and item.attempt.state == State.IN_PROGRESS:
         answers = attempts.in_form(request, attempts.items_of(item.attempt))
-        if trouble := attempts.save_all(request, item.attempt, *answers):
+        if trouble := attempts.save_all(request, item.attempt, answers):
             return trouble
         item = item_of(request, pk, slot)
     context = {"item": item, "attempt": item.attempt} | said_to(request, item)

@@ -1,15 +1,18 @@
-"""What the page of an attempt asks while one works on it: keep an answer."""
+"""The requests with which the script of an attempt's page saves answers and hands them in."""
 
 from __future__ import annotations
 
+import re
 import uuid
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import ObjectDoesNotExist
-from django.http import HttpRequest, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404
 from django.template.loader import render_to_string
+from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
@@ -17,9 +20,10 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import AttemptOver, Conflict
 from academy.quizzes.models import AttemptItem
-from academy.quizzes.pages import presentation
-from academy.quizzes.pages.attempts import not_yours, own, read_event_ids, whole
-from lessons.questions.model import Unreadable
+from academy.quizzes.pages import attempts, presentation
+from academy.quizzes.pages.attempts import not_yours, own
+
+REVISION = re.compile(r"q([1-9][0-9]{0,3})-rev")
 
 
 def item_of(request: HttpRequest, pk: uuid.UUID, slot: int) -> AttemptItem:
@@ -34,27 +38,66 @@ def item_of(request: HttpRequest, pk: uuid.UUID, slot: int) -> AttemptItem:
 @require_POST
 @never_cache
 def draft(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
-    """Fields of one question, its `rev`, `event`, which is the browser's id for this answer, and
+    """Fields of one question, its `rev`, `event`, which is the browser's id for this save, and
     `follows`, the ids of the page's earlier saves that got no reply.
-
-    200 {rev, answered, heard}: kept, and how a number was read that was typed otherwise; 409 {text,
-    rev, html, stored}: another answer is stored, as html to go on with and to look at; 410 {text}:
-    over; 422 {text}: cannot be read.
     """
-    fields = presentation.fields_of(request.POST, slot)
-    rev = fields.get("rev", [""])[0]
+    outcome = save_answer(request, pk, slot)
+    status = outcome.pop("status")
+    return JsonResponse(outcome, status=status)
 
-    def read(item: AttemptItem) -> Sent:
-        return identify(request.POST, presentation.read(item, fields), whole(rev))
 
+@require_POST
+@never_cache
+def save_together(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
+    """The same for every question whose `rev` is among the fields, so that no answer waits in the
+    browser for a free connection.
+    """
+    slots = sorted(int(found[1]) for found in map(REVISION.fullmatch, request.POST) if found)
+    if not slots:
+        own(request, pk)
+    return JsonResponse({"answers": save_answers(request, pk, slots)})
+
+
+@require_POST
+@never_cache
+def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
+    """The whole form. A script gets {url}, the page to open next, or {answers} if one of them could
+    not be saved.
+    """
+    if request.headers.get("Accept") != "application/json":
+        return attempts.submit(request, pk)
+    found, url = own(request, pk), reverse("quizzes:attempt", args=[pk])
+    items = attempts.items_of(found)
+    sent = attempts.in_form(request, items)
+    if attempts.try_to_hand_in(request, found, sent, presentation.doubts(items, sent)):
+        return JsonResponse({"url": url})
+    answers = save_answers(request, pk, items)
+    if any(outcome["status"] != 200 for outcome in answers.values()):
+        return JsonResponse({"answers": answers})
+    if request.POST.get("do") == "submit":
+        return JsonResponse({"url": f"{url}?{attempts.CONFIRM}"})
+    attempts.tell_saved(request, sent)
+    return JsonResponse({"url": url})
+
+
+def save_answers(request: HttpRequest, pk: uuid.UUID, slots: Iterable[int]) -> dict[int, Any]:
+    return {slot: save_answer(request, pk, slot) for slot in slots}
+
+
+def save_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> dict[str, Any]:
+    """The outcome has a `status`, and with it:
+
+    200 {rev, answered, unreadable, heard}: it is stored; `heard` says how it was read, or why not.
+    409 {text, rev, html, stored, answered, unreadable, heard}: another answer is stored, as HTML to
+    go on with and to look at.
+    410 {text}: the attempt is over.
+    """
     if not request.user.is_authenticated:
         raise not_yours(request, pk)
     try:
-        kept = lifecycle.save_read(pk, request.user, slot, read)
+        kept = lifecycle.save_read(pk, request.user, slot, partial(attempts.read_sent, request))
     except ObjectDoesNotExist as error:
         raise not_yours(request, pk) from error
-    except Unreadable as error:
-        return JsonResponse({"text": str(error)}, status=422)
     except Conflict as conflict:
         stored = AttemptItem.objects.select_related("question_version__question").get(
             pk=conflict.items[0].pk
@@ -64,25 +107,20 @@ def draft(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
         shown = render_to_string(
             row.template, part(row) | {"locked": True, "name": f"{row.name}-stored"}, request
         )
-        return JsonResponse(
-            {"text": str(conflict), "rev": stored.draft_rev, "html": html, "stored": shown},
-            status=409,
-        )
+        both = {"status": 409, "text": str(conflict), "html": html, "stored": shown}
+        return both | describe_draft(stored)
     except AttemptOver as over:
-        return JsonResponse({"text": str(over)}, status=410)
-    return JsonResponse(
-        {
-            "rev": kept.draft_rev,
-            "answered": presentation.is_answered(kept),
-            "heard": heard(presentation.read(kept, fields), fields),
-        }
-    )
+        return {"status": 410, "text": str(over)}
+    return {"status": 200} | describe_draft(kept)
 
 
-def heard(answer: object, fields: Mapping[str, Sequence[str]]) -> str:
-    """How a number was read that is kept otherwise than it was typed."""
-    typed = next(iter(fields.get("value", ())), "").strip()
-    return f"Read as {answer}." if typed and isinstance(answer, str) and answer != typed else ""
+def describe_draft(item: AttemptItem) -> dict[str, Any]:
+    return {
+        "rev": item.draft_rev,
+        "answered": presentation.is_answered(item),
+        "unreadable": item.draft is None and item.typed is not None,
+        "heard": item.typed["note"] if item.typed else "",
+    }
 
 
 def part(row: presentation.Row) -> dict[str, object]:
@@ -95,9 +133,4 @@ def part(row: presentation.Row) -> dict[str, object]:
 
 def identify(fields: Mapping[str, Any], answer: Any, base_rev: int) -> Sent:
     """An answer with the ids that its request has in `event` and `follows`."""
-    return Sent(
-        answer=answer,
-        base_rev=base_rev,
-        client_event_id=next(iter(read_event_ids(fields.get("event"))), None),
-        follows=read_event_ids(fields.get("follows")),
-    )
+    return Sent(answer=answer, base_rev=base_rev, **attempts.read_ids(fields))

@@ -11,17 +11,21 @@ from django.db.models import QuerySet
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
-from academy.quizzes.attempts import challenges, lifecycle
+from academy.quizzes.attempts import challenges
 from academy.quizzes.attempts.challenges import ChallengeRun
+from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
-from lessons.questions.model import Feedback, Mark, Question, QuestionType
+from lessons.questions.model import Feedback, Mark, Question, QuestionType, Unreadable
 from lessons.quizzes import question_store
 
 SHOWN = ("score", "feedback", "key")
+TYPED_CHARACTERS_MAX = 200_000  # that are kept of an unreadable answer; no question reads so many
+UNREADABLE = "the answer cannot be read, so it gets no points unless your instructor accepts it."
+PRACTICE_UNREADABLE = "the answer cannot be read, so it gets no points."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,7 +44,8 @@ class Row:
     question: Question
     view: Mapping[str, Any] = field(default_factory=dict)
     locked: bool = False
-    error: str = ""  # why what was sent cannot be read
+    note: str = ""  # how the answer was read, or why it cannot be read
+    is_unreadable: bool = False
     said: Mapping[str, Feedback] = field(default_factory=dict)
     show_key: bool = False
     key: Any = None
@@ -49,6 +54,10 @@ class Row:
     feedback: bool = False  # whether what is said to the answer is shown
     conflict: Any = None
     answered: bool = False
+
+    @property
+    def error(self) -> str:
+        return self.note if self.is_unreadable else ""
 
     @property
     def facts(self) -> Mapping[str, Any]:
@@ -107,16 +116,50 @@ def read(item: AttemptItem, fields: Mapping[str, Sequence[str]]) -> Any:
     return kind.read(question, item.dealt, fields) if kind.has_fields else item.draft
 
 
-def asked(item: AttemptItem, *, answer: Any = None, error: str = "", **more: Any) -> Row:
-    """A question to answer, with what is saved of it or with `answer`."""
+def read_sent(item: AttemptItem, fields: Mapping[str, Sequence[str]], **ids: Any) -> Sent:
+    """The answer in a question's fields, whether it can be read or not. `ids`: the rest of Sent."""
     question = question_store.load_question(item.question_version)
-    held = item.draft if answer is None else answer
-    view = challenges.shown(
-        item, question_store.get_question_type(question).view(question, item.dealt, held)
-    )
-    return Row(
-        item=item, question=question, view=view, error=error, answered=is_answered(item), **more
-    )
+    kind = question_store.get_question_type(question)
+    try:
+        answer = read(item, fields)
+        note = "" if answer is None else kind.describe_reading(question, item.dealt, answer)
+    except Unreadable as error:
+        answer, note = None, str(error) or "This answer cannot be read."
+    typed = {"fields": limit_fields(fields), "note": note} if note else None
+    return Sent(answer=answer, typed=typed, **ids)
+
+
+def limit_fields(fields: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
+    kept: dict[str, list[str]] = {}
+    room = TYPED_CHARACTERS_MAX
+    for name, values in fields.items():
+        for value in values if name != "rev" else ():
+            if (room := room - len(name) - 1) > 0:
+                kept.setdefault(name, []).append(value[:room])
+                room -= len(value)
+    return kept
+
+
+def show_answer(item: AttemptItem, answer: Any, typed: Any) -> dict[str, Any]:
+    """The parts of a row that show an answer as its student typed it."""
+    question = question_store.load_question(item.question_version)
+    kind = question_store.get_question_type(question)
+    if typed is None:
+        return {"question": question, "view": kind.view(question, item.dealt, answer)}
+    return {
+        "question": question,
+        "view": {**kind.view_sent(question, item.dealt, typed["fields"]), "blank": False},
+        "note": typed["note"],
+        "is_unreadable": answer is None,
+    }
+
+
+def asked(item: AttemptItem, sent: Sent | None = None, **more: Any) -> Row:
+    """A question to answer, with what is saved of it or with what was `sent`."""
+    answer, typed = (sent.answer, sent.typed) if sent else (item.draft, item.typed)
+    row = Row(item=item, answered=is_answered(item), **show_answer(item, answer, typed), **more)
+    row.view = challenges.shown(item, row.view)
+    return row
 
 
 def is_answered(item: AttemptItem) -> bool:
@@ -124,13 +167,16 @@ def is_answered(item: AttemptItem) -> bool:
     return item.draft is not None or (challenges.is_challenge(item) and item.runs.exists())
 
 
-def doubts(items: Mapping[int, AttemptItem], sent: Mapping[int, lifecycle.Sent]) -> list[Doubt]:
-    """Questions without an answer, and challenges that were met in another run than the one that
-    counts, or in none.
+def doubts(items: Mapping[int, AttemptItem], sent: Mapping[int, Sent]) -> list[Doubt]:
+    """Questions without a readable answer, and challenges that were met in another run than the
+    one that counts, or in none.
     """
     found: dict[str, list[int]] = {}
     for slot, one in sorted(sent.items()):
-        if runs := challenges.begun(items[slot]):
+        runs = challenges.begun(items[slot])
+        if one.is_unreadable:
+            text = PRACTICE_UNREADABLE if items[slot].attempt.practice else UNREADABLE
+        elif runs:
             text = challenges.counting(runs, (one.answer or {}).get("run", "")).doubt
         else:
             text = "without an answer." if one.answer is None else ""
@@ -146,16 +192,6 @@ def missing_half(item: AttemptItem, answer: Any, played: bool) -> str:
     if not played:
         return "no run was begun."
     return "" if judges.program_of(item, answer) else "the code was not changed."
-
-
-def as_sent(row: Row, fields: Mapping[str, Sequence[str]]) -> Mapping[str, Any]:
-    """The view of an answer that cannot be read, with what was typed and chosen."""
-    return challenges.shown(
-        row.item,
-        question_store.get_question_type(row.question).view_sent(
-            row.question, row.item.dealt, fields
-        ),
-    )
 
 
 def rows(attempt: Attempt) -> list[Row]:
@@ -199,23 +235,21 @@ def said_of(id: str, right: bool | None, html: str) -> Feedback:
 
 
 def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
-    question = question_store.load_question(one.item.question_version)
-    kind = question_store.get_question_type(question)
-    answer = one.final.answer if one.final else None
+    answer, typed = (one.final.answer, one.final.typed) if one.final else (None, None)
+    shown = show_answer(one.item, answer, typed)
+    kind = question_store.get_question_type(shown["question"])
     grade = one.grade
     said = {id: said_of(id, right, html) for id, right, html in grade.feedback} if grade else {}
     told = bool(grade and shows["feedback"])
-    view = kind.view(question, one.item.dealt, answer)
     if challenges.is_challenge(one.item):
         facts = grade.facts if grade and told else {}
-        view = {
-            **view,
+        shown["view"] = {
+            **shown["view"],
             "counted": challenges.counted(challenges.begun(one.item), answer or {}, facts),
         }
     return Row(
         item=one.item,
-        question=question,
-        view=view,
+        **shown,
         locked=True,
         said=said if told else {},
         show_key=shows["key"],

@@ -8,6 +8,7 @@ written twice is written once.
 
 from __future__ import annotations
 
+import math
 import time
 import uuid
 from collections.abc import Callable
@@ -76,7 +77,7 @@ def keep(run: RegradeRun, made: list[RegradeDelta]) -> bool:
 
 def deltas_of(run: RegradeRun, rows: list[Graded]) -> list[RegradeDelta]:
     """Of one attempt."""
-    found = effects.judged(rows, run.question, run.mode, run.to_version)
+    found = effects.propose_marks(run, rows)
     flip = effects.pass_flip(rows, found)
     return [
         RegradeDelta(regrade=run, item_id=pk, **fields(run, one, flip)) for pk, one in found.items()
@@ -101,6 +102,8 @@ def fields(run: RegradeRun, found: ProposedMark, flip: int) -> dict[str, Any]:
 
 
 def write(run: RegradeRun, until: float) -> bool:
+    if run.mode == RegradeRun.Mode.ACCEPT_ONE:
+        compute(run, math.inf)  # for those who have submitted since the dry run
     if not each(run, False, until, write_attempt):
         return False
     left = run.deltas.filter(applied=False)
@@ -147,7 +150,7 @@ def write_attempt(run: RegradeRun, pk: uuid.UUID) -> None:
         if not stale:
             return
         for _, rows in effects.read(run.question, [pk]):
-            found = effects.judged(rows, run.question, run.mode, run.to_version)
+            found = effects.propose_marks(run, rows)
             flip = effects.pass_flip(rows, found)
             for item in stale & set(found):
                 RegradeDelta.objects.filter(regrade=run, item=item, applied=False).update(

@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from academy.quizzes.marking import marks
+from academy.quizzes.marking import accepted_answers, marks
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import OVER, Attempt, RegradeRun
-from academy.quizzes.regrades.modes import Marks, ProposedMark, judge, standing_of
+from academy.quizzes.regrades.modes import METHODS, Marks, ProposedMark, accept, judge, standing_of
 from lessons.models import Question, QuestionVersion
 from lessons.quizzes import question_store
 
@@ -32,6 +32,8 @@ MEANS: dict[str, str] = {
     "answer was.",
     Mode.DROP_ITEM: "The question counts for nobody. The result of an attempt comes from its "
     "other questions.",
+    Mode.ACCEPT_ONE: "This answer gets all of the points, also for students who submit it later. "
+    "No other mark changes.",
 }
 RUBRIC_MEANS: dict[str, str] = {
     Mode.NEW_KEY: "Each criterion keeps its share of the points, and a removed one no longer "
@@ -163,7 +165,7 @@ def of_modes(question: Question, school_class: Any, to: QuestionVersion) -> list
     if not is_quick(to) or len(ids) > EFFECTS_ATTEMPTS_MAX:
         return []
     known: Marks = {}
-    moves: dict[str, list[Move]] = {mode: [] for mode in Mode.values}
+    moves: dict[str, list[Move]] = {mode: [] for mode in METHODS}
     for _, rows in read(question, ids):
         for mode, found in moves.items():
             found += moves_of(rows, judged(rows, question, mode, to, known))
@@ -227,6 +229,18 @@ def judged(
         row.item.pk: judge(row, mode, to, known)
         for row in rows
         if row.item.question_version.question_id == question.pk and standing_of(row, mode)
+    }
+
+
+def propose_marks(run: RegradeRun, rows: Iterable[Graded]) -> dict[int, ProposedMark]:
+    """By item, what this regrade does to one attempt."""
+    if run.mode != Mode.ACCEPT_ONE:
+        return judged(rows, run.question, run.mode, run.to_version)
+    return {
+        row.item.pk: accept(row.grade)
+        for row in rows
+        if row.grade and accepted_answers.can_accept(row)
+        if accepted_answers.compute_fingerprint(row) == run.accepted
     }
 
 

@@ -11,6 +11,8 @@ the question.
   another reason (full marks, a dropped question) goes, and only keys decide.
 - full_credit: all points. drop_item: no points of none, so that the attempt is worth what its other
   questions are.
+- accept_one: all points for one answer (`marking.accepted_answers`). It looks at no other answer,
+  and the modes that go by a key leave its marks alone.
 
 Points are the new version's. A mark by hand (manual, overridden, excused) is left alone, and so is
 an answer that the new version cannot judge: one that names a choice which is gone, or that lacks
@@ -34,7 +36,7 @@ from decimal import ROUND_HALF_EVEN, Decimal
 from typing import Any
 
 from academy.quizzes.attempts import challenges
-from academy.quizzes.marking import judges, marks
+from academy.quizzes.marking import accepted_answers, judges, marks
 from academy.quizzes.marking.marks import DECISIONS, Graded, is_for_a_person
 from academy.quizzes.models import AttemptItem, GradeEvent, RegradeRun
 from labs.engine.errors import LabError
@@ -50,6 +52,8 @@ ALL, NOTHING = Decimal(1), Decimal(0)
 FRACTION, POINTS = Decimal("1e-8"), Decimal("1e-8")  # as they are kept
 SEALED = "sealed"  # of the facts: the runs that a mark for a blank was made of
 BY_HAND, UNJUDGED, MOVED = "by_hand", "unjudged", "moved"  # why an item is left alone
+# The modes that regrade every answer to a question.
+METHODS = [mode for mode in Mode.values if mode != Mode.ACCEPT_ONE]
 # The modes that do not look at answers, and the decision that outranks a rubric's mark for each.
 FOR_EVERYBODY: dict[str, str] = {Mode.FULL_CREDIT: Kind.OVERRIDE, Mode.DROP_ITEM: Kind.EXCUSED}
 
@@ -178,6 +182,20 @@ def is_by_rubric(event: GradeEvent) -> bool:
     return event.kind == Kind.MANUAL and "scores" in event.facts
 
 
+def is_accepted(event: GradeEvent) -> bool:
+    return event.kind == Kind.REGRADE and accepted_answers.ACCEPTED in event.facts
+
+
+def accept(standing: GradeEvent) -> ProposedMark:
+    return ProposedMark(
+        standing=standing,
+        fraction=ALL,
+        points_max=standing.points_max,
+        feedback=accepted_answers.accept_feedback(standing),
+        facts={accepted_answers.ACCEPTED: True},
+    )
+
+
 def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = None) -> ProposedMark:
     """The mark that a regrade proposes for an item that it does not skip."""
     standing = standing_of(row, mode)
@@ -188,6 +206,8 @@ def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = Non
             BY_HAND,
             f"{standing.get_kind_display().capitalize()}: a mark by hand is not changed.",
         )
+    if is_accepted(standing) and mode not in FOR_EVERYBODY:
+        return left(standing, BY_HAND, "An answer that was accepted keeps its mark.")
     known = {} if known is None else known
 
     def by(version: QuestionVersion) -> Mark:

@@ -16,6 +16,7 @@ question's regrades in a class is decided holding all of their rows.
 from __future__ import annotations
 
 import logging
+import math
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -40,8 +41,8 @@ from academy.quizzes.models import (
     RegradeRun,
     ResponseEvent,
 )
-from academy.quizzes.regrades import batches, effects, question_changes
-from academy.quizzes.regrades.modes import UNJUDGED, is_by_rubric
+from academy.quizzes.regrades import batches, effects, grader_changes, question_changes
+from academy.quizzes.regrades.modes import METHODS, UNJUDGED, is_accepted, is_by_rubric
 from academy.quizzes.regrades.question_changes import Change, Line
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
@@ -121,16 +122,23 @@ def offered(school_class: SchoolClass, question: Question | None = None) -> list
     rows = Question.objects.filter(pk__in={*oldest_graders, *suspects}).select_related(
         "current__question"
     )
+    questions = list(rows.exclude(current=None).order_by("uid"))
+    outdated = [
+        one
+        for one in questions
+        if one.current and oldest_graders.get(one.pk, math.inf) < marks.grader_version(one.current)
+    ]
+    affected = grader_changes.find_affected(school_class, outdated)
     found = [
-        offer(school_class, one)
-        for one in rows.order_by("uid")
-        if one.current
-        and (one.pk in suspects or oldest_graders[one.pk] < marks.grader_version(one.current))
+        offer(school_class, one, affected.get(one.pk, set()))
+        for one in questions
+        if one.pk in suspects or one.pk in affected
     ]
     return [one for one in found if one is not None]
 
 
-def offer(school_class: SchoolClass, question: Question) -> Offer | None:
+def offer(school_class: SchoolClass, question: Question, affected: set[int]) -> Offer | None:
+    """`affected`: the marks that a newer grader may change."""
     current = question.current
     assert current is not None
     versions = {one.pk: one for one in question.versions.select_related("question")}
@@ -143,9 +151,7 @@ def offer(school_class: SchoolClass, question: Question) -> Offer | None:
     stale = [
         grade.question_version_id
         for grade in grades
-        if told[grade.question_version_id]
-        or grade.item_id in unchosen
-        or grade.grader_version < grader
+        if told[grade.question_version_id] or grade.item_id in unchosen or grade.pk in affected
     ]
     if is_by_hand(question):
         stale += [pk for pk in rubrics_of_unmarked(school_class, question) if told[pk]]
@@ -153,7 +159,7 @@ def offer(school_class: SchoolClass, question: Question) -> Offer | None:
         return None
     before = max((versions[pk] for pk in set(stale)), key=lambda one: one.n)
     changes = [*told[before.pk], *([question_changes.UNCHOSEN] if unchosen else [])]
-    if (oldest := min((grade.grader_version for grade in grades), default=grader)) < grader:
+    if oldest := min((one.grader_version for one in grades if one.pk in affected), default=0):
         changes.append(Change(what="grader", was=f"version {oldest}", becomes=f"version {grader}"))
     return Offer(
         question=question, version=current, before=before, answers=len(stale), changes=changes
@@ -196,7 +202,8 @@ def logs_of(school_class: SchoolClass, question: Question) -> dict[int, list[Gra
         item__attempt__state__in=OVER,
         item__question_version__question=question,
     )
-    unused = ("feedback",) if is_by_hand(question) else ("feedback", "facts")
+    needs_facts = is_by_hand(question) or registry.type_of(question.type).shared_key
+    unused = ("feedback",) if needs_facts else ("feedback", "facts")
     logs: dict[int, list[GradeEvent]] = {}
     for event in events.defer(*unused).order_by("pk"):
         logs.setdefault(event.item_id, []).append(event)
@@ -204,8 +211,8 @@ def logs_of(school_class: SchoolClass, question: Question) -> dict[int, list[Gra
 
 
 def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
-    """The marks that count, but for those by hand without a rubric and those that a regrade to the
-    current version could not judge.
+    """The marks that count, but for those by hand without a rubric, accepted answers, and those
+    that a regrade to the current version could not judge.
     """
     logs = logs_of(school_class, question)
     looked_at = RegradeDelta.objects.filter(
@@ -217,11 +224,13 @@ def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
         new__grader_version=question.current and marks.grader_version(question.current),
     )
     passed_over = set(looked_at.values_list("item", flat=True))
+    is_shared = registry.type_of(question.type).shared_key
     found = [marks.effective(log) for item, log in logs.items() if item not in passed_over]
     return [
         one
         for one in found
         if one is not None and (one.kind not in marks.BY_HAND or is_by_rubric(one))
+        if not (is_shared and is_accepted(one))
     ]
 
 
@@ -235,11 +244,14 @@ def plan(
     actor: Any,
     reason: str = "",
     to_version: QuestionVersion | None = None,
+    accepted: str = "",
 ) -> RegradeRun:
-    """The dry run: at once where it is quick, else by a worker. Raises Refused."""
+    """The dry run: at once where it is quick, else by a worker. `accepted` is the fingerprint of
+    the answer for `accept_one`. Raises Refused.
+    """
     to = to_version or question.current
-    if mode not in Mode.values:
-        raise Refused(f"Expected one of {', '.join(Mode.values)}; got {mode[:20]!r}.")
+    if mode not in ([Mode.ACCEPT_ONE] if accepted else METHODS):
+        raise Refused(f"Expected one of {', '.join(METHODS)}; got {mode[:20]!r}.")
     if to is None or to.question_id != question.pk:
         raise Refused(f"{question.uid} has no such version. Choose one of its own.")
     at_once = (
@@ -251,6 +263,7 @@ def plan(
             school_class=school_class,
             to_version=to,
             mode=mode,
+            accepted=accepted,
             actor=actor,
             reason=reason.strip()[:300],
         )
@@ -347,13 +360,14 @@ def is_being_taken_back(run: RegradeRun) -> bool:
 
 
 def stands_on(other: RegradeRun, run: RegradeRun) -> bool:
-    if other.state == State.APPLIED:
-        return (
-            run.applied_at is not None
-            and other.applied_at is not None
-            and other.applied_at > run.applied_at
-        )
-    return is_busy(other)
+    are_independent = other.mode == run.mode == Mode.ACCEPT_ONE
+    return is_busy(other) or (is_later(other, run) and not are_independent)
+
+
+def is_later(other: RegradeRun, run: RegradeRun) -> bool:
+    if other.state != State.APPLIED or run.applied_at is None or other.applied_at is None:
+        return False
+    return other.applied_at > run.applied_at
 
 
 # Working

@@ -12,6 +12,7 @@ urlpatterns = [
     path("<int:pk>/regrades/", views.regrades, name="regrades"),
     path("<int:pk>/regrades/questions/<slug:uid>/", views.question, name="question"),
     path("<int:pk>/regrades/questions/<slug:uid>/new/", views.choose, name="choose"),
+    path("<int:pk>/regrades/questions/<slug:uid>/accept/", views.accept, name="accept"),
     path("<int:pk>/regrades/<int:run>/", views.regrade, name="regrade"),
     path("<int:pk>/regrades/<int:run>/status/", views.status, name="status"),
     path(

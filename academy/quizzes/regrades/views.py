@@ -21,9 +21,10 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed
-from academy.quizzes.models import Attempt, QuizSchedule, RegradeRun
-from academy.quizzes.regrades import effects, requests
-from academy.quizzes.regrades.modes import FOR_EVERYBODY
+from academy.quizzes.marking import marks
+from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, RegradeRun
+from academy.quizzes.regrades import effects, requests, wrong_answers
+from academy.quizzes.regrades.modes import FOR_EVERYBODY, METHODS
 from academy.site.refusals import Refused
 from lessons.models import Question, QuestionVersion
 from lessons.questions import rendering
@@ -138,6 +139,9 @@ def question(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
         "marked": len(requests.standing(found, held)),
         "was_asked": bool(effects.attempts_of(held, found)),
         "may_correct": may_correct,
+        "wrong": Paginator(wrong_answers.list_groups(found, held), PER_PAGE).get_page(
+            request.GET.get("page")
+        ),
         "past": RegradeRun.objects.filter(school_class=found, question=held).select_related(
             "to_version"
         ),
@@ -164,7 +168,7 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
         else:
             return redirect("class_regrades:regrade", pk, made.pk)
     row, offer = looked(version), next(iter(requests.offered(found, held)), None)
-    useful = RegradeRun.Mode.values
+    useful = METHODS
     if row.by_hand:
         useful = [*(effects.RUBRIC_MEANS if offer else ()), *FOR_EVERYBODY]
     known = {one.mode: one for one in effects.of_modes(held, found, version)}
@@ -188,6 +192,23 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
         "chosen": request.POST.get("mode", useful[0]),
     }
     return render(request, "quizzes/regrade/choose.html", page, status=422 if refused else 200)
+
+
+@login_required
+@require_POST
+def accept(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
+    """Makes the dry run of accepting one of the wrong answers."""
+    found = managed(request, pk)
+    held, _ = asked(uid)
+    for group in wrong_answers.list_groups(found, held):
+        if group.can_accept and group.fingerprint == request.POST.get("answer"):
+            mode, reason = RegradeRun.Mode.ACCEPT_ONE, "This answer is right too."
+            made = requests.plan(
+                held, found, mode, request.user, reason, group.version, group.fingerprint
+            )
+            return redirect("class_regrades:regrade", pk, made.pk)
+    messages.info(request, "That answer is no longer among the wrong ones.")
+    return redirect("class_regrades:question", pk, uid)
 
 
 @login_required
@@ -218,9 +239,15 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         "means": effects.means(held.mode, by_hand=row.by_hand),
         "pass_percent": effects.PASS_PERCENT,
         "mark_by_hand": "by_hand",
+        "accepted": describe_accepted(deltas[0].item) if held.accepted and deltas else "",
         **state_of(held),
     }
     return render(request, "quizzes/regrade/regrade.html", told)
+
+
+def describe_accepted(item: AttemptItem) -> str:
+    rows = marks.graded([item.attempt])[item.attempt_id]
+    return wrong_answers.describe_answer(next(row for row in rows if row.item.pk == item.pk))
 
 
 def state_of(run: RegradeRun) -> dict[str, Any]:

@@ -49,9 +49,13 @@ export class Draft extends Autosave {
     super(TIMING);
     Object.assign(this, { key, content, saved: content, version, url });
     this.copy = new LocalCopy(page.user, "draft", key, PAGE_ID);
-    document.addEventListener("visibilitychange", () => this.flush());
     // By "pagehide", a busy browser may already drop the page's requests.
     addEventListener("beforeunload", () => this.flush());
+  }
+
+  /** A save names the version that it replaces, so it cannot overtake another. */
+  leave() {
+    this.flush();
   }
 
   get dirty() {

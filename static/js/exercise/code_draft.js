@@ -21,7 +21,6 @@ export class CodeDraft extends Autosave {
     this.offer();
     source.onChange(() => this.changed());
     if (this.dirty) this.changed(); // typed before this script came
-    document.addEventListener("visibilitychange", () => this.flush());
   }
 
   get dirty() {

@@ -59,10 +59,10 @@ class Countdown {
     this.told = mark;
   }
 
-  /** Resolves when the site has answered, or has failed to. */
+  /** Resolves to whether the site has answered. A busy site's refusal is an answer too. */
   ask() {
     this.asking ??= this.fetch()
-      .catch(() => {}) // the next question may get through
+      .catch(() => false) // the next question may get through
       .finally(() => {
         this.asking = null;
       });
@@ -78,6 +78,7 @@ class Countdown {
     // 404: another account has logged in with this browser
     if ([401, 404].includes(reply.status)) askForLogin(this.element.dataset.login);
     else if (reply.ok) this.follow(await reply.json());
+    return reply.status < 500 || reply.headers.has("Retry-After");
   }
 
   follow({ over, left_ms, ends, csrf, notices }) {

@@ -6,18 +6,14 @@ import { LocalCopy } from "../local_copy.js";
 
 const { user, attempt, url, csrf } = document.querySelector("[data-send-late]").dataset;
 
-/** @param {LocalCopy} copy @returns {Promise<boolean>} whether the site has it now */
-async function send(copy) {
+const copies = LocalCopy.under(user, attempt).filter((copy) => copy.read());
+const fields = copies.map((copy) => {
   const held = copy.read();
-  if (!held) return false;
-  const slot = copy.key.split(":").at(-1);
-  const body = new URLSearchParams(held.fields);
-  body.set(`q${slot}-rev`, held.rev);
-  const reply = await post(`${url}${slot}/draft/`, body, { headers: { "X-CSRFToken": csrf } });
-  if (reply?.status !== 410) return false;
-  copy.forget();
-  return true;
+  return `${held.fields}&q${copy.key.split(":").at(-1)}-rev=${encodeURIComponent(held.rev)}`;
+});
+const body = new URLSearchParams(fields.join("&"));
+const reply = copies.length ? await post(url, body, { headers: { "X-CSRFToken": csrf } }) : null;
+if (reply?.ok) {
+  for (const copy of copies) copy.forget();
+  location.reload();
 }
-
-const sent = await Promise.all(LocalCopy.under(user, attempt).map(send));
-if (sent.includes(true)) location.reload();

@@ -375,7 +375,7 @@ def test_an_order_that_is_not_whole_is_shown_again_as_it_was_sent(
     page = as_user(alice).post(
         f"/attempts/{attempt.pk}/submit/", posted(attempt, **{f"q{slot}-place-append": "2"})
     )
-    assert page.status_code == 422
+    assert "the answer cannot be read" in page.text
     select = page.content.decode().split(f'name="q{slot}-place-append"')[1].split("</select>")[0]
     assert '<option value="2" selected>' in select
 

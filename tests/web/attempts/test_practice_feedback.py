@@ -151,9 +151,8 @@ def test_without_javascript_all_answers_are_saved_first(practice, as_user, alice
 def test_an_unreadable_answer_elsewhere_is_shown_and_not_lost(practice, as_user, alice):
     votes, long = item_of(practice, "q-votes"), item_of(practice, "q-long")
     sent = fields(votes, {"choice": "a", "rev": 0}) | fields(long, {"value": "soon", "rev": 0})
-    page = as_user(alice).post(f"/attempts/{practice.pk}/{votes.slot}/check/", sent)
-    assert page.status_code == 422
-    assert 'value="soon"' in page.content.decode()
+    as_user(alice).post(f"/attempts/{practice.pk}/{votes.slot}/check/", sent)
+    assert 'value="soon"' in as_user(alice).get(f"/attempts/{practice.pk}/").text
 
 
 @pytest.mark.parametrize("uid", [*WRONG, "q-predict", "q-elect"])

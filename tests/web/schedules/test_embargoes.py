@@ -390,6 +390,7 @@ def test_practice_under_way_rests_and_keeps_its_answers(schedule, quiz, bob, ali
         f"q{votes}-rev": 1,
         f"q{votes}-choice": "b",
     }
+    client.post(f"/attempts/{running.pk}/drafts/", {f"q{number}-value": "?", f"q{number}-rev": 0})
     sent = revs | {"submit_key": running.submit_key, f"q{number}-value": "a hundred", "do": "save"}
     shown = client.post(f"/attempts/{running.pk}/submit/", sent)
     assert shown.status_code == 422

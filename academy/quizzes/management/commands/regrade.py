@@ -7,7 +7,7 @@ from django.core.management.base import CommandError, CommandParser
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import RegradeDelta, RegradeRun
-from academy.quizzes.regrades import effects, question_changes, replay, requests
+from academy.quizzes.regrades import effects, modes, question_changes, replay, requests
 from academy.runtime.commands import UncheckedCommand
 from academy.site.refusals import Refused
 from lessons.models import Question
@@ -24,7 +24,7 @@ Mark answers again. Without --apply nothing is changed.
 --apply writes the marks that were shown, with --reason. You can take them back on the pages of
 the class.
 """
-MODES = RegradeRun.Mode.values
+MODES = modes.METHODS
 
 
 class Command(UncheckedCommand):

@@ -1,0 +1,75 @@
+"""A class's wrong and unreadable answers to one question, grouped by what they say."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from dataclasses import dataclass
+
+from academy.classes.models import SchoolClass
+from academy.quizzes.marking import accepted_answers
+from academy.quizzes.marking.marks import Graded
+from academy.quizzes.models import Attempt
+from academy.quizzes.regrades import effects
+from lessons.models import Question, QuestionVersion
+from lessons.questions.value_answers import Values
+from lessons.quizzes import question_store
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    fingerprint: str
+    rows: list[Graded]
+
+    @property
+    def version(self) -> QuestionVersion:
+        return self.rows[0].item.question_version
+
+    @property
+    def text(self) -> str:
+        """The most frequent spelling."""
+        return Counter(map(describe_answer, self.rows)).most_common(1)[0][0]
+
+    @property
+    def is_unreadable(self) -> bool:
+        return is_unreadable(self.rows[0])
+
+    @property
+    def can_accept(self) -> bool:
+        return accepted_answers.can_accept(self.rows[0])
+
+
+def list_groups(school_class: SchoolClass, question: Question) -> list[Group]:
+    """The most frequent first. Where each student has a key of their own, only unreadable answers
+    are listed. Answers that staff have marked by hand are not.
+    """
+    found: dict[str, list[Graded]] = defaultdict(list)
+    for _, rows in effects.read(question, effects.attempts_of(question, school_class)):
+        for row in rows:
+            if row.item.question_version.question_id == question.pk and is_listed(row):
+                found[accepted_answers.compute_fingerprint(row)].append(row)
+    found.pop("", None)  # blanks
+    listed = [row for rows in found.values() for row in rows]
+    ids = [row.item.attempt_id for row in listed]
+    attempts = Attempt.objects.select_related("user").in_bulk(ids)
+    for row in listed:
+        row.item.attempt = attempts[row.item.attempt_id]
+    groups = [Group(fingerprint=fingerprint, rows=rows) for fingerprint, rows in found.items()]
+    return sorted(groups, key=lambda group: (-len(group.rows), not group.is_unreadable, group.text))
+
+
+def is_listed(row: Graded) -> bool:
+    is_lost = is_unreadable(row) and accepted_answers.has_lost_points(row.grade)
+    return is_lost or accepted_answers.can_accept(row)
+
+
+def is_unreadable(row: Graded) -> bool:
+    return row.final is not None and row.final.answer is None and row.final.typed is not None
+
+
+def describe_answer(row: Graded) -> str:
+    assert row.final is not None
+    question = question_store.load_question(row.item.question_version)
+    kind = question_store.get_question_type(question)
+    if isinstance(kind, Values) and not row.final.typed:  # its words have lost their punctuation
+        return str(row.final.answer)
+    return row.final.typed_text or kind.answer_in_words(question, row.final.answer)

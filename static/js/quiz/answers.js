@@ -1,0 +1,155 @@
+// Saves the answers of an attempt's page. All pending answers go in one request, because a browser
+// opens only six connections to a site, and an answer that waits for one may arrive too late.
+//
+// A request carries each answer's revision and one id, so that a retry after a lost reply is the
+// same event.
+
+import { uuid } from "../../player/page/api.js";
+import { Autosave, post, Unconfirmed } from "../autosave.js";
+import { needsLogin } from "../login.js";
+import { Question } from "./question.js";
+
+const TIMING = { delay_ms: 700, retry_ms: [1000, 2000, 4000, 5000] };
+const REQUESTS_MAX = 3; // that wait at once; the site stores one that the browser has given up on
+const KEEPALIVE_BYTES_MAX = 20_000; // all requests that outlive their page share 64 KiB
+const OFFLINE =
+  "The site is not responding. This browser keeps your answers and sends them again " +
+  "automatically. Do not close the page.";
+const TIME_UP = "Time is up. Your saved answers will be submitted, so you can close this page.";
+
+/** Whether the reply means that the session has ended, or that the form's token is outdated. */
+export const isSessionLost = (reply) => [401, 403, 404].includes(reply?.status);
+
+export class Answers extends Autosave {
+  unconfirmed = new Unconfirmed();
+  event = null;
+  requests = [];
+  isSubmitting = false; // then the submission carries every answer
+  isLeaving = false;
+
+  /** `checkSession()` asks for the login, or renews the form's token. */
+  constructor(form, checkSession) {
+    super(TIMING);
+    Object.assign(this, { form, checkSession });
+    // Whoever answers before this script has come has changed the page already.
+    const served = form.cloneNode(true);
+    served.reset();
+    const data = new FormData(served);
+    const articles = [...form.querySelectorAll("article[data-slot]")];
+    this.questions = articles.map((article) => new Question(article, this, data));
+  }
+
+  start() {
+    this.showCount();
+    for (const question of this.questions) question.offer();
+    for (const question of this.questions) question.changed();
+  }
+
+  get pending() {
+    return this.questions.filter((question) => question.dirty && !question.isInConflict);
+  }
+
+  get dirty() {
+    return !this.isSubmitting && this.pending.length > 0;
+  }
+
+  get atRisk() {
+    const isSafe = (question) => !question.dirty || (needsLogin() && question.unsaved.read());
+    return !this.isLeaving && !this.questions.every(isSafe);
+  }
+
+  changed(wait_ms) {
+    this.event = null;
+    this.schedule(wait_ms);
+    this.tell();
+  }
+
+  post(url, body, options = {}) {
+    const token = this.form.elements.csrfmiddlewaretoken.value;
+    return post(url, body, {
+      ...options,
+      headers: { "X-CSRFToken": token, Accept: "application/json" },
+      keepalive: body.toString().length <= KEEPALIVE_BYTES_MAX,
+    });
+  }
+
+  /** A request for these questions as they are now. */
+  prepare(questions, event) {
+    const fields = new Map(questions.map((question) => [question, question.takeFields()]));
+    const body = new URLSearchParams([...fields.values()].join("&"));
+    for (const { rev } of questions) body.set(rev.name, rev.value);
+    for (const [name, value] of Object.entries(this.unconfirmed.add(event))) body.set(name, value);
+    return { event, fields, body };
+  }
+
+  async send() {
+    this.event ??= uuid();
+    const request = this.prepare(this.pending, this.event);
+    const controller = new AbortController();
+    if (this.requests.push(controller) > REQUESTS_MAX) this.requests.shift().abort();
+    const { signal } = controller;
+    const reply = await this.post(this.form.dataset.drafts, request.body, { signal });
+    const found = reply?.ok ? await reply.json().catch(() => null) : null;
+    if (this.unconfirmed.ids.at(-1) !== request.event) return false; // a later one has overtaken it
+    if (found) return this.receive(request, found.answers);
+    if (isSessionLost(reply)) await this.checkSession();
+    else if (reply && !reply.ok) return this.refuse(reply);
+    this.retryLater();
+    this.tell(needsLogin() ? "Not saved" : OFFLINE);
+    return false;
+  }
+
+  /** Takes the outcome for each question. Returns whether the attempt goes on. */
+  receive({ event, fields }, outcomes) {
+    if (Object.values(outcomes).some(({ status }) => status === 410)) {
+      this.open(location.pathname);
+      return false;
+    }
+    this.unconfirmed.confirm(event);
+    this.event = null;
+    for (const [question, sent] of fields) {
+      const outcome = outcomes[question.slot];
+      if (outcome.status === 409) question.clash(outcome);
+      else question.confirm(sent, outcome);
+    }
+    this.tell();
+    return true;
+  }
+
+  refuse({ status }) {
+    this.tell(
+      `The site refused your last answers (${status}). This browser keeps them. ` +
+        "Reload the page, and log in again if the site asks you to.",
+    );
+    return false;
+  }
+
+  /** Leaves for a page of this attempt. The page that is open may have a fragment in its address. */
+  open(url) {
+    this.isLeaving = true;
+    history.scrollRestoration = "manual";
+    history.replaceState(null, "", url);
+    location.reload();
+  }
+
+  tell(words = this.describe()) {
+    this.showCount();
+    const bar = document.querySelector("[data-said]");
+    if (bar.textContent !== words) bar.textContent = words;
+  }
+
+  describe() {
+    if (this.questions.some((question) => question.isInConflict))
+      return "One question has two answers. Choose one of them.";
+    if (this.isSubmitting || this.dirty) return "Saving…";
+    return this.form.inert ? TIME_UP : "All saved";
+  }
+
+  showCount() {
+    const count = (selector) => this.form.querySelectorAll(selector).length;
+    const unreadable = count("[data-reading].unread");
+    document.querySelector("[data-count]").textContent =
+      `${count("article[data-answered]")} of ${this.questions.length} answered` +
+      (unreadable ? `, ${unreadable} cannot be read` : "");
+  }
+}

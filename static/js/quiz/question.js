@@ -1,0 +1,186 @@
+// One question on an attempt's page: its answer, what the site has of it, and what the student is
+// told about that.
+//
+// A copy of the answer stays in this browser until the site has confirmed that very answer. A copy
+// that is found on loading is offered to the student. It is used automatically only when this tab
+// comes back from the login, and no other page has saved an answer meanwhile.
+
+import { LocalCopy } from "../local_copy.js";
+import { isBackFromLogin } from "../login.js";
+
+export class Question {
+  /** `answers` saves it. `served`: the form's data as the site rendered it. */
+  constructor(article, answers, served) {
+    const { user, attempt } = answers.form.dataset;
+    Object.assign(this, { article, answers, slot: article.dataset.slot });
+    this.answer = article.querySelector("[data-answer]");
+    this.rev = article.querySelector("[data-rev]");
+    this.checked = article.querySelector(".checked"); // in practice
+    this.reading = article.querySelector("[data-reading]");
+    this.said = article.querySelector("[data-question-said]");
+    this.unsaved = new LocalCopy(user, attempt, this.slot);
+    this.saved = this.fields(served); // what the site has; null while a save is unconfirmed
+    this.seen = this.saved; // at the last change
+    this.isInConflict = false;
+    article.addEventListener("input", () => this.changed());
+    article.addEventListener("change", () => this.changed());
+    article.addEventListener("quiz:stored", ({ detail }) => this.replace(detail));
+    article.addEventListener("click", ({ target }) => {
+      const again = target.closest("[data-again]");
+      if (again) this.tryAgain(again.dataset.again);
+    });
+  }
+
+  /** The answer's fields as the form would send them, one string. */
+  fields(data = new FormData(this.answers.form)) {
+    const own = [...data].filter(
+      ([name]) => name.startsWith(`q${this.slot}-`) && name !== this.rev.name,
+    );
+    return new URLSearchParams(own).toString();
+  }
+
+  get dirty() {
+    return this.fields() !== this.saved;
+  }
+
+  changed() {
+    const fields = this.fields();
+    if (fields === this.seen) return;
+    this.unsaved.forget(this.seen);
+    this.seen = fields;
+    this.isInConflict = false;
+    this.keepCopy();
+    this.answers.changed();
+  }
+
+  keepCopy() {
+    this.reading.toggleAttribute("data-outdated", this.dirty);
+    if (this.dirty) this.unsaved.keep({ fields: this.seen, rev: this.rev.value, at: Date.now() });
+    else this.unsaved.forget(this.saved);
+  }
+
+  /** The fields that go into a request. Until its reply comes, the site may have them or not. */
+  takeFields() {
+    this.saved = null;
+    this.seen = this.fields();
+    return this.seen;
+  }
+
+  confirm(fields, stored) {
+    this.saved = fields;
+    this.showStored(stored);
+    this.say("");
+    this.keepCopy();
+  }
+
+  showStored({ rev, answered = false, unreadable = false, heard = "" }) {
+    this.rev.value = rev;
+    this.article.toggleAttribute("data-answered", answered);
+    this.reading.classList.toggle("unread", unreadable);
+    if (this.reading.textContent !== heard) this.reading.textContent = heard;
+  }
+
+  /** Another page saved something else: the student chooses. */
+  clash(found) {
+    this.isInConflict = true;
+    this.saved = null;
+    const settle = () => {
+      this.isInConflict = false;
+      this.say("");
+    };
+    const mine = button("Keep my answer", () => {
+      this.rev.value = found.rev;
+      settle();
+      this.answers.changed(0);
+    });
+    const theirs = button("Use the saved answer", () => {
+      settle();
+      this.replace(found);
+    });
+    const stored = Object.assign(document.createElement("div"), { className: "theirs" });
+    // a piece of this site's own page, without fields that are sent
+    stored.innerHTML = `<p><b>Saved answer:</b></p>${found.stored}`;
+    for (const field of stored.querySelectorAll("[name]")) field.removeAttribute("name");
+    this.say("A different answer was saved in another tab or window. ", mine, theirs, stored);
+    mine.focus();
+  }
+
+  replace(found) {
+    this.answer.innerHTML = found.html; // a piece of this site's own page
+    this.saved = this.seen = this.fields();
+    this.unsaved.forget();
+    this.showStored(found);
+    this.keepCopy();
+    this.answer.dispatchEvent(new CustomEvent("quiz:replaced", { bubbles: true }));
+    this.answers.tell();
+  }
+
+  /**
+   * After an answer was checked. `url`: where another run is dealt, "" to answer the same again.
+   */
+  async tryAgain(url) {
+    if (url) {
+      await this.answers.flush();
+      const reply = await this.answers.post(url, new URLSearchParams());
+      const found = await reply?.json().catch(() => null);
+      if (!reply?.ok || !found) {
+        this.checked
+          .querySelector(".check-again")
+          .append(` ${found?.text ?? "The site is not responding. Try again in a moment."}`);
+        return;
+      }
+      this.replace(found);
+    }
+    this.checked.replaceChildren();
+    this.answer.querySelector("input, select, button:not([hidden])")?.focus();
+  }
+
+  /** What this browser held back from an earlier visit. */
+  offer() {
+    const held = this.unsaved.read();
+    if (!held) return;
+    if (held.fields === this.saved) return this.unsaved.forget();
+    const take = () => {
+      fill(this.answer, new URLSearchParams(held.fields));
+      this.say("");
+      this.changed();
+    };
+    if (isBackFromLogin && held.rev === this.rev.value) return take();
+    const when = new Date(held.at).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
+    const use = button("Use this answer", take);
+    const drop = button("Discard it", () => {
+      this.unsaved.forget();
+      this.say("");
+    });
+    this.say(
+      `This browser has an answer from ${when} that the site has not confirmed. `,
+      use,
+      drop,
+    );
+  }
+
+  say(words, ...buttons) {
+    this.said.replaceChildren(words, ...buttons);
+  }
+}
+
+function button(words, act) {
+  const made = Object.assign(document.createElement("button"), {
+    type: "button",
+    className: "button small",
+    textContent: words,
+  });
+  made.addEventListener("click", act);
+  return made;
+}
+
+/** Puts values into the fields of an answer. */
+function fill(answer, values) {
+  for (const field of answer.querySelectorAll("[name]")) {
+    const given = values.getAll(field.name);
+    if (field.type === "radio" || field.type === "checkbox")
+      field.checked = given.includes(field.value);
+    else field.value = given[0] ?? "";
+  }
+  answer.dispatchEvent(new CustomEvent("quiz:filled", { bubbles: true }));
+}

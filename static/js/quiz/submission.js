@@ -1,0 +1,103 @@
+// Sends the whole form when the student chooses Submit or Save and continue. The page stays until
+// the site has replied, so that an outage never leads to the browser's error page.
+
+import { uuid } from "../../player/page/api.js";
+import { needsLogin } from "../login.js";
+import { isSessionLost } from "./answers.js";
+
+const RETRY_MS = 3000;
+const REPLY_MS = 60_000; // the site still counts a request that the browser has given up on
+const SLOW_MS = 1500;
+const BUSY = {
+  title: "Sending your answers",
+  text: "The site is slow to reply. Your answers count from the moment when they reach it.",
+};
+const DOWN = {
+  title: "The site is not responding",
+  text:
+    "This browser keeps your answers, and sends them as soon as the site is back. " +
+    "Keep this page open.",
+};
+
+const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+export class Submission {
+  current = null; // the request that is being sent or retried
+
+  /** `isSiteUp()` resolves to whether the site answers now. */
+  constructor(answers, dialog, isSiteUp) {
+    Object.assign(this, { answers, dialog, isSiteUp });
+    answers.form.addEventListener("submit", (event) => {
+      if (event.submitter?.name === "check") return;
+      event.preventDefault();
+      if (!this.current) this.run(event.submitter);
+    });
+    dialog.addEventListener("close", () => {
+      this.stop();
+      answers.changed(0);
+    });
+  }
+
+  async run(button) {
+    const { answers } = this;
+    const request = answers.prepare(answers.questions, uuid());
+    request.body.set("submit_key", answers.form.elements.submit_key.value);
+    if (button) request.body.set(button.name, button.value);
+    this.current = request;
+    answers.isSubmitting = true;
+    answers.tell();
+    const showBusy = () => this.current === request && !this.dialog.open && this.show(BUSY);
+    const slow = setTimeout(showBusy, SLOW_MS);
+    const found = await this.deliver(request);
+    if (found?.url) await this.waitForSite(request);
+    clearTimeout(slow);
+    if (this.current !== request) return;
+    if (found?.url) return this.leave(request, found.url);
+    this.stop();
+    this.dialog.close();
+    if (found) answers.receive(request, found.answers);
+    else answers.changed(0); // which then says what is wrong
+  }
+
+  stop() {
+    this.current = null;
+    this.answers.isSubmitting = false;
+  }
+
+  /** Resolves to the site's JSON, or to null if it refused or the student went back. */
+  async deliver(request) {
+    while (this.current === request) {
+      const signal = AbortSignal.timeout(REPLY_MS);
+      const reply = await this.answers.post(this.answers.form.action, request.body, { signal });
+      const found = reply?.ok ? await reply.json().catch(() => null) : null;
+      if (found) return found;
+      if (isSessionLost(reply)) await this.answers.checkSession();
+      else if (reply && !reply.ok) return null;
+      if (needsLogin()) return null;
+      await this.waitToRetry(request);
+    }
+    return null;
+  }
+
+  /** A site that is stopping still takes a submission, but would not serve the next page. */
+  async waitForSite(request) {
+    while (this.current === request && !(await this.isSiteUp())) await this.waitToRetry(request);
+  }
+
+  async waitToRetry(request) {
+    if (this.current === request) this.show(DOWN);
+    await pause(RETRY_MS * (0.5 + Math.random()));
+  }
+
+  leave({ fields }, url) {
+    for (const [question, sent] of fields) question.unsaved.forget(sent);
+    this.answers.open(url);
+  }
+
+  show({ title, text }) {
+    this.dialog.querySelector("[data-title]").textContent = title;
+    const status = this.dialog.querySelector("[data-text]");
+    if (status.textContent !== text) status.textContent = text;
+    if (!this.dialog.open) this.dialog.showModal();
+  }
+}
