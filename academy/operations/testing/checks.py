@@ -38,6 +38,11 @@ STAGES = {
         Check("lint", tool("ruff", "check", "."), ("*.py", "deploy/check-image")),
         Check("format", tool("ruff", "format", "--check", "."), ("*.py", "*.md", "deploy/*")),
         Check("JavaScript", [*BIOME, "static", "labs", "tests/javascript"], ("*.js", ".ci/*")),
+        Check(
+            "format of templates and CSS",
+            tool("python", "-m", "academy.operations.testing.formatting", "--check"),
+            ("templates/*", "*.css", ".ci/*"),
+        ),
         Check("layers", tool("lint-imports"), SOURCE),
         Check("every lab version is archived", tool("python", "-m", "labs.releases"), ("labs/*",)),
         Check(
