@@ -29,11 +29,14 @@ SMALL = (
 TENS = "twenty thirty forty fifty sixty seventy eighty ninety"
 WORDS = {word: value for value, word in enumerate(SMALL.split())}
 WORDS |= {word: 10 * tens for tens, word in enumerate(TENS.split(), 2)}
+ONES = "|".join(SMALL.split()[1:10])
+BELOW_100 = rf"(?:(?:{TENS.replace(' ', '|')})[ -](?:{ONES})|{'|'.join(WORDS)})"
 IN_WORDS = re.compile(
-    rf"(?P<words>(?:{'|'.join(TENS.split())})[ -](?:{'|'.join(SMALL.split()[1:10])})"
-    rf"|{'|'.join(WORDS)}|half(?: an?)?|an?)\b(?P<half> and a half)?",
+    rf"(?:(?P<hundreds>{ONES}|a) hundred (?:and )?(?={BELOW_100}\b))?"
+    rf"(?P<words>{BELOW_100}|half(?: an?)?|an?)\b(?P<half> and a half)?",
     re.IGNORECASE,
 )
+ANOTHER_NUMBER = re.compile(rf"\d|\b(?:{BELOW_100}|half|dozen)\b", re.IGNORECASE)
 DIGITS = r"(?:\d+(?:[.,' ]\d+)*|[.,]\d+)"
 POWER = r"10 ?\^ ?[+-]?\d{1,2}"
 DECIMAL = rf"(?:{POWER}|{DIGITS}(?:[eE][+-]?\d{{1,2}}| ?[x*×·⋅] ?{POWER})?)"
@@ -61,7 +64,7 @@ def read_quantity(typed: str, unit: str = "", *, converts: bool = True) -> str:
     terms = NEXT_TERM.split(frame["rest"])
     for term in terms:
         amount, written = _split_amount(term, numbers.is_percent(unit))
-        if amount is None or re.search(r"\d", written):
+        if amount is None or ANOTHER_NUMBER.search(written):
             raise _refuse(typed)
         found = _parse_unit(written, frame["currency"], expected)
         if len(terms) > 1 and (found.quantity != units.TIME or found.period):
@@ -115,7 +118,8 @@ def _split_amount(text: str, is_percent: bool) -> tuple[Fraction | None, str]:
     elif found := IN_WORDS.match(text):
         words = re.split("[ -]", found["words"].casefold())
         whole = HALF if words[0] == "half" else sum(WORDS.get(word, 1) for word in words)
-        amount = whole + (HALF if found["half"] else Fraction(0))
+        hundreds = WORDS.get(found["hundreds"].casefold(), 1) if found["hundreds"] else 0
+        amount = 100 * hundreds + whole + (HALF if found["half"] else Fraction(0))
         if words[0] in ("a", "an") and found.end() == len(text):
             amount = None
     return amount, text[found.end() :].strip() if found else text
