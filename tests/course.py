@@ -18,12 +18,14 @@ rows: dict[str, bytes] = {}  # by table; those that had some before, such as the
 
 
 def put_course(searchable=True):
-    """`searchable`: with the search index, which takes most of the time."""
+    """`searchable`: with the search index, which takes most of the time. The import leaves out the
+    trial runs of labs, which store nothing and which `test_lesson_parsing.py` makes.
+    """
     if rows:
         put({name: one for name, one in rows.items() if searchable or "searchentry" not in name})
         return
     before = counts()
-    call_command("content", "import", "--no-posters", verbosity=0, stdout=io.StringIO())
+    call_command("content", "import", "--quick", verbosity=0, stdout=io.StringIO())
     assert not before["lessons_question"], "some lessons were there already"
     rows.update({name: taken(name) for name, n in counts().items() if n and not before[name]})
 
