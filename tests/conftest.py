@@ -101,6 +101,10 @@ def django_db_setup(django_db_setup, django_db_blocker):
 @pytest.fixture(scope="session")
 def served(django_db_setup):
     """The address of the site, served from this process."""
+    from academy import asgi
+
+    # A test's module may have imported the site before the static files were collected.
+    asgi.http.load_middleware(is_async=False)
     held = socket.create_server(("127.0.0.1", 0))
     options = {
         "ws_max_size": 262_144,
