@@ -12,6 +12,8 @@ from contextlib import suppress
 from dataclasses import replace
 from decimal import Context, Decimal
 from fractions import Fraction
+from itertools import pairwise, starmap
+from typing import NamedTuple
 
 from lessons.questions import body_lines, numbers, units
 from lessons.questions.model import Unreadable
@@ -33,10 +35,12 @@ ONES = "|".join(SMALL.split()[1:10])
 BELOW_100 = rf"(?:(?:{TENS.replace(' ', '|')})[ -](?:{ONES})|{'|'.join(WORDS)})"
 IN_WORDS = re.compile(
     rf"(?:(?P<hundreds>{ONES}|a) hundred (?:and )?(?={BELOW_100}\b))?"
-    rf"(?P<words>{BELOW_100}|half(?: an?)?|an?)\b(?P<half> and a half)?",
+    rf"(?P<words>{BELOW_100}|half(?: an?)?|an?)\b",
     re.IGNORECASE,
 )
-ANOTHER_NUMBER = re.compile(rf"\d|\b(?:{BELOW_100}|half|dozen)\b", re.IGNORECASE)
+ANOTHER_NUMBER = re.compile(
+    rf"[\d_]|\b(?:{BELOW_100}|or|half|dozen|thirds?|quarters?)\b", re.IGNORECASE
+)
 DIGITS = r"(?:\d+(?:[.,' ]\d+)*|[.,]\d+)"
 POWER = r"10 ?\^ ?[+-]?\d{1,2}"
 DECIMAL = rf"(?:{POWER}|{DIGITS}(?:[eE][+-]?\d{{1,2}}| ?[x*×·⋅] ?{POWER})?)"
@@ -51,34 +55,49 @@ FRAME = re.compile(
 NEXT_TERM = re.compile(r"(?<=[^\W\d])(?<!\d[eE]|\dx)(?<! x),? ?(?:and )?(?=\d)")
 
 
-def read_quantity(typed: str, unit: str = "", *, converts: bool = True) -> str:
-    """The number in `unit`, spelled as `body_lines.number` reads it. Without `converts`, only
-    other spellings of that unit are accepted. Raises Unreadable.
+class Term(NamedTuple):
+    amount: Fraction
+    unit: Unit
+    factor: Fraction  # into the question's unit
+
+
+def read_quantity(typed: str, unit: str = "", *, prompt: str = "", converts: bool = True) -> str:
+    """The number in `unit`, spelled as `body_lines.number` reads it. `prompt` is the question in
+    plain words. Without `converts` or a unit, nothing is converted. Raises Unreadable.
     """
     if not _swaps_bits_and_bytes(numbers.plain(typed), numbers.plain(unit)):
         with suppress(Unreadable):
             return numbers.read(typed, unit)
     frame = FRAME.fullmatch(_normalise(typed))
     assert frame is not None  # every part of it is optional
-    expected, total = units.parse_unit(numbers.plain(unit)), Fraction(0)
-    terms = NEXT_TERM.split(frame["rest"])
-    for term in terms:
-        amount, written = _split_amount(term, numbers.is_percent(unit))
+    is_percent = numbers.is_percent(unit)
+    if is_percent and FRACTION.fullmatch(frame["rest"]):
+        raise Unreadable(f"“{typed}” may be a share or a percentage. Give your answer in {unit}.")
+    expected, terms = units.parse_expected(numbers.plain(unit), prompt), []
+    for term in NEXT_TERM.split(frame["rest"]):
+        amount, written = _split_amount(term, is_percent)
         if amount is None or ANOTHER_NUMBER.search(written):
             raise _refuse(typed)
         found = _parse_unit(written, frame["currency"], expected)
-        if len(terms) > 1 and (found.quantity != units.TIME or found.period):
-            raise _refuse(typed)
-        factor = units.find_factor(found, expected) if written or frame["currency"] else Fraction(1)
-        is_converted = bool(found.quantity or found.period) and found.size != expected.size
-        if factor is None or (is_converted and not converts):
-            wanted = f"in {unit}" if unit else "as a number alone, without a unit"
+        factor = Fraction(1) if found == Unit() else units.find_factor(found, expected)
+        is_converted = bool(found.period or not found.is_count) and found.size != expected.size
+        if factor is None or (is_converted and not (converts and unit)):
+            wanted = f"in {unit}" if unit else "as a number alone, like 1500 or 0.25"
             raise Unreadable(f"“{typed}” cannot be marked. Give your answer {wanted}.")
-        total += amount * factor
+        terms.append(Term(amount, found, factor))
+    total = sum((term.amount * term.factor for term in terms), Fraction(0))
     number = _spell(total if frame["sign"] in (None, "+") else -total)
-    if body_lines.number(number) is None:
+    if body_lines.number(number) is None or not all(starmap(_can_follow, pairwise(terms))):
         raise _refuse(typed)
     return number
+
+
+def _can_follow(first: Term, second: Term) -> bool:
+    """As 30 min follows 1 h. Anything else is a second answer, or the same one again."""
+    are_durations = all(
+        term.unit.quantity == units.TIME and not term.unit.period for term in (first, second)
+    )
+    return are_durations and max(second.amount, Fraction(1)) * second.factor < first.factor
 
 
 def describe_reading(number: str, unit: str) -> str:
@@ -117,12 +136,15 @@ def _split_amount(text: str, is_percent: bool) -> tuple[Fraction | None, str]:
         amount = _parse_decimal(found[0], is_percent)
     elif found := IN_WORDS.match(text):
         words = re.split("[ -]", found["words"].casefold())
-        whole = HALF if words[0] == "half" else sum(WORDS.get(word, 1) for word in words)
+        whole = HALF if words[0] == "half" else Fraction(sum(WORDS.get(word, 1) for word in words))
         hundreds = WORDS.get(found["hundreds"].casefold(), 1) if found["hundreds"] else 0
-        amount = 100 * hundreds + whole + (HALF if found["half"] else Fraction(0))
+        amount = 100 * hundreds + whole
         if words[0] in ("a", "an") and found.end() == len(text):
             amount = None
-    return amount, text[found.end() :].strip() if found else text
+    rest = text[found.end() :].strip() if found else text
+    if amount is not None and (half := re.match(r"and a half\b", rest, re.IGNORECASE)):
+        return amount + HALF, rest[half.end() :].strip()
+    return amount, rest
 
 
 def _parse_decimal(text: str, is_percent: bool) -> Fraction | None:
@@ -140,8 +162,6 @@ def _parse_unit(written: str, currency: str, expected: Unit) -> Unit:
     money = units.parse_unit(currency).quantity
     if found.quantity not in ("", money):
         return Unit(quantity=f"{currency} {found.quantity}")
-    if not found.period:  # "$77" answers a question in dollars a month
-        found = replace(found, period=expected.period, size=expected.size)
     return replace(found, quantity=money)
 
 

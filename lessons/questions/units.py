@@ -47,9 +47,11 @@ PREFIXES = {"": 1} | {
 }
 SYNONYMS = {"percent": "%", "per cent": "%", "pct": "%", "req": "request", "op": "operation"}
 SYNONYMS |= {"$": "dollar", "usd": "dollar", "€": "euro", "eur": "euro", "£": "pound"}
-SYNONYMS |= {"msg": "message", "x": "time", "×": "time"}
+SYNONYMS |= {"machine": "server", "msg": "message", "x": "time", "×": "time"}
 RATES = {"rps": "request", "qps": "query", "tps": "transaction", "iops": "operation", "hz": ""}
 RATE = re.compile(r"(?P<what>.*?)(?:/|\b(?:per|an?|each|every) ) ?(?P<period>[^\W\d]+)", re.I)
+FILLER = "per|an?|of|in|at|on|to|and|or|the|do|does|did|is|are|has|have|can|may|must|will|would"
+HOW_MANY = re.compile(rf"how many((?: (?!(?:{FILLER})\b)[a-z]+){{1,3}})", re.IGNORECASE)
 BITS_OR_BYTES = re.compile(r"(?P<prefix>[a-z]*?) ?(?P<name>bits?|bytes?|b)(?P<rate>ps)?", re.I)
 
 
@@ -57,6 +59,7 @@ BITS_OR_BYTES = re.compile(r"(?P<prefix>[a-z]*?) ?(?P<name>bits?|bytes?|b)(?P<ra
 class Unit:
     quantity: str = ""  # TIME, MONTHS, SIZE or the noun that is counted; "" if it names nothing
     period: str = ""  # TIME or MONTHS in a rate
+    nouns: frozenset[str] = frozenset()  # other words that the question has for what is counted
     multiplier: int = 1
     is_in_bytes: bool = False
     size: Fraction = Fraction(1)  # in seconds, months, bits or pieces; in a rate, per base period
@@ -85,17 +88,33 @@ def parse_unit(text: str, expected: Unit | None = None) -> Unit:
     return _parse_size(text, expected) or Unit(quantity=_name_noun(text))
 
 
+def parse_expected(unit: str, prompt: str) -> Unit:
+    """A question's unit, completed by what its prompt counts, as in "How many log entries"."""
+    found = parse_unit(unit)
+    asked = HOW_MANY.findall(prompt)
+    words = asked[-1].casefold().split() if asked else []
+    if words and not unit:
+        found = parse_unit(" ".join(words[: 2 if words[0] in MULTIPLIERS else 1]))
+    nouns = {_name_noun(word) for word in words} if found.is_count else set()
+    return replace(found, nouns=frozenset(nouns - MULTIPLIERS.keys()))
+
+
 def find_factor(typed: Unit, expected: Unit) -> Fraction | None:
     """What converts a number from one unit into the other, or None if nothing does."""
     multiplier = Fraction(typed.multiplier, expected.multiplier)
-    if not (typed.quantity or typed.period):  # as in "20 thousand"
+    is_same_count = typed.is_count and expected.is_count and _counts_the_same(typed, expected)
+    # "20 thousand" and "900 events" leave the rest to the unit beside the field.
+    if not typed.period and (is_same_count or not typed.quantity):
         return multiplier
-    # "500 per second" and "500 requests per second" are the same, but "500 ms" and "500" are not.
-    names_only_one = "" in (typed.quantity, expected.quantity)
-    is_same_count = bool(typed.period) and names_only_one and typed.is_count and expected.is_count
     if typed.period == expected.period and (typed.quantity == expected.quantity or is_same_count):
         return multiplier * typed.size / expected.size
     return None
+
+
+def _counts_the_same(typed: Unit, expected: Unit) -> bool:
+    """An unknown word never does, because it may be "dozen" or "or more"."""
+    known = {*map(_name_noun, expected.quantity.split()), *expected.nouns}
+    return set(map(_name_noun, typed.quantity.split())) <= known
 
 
 def _find_multiplier(word: str, has_more: bool, expected: Unit | None) -> int | None:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from academy.quizzes.models import Attempt, GradeEvent, RegradeDelta, RegradeRun
 from lessons.questions import registry
-from lessons.questions.types.short_text import loosen
+from lessons.questions.punctuation import loosen
 
 if TYPE_CHECKING:
     from academy.quizzes.marking.marks import Graded

@@ -9,7 +9,14 @@ from decimal import Context, Decimal, localcontext
 from typing import Any
 
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, numbers, quantities, value_answers
+from lessons.questions import (
+    answer_fields,
+    body_lines,
+    numbers,
+    quantities,
+    rendering,
+    value_answers,
+)
 from lessons.questions.forms import TOLERANCES, Field, Form, Options, select
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent, Unreadable
 
@@ -87,7 +94,10 @@ class Numeric(value_answers.Values):
     ) -> str | None:
         typed = answer_fields.line(fields, value_answers.VALUE_FIELD, self.length_max)
         unit, converts = question.spec.get("unit", ""), "convert" not in question.spec
-        return quantities.read_quantity(typed, unit, converts=converts) if typed else None
+        if not typed:
+            return None
+        prompt = rendering.words(question.prompt_html)
+        return quantities.read_quantity(typed, unit, prompt=prompt, converts=converts)
 
     def describe_reading(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> str:
         return quantities.describe_reading(answer, question.spec.get("unit", ""))

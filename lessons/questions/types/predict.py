@@ -20,7 +20,7 @@ from labs.engine.definition import ENGINE_VERSION
 from labs.engine.measures import MOMENT_US_MAX, Table
 from labs.replay import predictions
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, forms, labs, numbers, quantities
+from lessons.questions import answer_fields, body_lines, forms, labs, numbers, quantities, rendering
 from lessons.questions.forms import Field, Form, Options
 from lessons.questions.model import (
     Answers,
@@ -311,7 +311,8 @@ class Predict(QuestionType):
             chosen = answer_fields.one(fields, VALUE_FIELD)
             return answer_fields.known(chosen, dealt["options"], "An answer") if chosen else None
         typed = answer_fields.line(fields, VALUE_FIELD, NUMBER_LENGTH_MAX)
-        return quantities.read_quantity(typed, dealt["unit"]) if typed else None
+        prompt = rendering.words(question.prompt_html)
+        return quantities.read_quantity(typed, dealt["unit"], prompt=prompt) if typed else None
 
     def describe_reading(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> str:
         is_number = dealt["kind"] == "number"

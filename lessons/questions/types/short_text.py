@@ -2,7 +2,6 @@
 both sides are compared again without the differences that keyboards and habits cause.
 """
 
-import re
 import unicodedata
 from collections.abc import Mapping
 from decimal import Decimal
@@ -11,29 +10,13 @@ from typing import Any
 from lessons.questions import answer_fields, value_answers
 from lessons.questions.forms import Form, Options
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent
+from lessons.questions.punctuation import loosen
 
 LENGTH_MAX = 120
-# Folding turns the acute accent, which some keyboards offer as an apostrophe, into two characters.
-QUOTES = re.compile('["`\u2018-\u201f\u2039\u203a\u00ab\u00bb\u02bc\u2032]| \u0301')
-DASHES = re.compile("[\u2010-\u2015\u2212]")
-# Beside a word of two letters or more, so that -1, n-1 and 1-2 keep theirs.
-HYPHEN = re.compile(
-    r"(?<=[^\W\d]{2})-(?=\w)|(?<=\w)-(?=[^\W\d]{2})|(?<=[^\W\d]{2}) - (?=[^\W\d]{2})"
-)
-SENTENCE_END = re.compile(r"(?<=[\w')])[.,;]$|(?<=[^\W\d]{2})[.!?]+$")
 
 
 def folded(text: str) -> str:
     return " ".join(unicodedata.normalize("NFKC", text).casefold().split())
-
-
-def loosen(text: str) -> str:
-    """Fold a text, and drop the punctuation that cannot change its meaning."""
-    visible = "".join(char for char in folded(text) if unicodedata.category(char) != "Cf")
-    plain = SENTENCE_END.sub("", QUOTES.sub("'", DASHES.sub("-", visible)).strip())
-    if quoted := re.fullmatch("'(.+)'", plain):
-        plain = SENTENCE_END.sub("", quoted[1].strip())
-    return " ".join(HYPHEN.sub(" ", plain).split())
 
 
 class ShortText(value_answers.Values):

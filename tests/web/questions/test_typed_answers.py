@@ -15,9 +15,9 @@ from lessons.quizzes import question_store
 from tests.tiers import repeats
 
 
-def ask(kind, *answers, **options):
+def ask(kind, *answers, prompt="What is it?", **options):
     head = "".join(f":{name}: {value}\n" for name, value in options.items() if value)
-    source = f":type: {kind}\n:points: 1\n{head}What is it?\n\n" + "\n".join(answers)
+    source = f":type: {kind}\n:points: 1\n{head}{prompt}\n\n" + "\n".join(answers)
     return question_store.parse_question("q-typed", source)
 
 
@@ -29,7 +29,7 @@ def mark(question, typed):
 
 RIGHT = {
     ("86400", ""): "86,400|86 400|86400.|8.64e4|8.64 x 10^4|8.64*10**4|86.4k|86.4 thousand|~86,400",
-    ("1.5", ""): "3/2|3 / 2|1 1/2|1½|1.500|1,5|one and a half|= 1.5",
+    ("1.5", ""): "3/2|3 / 2|1 1/2|1½|1.500|1,5|one and a half|1 and a half|= 1.5",
     ("0.125", ""): "0,125|1/8|⅛|125e-3",
     ("-0.5", ""): "-1/2|\u2212 1/2|minus half",
     ("21", ""): "twenty-one|Twenty one",
@@ -46,14 +46,14 @@ RIGHT = {
     (
         "500",
         "requests/s",
-    ): "500 rps|500/s|500 req/sec|30,000 per minute|1.8 million requests an hour",
-    ("200", "per second"): "200 uploads/s|200 Hz|12k/min",
+    ): "500 rps|500 requests|500/s|500 req/sec|30,000 per minute|1.8 million requests an hour",
+    ("200", "per second"): "200 Hz|12k/min",
     (
         "20",
         "thousand per second",
-    ): "20 thousand per second|20|20k|20,000/s|20000 requests per second",
+    ): "20 thousand per second|20|20k|20,000/s|20000 per second",
     ("98.015", "%"): "98,015|98.015 %|98,015 percent|about 98,015%",
-    ("77", "dollars a month"): "$77|$77/month|77 USD per month|$924 a year",
+    ("77", "dollars a month"): "$77|$77/month|77 dollars|77$|77 USD per month|$924 a year",
     ("2000", "€"): "€2,000|2k euros",
     ("1", "replicas"): "1 replica|one",
     ("3", "round trips"): "3 round-trips|three round trips",
@@ -90,15 +90,20 @@ def test_a_wrong_unit_or_separator_stays_wrong(key, unit, typed):
     ("unit", "typed", "advice"),
     [
         ("ms", "1500 MB", "Give your answer in ms"),
-        ("requests/s", "500 requests", "Give your answer in requests/s"),
+        ("MB/s", "500 MB", "Give your answer in MB/s"),
+        ("per second", "200 or more per second", "cannot be read as a number"),
+        ("per second", "200 kilo per second", "Give your answer in per second"),
+        ("%", "3/4", "a share or a percentage"),
+        ("ms", "750 ms 750 ms", "cannot be read as a number"),
+        ("ms", "1.5 s, 1500 ms", "cannot be read as a number"),
         ("requests/s", "500 MB/s", "Give your answer in requests/s"),
         ("servers", "3 clients", "Give your answer in servers"),
         ("euros", "$3", "Give your answer in euros"),
         ("days", "1 month", "Give your answer in days"),
         ("GB", "5 M", "Give your answer in GB"),
         ("per second", "two thousand five per second", "cannot be read as a number"),
-        ("", "50 %", "without a unit"),
-        ("", "5 ms", "without a unit"),
+        ("", "50 %", "a number alone"),
+        ("", "5 ms", "a number alone"),
         *(("ms", typed, "cannot be read as a number") for typed in ("1/0", "3 or 4", "3-4", "a")),
         *(("s", typed, "cannot be read as a number") for typed in ("1 h 30", "1,2,3", "9e99 h")),
     ],
@@ -106,6 +111,22 @@ def test_a_wrong_unit_or_separator_stays_wrong(key, unit, typed):
 def test_an_unreadable_number_is_told_what_to_change(unit, typed, advice):
     with pytest.raises(Unreadable, match=advice):
         quantities.read_quantity(typed, unit)
+
+
+@pytest.mark.parametrize(
+    ("prompt", "unit", "key", "right", "refused"),
+    [
+        ("How many seconds has a day?", "", "86400", "86,400 secs", "1 day"),
+        ("How many million users are there?", "", "5", "5 million users", "5 million clicks"),
+        ("How many log entries remain?", "entries", "7", "7 log entries", "7 terms"),
+        ("How many uploads per second fit?", "per second", "200", "200 uploads/s", "200 seconds"),
+    ],
+)
+def test_an_answer_can_name_what_the_prompt_counts(prompt, unit, key, right, refused):
+    question = ask("numeric", f"- [x] {key}", prompt=prompt, unit=unit)
+    assert mark(question, right) == 1
+    with pytest.raises(Unreadable, match="Give your answer"):
+        mark(question, refused)
 
 
 def test_an_author_can_make_the_conversion_the_task():
@@ -170,7 +191,9 @@ def test_any_number_in_any_spelling_and_unit_has_its_value():
         asked, used = dice.choices(list(family), k=2)
         value = Fraction(dice.randrange(1, 10 ** dice.randint(1, 9)), 10 ** dice.randint(0, 3))
         typed = f"{write_number(value, dice)}{dice.choice([' ', '  '])}{used}"
-        read = Fraction(Decimal(quantities.read_quantity(typed, asked)))
+        read = Fraction(
+            Decimal(quantities.read_quantity(typed, asked, prompt="How many requests?"))
+        )
         expected = value * family[used] / family[asked]
         assert abs(read - expected) <= expected / 10**19, (typed, asked)
 
@@ -202,7 +225,10 @@ def test_any_text_is_read_or_refused_and_what_was_readable_keeps_its_value(piece
         ("quorum", "quorum\u200b!"),
         ("two-phase commit", "two\u2013phase commit"),
         ("two-phase commit", "two phase commit"),
-        ("two phase commit", "Two - phase-commit"),
+        ("two phase commit", "Two--phase-commit ."),
+        ("C++", "c++."),
+        ("2f+1", "2f + 1"),
+        ("n - 1", "N\u22121"),
         ("B-tree", "b tree"),
         ("-1", "\u22121"),
     ],
@@ -216,6 +242,7 @@ def test_a_right_text_gets_full_marks_however_it_is_punctuated(key, typed):
     [
         ("-1", "1"),
         ("n-1", "n 1"),
+        ("end - start", "end start"),
         ("C++", "C"),
         ("n!", "n"),
         (".5", "5"),
