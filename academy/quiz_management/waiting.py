@@ -81,8 +81,8 @@ def find_lost_time(school_class: SchoolClass) -> list[Waiting]:
     ]
 
 
-def count_unreadable(school_class: SchoolClass) -> list[tuple[str, int]]:
-    """By the id of the question: the recent answers that nobody has marked or accepted."""
+def count_unreadable(school_class: SchoolClass) -> list[tuple[str, str, int]]:
+    """By the question's id and the quiz's title: recent ones that nobody has decided about."""
     decided = GradeEvent.objects.filter(item=OuterRef("item")).exclude(kind=GradeEvent.Kind.AUTO)
     finals = ResponseEvent.objects.filter(
         ~Exists(decided.filter(Q(kind__in=marks.BY_HAND) | Q(points=F("points_max")))),
@@ -93,8 +93,8 @@ def count_unreadable(school_class: SchoolClass) -> list[tuple[str, int]]:
         answer__isnull=True,
         typed__isnull=False,
     )
-    uid = "item__question_version__question__uid"
-    return list(finals.order_by(uid).values_list(uid).annotate(Count("pk")))
+    uid, quiz = "item__question_version__question__uid", "item__attempt__quiz__title"
+    return list(finals.order_by(uid).values_list(uid, quiz).annotate(Count("pk")))
 
 
 def list_coming(school_class: SchoolClass) -> list[QuizSchedule]:

@@ -191,6 +191,19 @@ def test_what_cannot_be_read_is_said_and_stays(alice, live_site):
     expect(top).to_be_in_viewport()
     expect(top.get_by_role("link", name="3")).to_have_attribute("href", "#q3")
     expect(box).to_have_value("soon")
+    box.fill("later")
+    expect(top).to_have_count(0)
+    assert Attempt.objects.get().state == State.IN_PROGRESS
+
+
+def test_enter_in_a_field_saves_and_does_not_submit(alice, live_site):
+    begin(alice, live_site)
+    answer_all(alice)
+    box = alice.locator("#q3").get_by_role("textbox")
+    box.fill("0.15 s")
+    box.press("Enter")
+    expect(alice.locator("#q3 [data-reading]")).to_have_text("Read as 150 ms.")
+    expect(box).to_be_focused()
     assert Attempt.objects.get().state == State.IN_PROGRESS
 
 

@@ -127,8 +127,8 @@ def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, s
             f"{base}{run}/",
         ):
             page.goto(live_site + path)
-            for closed in page.locator("main details:not([open]) > summary").all():
-                closed.click()
+            for summary in page.locator("main details > summary").all():
+                summary.click()
             found += violations(page, path) if width == 360 else []
             wide = page.evaluate("() => document.documentElement.scrollWidth - innerWidth")
             found += [f"{path} is {wide} px too wide at {width} px"] if wide > 0 else []

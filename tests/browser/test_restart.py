@@ -76,7 +76,7 @@ def test_a_timed_quiz_gets_its_mark_through_a_restart(page, web):
     expect(page.locator("[data-said]")).to_contain_text("This browser keeps your answers")
     page.get_by_role("button", name="Submit").click()
     dialog = page.get_by_role("dialog", name="The site is not responding")
-    dialog.get_by_role("button", name="Back to the questions").click()
+    dialog.get_by_role("button", name="Stop trying and go back").click()
     page.locator("#q4").get_by_role("textbox").fill("Majority.")
     page.get_by_role("button", name="Submit").click()
     expect(dialog).to_contain_text("This browser keeps your answers")

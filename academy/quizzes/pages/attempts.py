@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 import uuid
 from collections.abc import Callable, Mapping
+from datetime import timedelta
 from functools import wraps
 from typing import Any
 
@@ -24,7 +25,7 @@ from academy.classes.access import is_somebody
 from academy.quizzes.attempts import endings, lifecycle, refusals
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
-from academy.quizzes.models import Attempt, AttemptItem, State
+from academy.quizzes.models import Attempt, AttemptItem, Outage, State
 from academy.quizzes.pages import available_quizzes, lost_session, presentation
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
@@ -32,6 +33,7 @@ from labs.queries import compile_once, take_first
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
 SAVED = "Your answers are saved. You can continue the attempt."
+REOPENING_AWAITED_FOR = timedelta(hours=1)
 CONFIRM = "confirm"  # in the attempt's address: ask whether to submit in spite of doubts
 EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 
@@ -148,11 +150,21 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
         "embargo": embargo,
         "waits": presentation.waits(found),
         "late": find_late_slots(found) if found.has_timed_out else [],
+        "may_get_time": may_get_time_back(found),
         "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
     }
     if not page["waits"]:
         page |= describe_result(found, hides_rows=embargo is not None and embargo.hides)
     return render(request, "quizzes/over.html", page)
+
+
+def may_get_time_back(found: Attempt) -> bool:
+    """Whether its time ran out a short while ago, after an outage had taken some of it."""
+    end = found.submitted_at
+    if not found.has_timed_out or end is None or policy.now() - end > REOPENING_AWAITED_FOR:
+        return False
+    since = found.made_up_until or found.started_at
+    return Outage.objects.filter(start__lt=end, end__gt=since).exists()
 
 
 def describe_result(found: Attempt, hides_rows: bool) -> dict[str, Any]:
@@ -182,6 +194,9 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     whole page is fetched anew.
     """
     found = own(request, pk)
+    if "reopened" in request.GET:  # the page of the result waits for time that is given back
+        refresh = {} if may_get_time_back(found) else {"HX-Refresh": "true"}
+        return HttpResponse(status=204, headers=refresh)
     response = render(
         request, "quizzes/parts/status.html", {"attempt": found, "waits": presentation.waits(found)}
     )

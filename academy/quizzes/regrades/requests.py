@@ -145,6 +145,8 @@ def offer(school_class: SchoolClass, question: Question, affected: set[int]) -> 
     told = {pk: question_changes.changes(one, current) for pk, one in versions.items()}
     grader = marks.grader_version(current)
     grades = standing(school_class, question)
+    if registry.type_of(question.type).shared_key:
+        grades = [grade for grade in grades if not is_accepted(grade)]
     unchosen = challenges.met_unchosen(
         AttemptItem.objects.filter(pk__in=[grade.item_id for grade in grades if is_first(grade)])
     )
@@ -211,8 +213,8 @@ def logs_of(school_class: SchoolClass, question: Question) -> dict[int, list[Gra
 
 
 def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
-    """The marks that count, but for those by hand without a rubric, accepted answers, and those
-    that a regrade to the current version could not judge.
+    """The marks that count, but for those by hand without a rubric and those that a regrade to the
+    current version could not judge.
     """
     logs = logs_of(school_class, question)
     looked_at = RegradeDelta.objects.filter(
@@ -224,13 +226,11 @@ def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
         new__grader_version=question.current and marks.grader_version(question.current),
     )
     passed_over = set(looked_at.values_list("item", flat=True))
-    is_shared = registry.type_of(question.type).shared_key
     found = [marks.effective(log) for item, log in logs.items() if item not in passed_over]
     return [
         one
         for one in found
         if one is not None and (one.kind not in marks.BY_HAND or is_by_rubric(one))
-        if not (is_shared and is_accepted(one))
     ]
 
 

@@ -14,7 +14,7 @@ const REQUESTS_MAX = 3; // that wait at once; the site stores one that the brows
 const KEEPALIVE_BYTES_MAX = 20_000; // all requests that outlive their page share 64 KiB
 const OFFLINE =
   "The site is not responding. This browser keeps your answers and sends them again " +
-  "automatically. Do not close the page.";
+  "automatically, even if the time runs out. Do not close the page.";
 const TIME_UP = "Time is up. Your saved answers will be submitted, so you can close this page.";
 
 /** Whether the reply means that the session has ended, or that the form's token is outdated. */

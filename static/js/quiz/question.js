@@ -25,6 +25,13 @@ export class Question {
     article.addEventListener("input", () => this.changed());
     article.addEventListener("change", () => this.changed());
     article.addEventListener("quiz:stored", ({ detail }) => this.replace(detail));
+    article.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || event.isComposing || !event.target.matches("input")) return;
+      if (event.target.type === "file") return;
+      event.preventDefault();
+      answers.flush();
+      article.querySelector("[name=check]")?.click();
+    });
     article.addEventListener("click", ({ target }) => {
       const again = target.closest("[data-again]");
       if (again) this.tryAgain(again.dataset.again);
@@ -49,6 +56,7 @@ export class Question {
     this.unsaved.forget(this.seen);
     this.seen = fields;
     this.isInConflict = false;
+    document.querySelector(".sure")?.remove(); // it asked about the answers as they were
     this.keepCopy();
     this.answers.changed();
   }

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 from django.db.models import F
+from django.utils.html import strip_tags
 
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import cell_values, consistency
@@ -101,7 +102,7 @@ def test_the_staff_see_an_outage_and_only_instructors_act(
     staff, overview = as_user(instructor), f"/classes/{held.school_class_id}/"
     assert "1 attempt lost time to an outage" in staff.get(overview).text
     assert "The site was down" in staff.get(address.replace("late/", "attempts/")).text
-    assert "down for 4 min" in staff.get(address).text
+    assert "down for 4 min" in strip_tags(staff.get(address).text)
 
     assistant, stranger = (django_user_model.objects.create_user(name) for name in ("tom", "eve"))
     enrolment = {"role": Role.ASSISTANT, "how": JoinMethod.CODE, "agreed_at": policy.now()}
@@ -115,7 +116,19 @@ def test_the_staff_see_an_outage_and_only_instructors_act(
 
     give_back()
     assert "lost time to an outage" not in staff.get(overview).text
-    assert "down for 4 min" in staff.get(address).text
+    assert "down for 4 min" in strip_tags(staff.get(address).text)
+
+
+def test_a_result_page_returns_to_the_questions_when_the_time_is_given_back(
+    begin, alice, bob, as_user, give_back
+):
+    url = f"/attempts/{begin(alice, LIMIT_S - 60).pk}/"
+    assert "can give you that time back" in as_user(alice).get(url).text
+    assert "HX-Refresh" not in as_user(alice).get(f"{url}status/?reopened")
+    assert as_user(bob).get(f"{url}status/?reopened").status_code == 404
+    give_back()
+    assert "HX-Refresh" in as_user(alice).get(f"{url}status/?reopened")
+    assert "was reopened" in as_user(alice).get(url, follow=True).text
 
 
 def test_a_running_attempt_gets_each_outage_once_even_past_the_closing(

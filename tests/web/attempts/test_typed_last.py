@@ -253,7 +253,7 @@ def test_marks_of_the_stricter_grader_stay_and_a_regrade_is_offered_where_it_hel
 ):
     def hand_in_before_the_upgrade(name, word):
         with monkeypatch.context() as patch:
-            patch.setattr(short_text, "loosen", short_text.folded)
+            patch.setattr(short_text, "loosen", short_text.folded)  # as the earlier grader did
             patch.setattr(short_text.ShortText, "grader_version", 1)
             return hand_in(schedule, name, word=word)
 
