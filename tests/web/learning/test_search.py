@@ -4,7 +4,6 @@ import re
 from types import SimpleNamespace
 
 import pytest
-from django.core.management import call_command
 from django.test import Client
 
 from labs import catalog
@@ -17,6 +16,7 @@ from lessons.models import Lesson, SearchEntry
 from lessons.publishing import revisions
 from lessons.search import english, indexing, queries
 from lessons.search import views as search_views
+from tests.course import put_course
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
@@ -75,8 +75,8 @@ def test_results_lead_to_the_section(course):
     assert queries.search_entries("queues").results[0].url == "/lessons/9.2/"
 
 
-def test_labs_and_concepts_are_found(lesson_source):
-    call_command("content", "import", "--no-posters", verbosity=0)
+def test_labs_and_concepts_are_found():
+    put_course()
     found = {(one.kind, one.url) for one in queries.search_entries("raft").results}
     assert ("Lab", "/labs/raft/") in found
     assert ("Concept, 8.5", "/concepts/raft-election/") in found
