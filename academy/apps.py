@@ -1,4 +1,4 @@
-from django.apps import AppConfig
+from django.apps import AppConfig, apps
 from django.db.models.signals import pre_migrate
 
 import academy.celery  # noqa: F401  the application that every `shared_task` belongs to
@@ -10,4 +10,4 @@ class AcademyConfig(AppConfig):
 
     def ready(self) -> None:
         # The signal is sent once for each app that has models, which this one has not.
-        pre_migrate.connect(speed_up_plan, sender=self.apps.get_app_config("accounts"))
+        pre_migrate.connect(speed_up_plan, sender=apps.get_app_config("accounts"))

@@ -59,7 +59,8 @@ def speed_up_plan(plan: list[tuple[migrations.Migration, bool]], **signal: Any) 
     """Wraps the operations of a plan that begins with an empty database. Receives `pre_migrate`."""
     if FIRST_STEP in {(one.app_label, one.name, is_backwards) for one, is_backwards in plan}:
         for migration, _ in plan:
-            migration.operations = [new for old in migration.operations for new in wrap(old)]
+            operations = [new for old in migration.operations for new in wrap(old)]
+            migration.operations = operations  # type: ignore[misc]
 
 
 def wrap(operation: Operation) -> list[Operation]:
