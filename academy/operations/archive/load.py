@@ -13,7 +13,6 @@ from psycopg import sql
 from academy.operations.archive import file
 from academy.operations.archive.backup import COLUMNS, names, tables
 from academy.operations.archive.file import ArchiveError, Manifest
-from academy.site.database.first_migration import speed_up_plan
 
 BLOCK_BYTES = 1 << 20
 
@@ -68,9 +67,7 @@ def migrate_to(manifest: Manifest) -> None:
         for node in applied
         if not any(parent == node and child[0] == node[0] for parent, child in followed)
     ]
-    plan = executor.migration_plan(sorted(last))
-    speed_up_plan(plan)
-    executor.migrate(sorted(last), plan)
+    executor.migrate(sorted(last))
 
 
 def fill(archive: zipfile.ZipFile, manifest: Manifest) -> None:
