@@ -21,7 +21,7 @@ from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.challenges import ChallengeRun
 from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, ResponseEvent, State
-from academy.quizzes.pages import presentation
+from academy.quizzes.pages import attempts, presentation
 from academy.quizzes.pages.drafts import item_of
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
@@ -76,8 +76,12 @@ def lab(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
 
 @require_POST
 def begin(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
-    """Another run, from a button."""
+    """Another run, from a button. On the attempt's page, that button also sends the answers."""
     item = challenge_of(request, pk, slot)
+    if "submit_key" in request.POST:
+        answers = attempts.in_form(request, attempts.items_of(item.attempt))
+        if trouble := attempts.save_all(request, item.attempt, answers):
+            return trouble
     try:
         run = challenges.begin(item, request.user)
     except (Refused, runs.RunRequestRefused) as refused:

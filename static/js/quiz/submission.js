@@ -29,6 +29,12 @@ export class Submission {
     Object.assign(this, { answers, dialog, isSiteUp });
     answers.form.addEventListener("submit", (event) => {
       if (event.submitter?.name === "check") return;
+      if (event.submitter?.hasAttribute("formaction")) {
+        // Such a button leads to another page, and its view saves the form on the way.
+        answers.form.elements.follows.value = answers.unconfirmed.ids.join(" ");
+        answers.isLeaving = true;
+        return;
+      }
       event.preventDefault();
       if (!this.current) this.run(event.submitter);
     });

@@ -19,7 +19,7 @@ from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.questions.types import short_text
 from tests.job_cases import work_off
-from tests.quiz_source import LONG, ORDER, WORD, quiz_of
+from tests.quiz_source import ELECT, LONG, ORDER, WORD, quiz_of
 
 JSON = {"Accept": "application/json"}
 
@@ -146,6 +146,15 @@ def test_an_unreadable_answer_is_submitted_only_after_a_warning(schedule, header
     assert "Questions 1, 3: the answer cannot be read" in warning
     page.submit({1: "lots", 2: "majority"}, headers, sure="1", **half_an_order)
     assert page.points == [0, 1]
+
+
+def test_starting_a_challenge_saves_the_other_answers_of_the_form(schedule, lesson_source):
+    revisions.take_file(lesson_source(extra=quiz_of(LONG, ELECT)))
+    schedule.refresh_from_db()
+    page = Page(schedule)
+    fields = page.fill({1: "150"}) | {"q2-rev": 0, "submit_key": page.attempt.submit_key}
+    assert "/2/lab/?run=" in page.client.post(f"{page.url}2/lab/begin/", fields).url
+    assert page.attempt.items.get(slot=1).draft == "150"
 
 
 def test_what_was_typed_survives_reopening_and_counts_as_a_late_answer(schedule, instructor):
