@@ -9,8 +9,8 @@ import json
 from contextlib import suppress
 from html import escape
 
-from lessons.banks import reading as banks
 from lessons.conversion.refusal import Refused
+from lessons.exchange import reading as banks
 from lessons.media import pictures
 from lessons.pasting.documents import convert
 from tests import documents

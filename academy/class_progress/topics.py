@@ -26,9 +26,9 @@ from academy.quizzes.models import OVER, ResponseEvent
 from academy.quizzes.schedules import embargoes
 from lessons.concepts import own_concepts
 from lessons.course.outlines import Shape
+from lessons.item_bank import question_store
 from lessons.models import Prediction, QuestionVersion
 from lessons.questions.model import Question
-from lessons.quizzes import question_store
 
 WORDS_MAX = 200
 

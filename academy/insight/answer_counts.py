@@ -16,9 +16,9 @@ from academy.insight import statistics
 from academy.insight.first_attempts import Answer
 from academy.insight.key_review import Doubt
 from academy.quizzes.models import AttemptRun, ChallengeAttempt, GradeEvent
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions.answer_statistics import Given, Way
-from lessons.quizzes import question_store
 
 LABEL_MAX = 160
 BLANK = "no answer"

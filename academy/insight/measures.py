@@ -24,10 +24,10 @@ from academy.insight.statistics import N_MIN, ItemFigures, TestFigures
 from academy.quizzes.models import EndReason, QuizSchedule
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion, Quiz
 from lessons.questions import registry
 from lessons.questions.model import QuestionType
-from lessons.quizzes import question_store
 
 NOTHING = Decimal(0)
 HARD_MAX = 5  # questions listed as those where the class gets stuck

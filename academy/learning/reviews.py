@@ -23,9 +23,9 @@ from academy.quizzes.pages.presentation import Row
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion, Quiz
 from lessons.questions.registry import is_quick
-from lessons.quizzes import question_store
 
 PER_DAY_MAX = 5  # questions
 INTERVAL_DAYS_MAX = 60  # so that every question comes back within a term

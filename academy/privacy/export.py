@@ -51,7 +51,7 @@ from academy.quizzes.pages import notices, presentation
 from academy.quizzes.schedules import policy
 from academy.studio.models import Judgement
 from labs.models import Run
-from lessons.quizzes import question_store
+from lessons.item_bank import question_store
 
 FORMAT = "academy-person"
 FORMAT_VERSION = 1

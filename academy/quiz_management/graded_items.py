@@ -26,8 +26,8 @@ from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.placements import DATES
 from academy.site.refusals import Refused
 from lessons.content.route_lines import Line
+from lessons.item_bank import task_quizzes
 from lessons.models import Quiz
-from lessons.quizzes import task_quizzes
 
 KEEP = ...
 POINTS = Decimal(100)

@@ -14,11 +14,11 @@ from django.db.models import F, QuerySet
 from academy.quiz_management.fields import ExactField
 from academy.quizzes.marking import marks, rubric_versions
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, QuizSchedule, ResponseEvent
+from lessons.item_bank import question_store
 from lessons.models import Question as StoredQuestion
 from lessons.models import QuestionVersion
 from lessons.questions import rubrics
 from lessons.questions.model import Mark, Question
-from lessons.quizzes import question_store
 
 COMMENT_MAX = 5000
 

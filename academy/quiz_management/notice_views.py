@@ -16,8 +16,8 @@ from academy.quiz_management.notices import NoticeForm, WordingForm
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import QuizSchedule
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
-from lessons.quizzes import question_store
 
 
 @login_required

@@ -13,9 +13,9 @@ from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from lessons.content import media, text_limits
 from lessons.content.text import Text, inner
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import typed_text
-from lessons.quizzes import question_store
 
 TEXT_MAX = 10_000  # characters
 NOTICES_MAX = 50  # of one quiz in a class, because every open page reads them all

@@ -22,10 +22,10 @@ from labs.models import Run
 from labs.studio import library
 from lessons.access import readers
 from lessons.course.outlines import may_read_quiz
+from lessons.item_bank import question_store
 from lessons.models import Lesson, Question, QuestionVersion
 from lessons.questions.briefs import brief_of
 from lessons.questions.rendering import words
-from lessons.quizzes import question_store
 
 IN_ATTEMPT = "This brief is part of your attempt in class."
 FOR_MARKS = "A class takes this brief for marks."

@@ -7,16 +7,16 @@ import msgspec
 from django.http import HttpRequest
 
 from lessons.authoring.question_forms import as_editor_view, generate_free_names
-from lessons.banks import composing, reading, writing
 from lessons.content import line_ends, text_limits
 from lessons.content.text import parse
 from lessons.conversion import process
 from lessons.conversion.refusal import Refused
+from lessons.exchange import composing, reading, writing
+from lessons.item_bank import question_store
 from lessons.media import store
 from lessons.media.album import Album
 from lessons.media.pictures import Picture
 from lessons.questions import registry
-from lessons.quizzes import question_store
 
 
 @as_editor_view

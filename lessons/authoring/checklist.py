@@ -18,11 +18,11 @@ from lessons.content.problems import Problem
 from lessons.content.references import check, list_outdated_terms
 from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
+from lessons.item_bank.twins import check_twins
 from lessons.media import folders
 from lessons.models import Lesson
 from lessons.publishing import importing
 from lessons.questions import item_flaws, registry
-from lessons.quizzes.twins import check_twins
 
 SHOWN_MAX = 50
 PAGE_MINUTES_MAX = 20

@@ -13,9 +13,9 @@ from django.template.response import TemplateResponse
 from lessons.access import rights
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
 from lessons.content import line_ends, merge
+from lessons.item_bank import quiz_changes
 from lessons.models import Lesson
 from lessons.publishing import revisions
-from lessons.quizzes import quiz_changes
 
 
 def compare_with_file(lesson: Lesson) -> list[merge.Hunk]:

@@ -18,10 +18,10 @@ from lessons.authoring.history import find_revision
 from lessons.content import line_ends, merge
 from lessons.content.text import parse
 from lessons.content.text_limits import SOURCE_BYTES_MAX
+from lessons.item_bank import quiz_changes
 from lessons.media import store
 from lessons.models import Draft, FileFault, Lesson
 from lessons.publishing import revisions
-from lessons.quizzes import quiz_changes
 
 REVISIONS_SHOWN = 8
 

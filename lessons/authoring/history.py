@@ -13,9 +13,9 @@ from django.template.response import TemplateResponse
 from lessons.access import rights
 from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
+from lessons.item_bank import quiz_changes
 from lessons.models import Lesson, LessonRevision
 from lessons.publishing import revisions
-from lessons.quizzes import quiz_changes
 
 PER_PAGE = 40
 

@@ -24,12 +24,12 @@ from lessons.content.front_matter import NUMBER
 from lessons.content.problems import Problem
 from lessons.conversion.refusal import Refused
 from lessons.course import embeds
+from lessons.item_bank import question_store
 from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
 from lessons.questions import form_values, item_flaws, registry, rendering, written
 from lessons.questions.model import Question
 from lessons.questions.written import Written
-from lessons.quizzes import question_store
 
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
 

@@ -15,9 +15,9 @@ from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
 from lessons.content.links import LessonLink
 from lessons.content.text import parse
+from lessons.item_bank import quiz_changes
 from lessons.models import Lesson
 from lessons.publishing import importing, revisions
-from lessons.quizzes import quiz_changes
 
 
 def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 
 from lessons.concepts import concept_map, published_concepts
 from lessons.concepts.glossary import group_by_letter
-from lessons.quizzes import question_store
+from lessons.item_bank import question_store
 
 
 @require_safe

@@ -1,7 +1,7 @@
 """The questions that published lessons ask, version by version, and the quizzes that ask them.
 
 A version is never changed, because answers and marks point at it. Publishing the same text again
-finds the same version by its hash. `lessons.quizzes.question_store` writes these tables.
+finds the same version by its hash. `lessons.item_bank.question_store` writes these tables.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class Question(models.Model):
     current = models.ForeignKey(
         "lessons.QuestionVersion", null=True, on_delete=models.PROTECT, related_name="+"
     )
-    # Of the current version. Its twins have the same (`lessons.quizzes.twins`).
+    # Of the current version. Its twins have the same (`lessons.item_bank.twins`).
     fingerprint = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
@@ -75,7 +75,7 @@ class QuestionVersion(models.Model):
 
 
 class Quiz(models.Model):
-    """A quiz block of a published lesson, or the quiz of a task (`lessons.quizzes.task_quizzes`).
+    """A quiz block of a published lesson, or the quiz of a task (`lessons.item_bank.task_quizzes`).
     `slots`: `{"ask": uid}` or `{"pool": name, "pick": k, "of": [uids]}`, in the order asked.
     """
 

@@ -22,9 +22,9 @@ from lessons.content.reader_text import minutes_of
 from lessons.content.splits import find_splits
 from lessons.content.text import Text, parse
 from lessons.course import modules
+from lessons.item_bank import question_store
 from lessons.models import Lesson, LessonRevision, Origin, sha256_of
 from lessons.progress import tracking
-from lessons.quizzes import question_store
 from lessons.search import indexing
 
 Outcome = Literal["created", "updated", "unchanged", "kept aside", "withdrawn"]

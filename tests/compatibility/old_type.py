@@ -10,9 +10,9 @@ from django.core.management import call_command
 
 from academy.insight import measures
 from academy.quizzes.models import QuizSchedule
+from lessons.item_bank import question_store
 from lessons.models import Question
 from lessons.questions.answer_statistics import Given
-from lessons.quizzes import question_store
 
 COURSE = Path(__file__).resolve().parents[2] / "course"
 

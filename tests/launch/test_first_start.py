@@ -12,9 +12,9 @@ from academy.web.static_files import StaticStorage
 from labs.models import Poster
 from lessons.content import course_files
 from lessons.content.text import parse
+from lessons.item_bank import question_store
 from lessons.models import FileFault, Lesson, SearchEntry
 from lessons.publishing import fingerprints, revisions
-from lessons.quizzes import question_store
 
 LESSON = """\
 ---

@@ -29,9 +29,9 @@ from academy.quizzes.schedules import policy
 from labs import runs
 from labs.models import Run
 from labs.runs import known_labs
+from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.questions.model import Question, SimulatedStudent
-from lessons.quizzes import question_store
 
 SLOPE = 1.8  # how sharply a question tells the able from the others
 EASE = 0.5  # how much easier questions are than the mean student is able

@@ -40,7 +40,7 @@ from labs import runs
 from labs.engine.definition import Action, Lab
 from labs.models import ChallengePassed, Run, RunCommand
 from labs.replay import challenges
-from lessons.quizzes import question_store
+from lessons.item_bank import question_store
 
 RUNS_MAX = 30  # begun for one challenge of an attempt; branches do not count
 SHOWN_MAX = 40  # runs and branches in a list

@@ -23,7 +23,7 @@ from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
-from lessons.quizzes import question_store
+from lessons.item_bank import question_store
 
 CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
 # An answer that names no attempt waits under its sender. Each of these functions takes some users,

@@ -11,9 +11,9 @@ from hashlib import blake2b
 
 from academy.quizzes.models import Attempt, AttemptItem
 from lessons.content import course_files
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion, Quiz
 from lessons.questions.choices import Choices
-from lessons.quizzes import question_store
 
 DEALS_MAX = 5  # until a question is another one; each may play a run
 

@@ -14,9 +14,9 @@ from typing import Any
 from django.db.models import QuerySet
 
 from academy.quizzes.models import AttemptItem, ResponseEvent
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions.model import Program, Question
-from lessons.quizzes import question_store
 
 # Returns the verdict on an answer that was asked for after the given moment, or None until there
 # is one. The verdict is empty if the answer has nothing to judge.

@@ -33,10 +33,10 @@ from academy.quizzes.models import (
 )
 from academy.site.refusals import Refused
 from labs.queries import compile_once, match_any
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import registry, rubrics
 from lessons.questions.model import Feedback, Mark
-from lessons.quizzes import question_store
 
 logger = logging.getLogger(__name__)
 NOTHING = Decimal(0)

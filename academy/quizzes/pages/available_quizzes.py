@@ -20,8 +20,8 @@ from academy.site.refusals import Refused
 from lessons.access import readers
 from lessons.course import embeds
 from lessons.course.outlines import load_open_shape
+from lessons.item_bank import question_store
 from lessons.models import Lesson, Quiz
-from lessons.quizzes import question_store
 
 SHOWN_MAX = 20  # practice attempts in a list
 

@@ -14,9 +14,9 @@ from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import embargoes, policy
 from lessons.content.media import address_of, names_in
+from lessons.item_bank import question_store
 from lessons.models import Audience, QuestionVersion
 from lessons.questions.model import Question
-from lessons.quizzes import question_store
 
 
 def may_see(user: Any, name: str) -> bool:

@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, Notice
-from lessons.quizzes import question_store
+from lessons.item_bank import question_store
 
 # One statement, written in SQL, because every open page of an exam asks for it every few seconds.
 OF_ATTEMPT = """

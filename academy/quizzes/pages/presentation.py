@@ -19,8 +19,8 @@ from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
+from lessons.item_bank import question_store
 from lessons.questions.model import Feedback, Mark, Question, QuestionType, Unreadable
-from lessons.quizzes import question_store
 
 SHOWN = ("score", "feedback", "key")
 TYPED_CHARACTERS_MAX = 200_000  # that are kept of an unreadable answer; no question reads so many

@@ -15,8 +15,8 @@ from academy.quizzes.marking import accepted_answers, marks
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import OVER, Attempt, RegradeRun
 from academy.quizzes.regrades.modes import METHODS, Marks, ProposedMark, accept, judge, standing_of
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
-from lessons.quizzes import question_store
 
 PASS_PERCENT = 50
 CHUNK = 50  # attempts read at once

@@ -13,9 +13,9 @@ from django.db.models import Q
 from academy.classes.models import SchoolClass
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, GradeEvent
+from lessons.item_bank import question_store
 from lessons.models import Question
 from lessons.questions import model, registry
-from lessons.quizzes import question_store
 
 IDS = ArrayAgg("pk")
 ROUNDING = Decimal("1e-8")  # of a stored fraction

@@ -40,10 +40,10 @@ from academy.quizzes.marking import accepted_answers, judges, marks
 from academy.quizzes.marking.marks import DECISIONS, Graded, is_for_a_person
 from academy.quizzes.models import AttemptItem, GradeEvent, RegradeRun
 from labs.engine.errors import LabError
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import rendering, rubrics
 from lessons.questions.model import Mark, Unreadable
-from lessons.quizzes import question_store
 
 logger = logging.getLogger(__name__)
 Mode = RegradeRun.Mode

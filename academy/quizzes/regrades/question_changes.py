@@ -7,9 +7,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import registry, rendering, rubrics
-from lessons.quizzes import question_store
 
 WORDS_MAX = 300  # characters of one side of a change
 

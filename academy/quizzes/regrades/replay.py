@@ -19,8 +19,8 @@ from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, RegradeDelta, RegradeRun
 from academy.quizzes.regrades import batches, modes
 from academy.quizzes.regrades.modes import CannotMark
+from lessons.item_bank import question_store
 from lessons.questions.model import Mark
-from lessons.quizzes import question_store
 
 BY_SITE = (GradeEvent.Kind.AUTO, GradeEvent.Kind.REGRADE)
 

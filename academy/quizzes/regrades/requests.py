@@ -46,9 +46,9 @@ from academy.quizzes.regrades.modes import METHODS, UNJUDGED, is_accepted, is_by
 from academy.quizzes.regrades.question_changes import Change, Line
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
 from lessons.questions import registry
-from lessons.quizzes import question_store
 
 logger = logging.getLogger(__name__)
 AT_ONCE_MAX = 400  # attempts looked at while somebody waits for the page

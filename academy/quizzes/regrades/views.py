@@ -26,10 +26,10 @@ from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, RegradeRu
 from academy.quizzes.regrades import effects, requests, wrong_answers
 from academy.quizzes.regrades.modes import FOR_EVERYBODY, METHODS
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
 from lessons.questions import rendering
 from lessons.questions.model import QuestionType
-from lessons.quizzes import question_store
 
 PER_PAGE = 50
 

@@ -10,9 +10,9 @@ from academy.quizzes.marking import accepted_answers
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import Attempt
 from academy.quizzes.regrades import effects
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
 from lessons.questions.value_answers import Values
-from lessons.quizzes import question_store
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

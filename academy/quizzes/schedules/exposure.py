@@ -12,8 +12,8 @@ from django.db.models import Count, Exists, F, Min, OuterRef, Q
 from academy.classes.models import Role, SchoolClass
 from academy.quizzes.models import OVER, AttemptItem, ResponseEvent
 from academy.tables.notes import listed
+from lessons.item_bank import question_store, twins
 from lessons.models import Question, Quiz
-from lessons.quizzes import question_store, twins
 
 WORDS_MAX = 80  # of a question, in characters
 

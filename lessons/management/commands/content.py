@@ -142,9 +142,9 @@ class Command(BaseCommand):
             )
 
     def do_import(self, options: dict[str, Any]) -> None:
+        from lessons.item_bank import question_store, quiz_changes, task_quizzes
         from lessons.models import Lesson
         from lessons.publishing import importing
-        from lessons.quizzes import question_store, quiz_changes, task_quizzes
         from lessons.search import indexing
 
         files = self.read(options["folder"])

@@ -43,7 +43,7 @@ class Command(BaseCommand):
             self.write(file, options["format"])
 
     def write(self, file: Path, format: str | None) -> None:
-        from lessons.banks import writing
+        from lessons.exchange import writing
         from lessons.media import folders
 
         if format is None or format not in writing.WRITERS:
@@ -99,7 +99,7 @@ class Command(BaseCommand):
 
 def summarise(data: bytes) -> tuple[str, list[str], list[dict[str, Any]]]:
     """The format, the remarks and the questions. Runs in a conversion's child process."""
-    from lessons.banks import reading
+    from lessons.exchange import reading
     from lessons.media.album import Album
 
     bank = reading.read(data, Album(reading.PICTURES_MAX).add)

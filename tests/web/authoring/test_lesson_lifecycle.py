@@ -14,10 +14,10 @@ from academy.audit.models import Entry
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle, refusals
 from lessons.authoring import checklist
+from lessons.item_bank import question_store
 from lessons.models import Draft, FileFault, Lesson, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
-from lessons.quizzes import question_store
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ADD = reverse("admin:lessons_lesson_add")

@@ -12,9 +12,9 @@ from django.utils import timezone
 from academy.classes import members
 from academy.classes.models import Role, SchoolClass
 from academy.planning import editing
+from lessons.item_bank import question_store
 from lessons.models import Audience, Lesson, Question, Quiz
 from lessons.publishing import revisions
-from lessons.quizzes import question_store
 from tests.quiz_source import VOTES, quiz_of
 from tests.web.learning.small_course import write_lesson
 

@@ -9,12 +9,12 @@ from academy.learning import reviews
 from lessons.authoring import checklist
 from lessons.content import course_files
 from lessons.content.text import parse
+from lessons.item_bank import question_store
 from lessons.models import QuestionVersion, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.questions import registry, written
 from lessons.questions.written import Written
-from lessons.quizzes import question_store
 from tests.quiz_source import ESSAY, QUIZ, TRUTH, UPLOAD, VOTES, quiz_of
 
 AWKWARD = ":key: value\n- [a link](https://example.org)\n- {x} y\n1. {a} b\n:::\n::::\nThe end."

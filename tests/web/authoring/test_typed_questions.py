@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from lessons.content import course_files
 from lessons.content.markdown import MARKDOWN
+from lessons.item_bank import question_store
 from lessons.questions import form_values, typed_text, written
-from lessons.quizzes import question_store
 
 PLAIN = [
     *("What is 2*3*4 in ms?", "(a*b)*(c*d)", "*.txt or *.md", "__init__ and _x_", "> 5", "- 3"),

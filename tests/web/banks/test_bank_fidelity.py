@@ -10,12 +10,12 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from lessons.banks import composing, reading, writing
 from lessons.content.text import parse
 from lessons.conversion.refusal import Refused
+from lessons.exchange import composing, reading, writing
+from lessons.item_bank import question_store
 from lessons.questions import rendering, written
 from lessons.questions.written import Written
-from lessons.quizzes import question_store
 from tests.documents import zipped
 
 HEAD = '---\nid: "9.1"\ntitle: T\n---\n# T\n\n'

@@ -12,9 +12,9 @@ from django.core.management import CommandError, call_command
 from PIL import Image
 
 from lessons.authoring import checklist
-from lessons.banks import composing, reading, writing
 from lessons.content.text import parse
 from lessons.conversion.refusal import Refused
+from lessons.exchange import composing, reading, writing
 from lessons.media import store
 from tests import quiz_source
 from tests.quiz_source import CAUSE, ESSAY, ORDER, PAIRS, TRUTH, UPLOAD, VOTES, pooled, quiz_of

@@ -35,10 +35,10 @@ from academy.quizzes.schedules import policy
 from labs import runs
 from labs.models import Run
 from labs.replay import challenges as lab_challenges
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion, Quiz
 from lessons.publishing import revisions
 from lessons.questions import model, registry
-from lessons.quizzes import question_store
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 KEYS = "abcdefgh"

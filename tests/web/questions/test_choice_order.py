@@ -12,10 +12,10 @@ from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.schedules import rule_warnings
 from lessons.content import course_files
+from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions import item_flaws, shuffling
-from lessons.quizzes import question_store
 from tests.quiz_source import ORDER, VOTES, quiz_of
 
 IDS = list("abcdefghijkl")  # so many that no shuffle leaves them in this order

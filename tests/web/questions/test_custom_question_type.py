@@ -185,7 +185,7 @@ def test_no_other_file_names_a_type(root):
     files = [path for folder in folders for path in (root / folder).rglob("*.py")]
     # question banks translate between our types and those of other systems
     others = [path for path in files if not {"types", "migrations", "banks"} & {*path.parts[-3:-1]}]
-    others.remove(root / "lessons/quizzes/task_quizzes.py")  # it writes questions, like an author
+    others.remove(root / "lessons/item_bank/task_quizzes.py")  # it writes questions, like an author
     assert len(others) > 100
     for path in others:
         text = path.read_text()

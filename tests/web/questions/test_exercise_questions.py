@@ -20,12 +20,12 @@ from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import requests
 from labs.exercises import registry
 from lessons.content.text import parse
+from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.questions.answer_statistics import Given
 from lessons.questions.model import Program
 from lessons.questions.registry import type_of
-from lessons.quizzes import question_store
 from tests.exercise_cases import RIGHT, STARTER, WRONG, first_bug, play, question, save
 from tests.job_cases import retry_to_the_end, skip_pauses, work_off
 from tests.quiz_source import quiz_of

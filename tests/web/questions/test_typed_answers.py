@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from lessons.item_bank import question_store
 from lessons.questions import body_lines, numbers, quantities
 from lessons.questions.model import Unreadable
-from lessons.quizzes import question_store
 from tests.tiers import repeats
 
 

@@ -23,9 +23,9 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import embargoes, exposure, policy
 from academy.site.refusals import Refused
 from labs import runs
+from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from lessons.quizzes import question_store
 from lessons.search import indexing, queries
 from tests.quiz_source import CAUSE, ELECT, LONG, ORDER, PAIRS, RIGHT, VOTES, WHICH, WORD, quiz_of
 from tests.web.site.addresses import list_url_patterns

@@ -12,9 +12,9 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.site.refusals import Refused
+from lessons.item_bank import quiz_changes
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from lessons.quizzes import quiz_changes
 from tests.quiz_source import VOTES, quiz_of
 from tests.web.schedules.quiz_steps import set_for_class, take_quiz
 

@@ -25,9 +25,9 @@ from labs.exercises import registry
 from labs.studio import library
 from lessons.content.route_lines import Line
 from lessons.course import embeds
+from lessons.item_bank import question_store, task_quizzes
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
-from lessons.quizzes import question_store, task_quizzes
 from lessons.routes.steps import list_cards
 from tests.exercise_cases import PAGE, RIGHT, WRONG, play, question, save
 from tests.job_cases import work_off

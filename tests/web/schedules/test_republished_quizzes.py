@@ -12,9 +12,9 @@ from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import Refused
+from lessons.item_bank import quiz_changes
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from lessons.quizzes import quiz_changes
 from tests.quiz_source import VOTES, WORD, keyed, quiz_of
 from tests.web.schedules.quiz_steps import submit_right_answer
 

@@ -14,9 +14,9 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, State
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
 from lessons.questions.model import Unreadable
-from lessons.quizzes import question_store
 
 STUDENTS_MAX = 500
 HELP = """

@@ -10,9 +10,9 @@ from collections.abc import Callable, Sequence
 from html import escape
 from xml.etree.ElementTree import Element, indent, tostring
 
-from lessons.banks.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
-from lessons.banks.writers import moodle
-from lessons.banks.xml_tree import add
+from lessons.exchange.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
+from lessons.exchange.writers import moodle
+from lessons.exchange.xml_tree import add
 
 EXTENSION = "moodle.xml"
 OWN_FILE = "@@PLUGINFILE@@/"

@@ -8,12 +8,12 @@ import re
 from collections.abc import Callable, Iterator
 from decimal import Decimal
 
-from lessons.banks import translation
-from lessons.banks.entries import Bank, Entry, NotUnderstood
-from lessons.banks.readers import moodle_xml
-from lessons.banks.translation import Answer
 from lessons.content.text_limits import lines_of
 from lessons.conversion.refusal import Refused
+from lessons.exchange import translation
+from lessons.exchange.entries import Bank, Entry, NotUnderstood
+from lessons.exchange.readers import moodle_xml
+from lessons.exchange.translation import Answer
 
 LINES_MAX = 100_000
 MARKS_MAX = 500  # signs in one question that begin an answer or a gap

@@ -11,8 +11,8 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from lessons.content.text import Text, parse
+from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
-from lessons.quizzes import question_store
 
 REMOVED = (
     "is not in this text. It cannot be practised or set again, but it goes on where it is set, "

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 from xml.etree.ElementTree import Element, indent, tostring
 
-from lessons.banks.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
-from lessons.banks.xml_tree import add
+from lessons.exchange.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
+from lessons.exchange.xml_tree import add
 from lessons.questions import numbers
 
 EXTENSION = "qti.zip"

@@ -6,9 +6,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from lessons.banks.outgoing import NoEquivalent, Outgoing, OutgoingQuiz
-from lessons.banks.writers import gift, moodle_xml, qti
 from lessons.content.blocks import QuizBlock
+from lessons.exchange.outgoing import NoEquivalent, Outgoing, OutgoingQuiz
+from lessons.exchange.writers import gift, moodle_xml, qti
 from lessons.media import store
 from lessons.questions import rendering, written
 

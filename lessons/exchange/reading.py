@@ -10,14 +10,14 @@ from xml.etree.ElementTree import Element
 
 from msgspec.structs import replace
 
-from lessons.banks import outgoing, xml_tree
-from lessons.banks.entries import NAME_MAX, TEXT_MAX, Bank, Entry
-from lessons.banks.readers import gift, moodle_xml, qti
 from lessons.content import charsets, text_limits
 from lessons.conversion import archives, limits, progress
 from lessons.conversion.refusal import Refused
+from lessons.exchange import outgoing, xml_tree
+from lessons.exchange.entries import NAME_MAX, TEXT_MAX, Bank, Entry
+from lessons.exchange.readers import gift, moodle_xml, qti
+from lessons.item_bank import question_store
 from lessons.questions import rendering, written
-from lessons.quizzes import question_store
 
 MEGABYTES_MAX = limits.FILE_MEGABYTES_MAX
 BYTES_MAX = MEGABYTES_MAX * 1024 * 1024

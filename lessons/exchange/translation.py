@@ -5,7 +5,7 @@ from collections.abc import Sequence, Sized
 from dataclasses import dataclass
 from decimal import Decimal
 
-from lessons.banks.entries import BLOCKS, Entry, NotUnderstood
+from lessons.exchange.entries import BLOCKS, Entry, NotUnderstood
 from lessons.pasting.html import visible
 from lessons.questions import body_lines, choices, numbers, registry
 from lessons.questions.forms import Row

@@ -1,4 +1,4 @@
-"""Question banks of other systems: GIFT, Moodle XML, and QTI 1.2 as Canvas writes it.
+"""Imports and exports questions: GIFT, Moodle XML, and QTI 1.2 as Canvas writes it.
 
 `reading` finds a file's format and calls one of the `readers`, which all build their questions
 through `translation`. `writing` calls one of the `writers`. Both directions keep one rule: whatever

@@ -17,9 +17,9 @@ from lessons.content import blocks, quizzes, text_limits
 from lessons.content.problems import Problem
 from lessons.content.text import Text, inner
 from lessons.course.outlines import may_read_quiz
+from lessons.item_bank.twins import fingerprint_question
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
-from lessons.quizzes.twins import fingerprint_question
 
 CACHED_MAX = 2_000  # questions read back, in a process
 

@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 
-from lessons.banks.outgoing import Answer, Outgoing
+from lessons.exchange.outgoing import Answer, Outgoing
 from lessons.questions import numbers
 
 # The shares that Moodle offers. Its import stops at others, unless it is told to take the nearest.

@@ -14,8 +14,8 @@ from labs.catalog.studio.free_play import FREE_PLAY
 from labs.exercises import registry
 from labs.runs import known_labs
 from lessons.content.route_lines import Line
+from lessons.item_bank import question_store
 from lessons.models import Quiz
-from lessons.quizzes import question_store
 from lessons.routes.steps import list_cards
 
 ID_LENGTH_MAX = 40

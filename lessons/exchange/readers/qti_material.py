@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from html import escape
 from xml.etree.ElementTree import Element, tostring
 
-from lessons.banks.entries import Entry, plain_to_html
-from lessons.banks.xml_tree import content
+from lessons.exchange.entries import Entry, plain_to_html
+from lessons.exchange.xml_tree import content
 
 TEXTS = ("mattext", "matemtext", "mat_formattedtext")
 BLANKS = ("response_str", "response_num")

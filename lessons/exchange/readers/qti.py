@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from decimal import Decimal
 from xml.etree.ElementTree import Element
 
-from lessons.banks import translation
-from lessons.banks.entries import NAME_MAX, Bank, Entry, NotUnderstood
-from lessons.banks.readers import qti_material
-from lessons.banks.readers.qti_material import BLANKS
-from lessons.banks.translation import ALL, NOTHING, Answer
-from lessons.banks.xml_tree import content, line_of
+from lessons.exchange import translation
+from lessons.exchange.entries import NAME_MAX, Bank, Entry, NotUnderstood
+from lessons.exchange.readers import qti_material
+from lessons.exchange.readers.qti_material import BLANKS
+from lessons.exchange.translation import ALL, NOTHING, Answer
+from lessons.exchange.xml_tree import content, line_of
 
 PROFILES = {  # of Common Cartridge, which Canvas writes beside its own types
     "multiple_choice": "multiple_choice_question",

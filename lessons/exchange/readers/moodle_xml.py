@@ -7,10 +7,10 @@ from html import escape
 from pathlib import PurePosixPath
 from xml.etree.ElementTree import Element
 
-from lessons.banks import translation
-from lessons.banks.entries import Bank, Entry, NotUnderstood, decoded
-from lessons.banks.translation import Answer
-from lessons.banks.xml_tree import content, line_of
+from lessons.exchange import translation
+from lessons.exchange.entries import Bank, Entry, NotUnderstood, decoded
+from lessons.exchange.translation import Answer
+from lessons.exchange.xml_tree import content, line_of
 
 TAG = re.compile(
     r"(</?(?:a|b|i|u|p|br|hr|em|strong|span|div|font|sub|sup|img|pre|code|tt|ul|ol|li|h[1-6]"

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Callable, Sequence
 
-from lessons.banks.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
-from lessons.banks.writers import moodle
+from lessons.exchange.outgoing import Answer, NoEquivalent, Outgoing, OutgoingQuiz
+from lessons.exchange.writers import moodle
 
 EXTENSION = "gift.txt"
 

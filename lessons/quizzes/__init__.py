@@ -1,1 +1,0 @@
-"""The published questions and quizzes. Attempts and marks are in `academy.quizzes`."""
