@@ -295,7 +295,7 @@ def question(graded: marks.Graded, shows: dict[str, bool], hidden: bool) -> dict
 
 def asked(item: AttemptItem) -> dict[str, Any]:
     """The question as it was shown, which is never its key."""
-    version = question_store.load_question(item.question_version)
+    version = question_store.load_question(item.question_version, item.dealt)
     told: dict[str, Any] = {"asked": version.prompt_html}
     try:
         return told | {

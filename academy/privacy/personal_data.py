@@ -110,6 +110,7 @@ OF_ACCOUNTS = (
     ),
     Line("lessons.OpenEditor", "user", "open_editors", DELETED),
     Line("lessons.Prediction", "user", "predictions", DELETED),
+    Line("lessons.Question", "owner", "", EMPTIED, "not exported: it is the course's"),
     Line("lessons.SectionRead", "user", "sections_read", DELETED),
     Line("lti.Identity", "user", "lms_identities", DELETED),
     Line("mail.Announcement", "author", "announcements", EMPTIED, "it belongs to the class"),

@@ -29,6 +29,7 @@ from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
 from lessons.questions import form_values, item_flaws, registry, rendering, written
 from lessons.questions.model import Question
+from lessons.questions.variants import survey
 from lessons.questions.written import Written
 
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
@@ -98,7 +99,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
     parsed, problems = question_store.read_block(block)
     preview, warnings = "", []
     if parsed is not None and not problems:
-        problems = kind.problems(parsed, embeds.find_lab_info)
+        problems = kind.problems(parsed, embeds.find_lab_info) + survey.find_problems(parsed)
     if parsed is not None and not problems:
         preview = render_student_preview(request, parsed)
         warnings = [*kind.warnings(parsed), *item_flaws.tells(parsed)]

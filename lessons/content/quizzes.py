@@ -4,7 +4,7 @@ question is, its type knows.
 
 import re
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -15,6 +15,7 @@ from lessons.content.markdown import MARKDOWN
 from lessons.content.problems import Problem, one_of
 from lessons.questions import registry
 from lessons.questions.model import Question, Raw
+from lessons.questions.variants import survey
 
 Render = Callable[[str, int], str]
 INFO = re.compile(r"\{question\}\s*(?P<uid>\S*)\s*")
@@ -202,6 +203,7 @@ def wrong(
         found += wrong_name(question, number, names, seen)
         found += wrong_concepts(question, names)
         found += registry.type_of(question.type).problems(question, lab_info)
+        found += survey.find_problems(question)
         seen.add(question.uid)
     return found
 
@@ -301,3 +303,20 @@ def wrong_concepts(question: Question, names: Names) -> list[Problem]:
         )
         for slug in unknown
     ]
+
+
+def check_needed_pages(
+    questions: Iterable[Question], anchors: Mapping[str, set[str] | None]
+) -> Iterator[Problem]:
+    """A lesson that is withdrawn or cannot be read is no fault of the questions that need it."""
+    for question in questions:
+        for page in question.pages:
+            number, _, id = page.partition("/")
+            known = anchors.get(number)
+            if not id or (known is not None and id not in known):
+                yield Problem(
+                    line=question.line,
+                    what=f"The question needs the page {page[:60]!r}, which does not exist.",
+                    expected="a lesson's number, a slash and the id of the page's first heading.",
+                    example=f":{registry.PAGES}: 8.5/election",
+                )

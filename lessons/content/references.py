@@ -58,6 +58,7 @@ def check(
         elif isinstance(link, tuple):
             found += wrong_place(link[0], link[1], text)
     found += wrong_moves(text, anchors)
+    found += quizzes.check_needed_pages(text.questions, anchors)
     found += quizzes.wrong_quizzes(text.quizzes, text.matter.number, names)
     return found + quizzes.wrong(text.questions, text.matter.number, lab_info, names)
 

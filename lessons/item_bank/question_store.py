@@ -4,23 +4,24 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from labs.queries import compile_once
 from lessons.access import readers
-from lessons.content import blocks, quizzes, text_limits
+from lessons.content import blocks, pages, quizzes, text_limits
 from lessons.content.problems import Problem
-from lessons.content.text import Text, inner
+from lessons.content.text import Text, inner, parse
 from lessons.course.outlines import may_read_quiz
 from lessons.item_bank.twins import fingerprint_question
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
 
+INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 2_000  # questions read back, in a process
 
 
@@ -28,9 +29,11 @@ def publish_quizzes(lesson: Lesson, text: Text) -> None:
     """Stores the questions and quizzes of a text that readers see from now on. The caller holds the
     lesson's row.
     """
-    store_questions(lesson, text.questions)
+    store_questions(lesson, locate_questions(text))
     asked = [question.uid for question in text.questions]
     Question.objects.filter(lesson=lesson).exclude(uid__in=asked).update(lesson=None)
+    private = [one.uid for block in text.quizzes if block.exam for one in block.questions]
+    Question.objects.filter(lesson=lesson).update(is_private=Q(uid__in=private))
     for order, block in enumerate(text.quizzes):
         title = rendering.words(block.title)[:300]
         settings = {
@@ -45,6 +48,16 @@ def publish_quizzes(lesson: Lesson, text: Text) -> None:
     Quiz.objects.filter(lesson=lesson).exclude(
         name__in=[block.name for block in text.quizzes]
     ).update(is_asked=False)
+
+
+def locate_questions(text: Text) -> list[model.Question]:
+    """A question that names no pages needs the one on which it stands."""
+    return [
+        replace(
+            one, pages=one.pages or (f"{text.matter.number}/{pages.section_at(text, one.line)}",)
+        )
+        for one in text.questions
+    ]
 
 
 def withdraw_quizzes(lesson: Lesson) -> None:
@@ -76,6 +89,7 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
             points=question.points,
             concepts=list(question.concepts),
             sha256=sha256,
+            has_fixed_key=has_fixed_key(question),
         )
         for (row, sha256), question in wanted.items()
         if (row, sha256) not in known
@@ -84,20 +98,39 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
     changed = []
     for key, question in wanted.items():
         row = rows[question.uid]
-        if (row.current_id, row.lesson_id) != (stored[key], lesson and lesson.pk):
+        place = (stored[key], lesson and lesson.pk, list(question.pages))
+        if (row.current_id, row.lesson_id, row.pages) != place:
             row.current_id, row.lesson = stored[key], lesson
-            row.fingerprint = fingerprint_question(question)
-            changed.append(row)
-    Question.objects.bulk_update(changed, ["current", "lesson", "fingerprint"])
+            changed.append(index_question(row, question))
+    Question.objects.bulk_update(changed, ["current", "lesson", *INDEXED])
 
 
-def store_fingerprints() -> None:
-    """Gives one to each question that was stored before there were any."""
-    rows = list(Question.objects.filter(fingerprint="").select_related("current__question"))
-    for row in rows:
-        if row.current and row.type in registry.types():
-            row.fingerprint = fingerprint_question(load_question(row.current))
-    Question.objects.bulk_update(rows, ["fingerprint"])
+def has_fixed_key(question: model.Question) -> bool:
+    template = registry.find_template(question)
+    return template is None or template.has_fixed_key
+
+
+def index_question(row: Question, question: model.Question) -> Question:
+    row.fingerprint, row.words = (
+        fingerprint_question(question),
+        rendering.words(question.prompt_html),
+    )
+    row.pages, row.difficulty = list(question.pages), question.difficulty or "medium"
+    return row
+
+
+def index_older_questions() -> None:
+    """Fills in what an earlier release did not store about its questions."""
+    older = Question.objects.filter(Q(fingerprint="") | Q(words=""), type__in=registry.types())
+    lessons = Lesson.objects.filter(pk__in=older.values("lesson")).select_related("published")
+    texts = (parse(lesson.published.source) for lesson in lessons if lesson.published)
+    located = {question.uid: question for text in texts for question in locate_questions(text)}
+    rows = [
+        index_question(row, located.get(row.uid) or load_question(row.current))
+        for row in older.select_related("current__question")
+        if row.current
+    ]
+    Question.objects.bulk_update(rows, INDEXED)
 
 
 def hash_question(question: model.Question) -> str:
@@ -166,14 +199,23 @@ def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Q
     return counts
 
 
-def load_question(version: QuestionVersion) -> model.Question:
+def load_question(
+    version: QuestionVersion, dealt: Mapping[str, Any] | None = None
+) -> model.Question:
     """Returns the question as it was asked. Its spec, key and rule are those stored with the
-    version, whatever its source would mean today.
+    version, whatever its source would mean today. Of a template, it returns the variant that was
+    `dealt`, or else a sample that is only for staff.
     """
     question = parse_question(version.question.uid, version.source)
-    return replace(
+    stored = replace(
         question, spec=version.spec, key=version.key, rule=version.rule, points=version.points
     )
+    return load_variant(stored, dealt or {})
+
+
+def load_variant(question: model.Question, dealt: Mapping[str, Any]) -> model.Question:
+    source = dealt.get(model.VARIANT, {}).get("source")
+    return parse_question(question.uid, source) if source else question
 
 
 def extract_prompt(version: QuestionVersion) -> str:

@@ -1,4 +1,4 @@
-"""The questions that published lessons ask, version by version, and the quizzes that ask them.
+"""The questions of the bank, version by version, and the quizzes that ask them.
 
 A version is never changed, because answers and marks point at it. Publishing the same text again
 finds the same version by its hash. `lessons.item_bank.question_store` writes these tables.
@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.conf import settings
+from django.contrib.postgres.functions import RandomUUID
 from django.db import models
 from django.db.models import Q
 
@@ -15,13 +17,13 @@ from lessons.content.route_lines import Line
 
 
 class Question(models.Model):
-    """An id under which a published lesson asked a question. It keeps its type for good, since
-    answers are kept under it.
+    """A question of the bank, written either in a lesson or on its own. It keeps its type for good,
+    since answers are kept under it.
     """
 
     uid = models.CharField(max_length=40, unique=True)
     type = models.CharField(max_length=20)
-    # Where it stands now; none where no published lesson asks it any more.
+    # The lesson that contains it, or null if it stands alone or was removed.
     lesson = models.ForeignKey(
         "lessons.Lesson", null=True, on_delete=models.SET_NULL, related_name="questions"
     )
@@ -30,6 +32,22 @@ class Question(models.Model):
     )
     # Of the current version. Its twins have the same (`lessons.item_bank.twins`).
     fingerprint = models.CharField(max_length=64, default="", db_default="")
+    # Whether nobody may practise it, because it was written in an exam or stands alone.
+    is_private = models.BooleanField(default=False, db_default=False)
+    # Only its owner sees a question that stands alone, until it is shared with other instructors.
+    stands_alone = models.BooleanField(default=False, db_default=False)
+    owner = models.ForeignKey(
+        settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+"
+    )
+    is_shared = models.BooleanField(default=False, db_default=False)
+    is_withdrawn = models.BooleanField(default=False, db_default=False)
+    # The next three are copied from the current version, so that selection parses nothing.
+    # The sections that a student must have read, as "8.5/election". Each stands for its page.
+    pages = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
+    difficulty = models.CharField(max_length=6, default="medium", db_default="medium")
+    words = models.TextField(default="", db_default="")  # its prompt as plain text
+    # Divides its variants into those for practice and those for marks.
+    secret = models.UUIDField(db_default=RandomUUID(), editable=False)
 
     class Meta:
         default_permissions = ()
@@ -48,6 +66,8 @@ class QuestionVersion(models.Model):
     points = models.DecimalField(max_digits=6, decimal_places=2)
     concepts = models.JSONField(default=list)  # slugs
     sha256 = models.CharField(max_length=64)  # of the canonical JSON of all of the above
+    # False if it has too many variants to memorise, of which practice never shows those for marks.
+    has_fixed_key = models.BooleanField(default=True, db_default=True)
     created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -80,7 +100,8 @@ class Quiz(models.Model):
     """
 
     name = models.CharField(max_length=40, unique=True)
-    # A quiz has either a lesson or a task, which is a route's line such as "exercise echo".
+    # A quiz has a lesson, or a task, which is a route's line such as "exercise echo". An exam that
+    # was drawn from the bank has neither.
     lesson = models.ForeignKey(
         "lessons.Lesson", null=True, on_delete=models.PROTECT, related_name="quizzes"
     )
@@ -109,6 +130,10 @@ class Quiz(models.Model):
     def line(self) -> Line:
         """The step of a route that it grades."""
         return Line._make(self.task.split(" ", 1)) if self.task else Line("quiz", self.name)
+
+    @property
+    def is_from_bank(self) -> bool:
+        return self.lesson_id is None and not self.task
 
     @property
     def can_be_set(self) -> bool:

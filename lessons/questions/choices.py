@@ -9,12 +9,15 @@ from lessons.content.problems import Problem
 from lessons.questions import answer_fields, body_lines, compatibility, rendering, shuffling
 from lessons.questions.answer_statistics import Given, Way
 from lessons.questions.forms import FEEDBACK, Field, Options, Rows
-from lessons.questions.model import Answers, Item, Question, QuestionType, Raw, Unreadable
+from lessons.questions.model import VARIANT, Answers, Item, Question, QuestionType, Raw, Unreadable
+from lessons.questions.variants.errors import Coincidence, FormulaError
+from lessons.questions.variants.variant import Variant
 
 START = r"- \["
 CHOICE = re.compile(rf"- \[(?P<mark>[ xX])\]\s+\{{(?P<id>{body_lines.ID})\}}\s+(?P<text>.+)")
 EXAMPLE = "- [ ] {a} 2 | Not a majority: two candidates could both have two."
 CHOICES_MIN = 2
+NUMBER = re.compile(r"[-\u2212]?\d+")
 CATCH_ALL = re.compile(
     r"\b(all|none|both|neither|any) of (the|these|those) "
     r"(above|below|others?|answers|choices|options)\b"
@@ -130,16 +133,58 @@ class Choices(QuestionType):
         pinned = question.spec.get("pinned", ())
         return {"order": shuffling.shuffled_except(self.ids(question), pinned, seed)}
 
-    def marked(self, question: Question, fields: answer_fields.Fields) -> list[str]:
+    def check_variant(self, variant: Variant) -> None:
+        texts = [" ".join(answer.text.split()) for answer in variant.answers]
+        if twice := next((text for text in texts if texts.count(text) > 1), None):
+            raise Coincidence(f"Two choices are both {twice[:40]!r}.")
+        if not all(texts):
+            raise FormulaError("A choice is empty.")
+        right = sum(answer.is_right for answer in variant.answers)
+        if texts and not 0 < right < (len(texts) if self.has_several_keys else 2):
+            raise FormulaError(f"{right} of {len(texts)} choices are right.")
+
+    def align_variant(self, question: Question, asked: Question) -> Question:
+        """A student chose a value, so a corrected value is right under whichever id it had."""
+        shown = {item.text: item.id for item in asked.items}
+        numbers = {item.id: NUMBER.findall(item.text) for item in asked.items}
+        items: dict[str, Item] = {}
+        for item in sorted(question.items, key=lambda item: item.right):
+            if item.text in shown or numbers.get(item.id) == NUMBER.findall(item.text):
+                id = shown.get(item.text, item.id)
+                items[id] = replace(item, id=id)
+            elif item.right:
+                raise Unreadable(
+                    f"The right answer, {item.text[:40]!r}, was not among the choices."
+                )
+        key = {**question.key, "right": [id for id, item in items.items() if item.right]}
+        return replace(question, items=tuple(items.values()), spec=asked.spec, key=key)
+
+    def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        return "; ".join(sorted(rendering.words(one.html) for one in question.items if one.right))
+
+    def name_choices(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, str]:
+        """What the browser calls each choice. In a variant that is its position, because the id of
+        the right choice can be the same in all variants.
+        """
+        order = shuffling.order_of(dealt, self.ids(question))
+        is_masked = VARIANT in dealt and "order" in dealt
+        return {id: str(n) if is_masked else id for n, id in enumerate(order, 1)}
+
+    def marked(
+        self,
+        question: Question,
+        fields: answer_fields.Fields,
+        dealt: Mapping[str, Any] | None = None,
+    ) -> list[str]:
         """The ids that came, each once, in the author's order: the same choices are the same
         answer.
         """
-        ids = self.ids(question)
+        names = self.name_choices(question, dealt or {})
         came = {
-            answer_fields.known(one, ids, "A choice")
+            answer_fields.known(one, list(names.values()), "A choice")
             for one in answer_fields.texts(fields, "choice")
         }
-        return [one for one in ids if one in came]
+        return [one for one in self.ids(question) if names[one] in came]
 
     def fits(self, question: Question, asked: Question, answer: Any) -> None:
         """What was chosen is still there, and what is right now was there to be chosen."""
@@ -152,9 +197,12 @@ class Choices(QuestionType):
         self, question: Question, dealt: Mapping[str, Any], marked: Collection[str]
     ) -> dict[str, Any]:
         html = rendering.html_of(question, question.spec["choices"])
-        order = shuffling.order_of(dealt, html)
         return {
-            "choices": [{"id": one, "html": html[one], "marked": one in marked} for one in order],
+            "choices": [
+                {"id": id, "html": html[id], "marked": id in marked}
+                | ({"alias": name} if VARIANT in dealt else {})
+                for id, name in self.name_choices(question, dealt).items()
+            ],
             "control": self.control,
             "blank": not marked,
         }

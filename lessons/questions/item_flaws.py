@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from lessons.content.problems import Problem
 from lessons.questions import registry
 from lessons.questions.model import Question
+from lessons.questions.variants import survey
 
 NUMBER = re.compile(r"\d+([.,]\d+)*")
 
@@ -25,6 +26,7 @@ def tells(question: Question) -> Iterator[Problem]:
             example=":why: The reply comes last.",
         )
     yield from kind.form_warnings(question)
+    yield from survey.find_warnings(question)
 
 
 def longest(question: Question) -> bool:

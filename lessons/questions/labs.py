@@ -182,11 +182,15 @@ def trial_runs(wanted: bool) -> Iterator[None]:
         _trial_runs.reset(before)
 
 
+def are_trials_wanted() -> bool:
+    return _trial_runs.get()
+
+
 def tried(
     question: Question, what: Callable[[], Any], expected: str, example: str
 ) -> list[Problem]:
     """What a lab refuses, as a problem of the question."""
-    if not _trial_runs.get():
+    if not are_trials_wanted():
         return []
     try:
         what()

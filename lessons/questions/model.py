@@ -11,7 +11,11 @@ from lessons.content.problems import Problem
 from lessons.questions import answer_statistics, rendering
 from lessons.questions.answer_statistics import Given, Way
 from lessons.questions.forms import Field, Form, Options
+from lessons.questions.variants.variant import Variant
 
+# In what is dealt: the `id`, and for a template the `values` and the `source`. The underscore keeps
+# it apart from what a type deals.
+VARIANT = "_variant"
 TYPED_MAX = 200  # characters of an unreadable answer that are shown again
 LabInfo = Callable[[str], Mapping[str, Any] | None]
 
@@ -68,6 +72,10 @@ class Question:
     pool: str = ""  # of which an attempt draws some; "": every attempt asks it
     why: str = ""  # CommonMark: said to everybody once feedback is shown
     why_html: str = ""
+    pages: tuple[str, ...] = ()  # that a student must have read, as "8.5/election"
+    difficulty: str = ""  # one of `registry.DIFFICULTIES`, if the author has chosen one
+    # Whether `source` has variables. The other fields are then those of a sample variant.
+    is_template: bool = False
     source: str = field(default="", repr=False)
     problems: tuple[Problem, ...] = ()
 
@@ -158,6 +166,10 @@ class QuestionType(ABC):
     shared_key: ClassVar[bool] = False
     # whether only `:why:` can explain a wrong answer
     needs_why: ClassVar[bool] = False
+    # whether its questions may declare variables (`lessons.questions.variants`)
+    takes_variables: ClassVar[bool] = False
+    # whether several of the choices that a student sees can be right
+    has_several_keys: ClassVar[bool] = False
     rule_words: ClassVar[Mapping[str, str]] = {}  # what each `Answers.rule` is called
     verdict_words: ClassVar[Mapping[str, str]] = {}  # other words for `right` and `wrong`
     ways_head: ClassVar[str] = "Answer"  # above the labels of `ways_to_answer`
@@ -207,6 +219,33 @@ class QuestionType(ABC):
     def key_lines(self, question: Question) -> Iterable[str]:
         """For authors: what is right, and what is said to each answer. HTML."""
         return rendering.key_lines(question.items)
+
+    # Variants
+
+    def finish_variant(self, variant: Variant) -> None:
+        """Adjusts a variant once its formulas have their values. Raises FormulaError."""
+        return
+
+    def check_variant(self, variant: Variant) -> None:
+        """Raises FormulaError if the variant cannot be asked."""
+        return
+
+    def align_variant(self, question: Question, asked: Question) -> Question:
+        """A corrected variant, made fit to judge an answer to `asked`. Raises Unreadable."""
+        return question
+
+    def describe_prompt(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        """As plain text, all that a student is told apart from the choices."""
+        return rendering.words(question.prompt_html)
+
+    def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        """The content of the right answer as plain text, whatever the order of what is shown."""
+        parts = ((item.html, item.pair_html) for item in question.items if item.right)
+        return "; ".join(" → ".join(map(rendering.words, filter(None, part))) for part in parts)
+
+    def accepts_key(self, question: Question, key: str) -> bool:
+        """Whether what `describe_key` says of another variant is also right for this one."""
+        return key == self.describe_key(question, {})
 
     # One student's question
 

@@ -3,9 +3,11 @@
 import pkgutil
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import Decimal, InvalidOperation
 from difflib import get_close_matches
 from functools import cache
+from html import escape
 from importlib import import_module
 from pathlib import Path
 
@@ -16,8 +18,14 @@ from lessons.content.problems import Problem, one_of
 from lessons.own_folders import lesson_folders
 from lessons.questions.missing_type import MissingType
 from lessons.questions.model import Answers, Question, QuestionType, Raw
+from lessons.questions.variants.errors import FormulaError
+from lessons.questions.variants.template import Template, has_variants, parse_template
+from lessons.questions.variants.variant import Variant
 
-COMMON = ("type", "points", "concepts", "pool", "why")
+# With hyphens, because all other options of a question about a lab are the lab's parameters.
+PAGES, DIFFICULTY = "needs-pages", "difficulty-level"
+COMMON = ("type", "points", "concepts", "pool", "why", PAGES, DIFFICULTY)
+DIFFICULTIES = ("easy", "medium", "hard")
 POOL = re.compile(r"[a-z][a-z0-9-]{0,39}")
 POINTS_MAX = 100
 # what types cannot be called: templates beside theirs have these names
@@ -112,6 +120,45 @@ def faults() -> Mapping[Path, str]:
 
 def read(raw: Raw) -> Question:
     """Never raises: what is wrong stands in `problems`."""
+    kind = types().get(raw.options.get("type", ""))
+    return read_template(raw, kind) if kind and has_variants(kind, raw.options) else read_plain(raw)
+
+
+def read_template(raw: Raw, kind: QuestionType) -> Question:
+    try:
+        template = parse_template(kind, raw.source)
+        sample = template.sample
+    except FormulaError as error:
+        expected = "variables and formulas that give a question."
+        problems = [at(raw, str(error), expected, ":let-rate: 100..900 by 50")]
+        return built(raw, kind, read_points(raw, problems), (), "", Answers(), problems)
+    for answer in template.answers if template.shown else ():
+        raw.render(answer.written, raw.body_line)  # which also checks its links and pictures
+    question = read_plain(replace(raw, options=sample.options, body=sample.body))
+    # A corrected formula changes the key, even if it gives the same answer for the sample.
+    key = {**question.key, "formulas": template.describe_key()}
+    return replace(question, key=key, is_template=True)
+
+
+def find_template(question: Question) -> Template | None:
+    return parse_template(type_of(question.type), question.source) if question.is_template else None
+
+
+def read_unrendered(variant: Variant) -> Question:
+    """Leaves the texts as Markdown, because rendering them takes most of the time."""
+    raw = Raw(
+        uid="",
+        options=variant.options,
+        body=variant.body,
+        line=1,
+        body_line=1,
+        source="",
+        render=lambda text, _: escape(text),
+    )
+    return read_plain(raw)
+
+
+def read_plain(raw: Raw) -> Question:
     name = raw.options.get("type", "")
     kind = types().get(name)
     problems: list[Problem] = []
@@ -141,6 +188,9 @@ def read(raw: Raw) -> Question:
                 ":pool: elections",
             )
         )
+    if (level := raw.options.get(DIFFICULTY, "")) and level not in DIFFICULTIES:
+        what = f"The difficulty is {level[:40]!r}."
+        problems.append(at(raw, what, one_of(level, DIFFICULTIES), f":{DIFFICULTY}: medium"))
     answers = parsed(raw, kind)
     prompt_html = raw.render(answers.prompt, raw.body_line)
     if not answers.prompt.strip():
@@ -189,6 +239,8 @@ def built(
         key=answers.key,
         rule=answers.rule,
         pool=raw.options.get("pool", ""),
+        pages=tuple(raw.options.get(PAGES, "").replace(",", " ").split()),
+        difficulty=raw.options.get(DIFFICULTY, ""),
         why=why,
         why_html=raw.render(why, raw.line) if why else "",
         source=raw.source,

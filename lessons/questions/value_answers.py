@@ -121,6 +121,9 @@ class Values(QuestionType):
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         return {"values": self.right(question)}
 
+    def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        return next(item.text for item in question.items if item.right)
+
     def worth(self, question: Question) -> dict[str, Decimal]:
         """There is no telling what a guess would be."""
         return {"blank": Decimal(0)}

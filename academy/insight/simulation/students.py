@@ -178,7 +178,7 @@ class Sitting:
         )
 
     def answer(self, attempt: Attempt, item: AttemptItem, clock: Clock) -> None:
-        question = self.believed(question_store.load_question(item.question_version))
+        question = self.believed(question_store.load_question(item.question_version, item.dealt))
         rng = self.student.rng("answer", question.uid, attempt.number)
         clock.wait(self.seconds(question, rng) * (0.4 if rng.random() < SECOND_THOUGHTS else 1))
         rev = item.draft_rev

@@ -173,7 +173,7 @@ def mark(item: AttemptItem, answer: Any) -> Mark:
     """What the item's question makes of an answer. A blank is worth nothing. Raises Pending."""
     if answer is None:
         return Mark(fraction=NOTHING)
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     dealt = judges.with_verdict(item, answer)
     return question_store.get_question_type(question).grade(question, dealt, answer)
 

@@ -83,6 +83,14 @@ class QuizSchedule(models.Model):
     # Questions (uids) that the class was asked before they were taken out of the quiz. They are
     # under embargo as the others are.
     former = models.JSONField(default=list, blank=True, editable=False)
+    # Whether the embargo also covers questions with variants, as it did before there were any.
+    hides_variants = models.BooleanField(default=False, db_default=False, editable=False)
+    # What the class is asked although the bank has moved on (`schedules.kept_questions`): versions
+    # by the ids of their questions, and the quiz's earlier slots.
+    kept_versions = models.JSONField(
+        default=dict, db_default=models.Value({}, models.JSONField()), blank=True, editable=False
+    )
+    kept_slots = models.JSONField(null=True, blank=True, editable=False)
     # The plan no longer grades it. The row stays for its attempts, but it sets no deadline, imposes
     # no embargo and takes no new attempts.
     ungraded_at = models.DateTimeField(null=True, blank=True, editable=False)

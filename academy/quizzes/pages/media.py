@@ -61,7 +61,7 @@ def shows(item: AttemptItem, name: str) -> bool:
         return False
     is_named = name in names_in(item.question_version.source)
     if is_named and not is_only_in_feedback(
-        name, question_store.load_question(item.question_version)
+        name, question_store.load_question(item.question_version, item.dealt)
     ):
         return True
     released = presentation.releases(attempt)

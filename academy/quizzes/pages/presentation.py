@@ -111,14 +111,14 @@ def fields_of(posted: Any, slot: int) -> dict[str, list[str]]:
 
 def read(item: AttemptItem, fields: Mapping[str, Sequence[str]]) -> Any:
     """The answer in a question's fields. Raises Unreadable."""
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     return kind.read(question, item.dealt, fields) if kind.has_fields else item.draft
 
 
 def read_sent(item: AttemptItem, fields: Mapping[str, Sequence[str]], **ids: Any) -> Sent:
     """The answer in a question's fields, whether it can be read or not. `ids`: the rest of Sent."""
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     try:
         answer = read(item, fields)
@@ -142,7 +142,7 @@ def limit_fields(fields: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
 
 def show_answer(item: AttemptItem, answer: Any, typed: Any) -> dict[str, Any]:
     """The parts of a row that show an answer as its student typed it."""
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     if typed is None:
         return {"question": question, "view": kind.view(question, item.dealt, answer)}
@@ -265,21 +265,21 @@ def find_shown_key(one: Graded) -> Question:
     """The question whose key is shown. A rubric may have been corrected since it was asked."""
     if one.grade is not None and "scores" in one.grade.facts and marks.is_for_a_person(one.item):
         return question_store.load_question(one.grade.question_version)
-    return question_store.load_question(rubric_versions.of(one.item))
+    return question_store.load_question(rubric_versions.of(one.item), one.item.dealt)
 
 
 def checked(item: AttemptItem, answer: Any) -> Row:
     """A practice question looked at on its own, marked here and now; nothing is kept of the
     mark.
     """
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     view = question_store.get_question_type(question).view(question, item.dealt, answer)
     return told(item, question, view, marks.mark(item, answer))
 
 
 def checked_run(item: AttemptItem, answer: Any, run: ChallengeRun, found: ChallengeAttempt) -> Row:
     """The same for a challenge, with what a replay of that run found."""
-    question = question_store.load_question(item.question_version)
+    question = question_store.load_question(item.question_version, item.dealt)
     view = question_store.get_question_type(question).view(question, item.dealt, answer)
     met = found.outcome == "met"
     # `id`: as the template of challenges asks for it

@@ -40,7 +40,7 @@ from academy.quizzes.marking import accepted_answers, judges, marks
 from academy.quizzes.marking.marks import DECISIONS, Graded, is_for_a_person
 from academy.quizzes.models import AttemptItem, GradeEvent, RegradeRun
 from labs.engine.errors import LabError
-from lessons.item_bank import question_store
+from lessons.item_bank import dealing, question_store
 from lessons.models import QuestionVersion
 from lessons.questions import rendering, rubrics
 from lessons.questions.model import Mark, Unreadable
@@ -107,13 +107,11 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
         return Mark(fraction=NOTHING)
     if is_for_a_person(row.item):
         return marks.under_rubric(row.events, version) or Mark(fraction=NOTHING)
-    question, asked = (
-        question_store.load_question(version),
-        question_store.load_question(row.item.question_version),
-    )
+    question = asked = question_store.load_question(row.item.question_version, row.item.dealt)
     kind = question_store.get_question_type(question)
     try:
         if version.pk != row.item.question_version_id:
+            question = dealing.load_correction(version, asked, row.item.dealt)
             kind.fits(question, asked, answer)
         mark = kind.grade(question, judges.with_verdict(row.item, answer, version=version), answer)
         return (

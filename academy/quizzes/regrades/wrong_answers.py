@@ -68,7 +68,7 @@ def is_unreadable(row: Graded) -> bool:
 
 def describe_answer(row: Graded) -> str:
     assert row.final is not None
-    question = question_store.load_question(row.item.question_version)
+    question = question_store.load_question(row.item.question_version, row.item.dealt)
     kind = question_store.get_question_type(question)
     if isinstance(kind, Values) and not row.final.typed:  # its words have lost their punctuation
         return str(row.final.answer)

@@ -168,7 +168,7 @@ class Command(BaseCommand):
         self.stdout.write(f"{indexing.rebuild_index()} entries to search.")
         importing.store_shapes()
         task_quizzes.refresh_quizzes()
-        question_store.store_fingerprints()
+        question_store.index_older_questions()
         if not (options["no_posters"] or quick):
             posters, broken = importing.make_posters()
             faults += broken

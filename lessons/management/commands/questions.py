@@ -1,5 +1,6 @@
-"""`questions read FILE` shows what an import would make of a question bank, and `questions write
-FILE` exports the quizzes of a lesson's file. Neither needs a database.
+"""`questions read FILE` shows what an import would make of a question bank. `questions write
+FILE` exports the quizzes of a lesson's file, and `questions deal FILE` prints variants of their
+questions. None of them needs a database.
 
 `read` runs without Django's setup, which only its child process needs, so whatever imports a model
 is imported where it is used.
@@ -9,6 +10,7 @@ from __future__ import annotations
 
 import json
 from functools import partial
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -20,27 +22,59 @@ from lessons.conversion.refusal import Refused
 if TYPE_CHECKING:
     from lessons.content.blocks import QuizBlock
 
+DEALS_MAX = 10_000
+
 
 class Command(BaseCommand):
-    help = "Reads or writes a question bank in GIFT, Moodle XML or Canvas's QTI. Stores nothing."
+    help = (
+        "Reads or writes a question bank in GIFT, Moodle XML or Canvas's QTI, or deals variants "
+        "of a lesson's questions. Stores nothing."
+    )
     requires_system_checks = ()
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("action", choices=["read", "write"])
-        parser.add_argument("file", type=Path, help="The bank to read, or the lesson to export.")
+        parser.add_argument("action", choices=["read", "write", "deal"])
+        parser.add_argument("file", type=Path, help="The bank to read, or a lesson's file.")
         parser.add_argument(
-            "--json", action="store_true", help="With read: one JSON object for each question."
+            "--json", action="store_true", help="With read or deal: one JSON object per line."
         )
         parser.add_argument(
             "--format",
             help="With write: gift, moodle or qti. qti is a ZIP archive, so redirect it to a file.",
         )
+        parser.add_argument("--count", type=int, default=1, help="With deal: variants of each.")
+        parser.add_argument("--seed", default="0", help="With deal: the same seed deals the same.")
+        parser.add_argument("--id", action="append", help="With deal: only this question.")
 
     def handle(self, *args: Any, action: str, file: Path, **options: Any) -> None:
         if action == "read":
             self.read(file, **options)
+        elif action == "deal":
+            self.deal(file, **options)
         else:
             self.write(file, options["format"])
+
+    def deal(self, file: Path, count: int, seed: str, **options: Any) -> None:
+        from labs.engine.errors import LabError
+        from lessons.item_bank import dealing
+        from lessons.questions.variants import survey
+
+        if not 0 < count <= DEALS_MAX:
+            raise CommandError(f"--count must be from 1 to {DEALS_MAX}.")
+        asked = {
+            one.uid: one for quiz in self.load_quizzes(file, "dealt") for one in quiz.questions
+        }
+        if unknown := set(options["id"] or ()) - asked.keys():
+            raise CommandError(f"{file} has no question {min(unknown)}.")
+        questions = [asked[uid] for uid in options["id"] or asked]
+        if problems := [problem for one in questions for problem in survey.find_problems(one)]:
+            raise CommandError("\n".join(f"{file.name}, {problem}" for problem in problems))
+        for question, n in product(questions, range(count)):
+            try:
+                variant = dealing.describe_variant(question, f"{seed}/{question.uid}/{n}")
+            except LabError as error:
+                raise CommandError(f"{question.uid}: {error}") from error
+            self.stdout.write(json.dumps(variant) if options["json"] else format_variant(variant))
 
     def write(self, file: Path, format: str | None) -> None:
         from lessons.exchange import writing
@@ -62,7 +96,7 @@ class Command(BaseCommand):
         for line in (*changes, *made.remarks, total):
             self.stderr.write(line, style_func=str)
 
-    def load_quizzes(self, file: Path) -> list[QuizBlock]:
+    def load_quizzes(self, file: Path, done: str = "exported") -> list[QuizBlock]:
         """As in the editor, a problem outside the quizzes does not stop the export."""
         from lessons.content import course_files
 
@@ -76,7 +110,7 @@ class Command(BaseCommand):
             raise CommandError(f"{file} has no quiz that can be read.")
         spans = [span for span in text.spans if any(quiz.line in span for quiz in text.quizzes)]
         if wrong := [one.line for one in text.problems if any(one.line in span for span in spans)]:
-            raise CommandError(f"Nothing was exported. Correct line {wrong[0]} first.")
+            raise CommandError(f"Nothing was {done}. Correct line {wrong[0]} first.")
         return list(text.quizzes)
 
     def read(self, file: Path, **options: Any) -> None:
@@ -110,3 +144,8 @@ def in_words(number: int, told: dict[str, Any]) -> str:
     kind = told["type"] or "not imported"
     lines = [f"{number}. [{kind}] line {told['line']}: {told['prompt'][:100]}", *told["problems"]]
     return "\n    ".join("".join(filter(str.isprintable, line)) for line in lines)
+
+
+def format_variant(variant: dict[str, Any]) -> str:
+    choices = f" [{' | '.join(variant['choices'])}]" if variant["choices"] else ""
+    return f"{variant['id']}: {variant['prompt']}{choices} => {variant['key']}"

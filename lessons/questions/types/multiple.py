@@ -60,6 +60,8 @@ class Multiple(choices.Choices):
     control = "checkbox"
     options = choices.ORDER_OPTIONS | {"rule", "weights"}
     shared_key = True
+    takes_variables = True
+    has_several_keys = True
     rule_words = {
         "balanced_net": "a part for each right choice, less for each wrong one",
         "all_or_nothing": "all or nothing",
@@ -145,7 +147,7 @@ class Multiple(choices.Choices):
     def read(
         self, question: Question, dealt: Mapping[str, Any], fields: Fields
     ) -> list[str] | None:
-        return self.marked(question, fields) or None
+        return self.marked(question, fields, dealt) or None
 
     def grade(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Mark:
         """Something is said to each choice that was ticked and to each right one that was

@@ -19,6 +19,9 @@ from lessons.questions import (
 )
 from lessons.questions.forms import TOLERANCES, Field, Form, Options, select
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent, Unreadable
+from lessons.questions.variants.errors import Coincidence, FormulaError
+from lessons.questions.variants.precision import settle_precision
+from lessons.questions.variants.variant import Variant
 
 # digits: those of the product of any two numbers that can be written, and of their sums
 EXACT = Context(prec=500)
@@ -34,6 +37,7 @@ class Numeric(value_answers.Values):
     length_max = value_answers.NUMBER_LENGTH_MAX
     control = "text"  # a phone's keypad for decimals has neither a minus nor letters
     shared_key = True
+    takes_variables = True
 
     def parse(self, raw: Raw) -> Answers:
         answers = value_answers.read(raw, self.example)
@@ -58,6 +62,34 @@ class Numeric(value_answers.Values):
                 "A number, or a range such as 75..300. The first match counts."
             ),
         )
+
+    def finish_variant(self, variant: Variant) -> None:
+        settle_precision(variant)
+
+    def check_variant(self, variant: Variant) -> None:
+        tolerance = {name: variant.options.get(name, "0") for name in ("atol", "rtol")}
+        keys = []  # which come first
+        for answer in variant.answers:
+            try:
+                found = ends(answer.text, variant.options.get("unit", ""))
+            except numbers.Ambiguous as doubt:
+                raise FormulaError(doubt.what) from doubt
+            if found is None:
+                raise FormulaError(
+                    f"The answer {answer.text[:40]!r} is not a number. A formula goes between "
+                    "{{ and }}."
+                )
+            if answer.is_right:
+                keys.append({"from": str(found[0]), "to": str(found[1])})
+            elif answer.mark == " " and any(
+                all(holds(tolerance, key, end) for end in found) for key in keys
+            ):
+                raise Coincidence(f"The mistake {answer.text} would count as the right answer.")
+
+    def accepts_key(self, question: Question, key: str) -> bool:
+        found = ends(key, question.spec.get("unit", ""))
+        bands = (band for band in question.key["bands"] if band["share"] == "1")
+        return found is not None and any(holds(question.key, band, found[0]) for band in bands)
 
     def band(self, item: Item, unit: str, answers: Answers) -> dict[str, str]:
         try:

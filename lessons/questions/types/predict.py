@@ -340,6 +340,9 @@ class Predict(QuestionType):
             return {"value": "", "why": str(error)}
         return {"value": found["measured"], "why": found["why"]}
 
+    def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        return str(self.facts(dealt)["measured"])
+
     def grade(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Mark:
         found = self.facts(dealt)
         right = same(dealt["kind"], question.key, found["measured"], answer)

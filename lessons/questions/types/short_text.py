@@ -11,6 +11,8 @@ from lessons.questions import answer_fields, value_answers
 from lessons.questions.forms import Form, Options
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent
 from lessons.questions.punctuation import loosen
+from lessons.questions.variants.errors import Coincidence, FormulaError
+from lessons.questions.variants.variant import Variant
 
 LENGTH_MAX = 120
 
@@ -26,6 +28,7 @@ class ShortText(value_answers.Values):
     length_max = LENGTH_MAX
     control = "text"
     shared_key = True
+    takes_variables = True
     grader_version = 2
 
     def parse(self, raw: Raw) -> Answers:
@@ -57,6 +60,13 @@ class ShortText(value_answers.Values):
                 )
             seen.add(same)
         return answers
+
+    def check_variant(self, variant: Variant) -> None:
+        texts = [folded(answer.text) for answer in variant.answers]
+        if not all(0 < len(text) <= LENGTH_MAX for text in texts):
+            raise FormulaError(f"An answer must have 1 to {LENGTH_MAX} characters.")
+        if twice := next((text for text in texts if texts.count(text) > 1), None):
+            raise Coincidence(f"Two answers are both {twice[:40]!r}.")
 
     def author_form(self, options: Options) -> Form:
         return Form(

@@ -29,6 +29,7 @@ class Single(choices.Choices):
     control = "radio"
     options = choices.ORDER_OPTIONS
     shared_key = True
+    takes_variables = True
     rule_words = {"all_or_nothing": "all or nothing"}
 
     def parse(self, raw: Raw) -> Answers:
@@ -56,7 +57,7 @@ class Single(choices.Choices):
         return self.shown(question, dealt, [answer] if answer else [])
 
     def read(self, question: Question, dealt: Mapping[str, Any], fields: Fields) -> str | None:
-        marked = self.marked(question, fields)
+        marked = self.marked(question, fields, dealt)
         if len(marked) > 1:
             raise Unreadable(
                 f"One choice was expected and {len(marked)} came ({', '.join(marked)}). Choose "

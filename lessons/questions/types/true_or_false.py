@@ -19,6 +19,7 @@ class TrueOrFalse(choices.Choices):
     options = frozenset({"answer", "if-true", "if-false"})
     control = "radio"
     shared_key = True
+    takes_variables = True
     rule_words = {"all_or_nothing": "all or nothing"}
     slowness = 0.6
 

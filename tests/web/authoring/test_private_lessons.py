@@ -135,7 +135,7 @@ def test_an_upgrade_makes_the_first_author_the_holder(ines, instructor):
 def test_a_copy_of_a_public_question_is_pointed_out_wherever_the_exam_is_made(ines, taught):
     revisions.take_file(write_lesson("9.1", a=quiz_of(VOTES)))
     Question.objects.update(fingerprint="")  # as an earlier release stored it
-    question_store.store_fingerprints()
+    question_store.index_older_questions()
     assert TWIN not in edit(ines, "9.2", write_exam(COPY.replace("five ?", "7?")), "check").text
     for action in ("check", "publish"):
         assert TWIN in edit(ines, "9.2", write_exam(), action).text

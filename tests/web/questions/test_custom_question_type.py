@@ -184,7 +184,9 @@ def test_no_other_file_names_a_type(root):
     folders = ("lessons", *(f"academy/{one}" for one in inside))
     files = [path for folder in folders for path in (root / folder).rglob("*.py")]
     # question banks translate between our types and those of other systems
-    others = [path for path in files if not {"types", "migrations", "banks"} & {*path.parts[-3:-1]}]
+    others = [
+        path for path in files if not {"types", "migrations", "exchange"} & {*path.parts[-3:-1]}
+    ]
     others.remove(root / "lessons/item_bank/task_quizzes.py")  # it writes questions, like an author
     assert len(others) > 100
     for path in others:

@@ -1,0 +1,129 @@
+"""Chooses questions: those of the bank that fit some criteria, and those of one student's paper.
+
+A draw is resolved into a pool of candidates when its quiz is made, so a paper never runs short and
+later changes to the bank do not reach it. Papers are drawn with hashes, so that a seed gives the
+same paper in every version of Python.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from hashlib import blake2b
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from lessons.access import readers
+from lessons.course import outlines
+from lessons.models import Question, Quiz
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Criteria:
+    """An empty field allows everything."""
+
+    concepts: Collection[str] = ()  # of which a question has at least one
+    pages: Collection[str] = ()  # "8.5/election", or "8.5" for all; a question needs no others
+    types: Collection[str] = ()
+    difficulties: Collection[str] = ()
+
+
+class Shortage(LookupError):
+    """The draw at this position cannot get a question of its own."""
+
+    def __init__(self, position: int) -> None:
+        super().__init__(position)
+        self.position = position
+
+
+def select_public(user: Any = readers.VISITOR) -> QuerySet[Question]:
+    """The questions that the user can practise in a lesson, leaving embargoes aside."""
+    asked = Quiz.objects.filter(is_asked=True, is_exam=False, lesson__withdrawn=None)
+    quizzes = asked.exclude(lesson=None).select_related("lesson")
+    uids = {uid for quiz in quizzes if outlines.may_read_quiz(user, quiz) for uid in quiz.uids}
+    return Question.objects.filter(uid__in=uids, lesson__isnull=False, is_private=False)
+
+
+def select_usable(instructor: Any) -> QuerySet[Question]:
+    """The questions that an instructor may see in the bank and put into an exam."""
+    alone = Q(stands_alone=True, is_withdrawn=False) & (Q(owner=instructor) | Q(is_shared=True))
+    in_own_lesson = Q(lesson__held_by=instructor) | Q(lesson__published__author=instructor)
+    return Question.objects.filter(Q(pk__in=select_public(instructor)) | alone | in_own_lesson)
+
+
+def filter_questions(questions: QuerySet[Question], criteria: Criteria) -> QuerySet[Question]:
+    if criteria.concepts:
+        questions = questions.filter(current__concepts__has_any_keys=list(criteria.concepts))
+    if criteria.types:
+        questions = questions.filter(type__in=criteria.types)
+    if criteria.difficulties:
+        questions = questions.filter(difficulty__in=criteria.difficulties)
+    if criteria.pages:
+        read = [
+            section
+            for section, page in map_sections().items()
+            if page in criteria.pages or page.partition("/")[0] in criteria.pages
+        ]
+        questions = questions.filter(pages__contained_by=read).exclude(pages=[])
+    return questions.exclude(current=None).select_related("current__question").order_by("pk")
+
+
+def map_sections() -> dict[str, str]:
+    """The page of each entry that `Question.pages` can have, both as "8.5/election"."""
+    return {
+        f"{number}/{anchor}": f"{number}/{page.id}"
+        for number, shape in outlines.load_shapes().items()
+        for page in reversed(shape.pages)
+        for anchor in ("", *page.anchors)
+    }
+
+
+def divide_candidates(
+    draws: Sequence[Sequence[str]], pinned: Collection[str] = ()
+) -> list[list[str]]:
+    """Gives each draw of one question a pool that shares nothing with another, or with the
+    `pinned` questions. Raises Shortage if no such division exists.
+    """
+    holders: dict[str, int] = {}
+
+    def assign(position: int, tried: set[str]) -> bool:  # an augmenting path of a matching
+        for uid in sorted(draws[position], key=lambda uid: uid in holders):
+            if uid not in tried:
+                tried.add(uid)
+                if uid not in holders or assign(holders[uid], tried):
+                    holders[uid] = position
+                    return True
+        return False
+
+    for position in range(len(draws)):
+        if not assign(position, set(pinned)):
+            raise Shortage(position)
+    sizes = Counter(holders.values())
+    for uid in sorted({uid for draw in draws for uid in draw} - {*holders, *pinned}):
+        holders[uid] = min(
+            (n for n, draw in enumerate(draws) if uid in draw), key=sizes.__getitem__
+        )
+        sizes[holders[uid]] += 1
+    return [[uid for uid in draw if holders.get(uid) == n] for n, draw in enumerate(draws)]
+
+
+def derive_seed(seed: str, *purpose: str) -> str:
+    """32 hexadecimal digits."""
+    return blake2b("/".join((seed, *purpose)).encode(), digest_size=16).hexdigest()
+
+
+def draw_paper(slots: Iterable[Mapping[str, Any]], seed: str, shuffle: bool) -> list[str]:
+    """The ids of one student's questions, in the order asked. `slots` are those of a Quiz."""
+    chosen: list[str] = []
+    for slot in slots:
+        if "ask" in slot:
+            chosen.append(slot["ask"])
+        else:
+            chosen += shuffle_ids(slot["of"], seed, slot["pool"])[: slot["pick"]]
+    return shuffle_ids(chosen, seed, "order") if shuffle else chosen
+
+
+def shuffle_ids(uids: Iterable[str], seed: str, purpose: str) -> list[str]:
+    return sorted(uids, key=lambda uid: derive_seed(seed, purpose, uid))

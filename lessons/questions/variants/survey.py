@@ -1,0 +1,106 @@
+"""Tries many variants of a template before it is published."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from itertools import islice
+
+from lessons.content.problems import Problem
+from lessons.questions import registry
+from lessons.questions.labs import are_trials_wanted
+from lessons.questions.model import Question
+from lessons.questions.variants.errors import Coincidence, FormulaError, TooCostly
+from lessons.questions.variants.template import DISTINCT_MIN, Template
+from lessons.questions.variants.variant import Variant
+
+TRIALS = 200
+GUESSES = 5  # the keys that are tried on all variants
+CONDITION = ":require: arrivals > capacity"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Survey:
+    fault: FormulaError | None = None
+    tried: int = 0
+    best_guess: str = ""  # the answer that is right most often
+    best_share: float = 0
+    has_lookalikes: bool = False  # variants with different ids that look the same
+
+
+@lru_cache(maxsize=1024)
+def survey_template(template: Template) -> Survey:
+    variants: list[Variant] = []
+    for found in islice(template.search(), TRIALS):
+        if isinstance(found, Variant):
+            variants.append(found)
+        elif not isinstance(found, TooCostly) or len(variants) < DISTINCT_MIN:
+            return Survey(fault=found)
+    questions = [registry.read_unrendered(variant) for variant in variants]
+    if problem := next((problem for one in questions for problem in one.problems), None):
+        return Survey(fault=FormulaError(f"In one variant: {problem.what}"))
+    keys = [template.kind.describe_key(question, {}) for question in questions]
+    texts = [variant.visible_text for variant in variants]
+    if len(set(zip(texts, keys, strict=True))) > len(set(texts)) or has_hidden_source(template):
+        return Survey(fault=FormulaError("The key depends on a value that students cannot see."))
+    hits, guess = find_best_guess(template, questions, keys)
+    return Survey(
+        tried=len(variants),
+        best_guess=guess,
+        best_share=hits / len(variants),
+        has_lookalikes=len({(one.visible_text, one.id) for one in variants}) > len(set(texts)),
+    )
+
+
+def has_hidden_source(template: Template) -> bool:
+    """Whether a typed key varies although nothing in the prompt does."""
+    sources = template.find_sources(template.key_formulas)
+    has_choices = any(answer.id for answer in template.answers)
+    return bool(sources) and not has_choices and not template.prompt.formulas
+
+
+def find_best_guess(
+    template: Template, questions: Sequence[Question], keys: Sequence[str]
+) -> tuple[int, str]:
+    """With a tolerance, one answer can be right for variants with different keys."""
+    return max(
+        (sum(template.kind.accepts_key(question, key) for question in questions), key)
+        for key, _ in Counter(keys).most_common(GUESSES)
+    )
+
+
+def find_problems(question: Question) -> list[Problem]:
+    template = registry.find_template(question)
+    fault = survey_template(template).fault if template and are_trials_wanted() else None
+    if fault is None:
+        return []
+    expected = "formulas that work for all values, or a condition that excludes the others."
+    if isinstance(fault, Coincidence):
+        expected = "a condition that excludes these values, or the setting that skips them."
+    example = ":coinciding: skip" if isinstance(fault, Coincidence) else CONDITION
+    return [Problem(line=question.line, what=str(fault), expected=expected, example=example)]
+
+
+def find_warnings(question: Question) -> list[Problem]:
+    template = registry.find_template(question)
+    if template is None or template.shown or not are_trials_wanted():
+        return []
+    survey, warnings = survey_template(template), {}
+    if survey.fault:
+        return []
+    if survey.best_share > 0.5:
+        what = f"{survey.best_guess[:40]!r} is right in {survey.best_share:.0%} of the variants."
+        warnings[what] = "no answer that is right more than half of the time."
+    if template.has_fixed_key:
+        what = (
+            f"The number of distinct variants is only {len(template.known_good)}, so the question "
+            "counts as having a fixed key."
+        )
+        warnings[what] = f"at least {DISTINCT_MIN} combinations of the values that the key uses."
+    if survey.has_lookalikes:
+        what = "Different values give the same text, so practice can show a variant of an exam."
+        warnings[what] = "a prompt from which each drawn value follows."
+    return [
+        Problem(line=question.line, what=what, expected=expected, example=":let-n: 10..90")
+        for what, expected in warnings.items()
+    ]

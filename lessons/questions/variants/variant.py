@@ -1,0 +1,57 @@
+"""One variant of a template, as the parts of an ordinary question."""
+
+import re
+from dataclasses import dataclass, field
+from typing import Any
+
+from lessons.questions.variants.arithmetic import Number
+
+BAR = re.compile(r"(?<=\s)\|(?=\s|$)")
+
+
+@dataclass(slots=True, kw_only=True)
+class AnswerLine:
+    mark: str  # "x", " ", or a share such as "50%"
+    id: str  # of a choice
+    text: str
+    feedback: str
+    number: Number | None = None  # unrounded, if the whole text is one formula
+
+    @property
+    def is_right(self) -> bool:
+        return self.mark == "x"
+
+    def write(self) -> str:
+        id, feedback = self.id and f"{{{self.id}}} ", self.feedback and f" | {self.feedback}"
+        return f"- [{self.mark}] {id}" + BAR.sub(r"\\|", self.text) + feedback
+
+
+@dataclass(slots=True, kw_only=True)
+class Variant:
+    id: str  # the same for all seeds that pose the same problem
+    values: dict[str, Any]  # as JSON: those that were drawn, and those that the prompt shows
+    options: dict[str, str]
+    prompt: str
+    answers: list[AnswerLine] = field(default_factory=list)
+
+    @property
+    def body(self) -> str:
+        return "\n".join([self.prompt, "", *(answer.write() for answer in self.answers)])
+
+    @property
+    def source(self) -> str:
+        options = "".join(f":{name}: {value}\n" for name, value in self.options.items())
+        return f"{options}\n{self.body}\n"
+
+    @property
+    def visible_text(self) -> str:
+        """What a student sees, whatever the order of the choices."""
+        return "\n".join([self.prompt, *sorted(one.text for one in self.answers if one.id)])
+
+    def add_sentence(self, sentence: str) -> None:
+        ends_in_prose = self.prompt.endswith(("?", ".", ")"))
+        self.prompt += f" {sentence}" if ends_in_prose else f"\n\n{sentence}"
+
+    def encode(self) -> dict[str, Any]:
+        """What an attempt stores. With the source, no later release can change what was asked."""
+        return {"id": self.id, "values": self.values, "source": self.source}
