@@ -158,6 +158,8 @@ class QuestionType(ABC):
     by_hand: ClassVar[bool] = False
     # whether practice deals another run to who tries again, since it told the answer to the last
     deals_again: ClassVar[bool] = False
+    # whether `deal` simulates a run of the lab in `spec`, so that workers call it ahead of time
+    simulates: ClassVar[bool] = False
     # rises whenever `grade` would give another mark to the same answer
     grader_version: ClassVar[int] = 1
     # whether `deal` names the `challenge` of a lab, and the answer a run that meets it

@@ -1,5 +1,4 @@
-"""Predict, then run: the key is not typed but computed from the engine, with the student's own
-seed, when the answer is graded.
+"""Predict, then run: the key is not typed, but computed by the engine when a run is dealt.
 
 What is dealt is a run (parameters, seed, script) and what it shows: tables from which the answer
 follows. A seed whose run gives no clear answer is passed over. Nothing of the run but those tables
@@ -10,7 +9,7 @@ import json
 import re
 from collections.abc import Callable, Iterator, Mapping
 from decimal import Decimal
-from functools import lru_cache, partial
+from hashlib import blake2b
 from typing import Any
 
 from django.utils.html import format_html
@@ -20,9 +19,19 @@ from labs.engine.definition import ENGINE_VERSION
 from labs.engine.measures import MOMENT_US_MAX, Table
 from labs.replay import predictions
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, forms, labs, numbers, quantities, rendering
+from lessons.questions import (
+    answer_fields,
+    body_lines,
+    forms,
+    labs,
+    numbers,
+    quantities,
+    rendering,
+    trials,
+)
 from lessons.questions.forms import Field, Form, Options
 from lessons.questions.model import (
+    VARIANT,
     Answers,
     Feedback,
     LabInfo,
@@ -40,10 +49,8 @@ LOOK = re.compile(rf"(?P<name>[a-z][a-z0-9_-]{{0,60}})(\s+at\s+{MOMENT})?")
 STEPS_MAX = 20
 SHOWS_MAX = 4
 SEEDS_MAX = 60  # that are tried until a run is clear
-# Different runs that one question deals. A class begins a quiz at once, and to play a run takes the
-# processor some 50 ms: so most students are dealt one that was played before.
-RUNS_DEALT = 32
-CLEAR_KEPT = 1024  # of a process
+# The parts of what is dealt that a student sees. Runs that agree in them are one variant.
+VISIBLE = ("told", "tables", "options")
 TOLERANCES = ("atol", "rtol")
 
 
@@ -55,6 +62,7 @@ class Predict(QuestionType):
     any_option = True
     can_check = False
     deals_again = True
+    simulates = True
     needs_why = True
     slowness = 2.2
 
@@ -210,7 +218,7 @@ class Predict(QuestionType):
             one
             for what, look, of, _ in looks
             for one in self.wrong_moment(question, what, look, of)
-        ] or self.wrong_run(question)
+        ] or trials.find_problems(question)
 
     def wrong_moment(
         self, question: Question, what: str, look: Mapping[str, Any], of: Any
@@ -231,39 +239,14 @@ class Predict(QuestionType):
             )
         ]
 
-    def wrong_run(self, question: Question) -> list[Problem]:
-        """Whether a run gives a clear answer under each alternative. A few are replayed; what was
-        replayed before is remembered.
-        """
-        expected = (
-            "a run whose answer follows from what is shown, for most seeds and under each "
-            "alternative."
-        )
-        for written in labs.covering(question.spec["parameters"]):
-            if found := labs.tried(
-                question,
-                partial(clear, question.spec, written, question.uid),
-                expected,
-                self.example,
-            ):
-                return found
-        return []
-
     # One student's question
 
     def deal(self, question: Question, seed: str) -> dict[str, Any]:
         """Raises Unclear where no seed gives a clear answer, which a check of the text
         rules out.
         """
-        lab, seed = runs.lab(question.spec["lab"]), one_of_few(question, seed)
-
-        def replay() -> dict[str, Any]:
-            dealt = self.deal_run(question.spec, seed)
-            # While this process remembers the run, so that marking needs no replay.
-            self.facts(dealt)
-            return dealt
-
-        return predictions.share(lab, [question.spec, seed], replay)
+        dealt = self.deal_run(question.spec, seed)
+        return {**dealt, VARIANT: {"id": identify_variant(dealt)}}
 
     def deal_run(self, spec: Mapping[str, Any], seed: str) -> dict[str, Any]:
         written = labs.drawn(spec["parameters"], seed)
@@ -293,6 +276,7 @@ class Predict(QuestionType):
             "options": list(looked.measured.options),
             "told": labs.in_words(lab, all_values, told),
             "tables": [plain(one) for one in looked.tables],
+            "facts": predictions.facts(asked, looked, lab),
         }
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
@@ -327,8 +311,11 @@ class Predict(QuestionType):
 
     def facts(self, dealt: Mapping[str, Any]) -> dict[str, Any]:
         """The run and what it gives, for `predictions.play`; also for who left the question blank.
-        Raises predictions.Unavailable.
+        Earlier releases did not store it, so their runs are replayed, which can raise
+        predictions.Unavailable.
         """
+        if "facts" in dealt:
+            return dict(dealt["facts"])
         lab = predictions.lab_of(dealt)
         asked = [dealt[name] for name in predictions.Asked.__slots__]
         return predictions.share(lab, asked, lambda: predictions.facts(*self.looked(dealt), lab))
@@ -386,8 +373,9 @@ def plain(table: Table) -> dict[str, Any]:
     }
 
 
-def one_of_few(question: Question, seed: str) -> str:
-    return f"{question.uid}/{labs.number_of(seed, 'dealt') % RUNS_DEALT}"
+def identify_variant(dealt: Mapping[str, Any]) -> str:
+    visible = {name: dealt[name] for name in VISIBLE if dealt.get(name)}
+    return blake2b(json.dumps(visible, sort_keys=True).encode(), digest_size=8).hexdigest()
 
 
 def same(kind: str, key: Mapping[str, str], measured: str, answer: Any) -> bool:
@@ -440,12 +428,7 @@ def clear(
     """The first of the seeds that come from `seed` whose run gives a clear answer. Raises Unclear
     where none of them does.
     """
-    return _clear(json.dumps([spec, written], sort_keys=True), seed)
-
-
-@lru_cache(maxsize=CLEAR_KEPT)
-def _clear(text: str, seed: str) -> tuple[predictions.Asked, predictions.Observation]:
-    asked, reason = asked_of(*json.loads(text)), "no seed was tried"
+    asked, reason = asked_of(spec, written), "no seed was tried"
     for number in range(SEEDS_MAX):
         one = asked(labs.run_seed(seed, number))
         try:

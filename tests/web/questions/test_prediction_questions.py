@@ -21,8 +21,7 @@ from lessons.content.text import parse
 from lessons.course.embeds import find_lab_info
 from lessons.questions import labs as of_labs
 from lessons.questions.model import Feedback, Unreadable
-from lessons.questions.types import predict
-from lessons.questions.types.predict import RUNS_DEALT, TYPE, one_of_few
+from lessons.questions.types.predict import TYPE
 from tests.tiers import repeats
 
 TEXTS = Path(__file__).resolve().parents[3] / "lessons" / "text"
@@ -57,24 +56,23 @@ def dealt_with(options, seed="a"):
     return found, TYPE.deal(found, seed)
 
 
-def test_a_run_is_replayed_once_for_all_processes_with_the_same_code(monkeypatch):
+def test_only_a_run_of_an_earlier_release_is_replayed_and_once_for_all_processes(monkeypatch):
     replay = Mock(wraps=measures.replay)
     monkeypatch.setattr(measures, "replay", replay)
 
     def in_a_new_process(act):
         predictions._look.cache_clear()
-        predict._clear.cache_clear()
         replay.reset_mock()
         return act(), replay.called
 
     cache.clear()
     found, dealt = dealt_with(LEADER)
-    assert in_a_new_process(lambda: TYPE.deal(found, "a")) == (dealt, False)
     mark, was_replayed = in_a_new_process(lambda: TYPE.grade(found, dealt, "n1"))
     assert not was_replayed
 
-    cache.clear()
+    del dealt["facts"]
     assert in_a_new_process(lambda: TYPE.grade(found, dealt, "n1")) == (mark, True)
+    assert in_a_new_process(lambda: TYPE.grade(found, dealt, "n1")) == (mark, False)
     monkeypatch.setattr(predictions, "code_digest", lambda: "after an upgrade")
     assert in_a_new_process(lambda: TYPE.grade(found, dealt, "n1")) == (mark, True)
 
@@ -151,8 +149,8 @@ def test_actions_are_written_with_their_arguments():
 def test_the_same_seed_deals_the_same_and_another_another():
     found = question(LEADER)
     assert TYPE.deal(found, "a") == TYPE.deal(found, "a")
-    many = [TYPE.deal(found, str(n)) for n in range(40)]
-    assert 16 < len({one["seed"] for one in many}) <= RUNS_DEALT
+    many = [TYPE.deal(found, str(n)) for n in range(12)]
+    assert len({one["seed"] for one in many}) == 12
     assert {one["parameters"]["nodes"] for one in many} == {5, 7}
     assert json.loads(json.dumps(many[0])) == many[0]
 
@@ -172,7 +170,7 @@ def test_a_run_without_a_clear_answer_is_passed_over():
     skipped = 0
     for n in range(12):
         dealt = TYPE.deal(found, str(n))
-        seeds = [of_labs.run_seed(one_of_few(found, str(n)), number) for number in range(60)]
+        seeds = [of_labs.run_seed(str(n), number) for number in range(60)]
         skipped += seeds.index(dealt["seed"])
     assert skipped > 0
 
@@ -237,9 +235,11 @@ def test_a_number_is_right_within_the_tolerance_of_the_question():
 
 
 @pytest.mark.django_db
-def test_a_version_whose_code_is_gone_gives_no_mark():
+def test_a_version_whose_code_is_gone_gives_a_mark_only_by_a_stored_key():
     found, dealt = dealt_with(LEADER)
     old = dealt | {"lab_version": 3}  # of Raft, which no release archived
+    assert TYPE.grade(found, old, old["facts"]["measured"]).fraction == 1
+    del old["facts"]
     with pytest.raises(predictions.Unavailable, match="which is gone"):
         TYPE.grade(found, old, "n1")
     assert TYPE.view(found, old, "n1")["tables"] == dealt["tables"]
