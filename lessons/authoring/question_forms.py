@@ -1,7 +1,7 @@
 """The form for a question: its fields from a block, and a block with its preview from the fields.
 
-Nothing is stored here, because the editor puts the block into the lesson's text. Every request
-names the lesson's `number`. Refusals are 422 `{text}`.
+Nothing is stored here, because the editor puts the block into the lesson's text. A request for a
+free id names the lesson's `number`. Refusals are 422 `{text}`.
 """
 
 import re
@@ -23,30 +23,40 @@ from lessons.concepts import own_concepts
 from lessons.content.front_matter import NUMBER
 from lessons.content.problems import Problem
 from lessons.conversion.refusal import Refused
-from lessons.course import embeds
-from lessons.item_bank import question_store
+from lessons.course import embeds, outlines
+from lessons.item_bank import dealing, question_store
 from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
-from lessons.questions import form_values, item_flaws, registry, rendering, written
+from lessons.questions import form_values, item_flaws, registry, rendering, variable_table, written
 from lessons.questions.model import Question
 from lessons.questions.variants import survey
+from lessons.questions.variants.substitution import PLACEHOLDER
 from lessons.questions.written import Written
 
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
 
 
-def as_editor_view(view: Callable[[HttpRequest], Any]) -> Callable[[HttpRequest], JsonResponse]:
+def as_dialog_view(view: Callable[..., Any]) -> Callable[..., JsonResponse]:
     @require_POST
     @never_cache
     @wraps(view)
-    def respond(request: HttpRequest) -> JsonResponse:
+    def respond(request: HttpRequest, **path: str) -> JsonResponse:
         rights.require_writer(request)
         try:
-            if not NUMBER.fullmatch(request.POST.get("number", "")):
-                raise Refused("The request does not name a lesson. Load the page again.")
-            return JsonResponse(view(request))
+            return JsonResponse(view(request, **path))
         except (Refused, msgspec.DecodeError) as refusal:
             return JsonResponse({"text": str(refusal)}, status=422)
+
+    return respond
+
+
+def as_editor_view(view: Callable[[HttpRequest], Any]) -> Callable[..., JsonResponse]:
+    @as_dialog_view
+    @wraps(view)
+    def respond(request: HttpRequest) -> Any:
+        if not NUMBER.fullmatch(request.POST.get("number", "")):
+            raise Refused("The request does not name a lesson. Load the page again.")
+        return view(request)
 
     return respond
 
@@ -69,46 +79,70 @@ def open_form(request: HttpRequest) -> dict[str, Any]:
     """Opens the form for a new question in the text `source`, or for the block with this `uid` and
     `content`.
     """
-    if "uid" in request.POST:
-        try:
-            question = written.read(request.POST["uid"], request.POST.get("content", ""))
-        except written.Malformed as error:
-            raise Refused(f"{error} Correct that in the text, and open the form again.") from error
-    else:
-        question = Written(options={"points": "1"})
-    kinds = sorted(registry.types().values(), key=lambda kind: (not kind.can_check, kind.slowness))
-    return {
-        "question": msgspec.to_builtins(form_values.from_written(question)),
-        "types": [[kind.name, kind.title] for kind in kinds],
-        "concepts": [
-            [concept.slug, concept.name, concept.lesson] for concept in own_concepts.list_concepts()
-        ],
+    return describe_opening(request.POST.get("uid"), request.POST.get("content", "")) | {
         "free_uid": next(generate_free_names(request, "q")),
         "free_quiz": next(generate_free_names(request, "quiz")),
     }
 
 
-@as_editor_view
-def check_question(request: HttpRequest) -> dict[str, Any]:
-    """Returns the form that fits the `question` so far, its block, its faults and its preview."""
+def describe_opening(uid: str | None, source: str) -> dict[str, Any]:
+    """The values and the menus with which the form begins. Without a `uid` it is empty."""
+    try:
+        question = Written(options={"points": "1"}) if uid is None else written.read(uid, source)
+    except written.Malformed as error:
+        raise Refused(f"{error} Correct that in the text, and open the form again.") from error
+    values = form_values.from_written(question)
+    values.variables = variable_table.read_declarations(source)
+    kinds = sorted(registry.types().values(), key=lambda kind: (not kind.can_check, kind.slowness))
+    return {
+        "question": msgspec.to_builtins(values),
+        "types": [[kind.name, kind.title] for kind in kinds],
+        "concepts": [
+            [concept.slug, concept.name, concept.lesson] for concept in own_concepts.list_concepts()
+        ],
+        "pages": [
+            [f"{number}/{page.id}", f"{number} {page.title}", number]
+            for number, shape in outlines.load_shapes().items()
+            for page in shape.pages
+            if page.id
+        ],
+        "difficulties": registry.DIFFICULTIES,
+    }
+
+
+def read_form(request: HttpRequest) -> tuple[Written, list[str]]:
+    """Returns the posted `question`, and the problems that its block would not show."""
     values = msgspec.json.decode(request.POST.get("question", ""), type=form_values.FormValues)
     question = form_values.to_written(values)
     if question.type not in registry.types():
         raise Refused("Choose a type of question.")
+    return question, list(variable_table.find_problems(question.options, values.variables or []))
+
+
+@as_dialog_view
+def check_question(request: HttpRequest) -> dict[str, Any]:
+    """Returns the form that fits the `question` so far, its block, its faults, and the preview of
+    the `variant` with this number.
+    """
+    question, problems = read_form(request)
     kind, block = registry.type_of(question.type), written.block(question)
-    parsed, problems = question_store.read_block(block)
+    parsed, faults = (None, []) if problems else question_store.read_block(block)
     preview, warnings = "", []
-    if parsed is not None and not problems:
-        problems = kind.problems(parsed, embeds.find_lab_info) + survey.find_problems(parsed)
-    if parsed is not None and not problems:
+    if parsed is not None and not faults:
+        faults = kind.problems(parsed, embeds.find_lab_info) + survey.find_problems(parsed)
+    if parsed is not None and not faults:
         preview = render_student_preview(request, parsed)
-        warnings = [*kind.warnings(parsed), *item_flaws.tells(parsed)]
+        warnings = [found.what for found in (*kind.warnings(parsed), *item_flaws.tells(parsed))]
+    is_template = variable_table.is_template(question.options)
+    if kind.takes_variables and not is_template and PLACEHOLDER.search(block):
+        warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
     return {
         "form": describe_form(question),
         "text": block,
-        "problems": describe_problems(problems),
-        "warnings": [warning.what for warning in warnings],
+        "problems": problems + describe_problems(faults),
+        "warnings": warnings,
         "preview": preview,
+        "has_variants": is_template,
     }
 
 
@@ -123,15 +157,30 @@ def describe_form(question: Written) -> dict[str, Any]:
         **{name: getattr(form.rows, name) for name in ("label", "noun", "help", "initial")},
         "columns": [asdict(column) for column in form.rows.columns],
     }
-    return {"about": form.about, "fields": [asdict(field) for field in form.fields], "rows": rows}
+    return {
+        "about": form.about,
+        "fields": [asdict(field) for field in form.fields],
+        "rows": rows,
+        "variant_fields": [
+            asdict(field) for field in variable_table.list_settings(question.options)
+        ],
+    }
 
 
 def render_student_preview(request: HttpRequest, question: Question) -> str:
     """Renders a whole document with the template that an attempt uses."""
     kind = registry.type_of(question.type)
+    seed = request.POST.get("variant", "")[:9] if question.is_template else rendering.SAMPLE
     try:
-        view = kind.view(question, kind.deal(question, rendering.SAMPLE), None)
+        dealt = dealing.deal_question(question, seed)
+        asked = question_store.load_variant(question, dealt)
+        view = kind.view(asked, dealt, None)
     except LabError as error:
         raise Refused(str(error)) from error
-    context = {"question": question, "templates": kind.templates, "view": view}
+    context = {
+        "question": asked,
+        "templates": kind.templates,
+        "view": view,
+        "is_variant": question.is_template,
+    }
     return render_to_string("admin/lessons/question_preview.html", context, request)

@@ -2,14 +2,16 @@
 
 from django.urls import path
 
-from lessons.authoring import bank_views, question_forms
+from lessons.authoring import exchange_views, question_forms
 
 urlpatterns = [
     path("lessons/questions/open/", question_forms.open_form, name="question_open"),
     path("lessons/questions/check/", question_forms.check_question, name="question_check"),
-    path("lessons/questions/bank/upload/", bank_views.read_bank, name="question_bank_read"),
+    path("lessons/questions/bank/upload/", exchange_views.read_bank, name="question_bank_read"),
     path(
-        "lessons/questions/bank/compose/", bank_views.compose_quizzes, name="question_bank_compose"
+        "lessons/questions/bank/compose/",
+        exchange_views.compose_quizzes,
+        name="question_bank_compose",
     ),
-    path("lessons/questions/bank/export/", bank_views.export_quiz, name="question_bank_export"),
+    path("lessons/questions/bank/export/", exchange_views.export_quiz, name="question_bank_export"),
 ]

@@ -8,13 +8,18 @@ from typing import Any, ClassVar
 from lessons.content.problems import Problem
 from lessons.questions import answer_fields, body_lines, compatibility, rendering, shuffling
 from lessons.questions.answer_statistics import Given, Way
-from lessons.questions.forms import FEEDBACK, Field, Options, Rows
+from lessons.questions.forms import FEEDBACK, Field, Options, Row, Rows
 from lessons.questions.model import VARIANT, Answers, Item, Question, QuestionType, Raw, Unreadable
 from lessons.questions.variants.errors import Coincidence, FormulaError
+from lessons.questions.variants.template import SHOWN
 from lessons.questions.variants.variant import Variant
 
 START = r"- \["
 CHOICE = re.compile(rf"- \[(?P<mark>[ xX])\]\s+\{{(?P<id>{body_lines.ID})\}}\s+(?P<text>.+)")
+CONDITIONAL_CHOICE = re.compile(
+    r"- \[(?:(?P<mark>[ xX])|if (?P<condition>.+?))\]\s+"
+    rf"\{{(?P<id>{body_lines.ID})\}}\s+(?P<text>.+)"
+)
 EXAMPLE = "- [ ] {a} 2 | Not a majority: two candidates could both have two."
 CHOICES_MIN = 2
 NUMBER = re.compile(r"[-\u2212]?\d+")
@@ -35,24 +40,38 @@ ORDER = Field(
     choices=(("", "shuffled"), ("false", "as written")),
 )
 PINNED = Field(name="pinned", label="Pinned", control="checkbox")
+RIGHT_IF = Field(name="condition", label="Right if")
+SHOWN_CHOICES = Field(
+    name=SHOWN,
+    label="Choices to show",
+    placeholder="all",
+    help="Each student gets this many of your true and false statements.",
+)
 
 
 def is_shuffled(options: Options) -> bool:
     return SHUFFLE.get(options.get("shuffle", "").lower(), True)
 
 
-def rows(*columns: Field, can_pin: bool = False) -> Rows:
+def rows(*columns: Field, can_pin: bool = False, has_conditions: bool = False) -> Rows:
     """The choices in an author's form. `columns` say what each is worth."""
+
+    def write_line(_: int, row: Row) -> str:
+        mark = f"if {row['condition']}" if has_conditions and row["condition"] else row["mark"]
+        return f"- [{mark or ' '}] {{{row['id']}}} {row['text']}"
+
     text = Field(name="text", label="Choice", is_markdown=True)
     return Rows(
         label="Choices",
         noun="choice",
-        help="Mark what is right." + " A pinned choice keeps its place when shuffled." * can_pin,
-        columns=(*columns, text, FEEDBACK, *[PINNED] * can_pin),
+        help="Mark what is right."
+        + " A condition under “Right if”, such as r + w > n, replaces the mark." * has_conditions
+        + " A pinned choice keeps its place when shuffled." * can_pin,
+        columns=(*columns, text, *[RIGHT_IF] * has_conditions, FEEDBACK, *[PINNED] * can_pin),
         initial=3,
         start=START,
-        pattern=CHOICE,
-        line=lambda _, row: f"- [{row['mark'] or ' '}] {{{row['id']}}} {row['text']}",
+        pattern=CONDITIONAL_CHOICE if has_conditions else CHOICE,
+        line=write_line,
     )
 
 

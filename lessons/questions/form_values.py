@@ -2,14 +2,18 @@
 
 from collections.abc import Callable
 
+from msgspec.structs import replace
+
 from lessons.content.text_limits import LINES_MAX, PARAGRAPH_MAX, SOURCE_BYTES_MAX, lines_of
-from lessons.questions import registry, typed_text
+from lessons.questions import registry, typed_text, variable_table
+from lessons.questions.forms import Row
 from lessons.questions.written import Written
 
 
 class FormValues(Written, kw_only=True):
     is_markdown: bool = False  # whether the texts are Markdown after all
     sources: dict[str, str] = {}  # by typed text, so that an untouched field keeps its Markdown
+    variables: list[Row] | None = None  # the table, which replaces those among the options
 
 
 class NeedsMarkdown(Exception):
@@ -19,12 +23,16 @@ class NeedsMarkdown(Exception):
 def from_written(question: Written) -> FormValues:
     """A question whose formatting cannot be typed as plain text stays Markdown."""
     sources: dict[str, str] = {}
+    is_template = variable_table.is_template(question.options)
 
     def as_typed(source: str) -> str:
-        typed = None if is_too_long(source) else typed_text.from_markdown(source)
+        masked, unmask = typed_text.mask_formulas(source) if is_template else (source, str)
+        typed = None if is_too_long(source) else typed_text.from_markdown(masked)
         if typed is None:
             raise NeedsMarkdown
-        sources[typed] = source
+        typed = unmask(typed)
+        if is_template or "{{" not in typed:  # or a later formula would keep its escapes
+            sources[typed] = source
         return typed
 
     try:
@@ -34,16 +42,23 @@ def from_written(question: Written) -> FormValues:
         values.is_markdown = True
     else:
         values.sources = sources
+    values.variables = variable_table.read_variables(question.options)
     return values
 
 
 def to_written(values: FormValues) -> Written:
+    options = {name: text for name, text in values.options.items() if text.strip()}
+    if values.variables is not None:
+        options = variable_table.write_variables(options, values.variables)
+    is_template = variable_table.is_template(options)
+
     def as_markdown(typed: str) -> str:
         if values.is_markdown or is_too_long(typed):
             return typed
-        return values.sources.get(typed) or typed_text.to_markdown(typed)
+        masked, unmask = typed_text.mask_formulas(typed) if is_template else (typed, str)
+        return values.sources.get(typed) or unmask(typed_text.to_markdown(masked))
 
-    return with_texts(values, as_markdown)
+    return with_texts(replace(values, options=options), as_markdown)
 
 
 def is_too_long(text: str) -> bool:

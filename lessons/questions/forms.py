@@ -65,6 +65,7 @@ class Form:
     about: str = ""  # one sentence about the type
     fields: tuple[Field, ...] = ()
     rows: Rows | None = None
+    variant_fields: tuple[Field, ...] = ()  # below the variables, if the type takes any
 
 
 FEEDBACK = Field(name="feedback", label="Feedback", is_markdown=True)

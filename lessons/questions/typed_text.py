@@ -6,10 +6,12 @@ Markdown would interpret is escaped.
 """
 
 import re
-from collections.abc import Iterator
+import secrets
+from collections.abc import Callable, Iterator
 from itertools import groupby
 
 from lessons.content.markdown import MARKDOWN, READERS, SCHEMES
+from lessons.questions.variants.substitution import PLACEHOLDER
 
 TARGETS = "|".join(sorted({*SCHEMES, *READERS, "video", "studio"}))
 VERBATIM = (
@@ -52,6 +54,22 @@ def from_markdown(source: str) -> str | None:
         for lines, is_verbatim in paragraphs(source)
     )
     return typed if look_of(to_markdown(typed)) == look_of(source) else None
+
+
+def mask_formulas(text: str) -> tuple[str, Callable[[str], str]]:
+    """Replaces each `{{ formula }}` with a word, which no conversion changes. Also returns the
+    function that puts the formulas back.
+    """
+    stem, formulas = f"f{secrets.token_hex(4)}", []
+
+    def mask(found: re.Match[str]) -> str:
+        formulas.append(found[0])
+        return f"{stem}{len(formulas) - 1}x"
+
+    def unmask(converted: str) -> str:
+        return re.sub(rf"{stem}(\d+)x", lambda found: formulas[int(found[1])], converted)
+
+    return PLACEHOLDER.sub(mask, text), unmask
 
 
 def look_of(source: str) -> str:

@@ -20,7 +20,7 @@ from lessons.questions.model import Answers, Raw
 FENCE = re.compile(r"^( {0,3})(?=:::)", re.MULTILINE)
 OPTION_NAME = re.compile(r"[a-z][a-z0-9_-]*")
 BAR = re.compile(r"(?<=\s)\|(?=\s|$)")
-TEXTS = ("text", "answer", "feedback")
+TEXTS = ("text", "answer", "feedback", "condition")
 NUMBERS = ("points", "weight", "atol", "rtol")  # options and columns
 
 

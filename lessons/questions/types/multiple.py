@@ -14,6 +14,7 @@ from lessons.questions import body_lines, choices, partial_credit, rendering
 from lessons.questions.answer_fields import Fields
 from lessons.questions.forms import Field, Form, Options
 from lessons.questions.model import Answers, Feedback, Mark, Question, Raw, SimulatedStudent
+from lessons.questions.variants.template import has_variants
 
 WEIGHTS = ":weights: a=0.5, b=0.5, c=-0.5"
 EXACT_MAX = 12  # choices: 4096 ways to tick them
@@ -111,7 +112,12 @@ class Multiple(choices.Choices):
         return Form(
             about="Students tick all right choices.",
             fields=(rule, choices.ORDER),
-            rows=choices.rows(*columns, can_pin=choices.is_shuffled(options)),
+            rows=choices.rows(
+                *columns,
+                can_pin=choices.is_shuffled(options),
+                has_conditions=has_variants(self, options),
+            ),
+            variant_fields=(choices.SHOWN_CHOICES,),
         )
 
     def read_weights(self, raw: Raw, answers: Answers) -> None:

@@ -21,6 +21,7 @@ from lessons.questions.forms import TOLERANCES, Field, Form, Options, select
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent, Unreadable
 from lessons.questions.variants.errors import Coincidence, FormulaError
 from lessons.questions.variants.precision import settle_precision
+from lessons.questions.variants.template import has_variants
 from lessons.questions.variants.variant import Variant
 
 # digits: those of the product of any two numbers that can be written, and of their sums
@@ -59,7 +60,12 @@ class Numeric(value_answers.Values):
             about="Students type a number.",
             fields=(Field(name="unit", label="Unit"), other_units, *TOLERANCES),
             rows=value_answers.rows(
-                "A number, or a range such as 75..300. The first match counts."
+                "A formula such as {{ 2 * rate }}. Add common mistakes as wrong answers."
+                if has_variants(self, options)
+                else "A number, or a range such as 75..300. The first match counts."
+            ),
+            variant_fields=(
+                Field(name="decimals", label="Decimal places", placeholder="as needed"),
             ),
         )
 

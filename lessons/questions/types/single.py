@@ -18,6 +18,7 @@ from lessons.questions.model import (
     SimulatedStudent,
     Unreadable,
 )
+from lessons.questions.variants.template import has_variants
 
 LONGER_MAX = 1.2  # the right choice may be this many times as long as the longest wrong one
 LONG = 25  # characters; among shorter choices length tells nothing
@@ -46,11 +47,13 @@ class Single(choices.Choices):
         return answers
 
     def author_form(self, options: Options) -> Form:
-        right = Field(name="mark", label="Right", control="radio")
+        varies = has_variants(self, options)  # then several choices, or none, can have a mark
+        right = Field(name="mark", label="Right", control="checkbox" if varies else "radio")
         return Form(
             about="Students pick the one right choice.",
             fields=(choices.ORDER,),
-            rows=choices.rows(right, can_pin=choices.is_shuffled(options)),
+            rows=choices.rows(right, can_pin=choices.is_shuffled(options), has_conditions=varies),
+            variant_fields=(choices.SHOWN_CHOICES,),
         )
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """A statement that is true or false. The two choices always stand in this order."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -8,6 +9,7 @@ from lessons.content.problems import Problem
 from lessons.questions import answer_fields, choices, rendering
 from lessons.questions.forms import Field, Form, Options, select
 from lessons.questions.model import Answers, Feedback, Item, Mark, Question, Raw, SimulatedStudent
+from lessons.questions.variants.template import has_variants
 
 WORDS = {"true": "True", "false": "False"}
 
@@ -50,10 +52,14 @@ class TrueOrFalse(choices.Choices):
         return answers
 
     def author_form(self, options: Options) -> Form:
+        answer = select("answer", "The statement is", WORDS.items())
+        if has_variants(self, options):
+            hint = "true, false, or a condition such as {{ r + w > n }}"
+            answer = replace(answer, control="text", help=hint)
         return Form(
             about="Students decide whether a statement is true.",
             fields=(
-                select("answer", "The statement is", WORDS.items()),
+                answer,
                 Field(name="if-true", label="Feedback for “True”", is_markdown=True),
                 Field(name="if-false", label="Feedback for “False”", is_markdown=True),
             ),

@@ -82,6 +82,7 @@ export function isInternal({ address }) {
 /** Roughly what a reader sees of some Markdown, on one line. */
 export function plainWords(markdown) {
   const words = markdown
+    .replace(/\{\{[^{}\\\n]+\}\}/g, (formula) => formula.replaceAll("*", "\\*"))
     .replace(/!?\[((?:\\.|[^\\[\]])*)\]\((?:\\.|[^\\()])*\)/g, "$1")
     .replace(/(?<!\\)(\*{1,3}|`+)(?=\S)(.*?[^\s\\])\1/g, "$2");
   return unescaped(words).replace(/\s+/g, " ").trim();

@@ -1,7 +1,7 @@
 // The editor's forms for questions, quizzes, concepts and question banks.
 import { el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
-import { exportBank, importBank } from "./questions/bank_dialogs.js";
+import { exportBank, importBank } from "./questions/exchange_dialogs.js";
 import { editConcept, insertConcept } from "./questions/concepts.js";
 import { editQuestion, newQuestion } from "./questions/question_dialog.js";
 import { editQuiz } from "./questions/quiz_dialog.js";

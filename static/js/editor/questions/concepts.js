@@ -1,7 +1,8 @@
 // The concepts of a question, and the form for a concept of the instructor's own.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { escapeProducts, select } from "./controls.js";
+import { chipPicker } from "./chips.js";
+import { escapeProducts } from "./controls.js";
 import { ask } from "./site.js";
 
 /** `[slug, name, lesson]` of the site's concepts and of those that the text defines. */
@@ -62,41 +63,18 @@ export function editConcept(editor, block) {
 
 /** Edits `options.concepts`, and adds new concepts to `defined`. */
 export function conceptPicker({ known, number, options, defined }) {
-  const chosen = new Set((options.concepts ?? "").split(/[\s,]+/).filter(Boolean));
-  const chips = el("div", { class: "question-chips" });
-  const toggle = (slug, on) => {
-    chosen[on ? "add" : "delete"](slug);
-    options.concepts = [...chosen].join(", ");
-    draw();
-  };
-  const chip = (slug) => {
-    const name = known.find(([one]) => one === slug)?.[1] ?? slug;
-    const made = button(`${name} ×`, () => {
-      toggle(slug, false);
-      menu.focus();
-    });
-    made.ariaLabel = `Remove the concept ${name}`;
-    return made;
-  };
-  const draw = () => chips.replaceChildren(...[...chosen].map(chip));
-  const menu = select([["", "Add a concept…"]], "", (slug) => {
-    if (slug) toggle(slug, true);
-    menu.value = "";
-  });
-  for (const lesson of new Set([number, ...known.map((one) => one[2])])) {
-    const taught = known.filter((one) => one[2] === lesson);
-    const entries = taught.map(([slug, name]) => el("option", { value: slug }, name));
-    if (entries.length) menu.append(el("optgroup", { label: `Lesson ${lesson}` }, ...entries));
-  }
+  const change = (slugs) => Object.assign(options, { concepts: slugs });
+  const value = options.concepts;
+  const { menu, chips, add } = chipPicker({ noun: "concept", known, first: number, value, change });
   const create = button("New concept…", () =>
     conceptDialog(known, (concept) => {
       known.push([concept.slug, concept.name, number]);
       defined.push(concept);
-      toggle(concept.slug, true);
+      add(concept.slug);
     }),
   );
   create.className = "academy-button academy-small";
-  draw();
+  create.hidden = !number; // only a lesson can define a concept
   const help = "Optional. Results count towards these concepts.";
   return el("div", { class: "question-concepts" }, field("Concepts", menu, help), create, chips);
 }

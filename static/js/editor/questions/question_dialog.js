@@ -3,15 +3,20 @@
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
 import { pictureDialog } from "../media_tools.js";
+import { chipPicker } from "./chips.js";
 import { conceptPicker, knownConcepts } from "./concepts.js";
 import { control, markupChoice, select, text } from "./controls.js";
 import { optionLines, quizFields } from "./quiz_dialog.js";
 import { newRow, rowsEditor } from "./rows.js";
 import { ask } from "./site.js";
+import { variablesEditor } from "./variants.js";
 
 const PAUSE_MS = 400;
+const [PAGES, DIFFICULTY] = ["needs-pages", "difficulty-level"];
 
-class QuestionDialog {
+const listFields = (form) => (form ? [...form.fields, ...form.variant_fields] : []);
+
+export class QuestionDialog {
   /** `block`: the question to edit. `quiz`: the options of the quiz that a new one begins. */
   constructor(editor, opened, { block, quiz }) {
     Object.assign(this, { editor, opened, block, quiz, question: opened.question, defined: [] });
@@ -23,11 +28,15 @@ class QuestionDialog {
     this.own = el("div", { class: "question-own" });
     this.findings = el("div", { class: "question-findings", role: "status" });
     this.frame = el("iframe", { title: "The question as students see it", hidden: true });
-    const side = el("div", { class: "question-side" }, el("b", {}, "As students see it"));
-    side.append(this.findings, this.frame);
+    this.variant = 0;
+    this.another = button("Another variant", () => this.showAnother());
+    Object.assign(this.another, { className: "academy-button academy-small", hidden: true });
+    const head = el("div", { class: "question-side-head" }, el("b", {}, "As students see it"));
+    head.append(this.another);
+    const side = el("div", { class: "question-side" }, head, this.findings, this.frame);
     this.dialog = openDialog({
       title: block ? "Edit the question" : "New question",
-      action: block ? "Save" : "Insert",
+      action: block || !editor.number ? "Save" : "Insert",
       wide: true,
       body: [el("div", { class: "question-form" }, this.fields(), side)],
       submit: (_, cancelled) => this.submit(cancelled),
@@ -59,6 +68,7 @@ class QuestionDialog {
   write({ question, quiz, defined }) {
     Object.assign(this, { question, quiz, defined, form: undefined });
     question.uid = this.uidFor(question.options.type);
+    question.variables ??= []; // a draft of an earlier release
     this.own.replaceChildren();
     this.dialog.form.querySelector(".question-fields").replaceWith(this.fields());
     this.dialog.form.querySelector("[autofocus]").focus({ preventScroll: true });
@@ -66,10 +76,10 @@ class QuestionDialog {
   }
 
   describe() {
-    const { prompt, rows, options } = this.question;
+    const { prompt, rows, options, variables } = this.question;
     const words = ({ id: _id, pair: _pair, ...cells }) => Object.values(cells).join(" ").trim();
     const settings = Object.entries(options).map(([name, value]) => value && `${name}: ${value}`);
-    return [prompt, ...rows.map(words), ...settings].filter(Boolean).join("\n");
+    return [prompt, ...[...variables, ...rows].map(words), ...settings].filter(Boolean).join("\n");
   }
 
   setter(name, pause_ms) {
@@ -92,6 +102,12 @@ class QuestionDialog {
     this.points = option("points", { inputmode: "decimal" });
     const known = knownConcepts(editor, opened.concepts);
     const pool = "An attempt draws some questions of each pool. The quiz’s form says how many.";
+    this.variantSettings = el("div", { class: "question-grid" });
+    this.variants = folded(
+      "Variants",
+      [variablesEditor(question.variables, () => this.changed()), this.variantSettings],
+      question.variables.length,
+    );
     return el(
       "div",
       { class: "question-fields" },
@@ -100,12 +116,42 @@ class QuestionDialog {
       this.about,
       field("Question", prompt),
       el("div", {}, pictureButton(editor, prompt)),
+      this.variants,
       this.own,
       field("Explanation", option("why"), "Optional. Students read it with the right answer."),
       markupChoice(question, () => this.changed(0)),
       conceptPicker({ known, number: editor.number, options, defined }),
-      folded("Pool", [field("Name of the pool", option("pool"), pool)], options.pool),
+      this.selectionFields(),
+      editor.number &&
+        folded("Pool", [field("Name of the pool", option("pool"), pool)], options.pool),
     );
+  }
+
+  /** What exams go by when they draw from the bank. */
+  selectionFields() {
+    const { options } = this.question;
+    const { number } = this.editor;
+    const { menu, chips } = chipPicker({
+      noun: "page",
+      known: this.opened.pages,
+      first: number,
+      value: options[PAGES],
+      change: this.setter(PAGES),
+    });
+    const help = number
+      ? "What students must have read. Without any, it is the question’s own page."
+      : "What students must have read. An exam on these pages can then draw the question.";
+    const levels = this.opened.difficulties.map((level) => [level, level]);
+    const fields = [
+      el("div", { class: "question-concepts" }, field("Needed pages", menu, help), chips),
+      field("Difficulty", select(levels, options[DIFFICULTY] || "medium", this.setter(DIFFICULTY))),
+    ];
+    return folded("Pages and difficulty", fields, !number || options[PAGES] || options[DIFFICULTY]);
+  }
+
+  showAnother() {
+    this.variant += 1;
+    this.refresh();
   }
 
   /** Answers are stored under a question's id, so a question of another type needs a new one. */
@@ -131,7 +177,7 @@ class QuestionDialog {
   async check() {
     clearTimeout(this.timer);
     const sent = JSON.stringify(this.question);
-    const checked = await ask(this.editor, "check", { question: sent });
+    const checked = await ask(this.editor, "check", { question: sent, variant: this.variant });
     if (sent === JSON.stringify(this.question)) this.draw(checked.form);
     if (sent !== JSON.stringify(this.question)) return this.check();
     this.show(checked);
@@ -145,7 +191,7 @@ class QuestionDialog {
     this.form = form;
     this.adapt(previous, form);
     const { options, rows } = this.question;
-    const focused = this.own.contains(document.activeElement) && document.activeElement.name;
+    const focused = this.own.contains(document.activeElement) && document.activeElement;
     const made = (one) => {
       const pause_ms = one.control === "select" ? 0 : PAUSE_MS;
       const input = control(one, options[one.name] ?? one.initial, this.setter(one.name, pause_ms));
@@ -166,15 +212,19 @@ class QuestionDialog {
       grid(""),
       ...groups.map((group) => folded(group, [grid(group)])),
     );
+    if (JSON.stringify(form.variant_fields) !== JSON.stringify(previous?.variant_fields))
+      this.variantSettings.replaceChildren(...form.variant_fields.map(made));
+    this.variants.hidden = !form.variant_fields.length && !this.question.variables.length;
+    this.variants.open ||= form.variant_fields.some(({ name }) => options[name]);
     this.own.dataset.type = options.type;
-    if (focused) this.own.querySelector(`[name="${focused}"]`)?.focus();
+    if (focused) restoreFocus(this.own, focused);
   }
 
   /** Drops the options that the new form lacks, and keeps the answers that were typed. */
   adapt(previous, form) {
     const { options, rows } = this.question;
-    for (const { name, choices } of previous?.fields ?? []) {
-      const now = form.fields.find((one) => one.name === name);
+    for (const { name, choices } of listFields(previous)) {
+      const now = listFields(form).find((one) => one.name === name);
       if (!now || String(now.choices) !== String(choices)) delete options[name];
     }
     if (previous) for (const name of ["weights", "before", "pinned"]) delete options[name];
@@ -184,7 +234,7 @@ class QuestionDialog {
     while (rows.length < form.rows.initial) rows.push(newRow(form.rows));
   }
 
-  show({ problems, warnings, preview, text: block }) {
+  show({ problems, warnings, preview, text: block, has_variants }) {
     const list = (kind, heading, found) =>
       found.length
         ? el(
@@ -205,6 +255,7 @@ class QuestionDialog {
       ? (block?.match(/^:points: (.*)$/m)?.[1] ?? "")
       : (this.question.options.points ?? "");
     this.frame.hidden = !preview;
+    this.another.hidden = !(preview && has_variants);
     const theme = document.documentElement.dataset.theme ?? "auto";
     const page = preview?.replace("<html", `<html data-theme="${theme}"`);
     if (page && page !== this.frame.srcdoc) this.frame.srcdoc = page;
@@ -227,6 +278,13 @@ class QuestionDialog {
     }
     placeConcepts(editor, this.question.uid, concepts);
   }
+}
+
+/** Moves the focus to the control that has replaced `former`, so that typing goes on. */
+function restoreFocus(container, former) {
+  const nameOf = (control) => control.ariaLabel || control.name;
+  const controls = [...container.querySelectorAll("input, select")];
+  controls.find((control) => nameOf(control) === nameOf(former))?.focus();
 }
 
 /** Opens the editor's own dialog for pictures, which here writes into the prompt. */

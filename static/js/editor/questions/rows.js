@@ -1,4 +1,4 @@
-// The answers of a question as a list that can grow, shrink and be reordered.
+// The answers or the variables of a question, as a list that can grow, shrink and be reordered.
 import { button, el } from "../../../player/dom.js";
 import { checks, control } from "./controls.js";
 
@@ -40,7 +40,7 @@ export function rowsEditor(layout, rows, changed) {
   const list = el("ol", { class: "question-rows" });
   const redraw = (focused) => {
     list.replaceChildren(...rows.map(item));
-    add.disabled = rows.length >= ROWS_MAX;
+    add.disabled = rows.length >= (layout.most ?? ROWS_MAX);
     if (focused === undefined) return;
     (list.children[focused]?.querySelector("input[type=text]") ?? add).focus();
     changed();

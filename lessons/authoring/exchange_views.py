@@ -1,4 +1,4 @@
-"""Importing a question bank into the editor's text, and exporting a quiz of that text."""
+"""Importing a file of questions into the editor's text, and exporting a quiz of that text."""
 
 import base64
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 import msgspec
 from django.http import HttpRequest
 
-from lessons.authoring.question_forms import as_editor_view, generate_free_names
+from lessons.authoring.question_forms import as_dialog_view, as_editor_view, generate_free_names
 from lessons.content import line_ends, text_limits
 from lessons.content.text import parse
 from lessons.conversion import process
@@ -19,7 +19,7 @@ from lessons.media.pictures import Picture
 from lessons.questions import registry
 
 
-@as_editor_view
+@as_dialog_view
 def read_bank(request: HttpRequest) -> dict[str, Any]:
     """Returns every question of the `file` with its problems. Only its pictures are stored."""
     if not (uploads := request.FILES.getlist("file")):
