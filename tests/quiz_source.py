@@ -40,6 +40,20 @@ How long do two round trips of 75 ms take?
 - [ ] 75 | One of them only.
 :::
 """
+TRIPS = """\
+:::{question} q-trips
+:type: numeric
+:points: 1
+:concepts: majority
+:let-calls: 2..9
+:let-delay: 11..99
+:why: Each call takes {{ 2 * delay }} ms.
+How long do {{ calls }} calls take if one way takes {{ delay }} ms?
+
+- [x] {{ 2 * calls * delay }}
+- [ ] {{ calls * delay }} | You forgot the return trip.
+:::
+"""
 WORD = """\
 :::{question} q-word
 :type: short

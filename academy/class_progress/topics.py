@@ -19,7 +19,7 @@ from django.db import connection
 from academy.class_progress import sharing
 from academy.class_progress.totals import GROUP_SIZE, Answer, Total, add_up
 from academy.classes.models import SchoolClass
-from academy.insight.first_attempts import EFFECTIVE
+from academy.insight.first_attempts import EFFECTIVE, LISTED_ANSWER
 from academy.planning.catalogue import Course
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quizzes.models import OVER, ResponseEvent
@@ -29,11 +29,13 @@ from lessons.course.outlines import Shape
 from lessons.item_bank import question_store
 from lessons.models import Prediction, QuestionVersion
 from lessons.questions.model import Question
+from lessons.questions.value_answers import LINE
 
 WORDS_MAX = 200
 
 # Each student's first attempt at each quiz. In practice an answer can be checked and then changed,
-# and the one that was checked first says what the student believed.
+# and the one that was checked first says what the student believed. Of several variants, only the
+# last has a mark.
 ANSWERS = f"""
 WITH firsts AS (
   SELECT DISTINCT ON (a.quiz_id, a.user_id) a.id, a.user_id, a.submitted_at, q.name
@@ -45,13 +47,18 @@ WITH firsts AS (
   ORDER BY a.quiz_id, a.user_id, a.submitted_at
 )
 SELECT f.name, g.question_version_id,
-  g.fraction < 1 OR COALESCE(c.answer <> i.draft, false), COALESCE(c.answer, i.draft)
+  g.fraction < 1 OR COALESCE(c.answer <> i.draft, false),
+  CASE WHEN c.answer <> i.draft AND g.facts ? '{LINE}' THEN NULL
+    ELSE COALESCE({LISTED_ANSWER}, c.answer, i.draft) END
 FROM firsts f
 JOIN quizzes_attemptitem i ON i.attempt_id = f.id
 {EFFECTIVE}
 LEFT JOIN LATERAL (
   SELECT answer FROM quizzes_responseevent
-  WHERE item_id = i.id AND kind = '{ResponseEvent.Kind.CHECK}' ORDER BY seq LIMIT 1
+  WHERE item_id = i.id AND kind = '{ResponseEvent.Kind.CHECK}' AND seq > ALL(
+    SELECT seq FROM quizzes_responseevent
+    WHERE item_id = i.id AND kind = '{ResponseEvent.Kind.REDEAL}'
+  ) ORDER BY seq LIMIT 1
 ) c ON g.question_version_id = i.question_version_id
 WHERE g.points_max > 0 AND COALESCE(c.answer, i.draft) <> 'null'
 ORDER BY f.submitted_at, f.id
@@ -216,6 +223,7 @@ def find_hidden(uids: set[str], viewer: Any, at: datetime) -> set[str]:
 def spell_answers(question: Question, given: Sequence[tuple[bool, str]]) -> list[Answer]:
     kind = question_store.get_question_type(question)
     comparable = {answer for is_wrong, answer in given if is_wrong and kind.shared_key}
+    comparable = {answer for answer in comparable if answer and loads(answer) != {LINE: None}}
     words = {answer: kind.answer_in_words(question, loads(answer)) for answer in comparable}
     return [Answer(is_wrong, words.get(answer, "")) for is_wrong, answer in given]
 

@@ -20,6 +20,7 @@ from django.db import connection
 
 from academy.classes.models import Role
 from academy.quizzes.models import OVER, GradeEvent, QuizSchedule, ResponseEvent
+from lessons.questions.value_answers import LINE
 
 Kind = GradeEvent.Kind
 
@@ -41,6 +42,11 @@ LEFT JOIN LATERAL (
 ) g ON true
 """  # noqa: S608 - names of kinds
 
+# What stands for an answer that was typed into a variant, and null for all others.
+LISTED_ANSWER = (
+    f"CASE WHEN g.facts ? '{LINE}' THEN jsonb_build_object('{LINE}', g.facts -> '{LINE}') END"
+)
+
 FIRSTS = """
 firsts AS (
   SELECT DISTINCT ON (a.quiz_id, a.user_id) a.id, a.quiz_id, a.user_id, a.started_at,
@@ -56,7 +62,8 @@ firsts AS (
 ANSWERS = f"""
 WITH {FIRSTS}
 SELECT f.quiz_id, i.id, i.attempt_id, i.question_version_id,
-  COALESCE(g.question_version_id, i.question_version_id), r.answer, g.fraction,
+  COALESCE(g.question_version_id, i.question_version_id),
+  COALESCE({LISTED_ANSWER}, r.answer), g.fraction,
   g.points, g.points_max
 FROM firsts f
 JOIN quizzes_attemptitem i ON i.attempt_id = f.id

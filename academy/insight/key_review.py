@@ -29,6 +29,7 @@ from typing import Any
 from academy.insight.first_attempts import Answer
 from academy.insight.statistics import N_MIN
 from lessons.questions.model import QuestionType
+from lessons.questions.value_answers import LINE
 
 ODDS_MIN = 250  # that another answer is right, with any one student left out
 LEVELS = 10  # of students, equally many in each, by the rest of the quiz
@@ -186,4 +187,6 @@ def doubts(rows: Iterable[Sequence[Answer]], kinds: Mapping[int, QuestionType]) 
 def as_json(kind: QuestionType, answer: Any) -> str | None:
     if answer is None:
         return None
+    if isinstance(answer, dict) and LINE in answer:  # unlisted answers have nothing in common
+        return None if answer[LINE] is None else json.dumps(answer)
     return json.dumps(kind.normalized_answer(answer), sort_keys=True)

@@ -52,6 +52,7 @@ from academy.quizzes.schedules import policy
 from academy.studio.models import Judgement
 from labs.models import Run
 from lessons.item_bank import question_store
+from lessons.questions.model import VARIANT
 
 FORMAT = "academy-person"
 FORMAT_VERSION = 1
@@ -278,8 +279,8 @@ def question(graded: marks.Graded, shows: dict[str, bool], hidden: bool) -> dict
     item = graded.item
     told = (
         row(item)
-        | ({} if hidden else asked(item))
-        | ({"seed": item.seed, "dealt": item.dealt} if shows["key"] else {})
+        | ({} if hidden else asked(item, hides_ids=not shows["key"]))
+        | ({"seed": item.seed, "dealt": describe_dealt(item)} if shows["key"] else {})
     )
     if data := files.content(item):
         told["file_base64"] = base64.b64encode(data).decode()
@@ -293,17 +294,24 @@ def question(graded: marks.Graded, shows: dict[str, bool], hidden: bool) -> dict
     }
 
 
-def asked(item: AttemptItem) -> dict[str, Any]:
+def describe_dealt(item: AttemptItem) -> dict[str, Any]:
+    """Without a variant's source, which has all its feedback."""
+    variant = {name: part for name, part in item.dealt.get(VARIANT, {}).items() if name != "source"}
+    return {**item.dealt, **({VARIANT: variant} if variant else {})}
+
+
+def asked(item: AttemptItem, hides_ids: bool) -> dict[str, Any]:
     """The question as it was shown, which is never its key."""
     version = question_store.load_question(item.question_version, item.dealt)
     told: dict[str, Any] = {"asked": version.prompt_html}
     try:
-        return told | {
-            "shown": question_store.get_question_type(version).view(version, item.dealt, None)
-        }
+        shown = question_store.get_question_type(version).view(version, item.dealt, None)
     # a lab or a type that is not there any more; the person's own part is told all the same
     except Exception:
         return told
+    for choice in shown.get("choices", ()) if hides_ids and VARIANT in item.dealt else ():
+        choice["id"] = choice["alias"]  # the right choice can have the same id in all variants
+    return told | {"shown": shown}
 
 
 def grade(event: GradeEvent, graded: marks.Graded, shows: dict[str, bool]) -> dict[str, Any]:

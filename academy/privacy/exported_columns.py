@@ -259,7 +259,13 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "quizzes.AttemptItem": ExportedColumns(
         told=("slot", "question_version", "draft", "typed", "draft_rev", "drafted_at"),
-        left={"id": OURS, "seed": DEALT, "dealt": DEALT, "draft_event": OURS},
+        left={
+            "id": OURS,
+            "seed": DEALT,
+            "dealt": DEALT,
+            "earlier_deals": DEALT,
+            "draft_event": OURS,
+        },
     ),
     "quizzes.AttemptRun": ExportedColumns(told=("run", "created_at"), left={"id": OURS}),
     "quizzes.ChallengeAttempt": ExportedColumns(

@@ -14,8 +14,8 @@ from django.db.models import F, QuerySet
 from academy.quiz_management.fields import ExactField
 from academy.quizzes.marking import marks, rubric_versions
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, QuizSchedule, ResponseEvent
+from academy.quizzes.schedules import kept_questions
 from lessons.item_bank import question_store
-from lessons.models import Question as StoredQuestion
 from lessons.models import QuestionVersion
 from lessons.questions import rubrics
 from lessons.questions.model import Mark, Question
@@ -65,11 +65,10 @@ def published_versions(schedule: QuizSchedule) -> dict[str, QuestionVersion]:
     """By id: the questions that the quiz asks, in its order, and then those that it asked the class
     before.
     """
-    slots = schedule.quiz.slots
+    slots = kept_questions.list_slots(schedule.quiz, schedule.kept_slots)
     uids = [uid for slot in slots for uid in slot.get("of", [slot.get("ask")])] + schedule.former
-    rows = StoredQuestion.objects.select_related("current__question")
-    stored = rows.in_bulk(uids, field_name="uid")
-    return {uid: one.current for uid in uids if (one := stored.get(uid)) and one.current}
+    versions = question_store.load_versions(uids, schedule.kept_versions)
+    return {uid: versions[uid] for uid in uids if uid in versions}
 
 
 def questions(schedule: QuizSchedule) -> list[Progress]:

@@ -15,7 +15,8 @@ from lessons.content import media, text_limits
 from lessons.content.text import Text, inner
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
-from lessons.questions import typed_text
+from lessons.questions import registry, typed_text
+from lessons.questions.variants.errors import FormulaError
 
 TEXT_MAX = 10_000  # characters
 NOTICES_MAX = 50  # of one quiz in a class, because every open page reads them all
@@ -86,12 +87,15 @@ class TextForm(forms.Form):
     def clean_text(self) -> str:
         typed = self.cleaned_data["text"]
         self.source: str = typed if self.is_markdown else typed_text.to_markdown(typed)
-        self.html = render(self.source)
+        self.html = render(self.fill_values(self.source))
         if unknown := media.names_in(self.source) - self.allowed_files():
             raise forms.ValidationError(
                 f"Students cannot open {min(unknown)}, because their question does not have it."
             )
         return typed
+
+    def fill_values(self, source: str) -> str:
+        return source
 
     def allowed_files(self) -> set[str]:
         """The pictures and attachments that the text may name."""
@@ -124,7 +128,8 @@ class NoticeForm(TextForm):
 class WordingForm(TextForm):
     def __init__(self, schedule: QuizSchedule, version: QuestionVersion, data: Any = None) -> None:
         source = wording_of(schedule, version)
-        typed = typed_text.from_markdown(source)
+        has_formulas = question_store.load_question(version).is_template
+        typed = None if has_formulas else typed_text.from_markdown(source)
         super().__init__(data, initial={"text": source if typed is None else typed})
         self.schedule, self.version, self.is_markdown = schedule, version, typed is None
         self.fields["text"].label = "Corrected wording"
@@ -139,6 +144,16 @@ class WordingForm(TextForm):
             for one in versions_in_use(self.schedule, self.version)
         )
         return set.intersection(*named)
+
+    def fill_values(self, source: str) -> str:
+        """Staff see the sample's values, and each student sees their own."""
+        template = registry.find_template(question_store.load_question(self.version))
+        if template is None:
+            return source
+        try:
+            return template.reword(source).restore(template.sample.values).prompt
+        except FormulaError as error:
+            raise forms.ValidationError(str(error)) from error
 
     def clean(self) -> None:
         if self.errors:

@@ -14,10 +14,12 @@ class QuizzesConfig(AppConfig):
         from academy.quizzes import tasks
         from academy.quizzes.marking import jobs
         from academy.quizzes.regrades import requests  # noqa: F401
-        from academy.quizzes.schedules import closed_work, embargoes
+        from academy.quizzes.schedules import closed_work, embargoes, kept_questions
+        from lessons.item_bank.question_store import versions_changing
         from lessons.models import Quiz
 
         pre_save.connect(embargoes.remember, sender=Quiz)
+        versions_changing.connect(kept_questions.follow_changes)
         sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.verdict_wanted.connect(tasks.ask_to_verify)

@@ -18,6 +18,7 @@ from lessons.content.problems import Problem
 from lessons.content.references import check, list_outdated_terms
 from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
+from lessons.item_bank.borrowing import check_references
 from lessons.item_bank.twins import check_twins
 from lessons.media import folders
 from lessons.models import Lesson
@@ -52,6 +53,7 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
         errors += [
             *check(drop_unreadable_parts(text), embeds.find_lab_info, anchors, names),
             *folders.problems(text),
+            *check_references(text),
             *check_headings(text),
             *check_lost_anchors(lesson, text),
         ]

@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from labs.pages.figures import figure_of
+from lessons.content.bank_references import Reference
 from lessons.content.guide_quotes import mark_quotes
 from lessons.content.problems import Problem, one_of
 from lessons.questions.model import Question
@@ -199,12 +200,14 @@ class QuizBlock:
     questions: tuple[Question, ...] = ()
     # pool -> how many of its questions an attempt asks
     picks: dict[str, int] = field(default_factory=dict)
+    references: tuple[Reference, ...] = ()  # to questions of the bank
     exam: bool = False  # only the classes that take it know of it
 
     @property
     def size(self) -> int:
         """How many questions an attempt asks."""
-        return sum(not one.pool for one in self.questions) + sum(self.picks.values())
+        own = sum(not one.pool for one in self.questions) + sum(self.picks.values())
+        return own + sum(reference.count for reference in self.references)
 
 
 Block = (

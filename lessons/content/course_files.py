@@ -52,8 +52,12 @@ def read_all(folder: Path = FOLDER) -> list[File]:
 @cache
 def built_in_questions() -> frozenset[str]:
     """The ids of the questions that come with the project."""
-    texts = (path.read_text(encoding="utf-8") for path in FOLDER.glob("*.md"))
-    return frozenset(uid for text in texts for uid in re.findall(r"\{question\} +(\S+)", text))
+    return frozenset(re.findall(r"\{question\} +(\S+)", read_built_in_text()))
+
+
+@cache
+def read_built_in_text() -> str:
+    return "\n".join(path.read_text(encoding="utf-8") for path in FOLDER.glob("*.md"))
 
 
 def is_built_in(number: str) -> bool:

@@ -21,7 +21,7 @@ Render = Callable[[str, int], str]
 INFO = re.compile(r"\{question\}\s*(?P<uid>\S*)\s*")
 QUESTIONS_MAX = 60
 EXAMPLE = ":::{question} q-8-5-votes"
-KNOWN = ("title", "pick", "exam")
+KNOWN = ("title", "pick", "exam", "ask", "draw")
 EXAM = {"true": True, "yes": True, "false": False, "no": False}
 NAME_MAX, DEFINITION_MAX = 100, 600  # characters, of a concept
 PICK = re.compile(r"(?P<pool>[a-z][a-z0-9-]{0,39})\s*=\s*(?P<k>[1-9]\d?)")
@@ -49,7 +49,9 @@ class Names:
 NOBODY = Names()
 
 
-def read(raw: blocks.Raw, problems: list[Problem], render: Render) -> tuple[Question, ...]:
+def read(
+    raw: blocks.Raw, problems: list[Problem], render: Render, borrowed: int = 0
+) -> tuple[Question, ...]:
     """The questions of a block that can be read; what cannot is in `problems`."""
     for key in sorted(set(raw.options) - set(KNOWN)):
         what = f"A quiz has no option {key!r}."
@@ -74,8 +76,9 @@ def read(raw: blocks.Raw, problems: list[Problem], render: Render) -> tuple[Ques
                     line=line, what=what, expected="questions and nothing else.", example=EXAMPLE
                 )
             )
-    if not 0 < len(found) <= QUESTIONS_MAX and not problems:
-        what = f"The quiz has {len(found)} questions."
+    size = len(found) + borrowed
+    if not 0 < size <= QUESTIONS_MAX and not problems:
+        what = f"The quiz has {size} questions."
         problems.append(
             Problem(line=raw.line, what=what, expected=f"1 to {QUESTIONS_MAX}.", example=EXAMPLE)
         )

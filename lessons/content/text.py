@@ -24,6 +24,7 @@ from lessons.content import (
     unclosed,
 )
 from lessons.content import front_matter as front
+from lessons.content.bank_references import read_references
 from lessons.content.markdown import MARKDOWN, resolve, sanitise, to_html
 from lessons.content.problems import ContentError, Problem, one_of
 from lessons.questions.model import Question
@@ -445,7 +446,11 @@ def guide_key(raw: blocks.Raw, text: Text) -> str:
 
 
 def quiz_block(raw: blocks.Raw, text: Text) -> blocks.QuizBlock:
-    questions = quizzes.read(raw, text.problems, lambda source, line: inner(source, line, text))
+    references = read_references(raw.options, raw.line, text.problems)
+    borrowed = sum(reference.count for reference in references)
+    questions = quizzes.read(
+        raw, text.problems, lambda source, line: inner(source, line, text), borrowed
+    )
     picks = quizzes.read_picks(raw, questions, text.problems)
     title = inner(raw.options.get("title", ""), raw.line_of("title"), text)
     return blocks.QuizBlock(
@@ -455,6 +460,7 @@ def quiz_block(raw: blocks.Raw, text: Text) -> blocks.QuizBlock:
         source=raw.body,
         questions=questions,
         picks=picks,
+        references=references,
         exam=quizzes.is_exam(raw, text.problems),
     )
 

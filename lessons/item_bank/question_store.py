@@ -4,25 +4,29 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
+from django.dispatch import Signal
 
-from labs.queries import compile_once
+from labs.queries import compile_once, match_any
 from lessons.access import readers
 from lessons.content import blocks, pages, quizzes, text_limits
 from lessons.content.problems import Problem
 from lessons.content.text import Text, inner, parse
 from lessons.course.outlines import may_read_quiz
+from lessons.item_bank.borrowing import resolve_references
 from lessons.item_bank.twins import fingerprint_question
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
 
 INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 2_000  # questions read back, in a process
+# `changes`: by the id of each question, the keys of its former and its new current version
+versions_changing = Signal()
 
 
 def publish_quizzes(lesson: Lesson, text: Text) -> None:
@@ -39,7 +43,7 @@ def publish_quizzes(lesson: Lesson, text: Text) -> None:
         settings = {
             "lesson": lesson,
             "title": title,
-            "slots": build_slots(block),
+            "slots": build_slots(block, text),
             "order": order,
             "is_asked": True,
             "is_exam": block.exam,
@@ -95,6 +99,13 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
         if (row, sha256) not in known
     )
     stored = {(row, sha): pk for row, sha, pk in versions.values_list("question", "sha256", "pk")}
+    changes = {
+        question.uid: (former, stored[key])
+        for key, question in wanted.items()
+        if (former := rows[question.uid].current_id) not in (None, stored[key])
+    }
+    if changes:
+        versions_changing.send(Question, changes=changes)
     changed = []
     for key, question in wanted.items():
         row = rows[question.uid]
@@ -149,7 +160,7 @@ def hash_question(question: model.Question) -> str:
     ).hexdigest()
 
 
-def build_slots(block: blocks.QuizBlock) -> list[dict[str, Any]]:
+def build_slots(block: blocks.QuizBlock, text: Text | None = None) -> list[dict[str, Any]]:
     """Returns the value of `Quiz.slots`. A pool stands where its first question does."""
     slots: list[dict[str, Any]] = []
     pools: dict[str, list[str]] = {}
@@ -167,7 +178,7 @@ def build_slots(block: blocks.QuizBlock) -> list[dict[str, Any]]:
                     "of": pools[question.pool],
                 }
             )
-    return slots
+    return slots + resolve_references(block, text or Text())[0]
 
 
 def list_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
@@ -199,6 +210,20 @@ def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Q
     return counts
 
 
+def load_versions(uids: Collection[str], kept: Mapping[str, int]) -> dict[str, QuestionVersion]:
+    """The current version of each question, unless `kept` names another."""
+    versions = _list_current([uid for uid in uids if uid not in kept])
+    if older := [kept[uid] for uid in uids if uid in kept]:
+        versions += QuestionVersion.objects.filter(pk__in=older).select_related("question")
+    return {version.question.uid: version for version in versions}
+
+
+@compile_once
+def _list_current(uids: list[str]) -> QuerySet[QuestionVersion]:
+    rows = QuestionVersion.objects.filter(match_any("question__uid", uids, "text"))
+    return rows.filter(question__current=F("pk")).select_related("question").order_by()
+
+
 def load_question(
     version: QuestionVersion, dealt: Mapping[str, Any] | None = None
 ) -> model.Question:
@@ -222,6 +247,8 @@ def extract_prompt(version: QuestionVersion) -> str:
     """Returns the Markdown of the text that students read, without the answers or a
     design's brief.
     """
+    if template := registry.find_template(load_question(version)):
+        return template.written_prompt.strip("\r\n")
     raw = make_raw_question(version.question.uid, version.source)
     return registry.parsed(raw, registry.type_of(version.question.type)).prompt.strip("\r\n")
 

@@ -19,6 +19,7 @@ REMOVED = (
     "with the same questions and rules."
 )
 KEPT = "New attempts get the new text. Attempts that have begun keep their questions and marks."
+FAIR = "A question from the bank stays as it was if its points or concepts change."
 
 
 def describe_effects(source: str, asker: Any = None) -> list[str]:
@@ -45,7 +46,7 @@ def describe_change(quiz: Quiz, text: Text) -> str:
     is_here = quiz.lesson is not None and quiz.lesson.number == text.matter.number
     if block is None and quiz.is_asked and is_here:
         return REMOVED
-    if block is not None and question_store.build_slots(block) != quiz.slots:
+    if block is not None and question_store.build_slots(block, text) != quiz.slots:
         return f"gets other questions, pools or another order. {KEPT}"
     asked = {
         question.uid: question_store.hash_question(question)
@@ -54,4 +55,5 @@ def describe_change(quiz: Quiz, text: Text) -> str:
     }
     stored = Question.objects.filter(uid__in=asked).values_list("uid", "current__sha256")
     changed = sorted(uid for uid, sha256 in stored if sha256 != asked[uid])
-    return f"changes in {', '.join(changed)}. {KEPT}" if changed else ""
+    effect = f"{KEPT} {FAIR}" if quiz.borrowed_uids.intersection(changed) else KEPT
+    return f"changes in {', '.join(changed)}. {effect}" if changed else ""

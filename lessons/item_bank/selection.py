@@ -42,7 +42,12 @@ def select_public(user: Any = readers.VISITOR) -> QuerySet[Question]:
     """The questions that the user can practise in a lesson, leaving embargoes aside."""
     asked = Quiz.objects.filter(is_asked=True, is_exam=False, lesson__withdrawn=None)
     quizzes = asked.exclude(lesson=None).select_related("lesson")
-    uids = {uid for quiz in quizzes if outlines.may_read_quiz(user, quiz) for uid in quiz.uids}
+    uids = {
+        uid
+        for quiz in quizzes
+        if outlines.may_read_quiz(user, quiz)
+        for uid in quiz.uids - quiz.borrowed_uids
+    }
     return Question.objects.filter(uid__in=uids, lesson__isnull=False, is_private=False)
 
 
@@ -72,12 +77,19 @@ def filter_questions(questions: QuerySet[Question], criteria: Criteria) -> Query
 
 def map_sections() -> dict[str, str]:
     """The page of each entry that `Question.pages` can have, both as "8.5/election"."""
-    return {
+    shapes = outlines.load_shapes()
+    pages = {
         f"{number}/{anchor}": f"{number}/{page.id}"
-        for number, shape in outlines.load_shapes().items()
+        for number, shape in shapes.items()
         for page in reversed(shape.pages)
         for anchor in ("", *page.anchors)
     }
+    for number, shape in shapes.items():
+        for former, target in shape.moved.items():
+            lesson, _, anchor = target.partition("#")
+            if page := pages.get(f"{lesson or number}/{anchor}"):
+                pages[f"{number}/{former}"] = page
+    return pages
 
 
 def divide_candidates(

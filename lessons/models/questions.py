@@ -96,7 +96,8 @@ class QuestionVersion(models.Model):
 
 class Quiz(models.Model):
     """A quiz block of a published lesson, or the quiz of a task (`lessons.item_bank.task_quizzes`).
-    `slots`: `{"ask": uid}` or `{"pool": name, "pick": k, "of": [uids]}`, in the order asked.
+    `slots`: `{"ask": uid}` or `{"pool": name, "pick": k, "of": [uids]}`, in the order asked. In
+    a lesson, a slot that refers to the bank has that reference under `"borrowed"`.
     """
 
     name = models.CharField(max_length=40, unique=True)
@@ -143,6 +144,12 @@ class Quiz(models.Model):
     def uids(self) -> set[str]:
         """The questions that an attempt may ask."""
         return {uid for slot in self.slots for uid in slot.get("of", [slot.get("ask")])}
+
+    @property
+    def borrowed_uids(self) -> set[str]:
+        """Those that it only refers to, because they are written elsewhere."""
+        slots = (slot for slot in self.slots if self.is_from_bank or "borrowed" in slot)
+        return {uid for slot in slots for uid in slot.get("of", [slot.get("ask")])}
 
     @property
     def size(self) -> int:

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
+from lessons.questions.rendering import words
+
 VALUES_MAX = 8  # different ones that are listed
 
 
@@ -62,6 +64,20 @@ def by_part(given: Given, parts: Mapping[str, str]) -> list[Way]:
     """Who had each part right. `parts`: id -> words."""
     right = given.right_parts()
     return [Way(label=words, chose=[one in had for had in right]) for one, words in parts.items()]
+
+
+def by_mistake(given: Given, choices: Mapping[str, str]) -> list[Way]:
+    """Who ticked each choice although it was wrong in their variant. `choices`: id -> HTML."""
+    pairs = zip(given.answers, given.right_parts(), strict=True)
+    wrong = [set(answer or ()).difference(right) for answer, right in pairs]
+    return [
+        Way(label="all right", chose=[share == 1 for share in given.fractions], right=True),
+        *(
+            Way(label=f"wrongly ticked: {words(html)}", chose=chose, right=False)
+            for id, html in choices.items()
+            if any(chose := [id in ticked for ticked in wrong])
+        ),
+    ]
 
 
 def spelled(answer: Any) -> str:

@@ -6,7 +6,14 @@ from dataclasses import replace
 from typing import Any, ClassVar
 
 from lessons.content.problems import Problem
-from lessons.questions import answer_fields, body_lines, compatibility, rendering, shuffling
+from lessons.questions import (
+    answer_fields,
+    answer_statistics,
+    body_lines,
+    compatibility,
+    rendering,
+    shuffling,
+)
 from lessons.questions.answer_statistics import Given, Way
 from lessons.questions.forms import FEEDBACK, Field, Options, Row, Rows
 from lessons.questions.model import VARIANT, Answers, Item, Question, QuestionType, Raw, Unreadable
@@ -240,11 +247,15 @@ class Choices(QuestionType):
                 )
 
     def answer_in_words(self, question: Question, answer: Any) -> str:
-        html = rendering.html_of(question, question.spec["choices"])
+        html = rendering.named(question)
         return " + ".join(rendering.words(html[one]) for one in chosen(answer))
 
     def ways_to_answer(self, question: Question, given: Given) -> list[Way]:
         """Each choice. One seems to count wrongly where the doubted answer differs from the key."""
+        if question.is_template:  # which choice is right can differ between students
+            if self.has_several_keys:
+                return answer_statistics.by_mistake(given, rendering.named(question))
+            return super().ways_to_answer(question, given)
         right = self.key_view(question, {})["right"]
         suspects = set(right) ^ set(chosen(given.doubted)) if given.doubted is not None else set()
         return [

@@ -26,6 +26,7 @@ from lessons.questions.variants.variant import Variant
 PAGES, DIFFICULTY = "needs-pages", "difficulty-level"
 COMMON = ("type", "points", "concepts", "pool", "why", PAGES, DIFFICULTY)
 DIFFICULTIES = ("easy", "medium", "hard")
+FORMULAS = "_formulas"  # in the key of a template
 POOL = re.compile(r"[a-z][a-z0-9-]{0,39}")
 POINTS_MAX = 100
 # what types cannot be called: templates beside theirs have these names
@@ -136,7 +137,10 @@ def read_template(raw: Raw, kind: QuestionType) -> Question:
         raw.render(answer.written, raw.body_line)  # which also checks its links and pictures
     question = read_plain(replace(raw, options=sample.options, body=sample.body))
     # A corrected formula changes the key, even if it gives the same answer for the sample.
-    key = {**question.key, "formulas": template.describe_key()}
+    key = {**question.key, FORMULAS: template.describe_key()}
+    if template.shown:  # the sample has only some of them
+        statements = [{"id": answer.id, "text": answer.written} for answer in template.answers]
+        question = replace(question, spec={**question.spec, "statements": statements})
     return replace(question, key=key, is_template=True)
 
 

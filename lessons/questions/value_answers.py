@@ -10,9 +10,18 @@ from html import escape
 from typing import Any, ClassVar
 
 from lessons.content.problems import Problem
-from lessons.questions import body_lines
+from lessons.questions import body_lines, rendering
 from lessons.questions.forms import FEEDBACK, Field, Rows
-from lessons.questions.model import Answers, Feedback, Item, Mark, Question, QuestionType, Raw
+from lessons.questions.model import (
+    VARIANT,
+    Answers,
+    Feedback,
+    Item,
+    Mark,
+    Question,
+    QuestionType,
+    Raw,
+)
 
 START = r"- \["
 VALUE = re.compile(r"- \[(?P<mark>[ xX]|[1-9]\d?%)\]\s+(?P<text>.+)")
@@ -82,6 +91,9 @@ def share_of(item: Item) -> str:
 
 VALUE_FIELD = "value"  # in a form, and the id under which something is said to it
 NUMBER_LENGTH_MAX = 60  # characters of a number as it is typed
+# In the facts of a variant's mark: the position of the listed answer that it matched, or null.
+# Statistics count `{LINE: position}` in place of the answer, so one mistake makes one row.
+LINE = "listed_answer"
 FORESEEN = 0.7  # of the mistakes of simulated students: those that the author listed
 
 
@@ -116,7 +128,17 @@ class Values(QuestionType):
         return Mark(
             fraction=share,
             said=(Feedback(id=VALUE_FIELD, right=right, html=item.feedback_html if item else ""),),
+            facts={LINE: item and question.items.index(item)} if VARIANT in dealt else {},
         )
+
+    def answer_in_words(self, question: Question, answer: Any) -> str:
+        if not isinstance(answer, dict):
+            return super().answer_in_words(question, answer)
+        if answer[LINE] not in range(len(question.items)):
+            return "another wrong answer"
+        item = question.items[answer[LINE]]
+        feedback = "" if item.right else rendering.words(item.feedback_html)
+        return f"{item.text} in this variant{feedback and ': '}{feedback}"
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         return {"values": self.right(question)}

@@ -34,6 +34,7 @@ from academy.quizzes.models import (
     ResponseEvent,
 )
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from tests.quiz_source import VOTES, quiz_of
 from tests.quiz_source import WHICH as WHICH_HOLD
@@ -123,7 +124,9 @@ class Course:
             for user in users
         ]
         Attempt.objects.bulk_create(made)
-        pattern = question_selection.items(made[0], self.quiz, False) if made else []
+        pattern = (
+            question_selection.items(made[0], self.quiz, Policy(shuffle=False)) if made else []
+        )
         AttemptItem.objects.bulk_create(
             AttemptItem(
                 attempt=one,

@@ -230,9 +230,7 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt |
         deadline_at=rules.deadline(at),
     )
     try:
-        AttemptItem.objects.bulk_create(
-            question_selection.items(attempt, quiz, rules.shuffle, rules.shuffle_choices)
-        )
+        AttemptItem.objects.bulk_create(question_selection.items(attempt, quiz, rules))
     except LookupError as error:
         raise Refused(
             f"This quiz cannot be taken at the moment: {error} Tell your instructor."
@@ -281,6 +279,8 @@ def is_repeated(item: AttemptItem, sent: Sent) -> bool:
 
 def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
     """The caller holds the attempt and the item."""
+    if item.was_dealt_since(sent.base_rev):  # it answers another variant
+        return item
     if sent.means(item.draft, item.typed) and (sent.is_stale(item) or item.typed == sent.typed):
         if sent.client_event_id and sent.follows and not sent.is_stale(item):
             # A save that this one has overtaken may still arrive, and must find itself outdated.
@@ -347,7 +347,7 @@ def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:
 
 
 def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
-    """In practice, another run for a question whose answer was told. Raises Refused,
+    """In practice, another variant of a question whose answer was told. Raises Refused,
     Attempt.DoesNotExist, AttemptItem.DoesNotExist.
     """
     with transaction.atomic():
@@ -355,14 +355,26 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
         item = lock_item(attempt, slot)
         if not attempt.practice or attempt.state != State.IN_PROGRESS:
             raise Refused(
-                "You can get a new run only in practice, while the attempt is in progress."
+                "You can get another variant only in practice, while the attempt is in progress."
             )
         if why := policy.why_no_feedback(attempt, policy.now()):
             raise Refused(why)
         question_selection.deal_again(item)
         item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
         item.typed = None
-        item.save(update_fields=["seed", "dealt", "draft", "typed", "draft_rev", "draft_event"])
+        item.save(
+            update_fields=[
+                "seed",
+                "dealt",
+                "earlier_deals",
+                "draft",
+                "typed",
+                "draft_rev",
+                "draft_event",
+            ]
+        )
+        if item.draft_rev <= LOGGED_DRAFTS_MAX:
+            log(item, Kind.REDEAL, None, policy.now())
     return item
 
 

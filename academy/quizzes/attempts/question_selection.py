@@ -6,28 +6,47 @@ Hashes and no generator: the same seed deals the same attempt in every version o
 
 from __future__ import annotations
 
+from datetime import datetime
+from typing import Any
+
 from academy.quizzes.models import Attempt, AttemptItem
+from academy.quizzes.schedules import embargoes, kept_questions
+from academy.quizzes.schedules.policy import Policy
 from lessons.content import course_files
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.dealing import Purpose
-from lessons.item_bank.selection import derive_seed, draw_paper
-from lessons.models import Question, QuestionVersion, Quiz
+from lessons.item_bank.selection import derive_seed, draw_paper, select_public
+from lessons.models import QuestionVersion, Quiz
 from lessons.questions.choices import Choices
 
 DEALS_MAX = 5  # until a question is another one; each may play a run
 
 
-def items(
-    attempt: Attempt, quiz: Quiz, shuffle: bool, shuffle_choices: bool = False
-) -> list[AttemptItem]:
+def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, Any]]:
+    """Without the questions that are under embargo, or whose own lesson is closed to the user."""
+    hidden = embargoes.list_hidden(quiz, user, at)
+    if borrowed := quiz.borrowed_uids:
+        hidden |= borrowed.difference(select_public(user).values_list("uid", flat=True))
+    return [
+        slot | {"of": [uid for uid in slot["of"] if uid not in hidden]} if "of" in slot else slot
+        for slot in quiz.slots
+        if slot.get("ask") not in hidden
+    ]
+
+
+def items(attempt: Attempt, quiz: Quiz, rules: Policy) -> list[AttemptItem]:
     """Not saved yet. Raises LookupError if the quiz asks a question that is not stored."""
-    uids = draw_paper(quiz.slots, attempt.seed, shuffle)
-    rows = Question.objects.filter(uid__in=uids).select_related("current", "current__question")
-    found = {one.uid: one.current for one in rows if one.current is not None}
+    if attempt.practice:
+        slots = list_practice_slots(quiz, attempt.user, attempt.started_at)
+    else:
+        slots = kept_questions.list_slots(quiz, rules.kept_slots)
+    if not (uids := draw_paper(slots, attempt.seed, rules.shuffle)):
+        raise LookupError("None of its questions is available.")
+    found = question_store.load_versions(uids, rules.kept_versions)
     if missing := sorted(set(uids) - set(found)):
         raise LookupError(f"The bank has no question {missing[0]}.")
     made = [item(attempt, slot, found[uid]) for slot, uid in enumerate(uids, 1)]
-    if not (shuffle or shuffle_choices):
+    if not (rules.shuffle or rules.shuffle_choices):
         for one in made:
             fix_choices(one)
     return made
@@ -49,11 +68,12 @@ def fix_choices(item: AttemptItem) -> None:
 
 def deal_again(item: AttemptItem) -> None:
     """Other than before, if there is anything else. Not saved."""
-    before = dealing.get_variant_id(item.dealt) or item.dealt
+    item.remember_deal()
+    seen = [dealing.get_variant_id(dealt) or dealt for _, dealt in item.earlier_deals if dealt]
     for _ in range(DEALS_MAX):
         item.seed = derive_seed(item.seed, "again")
         item.dealt = dealing.deal(item.question_version, item.seed, Purpose.PRACTICE)
-        if (dealing.get_variant_id(item.dealt) or item.dealt) != before:
+        if (dealing.get_variant_id(item.dealt) or item.dealt) not in seen:
             return
 
 

@@ -14,6 +14,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from academy.quizzes.models import Attempt, GradeEvent, RegradeDelta, RegradeRun
+from lessons.item_bank.dealing import get_variant_id
 from lessons.questions import registry
 from lessons.questions.punctuation import loosen
 
@@ -35,6 +36,8 @@ def compute_fingerprint(row: Graded) -> str:
         content: Any = {"unreadable": loosen(final.typed_text)}
     else:
         content = registry.type_of(version.question.type).normalized_answer(final.answer)
+    if variant := get_variant_id(row.item.dealt):  # another variant has another key
+        content = [variant, content]
     return hashlib.sha256(json.dumps([version.pk, content], sort_keys=True).encode()).hexdigest()
 
 

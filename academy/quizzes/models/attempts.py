@@ -49,6 +49,7 @@ class EndReason(models.TextChoices):
     DOUBLE = "double", "it was started twice"  # only by the migration that forbids this
 
 
+DEALS_KEPT = 10
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
 TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
 
@@ -179,6 +180,9 @@ class AttemptItem(models.Model):
     )
     seed = models.CharField(max_length=32)
     dealt = models.JSONField(default=dict)
+    # In practice, [the last `draft_rev`, what was dealt] of the variants before this one, because
+    # another tab may still show one. The oldest are forgotten, and stand as one entry with null.
+    earlier_deals = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     draft = models.JSONField(null=True, blank=True)
     # {"fields", "note"}: what was typed and what the student was told about it, if the question
     # read it as another text, or could not read it. In the second case the draft is null.
@@ -197,6 +201,14 @@ class AttemptItem(models.Model):
     def __str__(self) -> str:
         return f"{self.attempt_id} question {self.slot}"
 
+    def remember_deal(self) -> None:
+        self.earlier_deals = [*self.earlier_deals[-DEALS_KEPT:], [self.draft_rev, self.dealt]]
+        if len(self.earlier_deals) > DEALS_KEPT:
+            self.earlier_deals[0][1] = None
+
+    def was_dealt_since(self, rev: int) -> bool:
+        return bool(self.earlier_deals) and 0 <= rev <= self.earlier_deals[-1][0]
+
 
 class ResponseEvent(Log):
     """What arrived from the student. A final one is what is graded; a late one arrived after time
@@ -208,10 +220,11 @@ class ResponseEvent(Log):
         CHECK = "check"
         FINAL = "final"
         LATE = "late"
+        REDEAL = "redeal"  # the lines above it are about another variant
 
     item = models.ForeignKey(AttemptItem, on_delete=models.CASCADE, related_name="responses")
     seq = models.PositiveIntegerField()  # 1, 2, 3 ... of the item
-    kind = models.CharField(max_length=5, choices=Kind.choices)
+    kind = models.CharField(max_length=6, choices=Kind.choices)
     answer = models.JSONField(null=True)  # None: blank or unreadable
     typed = models.JSONField(null=True, blank=True)  # as in AttemptItem
     client_event_id = models.UUIDField(null=True, blank=True)

@@ -114,10 +114,12 @@ def attempts_of(user: Any, **where: Any) -> list[Attempt]:
 def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     at = policy.now()
     known = embargoes.embargoed(at)
-    embargo = embargoes.of(quiz.uids, user, at, known)
+    embargo = embargoes.of_quiz(quiz, user, at, known)
     page: dict[str, Any] = {"offers": [], "practice": [], "running": None, "embargo": embargo}
     if embargo is not None and embargo.hides:
         page["remains"] = remains(user, quiz.lesson, at, known)
+    else:
+        page["left_out"] = len(embargoes.list_hidden(quiz, user, at, known))
     if not user.is_authenticated:
         return page
     own = attempts_of(user, quiz=quiz, is_review=False)
@@ -140,7 +142,7 @@ def open_quizzes(
 ) -> list[Quiz]:
     """Those that this user can practise, or only the one with this name."""
     asked = question_store.list_quizzes(user, name)
-    embargo = {quiz.pk: embargoes.of(quiz.uids, user, at, known) for quiz in asked}
+    embargo = {quiz.pk: embargoes.of_quiz(quiz, user, at, known) for quiz in asked}
     return [quiz for quiz in asked if (held := embargo[quiz.pk]) is None or not held.hides]
 
 

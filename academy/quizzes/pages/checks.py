@@ -1,5 +1,5 @@
 """Practice marks one question at a time: what is said to an answer, and what is right, before the
-rest is handed in. Whoever was told the answer to a prediction can try again with another run.
+rest is handed in. Whoever was told the answer to a variant can try again with another.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from django.views.decorators.http import require_POST
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import attempts, presentation
-from academy.quizzes.pages.drafts import item_of, part
+from academy.quizzes.pages.drafts import OUTDATED, item_of, part
 from academy.quizzes.pages.labs import seen
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
@@ -58,6 +58,11 @@ def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
         and presentation.asked(item).is_checked
     ):
         return {"refused": NOT_NOW}
+    rev = attempts.whole(request.POST.get(f"q{item.slot}-rev", str(item.draft_rev)))
+    if is_outdated := item.was_dealt_since(rev):  # judged as it was shown, but not recorded
+        item.dealt = next(dealt for last_rev, dealt in item.earlier_deals if rev <= last_rev)
+        if item.dealt is None:
+            return {"refused": OUTDATED}
     try:
         answer = presentation.read(item, presentation.fields_of(request.POST, item.slot))
         if challenges.is_challenge(item):
@@ -67,7 +72,8 @@ def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
         row = presentation.checked(item, answer)
     except (Unreadable, LabError) as error:
         return {"refused": str(error)}
-    lifecycle.note_check(item, answer, policy.now())
+    if not is_outdated:
+        lifecycle.note_check(item, answer, policy.now())
     return {"row": row}
 
 
@@ -92,12 +98,14 @@ def said_to_runs(item: AttemptItem, answer: Any) -> dict[str, Any]:
 @require_POST
 @never_cache
 def again(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
-    """The question with another run: {rev, html} for the script of the page, 409 {text} where there
+    """Another variant: {rev, html, prompt} for the script of the page, 409 {text} where there
     is none. Everybody else is led back to it.
     """
-    item_of(request, pk, slot)
+    is_varied = presentation.asked(item_of(request, pk, slot)).deals_again
     wants_json = request.headers.get("X-Requested-With") == "fetch"
     try:
+        if not is_varied:
+            raise Refused("This question has no other variants.")
         item = lifecycle.deal_again(pk, request.user, slot)
     except Refused as refused:
         if wants_json:
@@ -108,4 +116,4 @@ def again(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
         return redirect(f"{reverse('quizzes:attempt', args=[pk])}#q{slot}")
     row = presentation.asked(item)
     html = render_to_string(row.template, part(row), request)
-    return JsonResponse({"rev": item.draft_rev, "html": html})
+    return JsonResponse({"rev": item.draft_rev, "html": html, "prompt": row.prompt})

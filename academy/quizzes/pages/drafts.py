@@ -23,6 +23,7 @@ from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import attempts, presentation
 from academy.quizzes.pages.attempts import not_yours, own
 
+OUTDATED = "Another tab has new values for this question, so this answer does not count. Reload."
 REVISION = re.compile(r"q([1-9][0-9]{0,3})-rev")
 
 
@@ -111,6 +112,8 @@ def save_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> dict[str, Any
         return both | describe_draft(stored)
     except AttemptOver as over:
         return {"status": 410, "text": str(over)}
+    if kept.was_dealt_since(rev := attempts.whole(request.POST.get(f"q{slot}-rev", ""))):
+        return {"status": 200} | describe_draft(kept) | {"rev": rev, "heard": OUTDATED}
     return {"status": 200} | describe_draft(kept)
 
 

@@ -6,6 +6,7 @@ has ended keeps the notices that stood at its end, which are the ones its studen
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
@@ -16,11 +17,14 @@ from django.utils.safestring import SafeString, mark_safe
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, Notice
 from lessons.item_bank import question_store
+from lessons.questions import registry
+from lessons.questions.model import VARIANT
+from lessons.questions.variants.errors import FormulaError
 
 # One statement, written in SQL, because every open page of an exam asks for it every few seconds.
-OF_ATTEMPT = """
+OF_ATTEMPT = f"""
 SELECT n.*, i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
-       about.source AS about_source
+       about.source AS about_source, i.dealt ->> '{VARIANT}' AS variant
 FROM quizzes_notice n
 JOIN quizzes_quizschedule s ON s.id = n.schedule_id
 LEFT JOIN lessons_questionversion about ON about.id = n.question_version_id
@@ -30,7 +34,7 @@ LEFT JOIN (
 ) ON i.attempt_id = %s AND asked.question_id = q.id
 WHERE s.quiz_id = %s AND s.school_class_id = %s AND (q.id IS NULL OR i.id IS NOT NULL)
 ORDER BY n.id
-"""
+"""  # noqa: S608 - built of a constant
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,6 +80,11 @@ def of(attempt: Attempt) -> Notices:
     values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
     found: list[Any] = list(Notice.objects.raw(OF_ATTEMPT, values))
     standing = [one for one in found if stands(one, attempt.submitted_at)]
+    for notice in found:
+        notice.variant = json.loads(notice.variant or "{}")
+    for notice in standing:
+        if notice.is_wording:
+            notice.html = render_wording(notice)
     newest = {one.slot: one for one in standing if one.is_wording}
     return Notices(
         school_class=attempt.school_class,
@@ -84,7 +93,7 @@ def of(attempt: Attempt) -> Notices:
             for one in standing
             if not one.is_wording or (one is newest[one.slot] and corrects(one))
         ],
-        asked={one.slot: prompt_of(one.uid, one.asked_source) for one in found if one.slot},
+        asked={one.slot: render_asked(one) for one in found if one.slot},
     )
 
 
@@ -101,7 +110,26 @@ def corrects(wording: Any) -> bool:
     asked = prompt_of(wording.uid, wording.asked_source)
     is_newer = wording.published_at > wording.sent_at
     was_rewritten = is_newer and asked != prompt_of(wording.uid, wording.about_source)
-    return asked != wording.html and not was_rewritten
+    return render_asked(wording) != wording.html and not was_rewritten
+
+
+def render_asked(notice: Any) -> str:
+    return prompt_of(notice.uid, notice.variant.get("source", notice.asked_source))
+
+
+def render_wording(wording: Any) -> str:
+    """With the student's own values. A wording that does not fit them leaves their prompt alone."""
+    asked, about = (
+        registry.find_template(question_store.parse_question(wording.uid, source))
+        for source in (wording.asked_source, wording.about_source)
+    )
+    if asked is None:
+        return render_asked(wording) if about else str(wording.html)
+    try:
+        variant = asked.reword(wording.source).restore(wording.variant["values"])
+    except FormulaError:
+        return render_asked(wording)
+    return prompt_of(wording.uid, variant.source)
 
 
 def prompt_of(uid: str, source: str) -> str:

@@ -20,7 +20,7 @@ from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, Grade
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
 from lessons.item_bank import question_store
-from lessons.questions.model import Feedback, Mark, Question, QuestionType, Unreadable
+from lessons.questions.model import VARIANT, Feedback, Mark, Question, QuestionType, Unreadable
 
 SHOWN = ("score", "feedback", "key")
 TYPED_CHARACTERS_MAX = 200_000  # that are kept of an unreadable answer; no question reads so many
@@ -82,6 +82,11 @@ class Row:
     def is_checked(self) -> bool:
         """Whether practice marks it on its own."""
         return self.kind.can_check or self.kind.deals_again or self.kind.is_played
+
+    @property
+    def deals_again(self) -> bool:
+        """Whether trying again in practice brings another variant."""
+        return self.kind.deals_again or VARIANT in self.item.dealt
 
     @property
     def prompt(self) -> SafeString:

@@ -62,6 +62,7 @@ def compute_gain(
 ) -> Decimal | None:
     """None if the answer was given to another version, and this one cannot mark it."""
     try:
+        question = question_store.load_variant(question, dealt)
         mark = question_store.get_question_type(question).grade(question, dealt, answer)
     except Exception:  # the type may be anybody's; the regrade will say what went wrong
         return None

@@ -44,6 +44,7 @@ from lessons.item_bank import dealing, question_store
 from lessons.models import QuestionVersion
 from lessons.questions import rendering, rubrics
 from lessons.questions.model import Mark, Unreadable
+from lessons.questions.value_answers import LINE
 
 logger = logging.getLogger(__name__)
 Mode = RegradeRun.Mode
@@ -114,6 +115,8 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
             question = dealing.load_correction(version, asked, row.item.dealt)
             kind.fits(question, asked, answer)
         mark = kind.grade(question, judges.with_verdict(row.item, answer, version=version), answer)
+        if LINE in mark.facts:  # statistics list the answers of the version that was asked
+            mark = replace(mark, facts=kind.grade(asked, row.item.dealt, answer).facts)
         return (
             mark
             if row.final.answer is not None

@@ -10,6 +10,7 @@ from typing import Any
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import registry, rendering, rubrics
+from lessons.questions.registry import FORMULAS
 
 WORDS_MAX = 300  # characters of one side of a change
 
@@ -46,7 +47,9 @@ def changes(old: QuestionVersion, new: QuestionVersion) -> list[Change]:
     """What makes another mark possible. Another wording or another feedback is none of it, except
     in a rubric, whose words the staff mark by.
     """
-    found = []
+    found: list[Change] = []
+    if (FORMULAS in old.key) != (FORMULAS in new.key):  # neither can judge the other's answers
+        return found
     if old.points != new.points:
         found.append(Change(what="points", was=plain(old.points), becomes=plain(new.points)))
     if registry.type_of(new.question.type).by_hand:
@@ -96,6 +99,11 @@ def describe_criterion(criterion: rubrics.Criterion, with_guidance: bool) -> str
 
 def of_key(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:
     names = [texts(version.spec) for version in (old, new)]
+    if all(FORMULAS in version.key for version in (old, new)):  # the rest is only a sample's
+        before, after = ("; ".join(version.key[FORMULAS]) for version in (old, new))
+        if before != after:
+            yield Change(what="key", was=said(before, {}), becomes=said(after, {}))
+        return
     for part in [*old.key, *(one for one in new.key if one not in old.key)]:
         was, becomes = old.key.get(part), new.key.get(part)
         if was != becomes:

@@ -44,7 +44,7 @@ from academy.quizzes.models import (
 from academy.quizzes.regrades import batches, effects, grader_changes, question_changes
 from academy.quizzes.regrades.modes import METHODS, UNJUDGED, is_accepted, is_by_rubric
 from academy.quizzes.regrades.question_changes import Change, Line
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import kept_questions, policy
 from academy.site.refusals import Refused
 from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
@@ -123,6 +123,9 @@ def offered(school_class: SchoolClass, question: Question | None = None) -> list
         "current__question"
     )
     questions = list(rows.exclude(current=None).order_by("uid"))
+    kept = kept_questions.load_kept_versions(school_class) if suspects else {}
+    for one in questions:  # not saved: for this class, the version that it keeps is current
+        one.current = kept.get(one.uid, one.current)
     outdated = [
         one
         for one in questions

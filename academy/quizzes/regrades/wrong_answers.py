@@ -27,7 +27,15 @@ class Group:
     @property
     def text(self) -> str:
         """The most frequent spelling."""
-        return Counter(map(describe_answer, self.rows)).most_common(1)[0][0]
+        text, item = (
+            Counter(map(describe_answer, self.rows)).most_common(1)[0][0],
+            self.rows[0].item,
+        )
+        if not question_store.load_question(self.version).is_template:
+            return text
+        asked = question_store.load_question(self.version, item.dealt)
+        key = question_store.get_question_type(asked).describe_key(asked, item.dealt)
+        return f"{text} (this variant's key: {key})"
 
     @property
     def is_unreadable(self) -> bool:

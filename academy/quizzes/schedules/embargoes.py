@@ -1,9 +1,10 @@
 """Embargoes: which questions nobody may see or practise now, and until when.
 
-When a class takes a quiz for marks, its questions are under embargo for everybody but staff. The
-embargo lasts from the moment the quiz is set until it has closed for every student, unless the
-instructor opens practice. It covers the text, choices, key and feedback of a question in every quiz
-that asks it. The questions of an exam are under embargo whether a class has set it or not, except
+When a class takes a quiz for marks, its questions with a fixed key are under embargo for everybody
+but staff. The embargo lasts from the moment the quiz is set until it has closed for every student,
+unless the instructor opens practice. It covers the text, choices, key and feedback of a question in
+every quiz that asks it. A question with variants needs none, because practice never deals those for
+marks. The private questions of an exam are under embargo whether a class has set it or not, except
 for attempts in a class, which follow its rules. That lasts while a lesson or a class that is not
 archived has the exam. A graded lab, exercise or brief is public work and imposes none. `policy`
 says what follows for one attempt.
@@ -34,7 +35,7 @@ from academy.quizzes.models import (
     State,
 )
 from labs.models import Run
-from labs.queries import compile_once
+from labs.queries import compile_once, fetch_rows
 from lessons.access.rights import may_write
 from lessons.models import Quiz
 
@@ -42,16 +43,22 @@ from lessons.models import Quiz
 ID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 PLACE = re.compile(rf"attempt:(?P<attempt>{ID}):(?P<slot>[0-9]{{1,4}})")
 SAME_TERM = timedelta(days=14)  # between two sections, where a class has no last day
+TRAITS = """
+SELECT array_agg(q.uid) FILTER (WHERE q.is_private),
+       array_agg(q.uid) FILTER (WHERE NOT v.has_fixed_key)
+FROM lessons_question q JOIN lessons_questionversion v ON v.id = q.current_id
+WHERE q.uid = ANY(%s)
+"""
 ANSWERS = "This run answers a question that a class takes for marks. Share it when that is over."
 
 
 class Embargoed(dict[str, list[QuizSchedule]]):
     """By question, the schedules that impose its embargo. That of an exam needs none."""
 
-    exams: Sequence[Quiz] = ()
+    exams: Sequence[tuple[Quiz, set[str]]] = ()  # each with its private questions
 
     def exams_with(self, uids: Collection[str]) -> list[Quiz]:
-        return [exam for exam in self.exams if not exam.uids.isdisjoint(uids)]
+        return [exam for exam, private in self.exams if not private.isdisjoint(uids)]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,13 +134,26 @@ def list_exams() -> QuerySet[Quiz]:
 
 def embargoed(at: datetime) -> Embargoed:
     """All questions that are under embargo now."""
-    exams = list_exams()
-    held = Embargoed({uid: [] for exam in exams for uid in exam.uids})
-    held.exams = exams
-    for schedule in schedules(at):
-        for uid in schedule.quiz.uids.union(schedule.former):
+    exams, taken = list_exams(), schedules(at)
+    asked = {schedule: schedule.quiz.uids.union(schedule.former) for schedule in taken}
+    private, varied = read_traits([*asked.values(), *(exam.borrowed_uids for exam in exams)])
+    secrets = {exam: exam.uids - (exam.borrowed_uids - private) for exam in exams}
+    held = Embargoed({uid: [] for uids in secrets.values() for uid in uids})
+    held.exams = list(secrets.items())
+    for schedule, uids in asked.items():
+        public = (schedule.quiz.borrowed_uids if schedule.quiz.is_exam else uids) - private
+        if not schedule.practice_open:
+            public = set() if schedule.hides_variants else public & varied
+        for uid in uids - public:
             held.setdefault(uid, []).append(schedule)
     return held
+
+
+def read_traits(groups: Iterable[set[str]]) -> tuple[set[str], set[str]]:
+    """Which of these questions are private, and which have variants."""
+    uids = list(set().union(*groups))
+    private, varied = fetch_rows(TRAITS, given=[uids])[0] if uids else (None, None)
+    return set(private or ()), set(varied or ())
 
 
 def remember(sender: type[Quiz], instance: Quiz, **kwargs: Any) -> None:
@@ -153,6 +173,21 @@ def of(
     """The embargo on any of these questions, if there is one. `known`: as of `embargoed`."""
     held = embargoed(at) if known is None else known
     return embargo_for(imposing(uids, held), user, at, held.exams_with(uids))
+
+
+def of_quiz(quiz: Quiz, user: Any, at: datetime, known: Embargoed | None = None) -> Embargo | None:
+    """The embargo that closes its practice, because it is an exam or no question is left."""
+    held = embargoed(at) if known is None else known
+    if quiz.is_exam:
+        return embargo_for(imposing(quiz.uids, held), user, at, [quiz])
+    return of(quiz.uids, user, at, held) if quiz.uids <= held.keys() else None
+
+
+def list_hidden(quiz: Quiz, user: Any, at: datetime, known: Embargoed | None = None) -> set[str]:
+    """The questions that the user's practice of this quiz must leave out."""
+    held = embargoed(at) if known is None else known
+    embargo = of(quiz.uids, user, at, held)
+    return quiz.uids & held.keys() if embargo and embargo.hides else set()
 
 
 def imposing(uids: Iterable[str], held: Embargoed, but: int | None = None) -> list[QuizSchedule]:

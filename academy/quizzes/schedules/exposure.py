@@ -71,12 +71,14 @@ def describe_twins(quiz: Quiz, school_class: SchoolClass) -> str:
 
 
 def counted(quiz: Quiz, school_class: SchoolClass) -> Any:
-    """A row for each question that somebody has seen. One query."""
+    """A row for each question with a fixed key that somebody has seen. One query."""
     practice = Q(attempt__school_class=None)
     checked = ResponseEvent.objects.filter(item=OuterRef("pk"), kind=ResponseEvent.Kind.CHECK)
     told = practice & (Q(attempt__state__in=OVER) | Q(Exists(checked)))
     items = AttemptItem.objects.filter(question_version__question__uid__in=quiz.uids)
-    asked = items.filter(attempt__user__is_staff=False)
+    asked = items.filter(
+        attempt__user__is_staff=False, question_version__question__current__has_fixed_key=True
+    )
     todays = Q(question_version=F("question_version__question__current"))
     return (
         asked.exclude(attempt__school_class=school_class)

@@ -7,10 +7,10 @@ step, so that extra time given during an attempt counts from the next request on
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
@@ -53,6 +53,9 @@ class Policy:
     aggregate: str = Aggregate.BEST
     shuffle: bool = True
     shuffle_choices: bool = False  # even without `shuffle`
+    # as in QuizSchedule
+    kept_versions: Mapping[str, int] = field(default_factory=dict, compare=False)
+    kept_slots: list[dict[str, Any]] | None = field(default=None, compare=False)
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
     reopened_until: datetime | None = None  # of one attempt, which has at least until then
@@ -157,6 +160,8 @@ def of_schedule(
         aggregate=schedule.aggregate,
         shuffle=schedule.shuffle,
         shuffle_choices=schedule.shuffle_choices,
+        kept_versions=schedule.kept_versions,
+        kept_slots=schedule.kept_slots,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         score_when=schedule.score_when,
@@ -327,12 +332,8 @@ def embargo_of(attempt: Attempt) -> embargoes.Embargo | None:
 
 def why_no_feedback(attempt: Attempt, at: datetime) -> str:
     """Why an attempt in practice must not tell right from wrong now; nothing where it may."""
-    if attempt.is_review:
-        shared = attempt.items.filter(question_version__question__uid__in=asked_now(attempt.user))
-        why = HAND_IN_FIRST if shared.exists() else ""
-    else:
-        why = counts_now(attempt.user, attempt.quiz_id)
-    return why or refusal(embargoes.of_attempt(attempt, at))
+    shared = attempt.items.filter(question_version__question__uid__in=asked_now(attempt.user))
+    return HAND_IN_FIRST if shared.exists() else refusal(embargoes.of_attempt(attempt, at))
 
 
 def asked_now(user: Any) -> set[str]:
@@ -346,14 +347,9 @@ def why_no_practice(user: Any, quiz: Any, at: datetime) -> str:
     found = quiz if isinstance(quiz, Quiz) else Quiz.objects.get(pk=quiz)
     if not may_read_quiz(user, found):
         return "The lesson of this quiz is not open to you, so you cannot practise it."
-    return counts_now(user, found.pk) or refusal(embargoes.of(found.uids, user, at))
-
-
-def counts_now(user: Any, quiz: int) -> str:
-    running = Attempt.objects.filter(user=user, quiz=quiz, state=State.IN_PROGRESS).exclude(
-        school_class=None
-    )
-    return HAND_IN_FIRST if running.exists() else ""
+    if found.uids & asked_now(user):
+        return HAND_IN_FIRST
+    return refusal(embargoes.of_quiz(found, user, at))
 
 
 def refusal(embargo: embargoes.Embargo | None) -> str:

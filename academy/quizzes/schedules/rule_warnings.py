@@ -4,7 +4,7 @@ left to them.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from datetime import datetime, timedelta
 from fractions import Fraction
 
@@ -16,6 +16,7 @@ from academy.quizzes.schedules import embargoes, exposure, policy
 from academy.tables.notes import listed
 from lessons.content import course_files
 from lessons.models import Question, Quiz
+from lessons.questions.registry import FORMULAS
 
 REPEATED_MAX = Fraction(1, 2)  # of the questions, on average, that two attempts have in common
 PATTERN_MIN = 4  # questions whose right choice has the same place, before students would notice
@@ -65,6 +66,8 @@ def practice_is_open(schedule: QuizSchedule, at: datetime) -> str:
     is_closed = schedule.closes_at is not None and schedule.closes_at <= at
     if not schedule.practice_open or schedule.quiz.is_exam or is_closed:
         return ""
+    if not list_fixed(schedule):
+        return ""
     return (
         "Practice is open. Everybody, also without an account, can read these questions with "
         "the right answers before the quiz closes. You can close practice in the rules."
@@ -111,7 +114,7 @@ def hides_feedback(schedule: QuizSchedule, at: datetime) -> str:
 
 def feedback_between_attempts(schedule: QuizSchedule, at: datetime) -> str:
     many = schedule.attempts_max is None or schedule.attempts_max > 1
-    same = repeated(schedule.quiz)
+    same = repeated(schedule.quiz, list_fixed(schedule))
     if (
         schedule.feedback_when != When.AT_ONCE
         or not many
@@ -131,13 +134,18 @@ def feedback_between_attempts(schedule: QuizSchedule, at: datetime) -> str:
     )
 
 
-def repeated(quiz: Quiz) -> Fraction:
-    """How many questions two attempts have in common, on average: all that are always asked, k of n
-    of a pool k times in n.
-    """
+def list_fixed(schedule: QuizSchedule) -> set[str]:
+    """The questions whose key is the same in every attempt."""
+    uids = schedule.quiz.uids
+    return uids if schedule.hides_variants else uids - embargoes.read_traits([uids])[1]
+
+
+def repeated(quiz: Quiz, fixed: Collection[str]) -> Fraction:
+    """How many of the `fixed` questions two attempts have in common, on average."""
     same = Fraction(0)
     for slot in quiz.slots:
-        same += Fraction(slot["pick"] ** 2, len(slot["of"])) if "pool" in slot else 1
+        pool = slot.get("of", [slot.get("ask")])
+        same += Fraction(slot.get("pick", 1), len(pool)) ** 2 * sum(uid in fixed for uid in pool)
     return same
 
 
@@ -276,7 +284,7 @@ def key_in_one_place(schedule: QuizSchedule, at: datetime) -> str:
     places = [
         [choice["id"] for choice in spec["choices"]].index(key["right"][0])
         for spec, key in versions.values_list("current__spec", "current__key")
-        if len(key.get("right", ())) == 1
+        if len(key.get("right", ())) == 1 and FORMULAS not in key
     ]
     if len(places) < PATTERN_MIN or len(set(places)) > 1:
         return ""

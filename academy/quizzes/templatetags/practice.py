@@ -18,7 +18,12 @@ Row = tuple[Quiz, int, embargoes.Embargo | None]  # for staff with the embargo t
 @register.simple_tag(takes_context=True)
 def embargo_of(context: dict[str, Any], block: QuizBlock) -> embargoes.Embargo | None:
     """Why the reader cannot practise a quiz of a lesson now."""
-    return embargoes.of({one.uid for one in block.questions}, context["request"].user, policy.now())
+    at = policy.now()
+    held = embargoes.embargoed(at)
+    if not (block.exam or block.references or all(one.uid in held for one in block.questions)):
+        return None
+    quiz = Quiz.objects.filter(name=block.name).first()
+    return quiz and embargoes.of_quiz(quiz, context["request"].user, at, held)
 
 
 @register.simple_tag(takes_context=True)
@@ -28,7 +33,7 @@ def shown_quizzes(context: dict[str, Any], found: Iterable[tuple[Quiz, int]]) ->
         return []
     user, at = context["request"].user, policy.now()
     known = embargoes.embargoed(at)
-    rows = [(quiz, asked, embargoes.of(quiz.uids, user, at, known)) for quiz, asked in held]
+    rows = [(quiz, asked, embargoes.of_quiz(quiz, user, at, known)) for quiz, asked in held]
     return [
         (quiz, asked, embargo)
         for quiz, asked, embargo in rows

@@ -142,7 +142,7 @@ class Command(BaseCommand):
             )
 
     def do_import(self, options: dict[str, Any]) -> None:
-        from lessons.item_bank import question_store, quiz_changes, task_quizzes
+        from lessons.item_bank import borrowing, question_store, quiz_changes, task_quizzes
         from lessons.models import Lesson
         from lessons.publishing import importing
         from lessons.search import indexing
@@ -169,6 +169,9 @@ class Command(BaseCommand):
         importing.store_shapes()
         task_quizzes.refresh_quizzes()
         question_store.index_older_questions()
+        for file in valid:  # only now does the bank have the questions of all files
+            for problem in borrowing.refresh_references(file.number):
+                self.stderr.write(f"{file.path.name}, {problem}\n  The quiz goes on without it.")
         if not (options["no_posters"] or quick):
             posters, broken = importing.make_posters()
             faults += broken

@@ -21,6 +21,7 @@ from lessons.conversion.refusal import Refused
 
 if TYPE_CHECKING:
     from lessons.content.blocks import QuizBlock
+    from lessons.questions.model import Question
 
 DEALS_MAX = 10_000
 
@@ -61,9 +62,7 @@ class Command(BaseCommand):
 
         if not 0 < count <= DEALS_MAX:
             raise CommandError(f"--count must be from 1 to {DEALS_MAX}.")
-        asked = {
-            one.uid: one for quiz in self.load_quizzes(file, "dealt") for one in quiz.questions
-        }
+        asked = self.collect_questions(file)
         if unknown := set(options["id"] or ()) - asked.keys():
             raise CommandError(f"{file} has no question {min(unknown)}.")
         questions = [asked[uid] for uid in options["id"] or asked]
@@ -75,6 +74,20 @@ class Command(BaseCommand):
             except LabError as error:
                 raise CommandError(f"{question.uid}: {error}") from error
             self.stdout.write(json.dumps(variant) if options["json"] else format_variant(variant))
+
+    def collect_questions(self, file: Path) -> dict[str, Question]:
+        """The file's own questions, and those that it names from the course's files."""
+        from lessons.content import course_files
+
+        quizzes = self.load_quizzes(file, "dealt")
+        asked = {question.uid: question for quiz in quizzes for question in quiz.questions}
+        named = [reference.text for quiz in quizzes for reference in quiz.references]
+        course = course_files.read_all() if named else []
+        known = {one.uid: one for lesson in course for one in lesson.text.questions} | asked
+        for text in named:
+            if text not in known:
+                self.stderr.write(f"{text!r} is left out, because it needs a site's bank.")
+        return asked | {uid: known[uid] for uid in named if uid in known}
 
     def write(self, file: Path, format: str | None) -> None:
         from lessons.exchange import writing

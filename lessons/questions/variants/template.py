@@ -7,6 +7,7 @@ another order of the choices therefore makes no new variant.
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from copy import copy
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import cached_property, lru_cache
@@ -35,6 +36,7 @@ ANSWER = re.compile(
 )
 # The options that may contain formulas, and whether they are Markdown.
 FILLED = {"why": True, "if-true": True, "if-false": True, "answer": False, "atol": False}
+MARKING = ("answer", "atol", "rtol", "decimals", "weights")  # the options that decide a mark
 ROUNDED = re.compile(r"(?:round|fixed)\(\s*(\w+)\s*(?:,\s*-?\d+\s*)?\)")
 DISTINCT_MIN = 20  # a student can memorise fewer variants than this
 VARIABLES_MAX, FORMULAS_MAX = 60, 300
@@ -58,6 +60,14 @@ class AnswerPattern:
 
     def is_right(self, values: Values, budget: Budget) -> bool:
         return bool(self.condition.evaluate(values, budget)) if self.condition else self.mark == "x"
+
+    def describe(self) -> str:
+        """Without the words of a choice, since rewording it changes no mark."""
+        if self.condition:
+            return f"{self.id} if {self.condition.text}"
+        if self.id:
+            return " ".join([self.id, *(formula.text for formula in self.text.formulas)])
+        return self.written if self.mark == "x" else f"{self.written} for {self.mark}"
 
     def fill(self, values: Values, budget: Budget) -> AnswerLine:
         is_formula = not self.id and PLACEHOLDER.fullmatch(self.written)
@@ -184,12 +194,8 @@ class Template:
 
     def describe_key(self) -> list[str]:
         """The answers that earn points, and then the formulas on which they rest."""
-        lines = [
-            f"{one.written} if {one.condition.text}" if one.condition else one.written
-            for one in self.answers
-            if one.condition or one.mark != " "
-        ]
-        lines += [self.options["answer"]] if "answer" in self.options else []
+        lines = [one.describe() for one in self.answers if one.condition or one.mark != " "]
+        lines += [f"{name}: {self.options[name]}" for name in MARKING if name in self.options]
         names = {name for formula in self.key_formulas for name in formula.names}
         for variable in reversed(self.variables):
             if variable.name in names and not variable.is_random:
@@ -312,6 +318,16 @@ class Template:
                 return found
         good = {one.id: one for one in self.known_good if wants is None or wants(one.id)}
         return good[shuffling.shuffled(good, seed)[0]] if good else self.sample
+
+    def reword(self, prompt: str) -> "Template":
+        """With another prompt, which must show the same values."""
+        other = copy(self)
+        other.prompt = parse_pattern(prompt.rstrip())
+        old, new = ({formula.text for formula in one.prompt.formulas} for one in (self, other))
+        if old != new:
+            formulas = ", ".join(f"{{{{ {text} }}}}" for text in sorted(old)) or "none"
+            raise FormulaError(f"Keep exactly the question's formulas: {formulas}.")
+        return other
 
     def restore(self, stored: Mapping[str, Any]) -> Variant:
         """The variant with the values that another version of the question dealt."""

@@ -18,6 +18,8 @@ export const OPTIONS = {
   quiz: {
     title: "The quiz's title.",
     exam: "With true, only the classes that set the quiz can see it.",
+    ask: "The ids of questions from the bank, with commas between them.",
+    draw: "Questions to draw from the bank, such as 2 concept=majority type=numeric.",
     pick: "How many questions an attempt draws from each pool, such as elections=3.",
   },
   question: {

@@ -124,7 +124,7 @@ export class Question {
   }
 
   /**
-   * After an answer was checked. `url`: where another run is dealt, "" to answer the same again.
+   * After an answer was checked. `url`: where a variant is dealt, "" to answer the same again.
    */
   async tryAgain(url) {
     if (url) {
@@ -137,6 +137,7 @@ export class Question {
           .append(` ${found?.text ?? "The site is not responding. Try again in a moment."}`);
         return;
       }
+      this.article.querySelector("[data-prompt]").innerHTML = found.prompt; // sanitised by the site
       this.replace(found);
     }
     this.checked.replaceChildren();

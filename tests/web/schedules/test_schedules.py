@@ -594,7 +594,9 @@ def test_large_pools_make_feedback_between_attempts_harmless(db, lesson_source, 
         name: QuizSchedule(quiz=Quiz.objects.get(name=name), school_class=school, key_when="never")
         for name in ("large", "small")
     }
-    assert {name: rule_warnings.repeated(one.quiz) for name, one in held.items()} == {
+    assert {
+        name: rule_warnings.repeated(one.quiz, one.quiz.uids) for name, one in held.items()
+    } == {
         "large": Fraction(4, 5),
         "small": 1,
     }

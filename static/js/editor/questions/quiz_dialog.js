@@ -26,6 +26,14 @@ export function quizFields(options) {
   ];
 }
 
+function bankFields(options) {
+  const input = (name) => text(options[name] ?? "", (typed) => (options[name] = typed));
+  return [
+    field("Also ask from the bank", input("ask"), "Ids, with commas between them."),
+    field("Also draw from the bank", input("draw"), "For example: 2 concept=majority type=numeric"),
+  ];
+}
+
 export function optionLines(options) {
   const given = Object.entries(options).filter(([, value]) => value.trim());
   return given.map(([name, value]) => `:${name}: ${value.trim()}`);
@@ -46,7 +54,7 @@ export function editQuiz(editor, block) {
   const dialog = openDialog({
     title: "Edit the quiz",
     action: "Save",
-    body: [...quizFields(options), ...picks.map(({ row }) => row)],
+    body: [...quizFields(options), ...picks.map(({ row }) => row), ...bankFields(options)],
     submit() {
       options.pick = picks.map(({ pool, input }) => `${pool}=${input.value}`).join(", ");
       const [fence, ...lines] = block.text.split("\n");

@@ -1,0 +1,118 @@
+"""Turns a quiz block's references to the bank into slots.
+
+Every author can read a lesson's text and try its quizzes, so it can refer only to public questions.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import QuerySet
+
+from lessons.content.bank_references import ASK_EXAMPLE, DRAW_EXAMPLE, Reference
+from lessons.content.blocks import QuizBlock
+from lessons.content.problems import Problem
+from lessons.content.text import Text, parse
+from lessons.item_bank.selection import (
+    Criteria,
+    Shortage,
+    divide_candidates,
+    filter_questions,
+    select_public,
+)
+from lessons.models import Question, Quiz
+from lessons.questions.registry import is_quick
+
+
+def resolve_references(block: QuizBlock, text: Text) -> tuple[list[dict[str, Any]], list[Problem]]:
+    """The slots that can be filled, and a problem for each reference that cannot."""
+    if not block.references:
+        return [], []
+    if kept := find_kept_slots(block):
+        return kept, []
+    elsewhere = select_public().exclude(lesson__number=text.matter.number)
+    known = set(elsewhere.values_list("uid", flat=True))
+    known |= {one.uid for quiz in text.quizzes if not quiz.exam for one in quiz.questions}
+    # Named questions come first, so that a shortage falls on the draw that competes with them.
+    wanted = [
+        (reference, candidates)
+        for reference in block.references
+        for candidates in [list_candidates(reference, elsewhere, known)] * reference.count
+    ]
+    own, problems = [question.uid for question in block.questions], {}
+    while True:
+        try:
+            pools = divide_candidates([candidates for _, candidates in wanted], own)
+            break
+        except Shortage as shortage:
+            reference, _ = wanted.pop(shortage.position)
+            problems[reference.text] = describe_shortage(reference, block.line)
+    slots = [
+        {"borrowed": reference.text}
+        | ({"pool": f"draw {n}", "pick": 1, "of": pool} if pool[1:] else {"ask": pool[0]})
+        for n, ((reference, _), pool) in enumerate(zip(wanted, pools, strict=True), 1)
+    ]
+    return slots, list(problems.values())
+
+
+def find_kept_slots(block: QuizBlock) -> list[dict[str, Any]]:
+    """A quiz that a class has set keeps its candidates until its references are rewritten."""
+    quiz = Quiz.objects.filter(name=block.name).exclude(schedules=None).first()
+    if quiz is None or any(question.uid in quiz.borrowed_uids for question in block.questions):
+        return []
+    slots = [slot for slot in quiz.slots if "borrowed" in slot]
+    written = [reference.text for reference in block.references for _ in range(reference.count)]
+    return slots if [slot["borrowed"] for slot in slots] == written else []
+
+
+def list_candidates(reference: Reference, bank: QuerySet[Question], known: set[str]) -> list[str]:
+    """Of a draw, the largest group with equal points, so that all attempts have one maximum."""
+    if not reference.criteria:
+        return [reference.text] if reference.text in known else []
+    criteria = Criteria(**reference.criteria)
+    groups: dict[Decimal, list[str]] = defaultdict(list)
+    rows = filter_questions(bank, criteria).values_list("uid", "type", "current__points")
+    for uid, kind, points in rows:
+        if criteria.types or is_quick(kind):
+            groups[points].append(uid)
+    return max(groups.values(), key=len, default=[])
+
+
+def describe_shortage(reference: Reference, line: int) -> Problem:
+    if reference.criteria:
+        return Problem(
+            line=line,
+            what=f"Too few questions fit the draw {reference.text[:80]!r}.",
+            expected="enough public questions in other lessons that have equal points and that "
+            "this quiz does not ask already.",
+            example=DRAW_EXAMPLE,
+        )
+    return Problem(
+        line=line,
+        what=f"The quiz cannot ask {reference.text[:40]!r}.",
+        expected="the id of a public question that this quiz does not ask already.",
+        example=ASK_EXAMPLE,
+    )
+
+
+def check_references(text: Text) -> Iterator[Problem]:
+    for block in text.quizzes:
+        yield from resolve_references(block, text)[1]
+
+
+def refresh_references(number: str) -> list[Problem]:
+    """Fills the slots of a published lesson that found no question when it was published."""
+    quizzes = Quiz.objects.filter(lesson__number=number, is_asked=True)
+    source = quizzes.values_list("lesson__published__source", flat=True).first()
+    text, problems = parse(source) if source else Text(), []
+    for block in text.quizzes:
+        if block.references and (quiz := quizzes.get(name=block.name)).size < block.size:
+            slots, missing = resolve_references(block, text)
+            problems += missing
+            if not quiz.schedules.exists():
+                quiz.slots = [slot for slot in quiz.slots if "borrowed" not in slot] + slots
+                quiz.save()
+    return problems
