@@ -20,6 +20,7 @@ from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.quizzes.attempts import heartbeat  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
+from academy.quizzes.preparation.demand import SimulateOnWorkers  # noqa: E402
 from academy.runtime import open_files, struct_types  # noqa: E402
 from academy.web.conversions import WatchConversions  # noqa: E402
 from academy.web.handler import Handler  # noqa: E402
@@ -34,7 +35,9 @@ from labs.urls import websocket_urlpatterns  # noqa: E402
 http = Handler()
 application = ProtocolTypeRouter(
     {
-        "http": BodyLimit(PageQueue(WatchConversions(http)), may_upload=may_upload),
+        "http": BodyLimit(
+            PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload
+        ),
         "lifespan": Lifespan(heartbeat.keep_beating),
         "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures]))),
     }

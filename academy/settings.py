@@ -231,6 +231,11 @@ CELERY_BEAT_SCHEDULE = {
         "schedule": 10.0,
         "options": {"expires": 60},
     },
+    "stock-bank": {
+        "task": "academy.quizzes.preparation.tasks.stock_bank",
+        "schedule": 600,  # an interval, so it leaves a new site's first minutes alone
+        "options": {"expires": 600},
+    },
     "sweep-lms-grades": {
         "task": "academy.lti.tasks.sweep_grades",
         "schedule": crontab(minute="*/5"),

@@ -203,6 +203,7 @@ def live_site(served, worker, transactional_db, request):
     from labs.live import sandbox_workers
     from labs.models import Recording, Run
     from labs.sandbox.jail import availability
+    from lessons.models import VariantStock
     from tests.course import put_course
 
     put_course(searchable=bool(request.node.get_closest_marker("searches")))
@@ -211,7 +212,12 @@ def live_site(served, worker, transactional_db, request):
     with redis.Redis.from_url(settings.REDIS_BROKER_URL) as broker:
         broker.delete(*QUEUES)
     Recording.objects.filter(run__host="real", ending="").update(ending="The test is over.")
-    wait_for("an idle worker", lambda: worker("active") == [])
+
+    def is_idle():
+        VariantStock.objects.update(runs_wanted=0)
+        return worker("active") == []
+
+    wait_for("an idle worker", is_idle)
     with redis.Redis.from_url(settings.REDIS_CHUNKS_URL) as chunks:
         chunks.flushdb()
     # A slice may still be under way. One that is overtaken records no progress, so it cannot

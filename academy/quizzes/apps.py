@@ -1,5 +1,5 @@
 from django.apps import AppConfig
-from django.db.models.signals import pre_save
+from django.db.models.signals import post_save, pre_save
 
 from academy.classes.signals import sections_changing
 from academy.quizzes import signals
@@ -13,6 +13,7 @@ class QuizzesConfig(AppConfig):
         # These need the models. Importing `requests` registers the job of a regrade.
         from academy.quizzes import tasks
         from academy.quizzes.marking import jobs
+        from academy.quizzes.preparation import demand
         from academy.quizzes.regrades import requests  # noqa: F401
         from academy.quizzes.schedules import closed_work, embargoes, kept_questions
         from lessons.item_bank.question_store import versions_changing
@@ -20,6 +21,7 @@ class QuizzesConfig(AppConfig):
 
         pre_save.connect(embargoes.remember, sender=Quiz)
         versions_changing.connect(kept_questions.follow_changes)
+        post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
         sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.verdict_wanted.connect(tasks.ask_to_verify)

@@ -19,11 +19,12 @@ from lessons.content.references import check, list_outdated_terms
 from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
 from lessons.item_bank.borrowing import check_references
+from lessons.item_bank import variant_stock
 from lessons.item_bank.twins import check_twins
 from lessons.media import folders
 from lessons.models import Lesson
 from lessons.publishing import importing
-from lessons.questions import item_flaws, registry
+from lessons.questions import item_flaws, registry, trials
 
 SHOWN_MAX = 50
 PAGE_MINUTES_MAX = 20
@@ -58,8 +59,19 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
             *check_lost_anchors(lesson, text),
         ]
     twins = sort_problems(list(check_twins(lesson, text, author)))
-    warnings = sort_problems(list(find_warnings(text, source)))
+    surveyed = () if errors else survey_predictions(text)
+    warnings = sort_problems([*find_warnings(text, source), *surveyed])
     return Checklist(errors=sort_problems(errors), warnings=twins + warnings, twins=twins)
+
+
+def survey_predictions(text: Text) -> Iterator[Problem]:
+    """Only those that are new or whose runs have changed, because each can take seconds."""
+    uids = [question.uid for question in text.questions]
+    versions = variant_stock.select_simulated().filter(question__uid__in=uids)
+    published = list(versions.values_list("spec", "key"))
+    for question in text.questions:
+        if (question.spec, question.key) not in published:
+            yield from trials.find_warnings(question)
 
 
 def drop_unreadable_parts(text: Text) -> Text:

@@ -27,6 +27,7 @@ from lessons.content.blocks import FigureChoice, LabBlock
 from lessons.content.lab_references import values_of, wrong_lab
 from lessons.content.text import parse
 from lessons.course import embeds
+from lessons.questions.workers import NotReady, on_worker
 
 SEEDS_MAX = 60  # as a prediction question tries, since most runs may give no clear answer
 EVENTS_MAX = 120_000  # of all runs together, after which no other is begun
@@ -176,13 +177,17 @@ def suggest_questions(request: HttpRequest) -> JsonResponse:
     rights.require_writer(request)
     try:
         run = msgspec.json.decode(request.POST.get("played", ""), type=RecordedRun)
-        return JsonResponse(probe_run(run))
+        return JsonResponse(probe_run(msgspec.to_builtins(run)))
+    except NotReady as error:
+        return JsonResponse({"text": str(error)}, status=422)
     except (msgspec.DecodeError, LabError, LookupError) as error:
         return JsonResponse({"text": f"This run cannot become a question. {error}"}, status=422)
 
 
-def probe_run(run: RecordedRun) -> dict[str, list[dict[str, Any]]]:
+@on_worker
+def probe_run(recorded: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
     """Finds the measures and tables that are clear in at least one run, each with an example."""
+    run = msgspec.convert(recorded, RecordedRun)
     lab, scenario, settings = runs.resolve(run.lab, run.scenario, run.parameters)
     script = [predictions.line(lab.slug, at_us, line, settings) for at_us, line in run.script]
     commands = predictions.log(lab.slug, scenario.name, run.parameters, script)

@@ -1,33 +1,19 @@
-"""Deals a question to one student.
-
-The variants of a question are divided once into those for practice and those for marks, by a keyed
-hash of the question's id and the variant's. So a question can stay open for practice during an
-exam. A question with a fixed key has too few variants to divide.
-"""
+"""Deals questions to one student, for practice or for marks (see `purposes`)."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from enum import StrEnum
-from hashlib import blake2b
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from lessons.item_bank import question_store
-from lessons.models import Question, QuestionVersion
-from lessons.questions import model, registry, rendering, shuffling
+from lessons.item_bank import question_store, variant_picks
+from lessons.item_bank.purposes import Purpose as Purpose
+from lessons.item_bank.purposes import find_purpose as find_purpose
+from lessons.models import QuestionVersion
+from lessons.questions import model, registry, rendering, shuffling, trials, workers
 from lessons.questions.model import VARIANT, Unreadable
 from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.template import SHOWN
-
-
-class Purpose(StrEnum):
-    PRACTICE = "practice"
-    MARKS = "marks"
-
-
-def find_purpose(question: Question, variant_id: str) -> Purpose:
-    digest = blake2b(f"{question.uid}/{variant_id}".encode(), key=question.secret.bytes).digest()
-    return Purpose.MARKS if digest[0] % 2 else Purpose.PRACTICE
+from lessons.questions.workers import NotReady as NotReady
 
 
 def get_variant_id(dealt: Mapping[str, Any]) -> str:
@@ -36,8 +22,37 @@ def get_variant_id(dealt: Mapping[str, Any]) -> str:
     return variant["id"] if variant else ""
 
 
+def is_simulated(version: QuestionVersion) -> bool:
+    return registry.type_of(version.question.type).simulates
+
+
+def prepare(versions: Iterable[QuestionVersion], runs: int = trials.SURVEY_RUNS) -> None:
+    """In a request, has workers simulate runs of those that need any. It does not wait."""
+    site_workers = workers.current.get()
+    if site_workers and (ids := {version.pk for version in versions if is_simulated(version)}):
+        site_workers.ask_to_stock(sorted(ids), runs)
+
+
+def deal_paper(
+    seeds: Mapping[QuestionVersion, str], purpose: Purpose, seen: Sequence[str] = ()
+) -> dict[QuestionVersion, dict[str, Any]]:
+    """For a caller that stores the result, because the same seeds may later give other runs. It
+    avoids the runs that were `seen`, oldest first. Raises LabError, and NotReady without waiting.
+    """
+    simulated = {version: seed for version, seed in seeds.items() if is_simulated(version)}
+    picked = variant_picks.pick_variants(simulated, purpose, seen)
+    return {
+        version: picked.get(version) or deal(version, seed, purpose)
+        for version, seed in seeds.items()
+    }
+
+
 def deal(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any]:
-    """What an attempt stores. `question_store.load_question` turns it into the question asked."""
+    """Always the same for a seed. `question_store.load_question` turns it into the question asked.
+    Raises LabError, which is NotReady if it has waited for a run in vain.
+    """
+    if is_simulated(version):
+        return workers.wait_for(lambda: variant_picks.pick_pinned(version, seed, purpose))
 
     def wants(variant_id: str) -> bool:
         return version.has_fixed_key or find_purpose(version.question, variant_id) == purpose
@@ -50,6 +65,8 @@ def deal_question(
 ) -> dict[str, Any]:
     """Also deals a question that is not stored, for its author."""
     kind, template = registry.type_of(question.type), registry.find_template(question)
+    if kind.simulates:
+        return trials.deal_run(trials.encode_question(question), seed)
     if template is None:
         return kind.deal(question, seed)
     variant = template.deal(seed, wants)

@@ -117,6 +117,8 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
 
 
 def has_fixed_key(question: model.Question) -> bool:
+    if registry.type_of(question.type).simulates:
+        return False  # until `variant_stock` has compared its runs
     template = registry.find_template(question)
     return template is None or template.has_fixed_key
 

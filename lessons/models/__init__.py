@@ -17,6 +17,7 @@ from lessons.models.course import (
 )
 from lessons.models.questions import OwnConcept, Question, QuestionVersion, Quiz
 from lessons.models.reading import GuideDone, LessonPlace, Prediction, SectionRead
+from lessons.models.variants import PreparedVariant, VariantStock
 
 __all__ = [
     "VECTOR",
@@ -34,10 +35,12 @@ __all__ = [
     "Origin",
     "OwnConcept",
     "Prediction",
+    "PreparedVariant",
     "Question",
     "QuestionVersion",
     "Quiz",
     "SearchEntry",
     "SectionRead",
+    "VariantStock",
     "sha256_of",
 ]

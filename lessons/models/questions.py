@@ -48,6 +48,8 @@ class Question(models.Model):
     words = models.TextField(default="", db_default="")  # its prompt as plain text
     # Divides its variants into those for practice and those for marks.
     secret = models.UUIDField(db_default=RandomUUID(), editable=False)
+    # Whether it is a prediction that an earlier release dealt from public seeds.
+    had_public_runs = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         default_permissions = ()

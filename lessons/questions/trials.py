@@ -1,22 +1,99 @@
-"""Tries runs of a question whose dealing simulates, for its author."""
+"""Tries runs of a question whose dealing simulates, for its author. The question need not be
+stored, and these runs are never dealt to students.
+"""
 
-from dataclasses import replace
+from collections import Counter
+from collections.abc import Collection, Mapping
 from functools import partial
+from typing import Any
 
+from labs.engine.errors import LabError
 from lessons.content.problems import Problem
 from lessons.questions import labs, registry
-from lessons.questions.model import Question
+from lessons.questions.model import VARIANT, Question
+from lessons.questions.variants.survey import GUESSES
+from lessons.questions.variants.template import DISTINCT_MIN
+from lessons.questions.workers import on_worker
 
+SURVEY_RUNS = 48
+CONVINCING_RUNS = 12  # end an author's survey early, if they all differ and no key dominates
+# More than half, because one of two equally likely keys reaches 60 % in every fifth survey.
+DOMINANT_SHARE = 2 / 3
 EXPECTED = (
     "a run whose answer follows from what is shown, for most seeds and under each alternative."
 )
 
 
-def find_problems(question: Question) -> list[Problem]:
+def encode_question(question: Question) -> dict[str, Any]:
+    """Without its texts, so that an author who only edits those waits for no simulation."""
+    return {"type": question.type, "spec": question.spec, "key": question.key}
+
+
+def decode_question(encoded: Mapping[str, Any]) -> Question:
+    return Question(uid="", title="", line=1, **encoded)
+
+
+@on_worker
+def deal_run(encoded: Mapping[str, Any], seed: str) -> dict[str, Any]:
+    return registry.type_of(encoded["type"]).deal(decode_question(encoded), seed)
+
+
+@on_worker
+def try_alternatives(encoded: Mapping[str, Any], seed: str) -> None:
+    for chosen in labs.covering(encoded["spec"]["parameters"]):
+        deal_run({**encoded, "spec": {**encoded["spec"], "parameters": chosen}}, seed)
+
+
+@on_worker
+def survey_runs(encoded: Mapping[str, Any]) -> dict[str, str]:
+    """Maps each reason for a warning to what was expected."""
+    question, variants, warnings = decode_question(encoded), {}, {}
+    for number in range(1, SURVEY_RUNS + 1):
+        dealt = deal_run(encoded, f"survey/{number}")
+        variants[dealt[VARIANT]["id"]] = dealt
+        hits, guess = find_best_guess(question, variants.values())
+        is_varied = len(variants) >= DISTINCT_MIN or len(variants) == number >= CONVINCING_RUNS
+        if is_varied and hits <= len(variants) / 2:
+            return {}
+    if hits > DOMINANT_SHARE * len(variants):
+        what = f"{guess[:40]!r} is right in {hits / len(variants):.0%} of the variants."
+        warnings[what] = "no answer that is right more than half of the time."
+    if len(variants) < DISTINCT_MIN:
+        what = (
+            f"The number of distinct variants in {SURVEY_RUNS} runs is only {len(variants)}, so "
+            "the question counts as having a fixed key."
+        )
+        warnings[what] = f"at least {DISTINCT_MIN} runs that look different to students."
+    return warnings
+
+
+def find_best_guess(question: Question, variants: Collection[Mapping[str, Any]]) -> tuple[int, str]:
+    """How often the best answer is right, and that answer. With a tolerance, it can be right for
+    variants with different keys.
+    """
     kind = registry.type_of(question.type)
-    for chosen in labs.covering(question.spec["parameters"]):
-        narrowed = replace(question, spec={**question.spec, "parameters": chosen})
-        deal = partial(kind.deal, narrowed, question.uid)
-        if problems := labs.tried(question, deal, EXPECTED, kind.example):
-            return problems
-    return []
+    keys = Counter(kind.describe_key(question, dealt) for dealt in variants)
+    return max(
+        (max(count, sum(kind.grade(question, dealt, key).fraction == 1 for dealt in variants)), key)
+        for key, count in keys.most_common(GUESSES)
+    )
+
+
+def find_problems(question: Question) -> list[Problem]:
+    trial = partial(try_alternatives, encode_question(question), question.uid)
+    return labs.tried(question, trial, EXPECTED, registry.type_of(question.type).example)
+
+
+def find_warnings(question: Question) -> list[Problem]:
+    """For a question without problems. A survey can take seconds."""
+    kind = registry.type_of(question.type)
+    if not kind.simulates:
+        return []
+    try:
+        warnings = survey_runs(encode_question(question))
+    except LabError as error:
+        warnings = {f"The variants could not be compared. {error}": EXPECTED}
+    return [
+        kind.problem(question.line, what, expected, ":nodes: 3|5|7")
+        for what, expected in warnings.items()
+    ]

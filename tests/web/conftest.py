@@ -45,6 +45,13 @@ def site_settings(settings):
     stream.connection().flushdb()
 
 
+@pytest.fixture(autouse=True)
+def repeated_runs(monkeypatch):
+    """Predictions get the same runs in every test, so a process simulates each of them once."""
+    seed = "lessons.item_bank.variant_stock.derive_run_seed"
+    monkeypatch.setattr(seed, lambda version, number: f"run/{number}")
+
+
 @pytest.fixture
 def lesson_source():
     def make(number="9.1", title="Clocks", extra=""):

@@ -18,6 +18,7 @@ from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.pages import assignments, available_quizzes
 from academy.quizzes.pages.attempts import whole
+from academy.quizzes.preparation import demand
 from academy.site.refusals import Refused
 from lessons.access.rights import may_write
 from lessons.course.outlines import may_read_quiz
@@ -55,6 +56,7 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     found = known(request, taken | Quiz.objects.exclude(task=""), name)
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
     if not found.task:
+        demand.prepare_quiz(found)
         page["is_held_back"] = not may_read_quiz(request.user, found)
         return render(request, "quizzes/quiz.html", page)
     task = assignments.find_task(found)

@@ -1,0 +1,71 @@
+"""How a web request asks for runs and waits for them (`lessons.questions.workers`)."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from hashlib import sha256
+from typing import Any
+
+from django.core.cache import cache
+from django.db import transaction
+from kombu.exceptions import OperationalError
+
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.preparation import tasks
+from academy.web import page_queue
+from lessons.item_bank import dealing, variant_stock
+from lessons.models import Quiz
+from lessons.questions import workers
+from lessons.questions.trials import SURVEY_RUNS
+
+REPEAT_S = 10  # so that a whole class sends one message
+EXPIRES_S = 300
+
+
+class CeleryWorkers(workers.Workers):
+    def ask_to_compute(self, key: str, name: str, arguments: Sequence[Any]) -> None:
+        send_once(tasks.compute, key, name, arguments)
+
+    def ask_to_make_ready(self, version_id: int, purpose: str) -> None:
+        send_once(tasks.make_ready, version_id, purpose)
+
+    def ask_to_stock(self, version_ids: Sequence[int], runs: int) -> None:
+        transaction.on_commit(lambda: send_once(tasks.stock_questions, version_ids, runs))
+
+    def pause(self, seconds: float) -> None:
+        with page_queue.step_aside():
+            time.sleep(seconds)
+
+
+def send_once(task: Any, *arguments: Any) -> None:
+    digest = sha256(json.dumps([task.name, arguments]).encode()).hexdigest()
+    if cache.add(f"sent:{digest}", True, REPEAT_S):
+        with suppress(OperationalError):
+            task.apply_async(arguments, expires=EXPIRES_S)
+
+
+class SimulateOnWorkers:
+    """An ASGI wrapper."""
+
+    def __init__(self, app: Any) -> None:
+        self.app = app
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        token = workers.current.set(CeleryWorkers())
+        try:
+            await self.app(scope, receive, send)
+        finally:
+            workers.current.reset(token)
+
+
+def prepare_quiz(quiz: Quiz, runs: int = SURVEY_RUNS) -> None:
+    dealing.prepare(variant_stock.select_simulated().filter(question__uid__in=quiz.uids), runs)
+
+
+def prepare_schedule(instance: QuizSchedule, created: bool, **kwargs: Any) -> None:
+    """Receives `post_save`."""
+    if created and workers.current.get():
+        prepare_quiz(instance.quiz, variant_stock.RUNS_MAX)

@@ -1,0 +1,69 @@
+"""What somebody waits for is a plain task, because they ask again. One job does all the rest, so
+it occupies at most one worker process, and lets other jobs go first after each turn.
+"""
+
+from __future__ import annotations
+
+import time
+from importlib import import_module
+from typing import Any
+
+from celery import shared_task
+from django.utils import timezone
+
+from academy.jobs.models import Job
+from academy.jobs.queue import Again, job_kind
+from lessons.item_bank import variant_stock
+from lessons.item_bank.purposes import Purpose
+from lessons.models import QuestionVersion, Quiz
+from lessons.questions import workers
+from lessons.questions.trials import SURVEY_RUNS
+
+TASK_S_MAX = 120
+TURN_S = 0.5
+
+
+@job_kind("variants", queue="default")
+def fill_stocks(job: Job) -> Again | None:
+    if (stock := variant_stock.find_neediest()) is None:
+        return None
+    until_s = time.monotonic() + TURN_S
+    while variant_stock.is_short(stock) and time.monotonic() < until_s:
+        variant_stock.add_run(stock)
+    return Again()
+
+
+def start_filling() -> None:
+    if variant_stock.find_neediest():
+        fill_stocks.enqueue("all", sender="site")
+
+
+@shared_task(time_limit=TASK_S_MAX)
+def compute(key: str, name: str, arguments: list[Any]) -> None:
+    import_module("lessons.authoring.recorder")  # which registers its function
+    workers.store_result(key, name, arguments)
+
+
+@shared_task(time_limit=TASK_S_MAX)
+def make_ready(version_id: int, purpose: str) -> None:
+    if version := QuestionVersion.objects.filter(pk=version_id).first():
+        variant_stock.make_ready(version, Purpose(purpose))
+
+
+@shared_task
+def stock_questions(version_ids: list[int], runs: int) -> None:
+    versions = QuestionVersion.objects.filter(pk__in=version_ids).select_related("question")
+    variant_stock.order_runs(versions, runs, timezone.now())
+    start_filling()
+
+
+@shared_task
+def stock_bank() -> None:
+    """Periodic. It catches up with imports, corrections, upgrades and lost messages."""
+    variant_stock.forget_failures()
+    versions = variant_stock.select_simulated()
+    in_bank = versions.exclude(question__lesson=None, question__stands_alone=False)
+    variant_stock.order_runs(in_bank, SURVEY_RUNS)
+    uids = {uid for quiz in Quiz.objects.exclude(schedules=None) for uid in quiz.uids}
+    variant_stock.order_runs(versions.filter(question__uid__in=uids), variant_stock.RUNS_MAX)
+    start_filling()

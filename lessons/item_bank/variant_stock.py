@@ -1,0 +1,173 @@
+"""Simulates and stores the variants of predictions. No web request runs this.
+
+A new version counts as having variants, and they are divided from its first run on. Once it has
+`SURVEY_RUNS` runs, it may turn out to have a fixed key. That is never reversed, because practice
+then shows all of its variants. For the same reason, the question's other versions stop dealing
+those variants for marks.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections import Counter
+from collections.abc import Iterable
+from datetime import datetime
+from hashlib import blake2b
+from typing import Any
+
+from django.db import transaction
+from django.db.models import F, Q, QuerySet
+
+from labs.engine.definition import ENGINE_VERSION
+from labs.releases import installed
+from lessons.item_bank import question_store
+from lessons.item_bank.purposes import Purpose, find_purpose
+from lessons.models import PreparedVariant, QuestionVersion, VariantStock
+from lessons.questions import registry
+from lessons.questions.model import VARIANT
+from lessons.questions.trials import SURVEY_RUNS, find_best_guess
+from lessons.questions.variants.template import DISTINCT_MIN
+
+logger = logging.getLogger(__name__)
+RUNS_MAX = 160
+READY_MIN = 4  # variants for a purpose, before the first is dealt
+PUBLIC_RUNS = 32  # that earlier releases dealt, in practice too
+FAILURES_MAX = 5
+FIXED_SHARE = 0.9  # of the variants, for which one answer is right
+
+
+def select_simulated() -> QuerySet[QuestionVersion]:
+    """The current versions of the questions that need a stock."""
+    names = [name for name, kind in registry.types().items() if kind.simulates]
+    current = QuestionVersion.objects.filter(question__current=F("pk"), question__type__in=names)
+    return current.select_related("question")
+
+
+def find_lab_version(version: QuestionVersion) -> int:
+    """0 if the lab is not installed."""
+    lab = installed.lab(version.spec["lab"])
+    return lab.version if lab else 0
+
+
+def open_stock(version: QuestionVersion) -> VariantStock:
+    stock, _ = version.stocks.get_or_create(
+        lab_version=find_lab_version(version),
+        engine_version=ENGINE_VERSION,
+        defaults={"runs": -PUBLIC_RUNS if version.question.had_public_runs else 0},
+    )
+    return stock
+
+
+def order_runs(versions: Iterable[QuestionVersion], runs: int, at: datetime | None = None) -> None:
+    """`at` is when somebody asked for these questions. The latest are surveyed first."""
+    stocks = VariantStock.objects.filter(pk__in=[open_stock(version).pk for version in versions])
+    stocks.filter(runs_wanted__lt=runs).update(runs_wanted=runs)
+    if at:
+        stocks.update(wanted_at=at)
+
+
+def find_neediest() -> VariantStock | None:
+    short = VariantStock.objects.filter(runs__lt=F("runs_wanted"), failures__lt=FAILURES_MAX)
+    ranked = short.alias(is_surveyed=Q(runs__gte=SURVEY_RUNS)).order_by(
+        "is_surveyed", F("wanted_at").desc(nulls_last=True), "runs", "pk"
+    )
+    for stock in ranked.filter(engine_version=ENGINE_VERSION).select_related("version__question"):
+        if stock.lab_version == find_lab_version(stock.version):
+            return stock
+    return None
+
+
+def is_short(stock: VariantStock) -> bool:
+    return stock.runs < stock.runs_wanted and stock.failures < FAILURES_MAX
+
+
+def is_surveyed(stock: VariantStock) -> bool:
+    return stock.runs >= SURVEY_RUNS or stock.failures >= FAILURES_MAX
+
+
+def make_ready(version: QuestionVersion, purpose: Purpose) -> None:
+    """Simulates only as many runs as the first deal needs."""
+    stock = open_stock(version)
+    while not is_surveyed(stock) and stock.variants.filter(purpose=purpose).count() < READY_MIN:
+        if version.has_fixed_key and stock.variants.count() >= READY_MIN:
+            return
+        add_run(stock)
+
+
+def derive_run_seed(version: QuestionVersion, number: int) -> str:
+    return blake2b(
+        f"run/{version.n}/{number}".encode(), key=version.question.secret.bytes
+    ).hexdigest()
+
+
+def simulate_run(version: QuestionVersion, number: int) -> dict[str, Any] | None:
+    question = question_store.load_question(version)
+    public_seed = f"{question.uid}/{number + PUBLIC_RUNS}"
+    seed = public_seed if number < 0 else derive_run_seed(version, number)
+    try:
+        return registry.type_of(question.type).deal(question, seed)
+    except Exception:  # the lab may be anybody's, and must not hold up the other questions
+        logger.exception("a run of %s failed", version)
+        return None
+
+
+def add_run(stock: VariantStock) -> None:
+    """Holds no lock while it simulates. If two workers simulate the same run, one is dropped."""
+    number = stock.runs
+    dealt = simulate_run(stock.version, number)
+    with transaction.atomic():
+        unchanged = VariantStock.objects.filter(pk=stock.pk, runs=number)
+        is_first = unchanged.update(runs=number + 1, failures=F("failures") + int(dealt is None))
+        stock.refresh_from_db(fields=["runs", "failures"])
+        if is_first and dealt is not None:
+            store_variant(stock, dealt, is_public=number < 0)
+        is_due = stock.runs == SURVEY_RUNS or stock.failures == FAILURES_MAX
+        if is_first and is_due and stock.variants.exists() and can_be_memorised(stock):
+            fix_key(stock.version)
+
+
+def select_variants(version: QuestionVersion) -> QuerySet[PreparedVariant]:
+    """Those of all versions of its question."""
+    return PreparedVariant.objects.filter(stock__version__question=version.question_id)
+
+
+def store_variant(stock: VariantStock, dealt: dict[str, Any], is_public: bool) -> None:
+    version, digest = stock.version, dealt[VARIANT]["id"]
+    version.refresh_from_db(fields=["has_fixed_key"])
+    copies = select_variants(version).filter(digest=digest)
+    purpose = find_purpose(version.question, digest)
+    if is_public or version.has_fixed_key or copies.filter(purpose=Purpose.PRACTICE).exists():
+        purpose = Purpose.PRACTICE
+        release_for_practice(copies)
+    stock.variants.get_or_create(digest=digest, defaults={"purpose": purpose, "dealt": dealt})
+
+
+def can_be_memorised(stock: VariantStock) -> bool:
+    variants = list(stock.variants.all())
+    counts = Counter(variant.purpose for variant in variants)
+    if len(variants) < DISTINCT_MIN or min(counts[purpose] for purpose in Purpose) < READY_MIN:
+        return True
+    question = question_store.load_question(stock.version)
+    hits, _ = find_best_guess(question, [variant.dealt for variant in variants])
+    return hits >= FIXED_SHARE * len(variants)
+
+
+def fix_key(version: QuestionVersion) -> None:
+    QuestionVersion.objects.filter(pk=version.pk).update(has_fixed_key=True)
+    digests = PreparedVariant.objects.filter(stock__version=version).values("digest")
+    release_for_practice(select_variants(version).filter(digest__in=digests))
+
+
+def release_for_practice(variants: QuerySet[PreparedVariant]) -> None:
+    """A version that is left with too few variants for marks has a fixed key from then on."""
+    reserved = variants.filter(purpose=Purpose.MARKS)
+    stocks = list(VariantStock.objects.filter(pk__in=reserved.values("stock")))
+    reserved.update(purpose=Purpose.PRACTICE)
+    for stock in stocks:
+        if is_surveyed(stock) and not stock.version.has_fixed_key and can_be_memorised(stock):
+            fix_key(stock.version)
+
+
+def forget_failures() -> None:
+    """Lets questions without any run be tried again, because their lab may have been repaired."""
+    VariantStock.objects.filter(failures__gte=FAILURES_MAX, variants=None).delete()
