@@ -18,8 +18,8 @@ from lessons.content.problems import Problem
 from lessons.content.references import check, list_outdated_terms
 from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
-from lessons.item_bank.borrowing import check_references
 from lessons.item_bank import variant_stock
+from lessons.item_bank.borrowing import check_references
 from lessons.item_bank.twins import check_twins
 from lessons.media import folders
 from lessons.models import Lesson

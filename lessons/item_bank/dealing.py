@@ -54,10 +54,17 @@ def deal(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any
     if is_simulated(version):
         return workers.wait_for(lambda: variant_picks.pick_pinned(version, seed, purpose))
 
-    def wants(variant_id: str) -> bool:
-        return version.has_fixed_key or find_purpose(version.question, variant_id) == purpose
+    question = question_store.load_question(version)
+    template = registry.find_template(question)
+    if template is None or version.has_fixed_key:
+        return deal_question(question, seed)
 
-    return deal_question(question_store.load_question(version), seed, wants)
+    def wants(variant_id: str) -> bool:
+        if purpose == Purpose.MARKS and variant_id == template.sample.id:
+            return False  # a lecture may have shown it
+        return find_purpose(version.question, variant_id) == purpose
+
+    return deal_question(question, seed, wants)
 
 
 def deal_question(

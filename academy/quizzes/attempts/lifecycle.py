@@ -81,8 +81,8 @@ def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Att
             if school_class is None:
                 may_practise(user, quiz, policy.now())
             return running
-        with suppress(IntegrityError), transaction.atomic():  # another tab was faster
-            made = _begin(user, quiz, school_class)
+        with suppress(IntegrityError):  # another tab was faster
+            made = _begin(user, quiz, school_class, secrets.token_hex(16))
             if made is not None:
                 return made
     raise Refused("Another page of yours began and ended attempts at the same moment. Try again.")
@@ -98,6 +98,7 @@ def _attempts_at(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Que
     return Attempt.objects.filter(user=user, quiz=quiz, school_class=school_class, is_review=False)
 
 
+@question_selection.wait_for_runs
 def begin_review(
     user: Any, quiz: Quiz, versions: Sequence[QuestionVersion], is_retry: bool = False
 ) -> Attempt:
@@ -121,10 +122,7 @@ def begin_review(
             },
         )
         if is_new:
-            AttemptItem.objects.bulk_create(
-                question_selection.item(attempt, slot, version)
-                for slot, version in enumerate(versions, 1)
-            )
+            AttemptItem.objects.bulk_create(question_selection.deal_items(attempt, versions))
     return attempt
 
 
@@ -206,7 +204,9 @@ def counted(user: Any, quiz: Quiz, school_class: SchoolClass) -> int:
     )
 
 
-def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
+@question_selection.wait_for_runs
+@transaction.atomic
+def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -> Attempt | None:
     """None where another tab was faster. The student's tabs take turns at their enrolment, so that
     none counts attempts that another adds to; whoever changes the rules waits until the attempt is
     there to be dated by them, or is waited for.
@@ -225,7 +225,7 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt |
         school_class=school_class,
         user=user,
         number=number + 1,
-        seed=secrets.token_hex(16),
+        seed=seed,
         started_at=at,
         deadline_at=rules.deadline(at),
     )
@@ -346,6 +346,7 @@ def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:
             log(item, Kind.CHECK, answer, at)
 
 
+@question_selection.wait_for_runs
 def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
     """In practice, another variant of a question whose answer was told. Raises Refused,
     Attempt.DoesNotExist, AttemptItem.DoesNotExist.

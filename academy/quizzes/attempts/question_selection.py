@@ -6,20 +6,44 @@ Hashes and no generator: the same seed deals the same attempt in every version o
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
 
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.schedules import embargoes, kept_questions
 from academy.quizzes.schedules.policy import Policy
+from academy.site.refusals import Refused
+from labs.engine.errors import LabError
 from lessons.content import course_files
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.dealing import Purpose
 from lessons.item_bank.selection import derive_seed, draw_paper, select_public
 from lessons.models import QuestionVersion, Quiz
+from lessons.questions import workers
 from lessons.questions.choices import Choices
 
-DEALS_MAX = 5  # until a question is another one; each may play a run
+DEALS_MAX = 5  # until a question is another one
+Arguments = ParamSpec("Arguments")
+Result = TypeVar("Result")
+
+
+def wait_for_runs(deal: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
+    """Decorates a transaction that deals. If a prediction has no run yet, it is rolled back and
+    repeated, so no lock is held and no clock runs meanwhile. In the end it raises Refused.
+    """
+
+    @wraps(deal)
+    def repeat(*args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+        try:
+            return workers.wait_for(lambda: deal(*args, **kwargs))
+        except dealing.NotReady as error:
+            raise Refused(f"{error} This has not used up an attempt.") from error
+        except LabError as error:
+            raise Refused(f"{error} Tell your instructor.") from error
+
+    return repeat
 
 
 def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, Any]]:
@@ -45,7 +69,7 @@ def items(attempt: Attempt, quiz: Quiz, rules: Policy) -> list[AttemptItem]:
     found = question_store.load_versions(uids, rules.kept_versions)
     if missing := sorted(set(uids) - set(found)):
         raise LookupError(f"The bank has no question {missing[0]}.")
-    made = [item(attempt, slot, found[uid]) for slot, uid in enumerate(uids, 1)]
+    made = deal_items(attempt, [found[uid] for uid in uids])
     if not (rules.shuffle or rules.shuffle_choices):
         for one in made:
             fix_choices(one)
@@ -70,14 +94,23 @@ def deal_again(item: AttemptItem) -> None:
     """Other than before, if there is anything else. Not saved."""
     item.remember_deal()
     seen = [dealing.get_variant_id(dealt) or dealt for _, dealt in item.earlier_deals if dealt]
+    version, seen_ids = item.question_version, [id for id in seen if isinstance(id, str)]
     for _ in range(DEALS_MAX):
         item.seed = derive_seed(item.seed, "again")
-        item.dealt = dealing.deal(item.question_version, item.seed, Purpose.PRACTICE)
+        item.dealt = dealing.deal_paper({version: item.seed}, Purpose.PRACTICE, seen_ids)[version]
         if (dealing.get_variant_id(item.dealt) or item.dealt) not in seen:
             return
 
 
-def item(attempt: Attempt, slot: int, version: QuestionVersion) -> AttemptItem:
-    seed = derive_seed(attempt.seed, "item", version.question.uid)
-    dealt = dealing.deal(version, seed, Purpose.PRACTICE if attempt.practice else Purpose.MARKS)
-    return AttemptItem(attempt=attempt, slot=slot, question_version=version, seed=seed, dealt=dealt)
+def deal_items(attempt: Attempt, versions: Sequence[QuestionVersion]) -> list[AttemptItem]:
+    """Not saved yet."""
+    seeds = {
+        version: derive_seed(attempt.seed, "item", version.question.uid) for version in versions
+    }
+    dealt = dealing.deal_paper(seeds, Purpose.PRACTICE if attempt.practice else Purpose.MARKS)
+    return [
+        AttemptItem(
+            attempt=attempt, slot=slot, question_version=version, seed=seed, dealt=dealt[version]
+        )
+        for slot, (version, seed) in enumerate(seeds.items(), 1)
+    ]
