@@ -73,9 +73,11 @@ def find_best_guess(question: Question, variants: Collection[Mapping[str, Any]])
     """
     kind = registry.type_of(question.type)
     keys = Counter(kind.describe_key(question, dealt) for dealt in variants)
+    if not question.key:  # which holds the tolerances
+        return max((count, key) for key, count in keys.items())
     return max(
-        (max(count, sum(kind.grade(question, dealt, key).fraction == 1 for dealt in variants)), key)
-        for key, count in keys.most_common(GUESSES)
+        (sum(kind.grade(question, dealt, key).fraction == 1 for dealt in variants), key)
+        for key, _ in keys.most_common(GUESSES)
     )
 
 

@@ -47,14 +47,12 @@ def test_no_request_of_a_student_or_an_author_simulates(post):
     for text in (page, str(export.attempt(item.attempt))):
         assert "Who leads" in text
         assert not [name for name in ("seed", "digest", "why") if str(facts[name]) in text]
-    assert "2 of 2" in post(f"{address}/check/", {"q1-value": facts["measured"]})
+    assert "2 of 2" in post(f"{address}/check/", {"q1-rev": 0, "q1-value": facts["measured"]})
     post(f"{address}/again/")
     assert AttemptItem.objects.get().dealt["seed"] != facts["seed"]
 
     source = quiz_of(PREDICT.replace("at 4s", "at 40s"))
-    assert "30 s is the limit" in post(
-        reverse("lessons:preview", args=["9.1"]), {"source": HEAD + source}
-    )
+    assert "30 s is the limit" in post("/lessons/9.1/preview/", {"source": HEAD + source})
 
     block = PREDICT.partition("\n")[2].removesuffix(":::\n")
     values = msgspec.json.encode(form_values.from_written(written.read("q-predict", block)))

@@ -17,6 +17,9 @@ from academy.quizzes.marking import jobs, marks
 from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
 from labs import queries
 from lessons.course.outlines import load_shapes
+from lessons.item_bank import variant_stock
+from lessons.item_bank.purposes import Purpose
+from lessons.models import Quiz
 from tests.course import put_course
 
 pytestmark = pytest.mark.slow
@@ -79,6 +82,9 @@ def take_turn(name, school_class):
 def test_the_common_requests_make_no_more_queries_than_they_did(db):
     put_course()
     school_class = enrol(2)
+    asked = Quiz.objects.get(name=QUIZ).uids
+    for version in variant_stock.select_simulated().filter(question__uid__in=asked):
+        variant_stock.make_ready(version, Purpose.MARKS)
     take_turn("student-0", school_class)  # fills the caches
     counts = take_turn("student-1", school_class)
     assert {what: n for what, n in counts.items() if n > QUERIES_MAX[what]} == {}
