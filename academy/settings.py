@@ -68,6 +68,7 @@ INSTALLED_APPS = [
     "academy.gradebook",
     "academy.planning",
     "academy.insight",
+    "academy.question_bank",
     "academy.learning",
     "academy.lectures",
     "academy.monitoring",
@@ -523,6 +524,14 @@ UNFOLD = {
                         "link": reverse_lazy("admin:lessons_lesson_course"),
                         "permission": lambda request: request.user.has_perm(
                             "lessons.publish_lesson"
+                        ),
+                    },
+                    {
+                        "title": "Question bank",
+                        "icon": "quiz",
+                        "link": reverse_lazy("bank:list"),
+                        "permission": lambda request: request.user.has_perm(
+                            "lessons.change_lesson"
                         ),
                     },
                     {

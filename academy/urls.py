@@ -17,6 +17,7 @@ urlpatterns = [
     path("classes/", include("academy.lectures.urls")),
     path("classes/", include("academy.student_view.urls")),
     path("classes/", include("academy.class_progress.urls")),
+    path("bank/", include("academy.question_bank.urls")),
     path("calendar/", include("academy.calendars.urls")),
     path("", include("academy.lti.urls")),
     path("", include("academy.mail.urls")),

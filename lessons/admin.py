@@ -23,7 +23,8 @@ from lessons.authoring import (
     withdrawal,
 )
 from lessons.authoring import conflicts as file_conflicts
-from lessons.models import FileFault, Lesson, LessonRevision, MediaFile
+from lessons.media.access import list_private_files
+from lessons.models import FileFault, Lesson, LessonRevision, MediaFile, Question
 
 
 class NeverMade(ModelAdmin):
@@ -143,7 +144,7 @@ class MediaFileAdmin(NeverMade):
     search_fields = ["name"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[MediaFile]:
-        return MediaFile.objects.defer("data")
+        return MediaFile.objects.defer("data").exclude(name__in=list_private_files(request.user))
 
     @admin.display(description="file")
     def address(self, file: MediaFile) -> str:
@@ -152,7 +153,11 @@ class MediaFileAdmin(NeverMade):
     @admin.display(description="used in")
     def used_in(self, file: MediaFile) -> str:
         using = LessonRevision.objects.filter(source__contains=f"media:{file.name}")
-        return ", ".join(map(str, using.select_related("lesson").defer("source"))) or "no revision"
+        places = [str(revision) for revision in using.select_related("lesson").defer("source")]
+        alone = Question.objects.filter(stands_alone=True)
+        if alone.filter(versions__source__contains=f"media:{file.name}").exists():
+            places.append("the question bank")
+        return ", ".join(places) or "no revision"
 
     def has_view_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         return rights.may_write(request.user)

@@ -44,6 +44,7 @@ from academy.quizzes.attempts import endings
 from academy.quizzes.models import OVER, Attempt, State
 from academy.site.refusals import Refused
 from labs.models import Run
+from lessons.item_bank import standalone
 
 # no name that is typed at sign-up has a space in it
 PSEUDONYM = re.compile(r"former student [0-9a-f]{6}")
@@ -184,6 +185,7 @@ def emptied(user: User) -> str:
     """Carry out the table. The caller holds the account."""
     kept = keeping(user.pk)
     forget_words(user)
+    standalone.delete_unused(user)
     for line in personal_data.OF_ACCOUNTS:
         rows = personal_data.model_of(line)._base_manager.filter(**{line.column: user.pk})
         if line.fate is personal_data.EMPTIED:

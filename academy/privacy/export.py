@@ -119,6 +119,13 @@ def simple(model: str, column: str, user: User) -> Rows:
     return map(row, found.select_related(*keys).iterator(ROWS) if keys else found.iterator(ROWS))
 
 
+def list_questions(user: User) -> Rows:
+    """Those that the person wrote without a lesson, with the text of every version."""
+    own = apps.get_model("lessons.Question").objects.filter(owner=user).order_by("pk")
+    for question in own.select_related("current__question").prefetch_related("versions"):
+        yield {**row(question), "versions": [version.source for version in question.versions.all()]}
+
+
 def sessions(user: User) -> Rows:
     """Browsers that are logged in, as far as the site knows them."""
     return (
@@ -418,6 +425,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "drafts": partial(simple, "lessons.Draft", "author"),
     "form_drafts": partial(simple, "form_drafts.FormDraft", "author"),
     "revisions": partial(simple, "lessons.LessonRevision", "author"),
+    "questions": list_questions,
     "open_editors": partial(simple, "lessons.OpenEditor", "user"),
     "decisions": decisions,
     "admin_log": partial(simple, "admin.LogEntry", "user"),

@@ -210,6 +210,21 @@ SHAPES: dict[str, ExportedColumns] = {
         left={"id": OURS, "source": "the course's text, which it shows itself"},
     ),
     "lessons.OpenEditor": ExportedColumns(told=("lesson", "seen_at"), left={"id": OURS}),
+    "lessons.Question": ExportedColumns(
+        told=(
+            "uid",
+            "type",
+            "current",
+            "is_shared",
+            "is_withdrawn",
+            "pages",
+            "difficulty",
+            "words",
+        ),
+        left=dict.fromkeys(
+            ("id", "lesson", "fingerprint", "is_private", "stands_alone", "secret"), OURS
+        ),
+    ),
     "lessons.SectionRead": ExportedColumns(
         told=("lesson", "section", "read_at"), left={"id": OURS}
     ),

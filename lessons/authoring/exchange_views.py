@@ -86,7 +86,10 @@ def export_quiz(request: HttpRequest) -> dict[str, Any]:
     span = next(span for span in text.spans if quiz.line in span)
     if mistake := next((problem for problem in text.problems if problem.line in span), None):
         raise Refused(f"Correct line {mistake.line} first: {mistake.what}")
-    bank = writing.write(quiz, request.POST["format"])
+    return describe_export(writing.write(quiz, request.POST["format"]))
+
+
+def describe_export(bank: writing.Export) -> dict[str, Any]:
     return {
         "filename": bank.filename,
         "base64": base64.b64encode(bank.data).decode(),

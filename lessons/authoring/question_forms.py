@@ -36,14 +36,14 @@ from lessons.questions.written import Written
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
 
 
-def as_dialog_view(view: Callable[..., Any]) -> Callable[..., JsonResponse]:
+def as_dialog_view(view: Callable[[HttpRequest], Any]) -> Callable[..., JsonResponse]:
     @require_POST
     @never_cache
     @wraps(view)
-    def respond(request: HttpRequest, **path: str) -> JsonResponse:
+    def respond(request: HttpRequest) -> JsonResponse:
         rights.require_writer(request)
         try:
-            return JsonResponse(view(request, **path))
+            return JsonResponse(view(request))
         except (Refused, msgspec.DecodeError) as refusal:
             return JsonResponse({"text": str(refusal)}, status=422)
 

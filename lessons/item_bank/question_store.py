@@ -273,9 +273,12 @@ def make_raw_question(uid: str, source: str) -> model.Raw:
     )
 
 
-def read_block(block: str) -> tuple[model.Question | None, list[Problem]]:
-    """One question with its fences, outside any lesson but within the limits of a lesson's text."""
-    text = Text(problems=list(text_limits.too_large(block)))
+def read_block(block: str, into: Text | None = None) -> tuple[model.Question | None, list[Problem]]:
+    """One question with its fences, outside any lesson but within the limits of a lesson's text.
+    `into` collects its links and pictures.
+    """
+    text = into or Text()
+    text.problems.extend(text_limits.too_large(block))
     if text.problems:
         return None, text.problems
     raw = blocks.Raw(kind="quiz", argument="", options={}, body=block, line=1, body_line=1)

@@ -7,15 +7,16 @@ The questions of a quiz follow the rules of classes, which lessons do not know, 
 from typing import Any
 
 from django.conf import settings
+from django.db.models import Q
 from django.utils.module_loading import import_string
 
 from lessons.access import readers
 from lessons.access.rights import may_write
-from lessons.content.media import address_of
+from lessons.content.media import address_of, names_in
 from lessons.content.pages import divide, section_at
 from lessons.content.text import Text, parse
 from lessons.media.folders import links_of
-from lessons.models import Lesson
+from lessons.models import Draft, Lesson, LessonRevision, QuestionVersion
 
 
 def is_public(name: str) -> bool:
@@ -23,7 +24,7 @@ def is_public(name: str) -> bool:
 
 
 def may_see(user: Any, name: str) -> bool:
-    if may_write(user):
+    if may_write(user) and name not in list_private_files(user, name):
         return True
     naming = Lesson.objects.filter(published__source__contains=f"media:{name}")
     lessons = readers.keep_readable(user, naming.select_related("published"))
@@ -33,6 +34,23 @@ def may_see(user: Any, name: str) -> bool:
     ):
         return True
     return import_string(settings.LESSONS_MAY_SEE_QUESTION_FILE)(user, name)
+
+
+def list_private_files(author: Any, name: str = "") -> set[str]:
+    """The files that only colleagues' unshared questions show, which are the only ones that an
+    author cannot see. With a `name`, the result is right only about that file.
+    """
+    if author.is_superuser:
+        return set()
+    naming = Q(source__contains=f"media:{name}")
+    versions = QuestionVersion.objects.filter(naming, question__stands_alone=True)
+    visible = Q(question__owner=author) | Q(question__is_shared=True, question__is_withdrawn=False)
+    private = names_in("\n".join(versions.exclude(visible).values_list("source", flat=True)))
+    others = (versions.filter(visible), LessonRevision.objects.all(), Draft.objects.all())
+    for texts in others if private else ():
+        for source in texts.filter(naming).values_list("source", flat=True).iterator(20):
+            private -= names_in(source)
+    return private
 
 
 def is_on_page(name: str, text: Text, user: Any, lesson: Lesson) -> bool:

@@ -3,7 +3,7 @@
 import { el } from "../../player/dom.js";
 import { blocksOf, blockText, matterEnd } from "./blocks.js";
 import { linksIn, readPicture, tableAt } from "./markup.js";
-import { post } from "./post.js";
+import { limitUpload, post } from "./post.js";
 
 const NO_NAMES = { labs: [], lessons: [], concepts: [], drawings: [], types: [] };
 
@@ -206,11 +206,9 @@ export class LessonEditor {
     return post(url, fields, this.form.elements.csrfmiddlewaretoken.value, signal, onProgress);
   }
 
-  upload(url, file, more, signal, onProgress) {
-    const most = Number(this.page.uploadMegabytesMax);
-    if (file.size <= most * 1024 * 1024)
-      return this.post(url, { file, ...more }, signal, onProgress);
-    return Promise.reject(new Error(`A file may have up to ${most} MB. Save a smaller copy.`));
+  async upload(url, file, more, signal, onProgress) {
+    limitUpload(file, this.page.uploadMegabytesMax);
+    return this.post(url, { file, ...more }, signal, onProgress);
   }
 
   /** Gives {name}. */

@@ -26,6 +26,11 @@ export async function post(url, fields, csrf, signal, onProgress) {
   throw new Error(answer.text ?? WHY[status] ?? `The site answered ${status}.`);
 }
 
+export function limitUpload(file, megabytesMax) {
+  if (file.size > megabytesMax * 1024 * 1024)
+    throw new Error(`A file may have up to ${megabytesMax} MB. Save a smaller copy.`);
+}
+
 async function read(response, onProgress) {
   const type = response.headers.get("Content-Type");
   if (type === LINES) return follow(response, onProgress);

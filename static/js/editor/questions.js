@@ -1,8 +1,8 @@
 // The editor's forms for questions, quizzes, concepts and question banks.
 import { el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
-import { exportBank, importBank } from "./questions/exchange_dialogs.js";
 import { editConcept, insertConcept } from "./questions/concepts.js";
+import { exportBank, importBank } from "./questions/exchange_dialogs.js";
 import { editQuestion, newQuestion } from "./questions/question_dialog.js";
 import { editQuiz } from "./questions/quiz_dialog.js";
 
@@ -20,7 +20,7 @@ const ENTRIES = [
 ];
 const FORMS = { question: editQuestion, quiz: editQuiz, concept: editConcept };
 
-async function opening(open, showSource = null) {
+export async function opening(open, showSource = null) {
   try {
     await open();
   } catch (error) {

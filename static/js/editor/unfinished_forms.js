@@ -12,7 +12,7 @@ import { field, openDialog } from "./dialog.js";
 
 const EXCERPT_MAX = 60;
 const OUTDATED =
-  "This part of the lesson has changed since you began the form. Saving the form replaces " +
+  "The saved text has changed since you began the form. Saving the form replaces " +
   "those changes. To begin with the present text, discard the form and open it again.";
 
 const slug = (words) => (words.match(/[a-z0-9]+/gi) ?? []).join("-").slice(0, 40);
@@ -117,6 +117,13 @@ export class UnfinishedForms {
     return dialog;
   }
 
+  async flush() {
+    for (const draft of this.drafts.values()) {
+      await draft.running; // which may carry older content
+      await draft.flush();
+    }
+  }
+
   drawList() {
     const line = (draft) => {
       const content = draft.content || draft.offers[0].fields;
@@ -141,7 +148,7 @@ export class UnfinishedForms {
     const isIt = (one) => one.kind === block.kind && nameOf(one) === block.name;
     const found = block && editor.blocks().find(isIt);
     if (block && !found) return showOrphan(draft, title, text);
-    if (found) editor.source.goTo(found.first + 1);
+    if (found) editor.source?.goTo(found.first + 1);
     return entry ? editor.runEntry(entry) : editor.forms.get(form)(found);
   }
 }

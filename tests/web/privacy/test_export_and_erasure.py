@@ -401,6 +401,7 @@ def plant_deeds(user, lesson, alice, administrator):
     )
     Draft.objects.create(lesson=lesson, author=user, source=f"planted-draft by {NAME}", base=1)
     Lesson.objects.filter(pk=lesson.pk).update(held_by=user)
+    Question.objects.create(uid="q_1", type="essay", owner=user, stands_alone=True, is_shared=True)
     FormDraft.objects.create(author=user, key="mark:1", content=f"planted-form by {NAME}")
     OpenEditor.objects.create(lesson=lesson, user=user, seen_at=timezone.now())
     theirs = Attempt.objects.filter(user=alice, state=State.GRADED).get()
@@ -622,6 +623,7 @@ MARKERS = {
     "drafts": ["planted-draft"],
     "form_drafts": ["planted-form"],
     "revisions": ["planted-revision"],
+    "questions": "q_1",
     "open_editors": ["9.1"],
     "decisions": ["q-word", "Essay", "check-9-1", "best_of"],
     "admin_log": ["lesson"],

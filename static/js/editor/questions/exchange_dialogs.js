@@ -72,12 +72,12 @@ function reporter(report, firstStep) {
   };
 }
 
-export function importBank(editor) {
+/** `setting` is a field beside the file, and `accept(chosen, cancelled)` takes the questions. */
+export function importDialog(editor, setting, accept) {
   const file = el("input", { type: "file" });
   file.hasChangeListener = true; // or the admin's skin adds one that expects its own widget
   const report = el("div", { class: "bank-report" });
   const show = reporter(report, "Sending the file");
-  const use = select(USES, "true", () => {});
   const onlyProblems = el("input", { type: "checkbox", class: "bank-filter" });
   const ticks = new Map();
   const read = async (signal, onProgress) => {
@@ -95,9 +95,7 @@ export function importBank(editor) {
     ]);
   });
   const formats = "GIFT, Moodle XML, or the .zip or .imscc file that Canvas exports.";
-  const perCategory = "Each category of the file becomes a quiz.";
-  const fields = [field("Question bank", file, formats), field("Use", use, perCategory)];
-  let warned = "";
+  const fields = [field("Question bank", file, formats), setting];
   openDialog({
     title: "Import questions",
     action: "Import",
@@ -106,28 +104,49 @@ export function importBank(editor) {
     async submit(_, cancelled) {
       const chosen = [...ticks].filter(([, box]) => box.checked).map(([one]) => one.chosen);
       if (JSON.stringify(chosen).length > CHOSEN_BYTES_MAX)
-        throw new Error("These questions do not fit into one lesson. Choose fewer.");
-      const request = { chosen, exam: use.value, source: editor.value };
-      const { text, remarks } = await ask(editor, "compose", request);
-      cancelled.throwIfAborted();
-      const said = remarks.join(" ");
-      if (said && said !== warned) {
-        warned = said;
-        throw new Error(`${said} Choose Import again to go on.`);
-      }
-      editor.insertBlock(text);
+        throw new Error("These are too many questions for one import. Choose fewer.");
+      await accept(chosen, cancelled);
     },
+  });
+}
+
+export function importBank(editor) {
+  const use = select(USES, "true", () => {});
+  const setting = field("Use", use, "Each category of the file becomes a quiz.");
+  let warned = "";
+  importDialog(editor, setting, async (chosen, cancelled) => {
+    const request = { chosen, exam: use.value, source: editor.value };
+    const { text, remarks } = await ask(editor, "compose", request);
+    cancelled.throwIfAborted();
+    const said = remarks.join(" ");
+    if (said && said !== warned) {
+      warned = said;
+      throw new Error(`${said} Choose Import again to go on.`);
+    }
+    editor.insertBlock(text);
   });
 }
 
 export function exportBank(editor) {
   const quizzes = editor.blocks().filter(({ kind }) => kind === "quiz");
   if (!quizzes.length) throw new Error("This lesson has no quiz to export.");
+  const named = quizzes.map(({ argument, options }) => [argument, options.title ?? argument]);
+  exportDialog(
+    editor,
+    select(named, (editor.blockAt("quiz") ?? quizzes[0]).argument, () => {}),
+  );
+}
+
+/** `quiz` is the menu of a lesson's quizzes. The bank has none, and exports what its filters find. */
+export function exportDialog(editor, quiz) {
   const report = el("div", { class: "bank-report" });
   const show = reporter(report, "Writing the file");
   let exported;
   const write = () => {
-    const request = { source: editor.value, quiz: quiz.value, format: format.value };
+    const request = {
+      ...(quiz && { source: editor.value, quiz: quiz.value }),
+      format: format.value,
+    };
     exported = ask(editor, "export", request);
     const pending = () => exported;
     show(pending, ({ questions, remarks }) => [
@@ -135,10 +154,9 @@ export function exportBank(editor) {
       el("ul", { class: "bank-list" }, ...questions.map((one) => line(one, one.left_out))),
     ]);
   };
-  const named = quizzes.map(({ argument, options }) => [argument, options.title ?? argument]);
-  const quiz = select(named, (editor.blockAt("quiz") ?? quizzes[0]).argument, write);
   const format = select(FORMATS, "moodle", write);
-  const fields = [field("Quiz", quiz), field("Format", format)];
+  quiz?.addEventListener("change", write);
+  const fields = [quiz && field("Quiz", quiz), field("Format", format)];
   openDialog({
     title: "Export questions",
     action: "Download",

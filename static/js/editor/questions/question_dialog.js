@@ -99,6 +99,7 @@ export class QuestionDialog {
       this.changed();
     });
     const type = select(opened.types, options.type, (name) => this.changeType(name));
+    type.disabled = Boolean(this.block && !editor.number); // in the bank, it keeps its id
     this.points = option("points", { inputmode: "decimal" });
     const known = knownConcepts(editor, opened.concepts);
     const pool = "An attempt draws some questions of each pool. The quiz’s form says how many.";
@@ -228,7 +229,7 @@ export class QuestionDialog {
       if (!now || String(now.choices) !== String(choices)) delete options[name];
     }
     if (previous) for (const name of ["weights", "before", "pinned"]) delete options[name];
-    if (!form.rows || (this.block && !previous)) return;
+    if (!form.rows || (!previous && (this.block || rows.length))) return;
     const typed = rows.filter((row) => row.text || row.answer);
     rows.splice(0, rows.length, ...typed.map((row) => ({ ...newRow(form.rows), ...row })));
     while (rows.length < form.rows.initial) rows.push(newRow(form.rows));

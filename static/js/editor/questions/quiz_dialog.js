@@ -27,7 +27,8 @@ export function quizFields(options) {
 }
 
 function bankFields(options) {
-  const input = (name) => text(options[name] ?? "", (typed) => (options[name] = typed));
+  const input = (name) =>
+    text(options[name] ?? "", (typed) => Object.assign(options, { [name]: typed }));
   return [
     field("Also ask from the bank", input("ask"), "Ids, with commas between them."),
     field("Also draw from the bank", input("draw"), "For example: 2 concept=majority type=numeric"),

@@ -1,0 +1,1 @@
+"""The instructors' pages of the question bank, which `lessons.item_bank` stores."""

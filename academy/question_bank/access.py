@@ -1,0 +1,37 @@
+"""Which questions the bank shows to an instructor."""
+
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.shortcuts import get_object_or_404
+
+from academy.classes.access import managed_by
+from academy.classes.models import Membership, Role
+from academy.quizzes.schedules import embargoes, policy
+from lessons.item_bank import selection
+from lessons.item_bank.standalone import select_quizzes
+from lessons.models import Question
+
+
+def select_listed(user: Any) -> QuerySet[Question]:
+    """Those that the user can put into an exam, and their own withdrawn ones."""
+    return hide_embargoed(user, Q(pk__in=selection.select_usable(user)))
+
+
+def find_question(user: Any, uid: str) -> Question:
+    """Also finds one that a fellow instructor has set in the user's class. Raises Http404."""
+    is_set = select_quizzes(uid).filter(schedules__school_class__in=managed_by(user)).exists()
+    visible = hide_embargoed(user, Q(uid=uid)) if is_set else select_listed(user)
+    return get_object_or_404(visible.select_related("lesson", "owner", "current"), uid=uid)
+
+
+def hide_embargoed(user: Any, wanted: Q) -> QuerySet[Question]:
+    """An instructor can be a student in another class, whose embargoes then apply to them."""
+    enrolments = Membership.objects.agreed().filter(user=user, role=Role.STUDENT)
+    studies_in = set(enrolments.values_list("school_class", flat=True))
+    hidden = [
+        uid
+        for uid, schedules in (embargoes.embargoed(policy.now()).items() if studies_in else ())
+        if any(schedule.school_class_id in studies_in for schedule in schedules)
+    ]
+    return Question.objects.filter((wanted & ~Q(uid__in=hidden)) | Q(owner=user))

@@ -1,0 +1,84 @@
+// Opens the lesson editor's dialogs on the bank's pages, where they save to the site at once.
+import { token } from "../drafts/session.js";
+import { field } from "../editor/dialog.js";
+import { limitUpload, post } from "../editor/post.js";
+import { chipPicker } from "../editor/questions/chips.js";
+import { exportDialog, importDialog } from "../editor/questions/exchange_dialogs.js";
+import { QuestionDialog } from "../editor/questions/question_dialog.js";
+import { ask } from "../editor/questions/site.js";
+import { opening } from "../editor/questions.js";
+import { UnfinishedForms } from "../editor/unfinished_forms.js";
+
+const { uid, media, uploadMegabytesMax } = document.querySelector("#question-tools").dataset;
+const shown = { kind: "question", argument: uid };
+
+/** What the dialogs need of an editor. The bank has no lesson, and so no number. */
+const bank = {
+  number: "",
+  notice: document.querySelector("[data-tools]"),
+  blocks: () => [shown],
+  forms: new Map([["question", () => bank.runEntry("edit")]]),
+  runEntry: (name) => opening(DIALOGS[name]),
+  post: (url, fields, ...more) => post(url, fields, token(), ...more),
+  storePicture(file, ...more) {
+    limitUpload(file, uploadMegabytesMax);
+    return bank.post(media, { file, kind: "picture" }, ...more);
+  },
+};
+
+class BankQuestionDialog extends QuestionDialog {
+  origin() {
+    return this.block ? super.origin() : { entry: uid ? "copy" : "new" };
+  }
+
+  async submit(cancelled) {
+    await this.check();
+    cancelled.throwIfAborted();
+    const edited = this.block ? { uid, base: this.opened.version } : {};
+    const { url } = await ask(bank, "save", { question: this.question, ...edited });
+    this.dialog.element.dispatchEvent(new Event("accepted"));
+    await bank.unfinished.flush(); // or the next page would offer the draft again
+    location.assign(url);
+  }
+}
+
+async function openForm(isEdit) {
+  const opened = { ...(await ask(bank, "open", { uid })), free_uid: "q" }; // saving gives the id
+  const block = isEdit ? { ...shown, text: `version ${opened.version}` } : undefined;
+  new BankQuestionDialog(bank, opened, { block });
+}
+
+async function importQuestions() {
+  const request = { pages: "" };
+  const { menu, chips } = chipPicker({
+    noun: "page",
+    known: (await ask(bank, "open")).pages,
+    change: (pages) => Object.assign(request, { pages }),
+  });
+  const pages = field("Needed pages", menu, "Optional. An exam on them can draw these questions.");
+  pages.append(chips);
+  importDialog(bank, pages, async (chosen) => {
+    location.assign((await ask(bank, "import", { chosen, ...request })).url);
+  });
+}
+
+const DIALOGS = {
+  new: () => openForm(false),
+  copy: () => openForm(false),
+  edit: () => openForm(true),
+  import: importQuestions,
+  export: () => exportDialog(bank),
+};
+
+bank.unfinished = new UnfinishedForms(bank);
+bank.unfinished.list.classList.add("ui");
+let pending; // so that a double click opens one dialog
+for (const button of document.querySelectorAll("[data-dialog]"))
+  button.addEventListener("click", async () => {
+    pending ??= bank.runEntry(button.dataset.dialog);
+    await pending;
+    pending = undefined;
+  });
+document.querySelector("[data-select-all]")?.addEventListener("change", ({ target }) => {
+  for (const box of target.form.querySelectorAll("[name=uid]")) box.checked = target.checked;
+});
