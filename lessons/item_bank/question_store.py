@@ -22,6 +22,7 @@ from lessons.item_bank.borrowing import resolve_references
 from lessons.item_bank.twins import fingerprint_question
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
+from lessons.questions.variants.variant import remove_feedback
 
 INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 2_000  # questions read back, in a process
@@ -240,6 +241,15 @@ def load_question(
     return load_variant(stored, dealt or {})
 
 
+def load_unanswered(version: QuestionVersion, dealt: Mapping[str, Any]) -> model.Question:
+    """The question for showing it and reading an answer. Each student's variant is rendered anew,
+    so it comes without its feedback, which takes two thirds of that time.
+    """
+    if source := dealt.get(model.VARIANT, {}).get("source"):
+        return parse_question(version.question.uid, remove_feedback(source))
+    return load_question(version)
+
+
 def load_variant(question: model.Question, dealt: Mapping[str, Any]) -> model.Question:
     source = dealt.get(model.VARIANT, {}).get("source")
     return parse_question(question.uid, source) if source else question
@@ -269,7 +279,7 @@ def make_raw_question(uid: str, source: str) -> model.Raw:
         line=1,
         body_line=used + 1,
         source=source,
-        render=lambda words, line: inner(words, line, Text()),
+        render=lambda words, line: words and inner(words, line, Text()),
     )
 
 

@@ -116,14 +116,14 @@ def fields_of(posted: Any, slot: int) -> dict[str, list[str]]:
 
 def read(item: AttemptItem, fields: Mapping[str, Sequence[str]]) -> Any:
     """The answer in a question's fields. Raises Unreadable."""
-    question = question_store.load_question(item.question_version, item.dealt)
+    question = question_store.load_unanswered(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     return kind.read(question, item.dealt, fields) if kind.has_fields else item.draft
 
 
 def read_sent(item: AttemptItem, fields: Mapping[str, Sequence[str]], **ids: Any) -> Sent:
     """The answer in a question's fields, whether it can be read or not. `ids`: the rest of Sent."""
-    question = question_store.load_question(item.question_version, item.dealt)
+    question = question_store.load_unanswered(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     try:
         answer = read(item, fields)
@@ -147,7 +147,7 @@ def limit_fields(fields: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
 
 def show_answer(item: AttemptItem, answer: Any, typed: Any) -> dict[str, Any]:
     """The parts of a row that show an answer as its student typed it."""
-    question = question_store.load_question(item.question_version, item.dealt)
+    question = question_store.load_unanswered(item.question_version, item.dealt)
     kind = question_store.get_question_type(question)
     if typed is None:
         return {"question": question, "view": kind.view(question, item.dealt, answer)}
@@ -242,6 +242,7 @@ def said_of(id: str, right: bool | None, html: str) -> Feedback:
 def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
     answer, typed = (one.final.answer, one.final.typed) if one.final else (None, None)
     shown = show_answer(one.item, answer, typed)
+    shown["question"] = question_store.load_question(one.item.question_version, one.item.dealt)
     kind = question_store.get_question_type(shown["question"])
     grade = one.grade
     said = {id: said_of(id, right, html) for id, right, html in grade.feedback} if grade else {}

@@ -7,6 +7,12 @@ from typing import Any
 from lessons.questions.variants.arithmetic import Number
 
 BAR = re.compile(r"(?<=\s)\|(?=\s|$)")
+FEEDBACK = re.compile(r"^:why: .*\n|^(- \[.*?) \| .*", re.MULTILINE)
+
+
+def remove_feedback(source: str) -> str:
+    """From the `source` of a variant, in which each answer is one line."""
+    return FEEDBACK.sub(r"\1", source)
 
 
 @dataclass(slots=True, kw_only=True)
