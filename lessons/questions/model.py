@@ -173,6 +173,7 @@ class QuestionType(ABC):
     # whether several of the choices that a student sees can be right
     has_several_keys: ClassVar[bool] = False
     rule_words: ClassVar[Mapping[str, str]] = {}  # what each `Answers.rule` is called
+    former_rules: ClassVar[frozenset[str]] = frozenset()  # which only stored versions have
     verdict_words: ClassVar[Mapping[str, str]] = {}  # other words for `right` and `wrong`
     ways_head: ClassVar[str] = "Answer"  # above the labels of `ways_to_answer`
     slowness: ClassVar[float] = 1  # time that simulated students take, beside one choice of a few

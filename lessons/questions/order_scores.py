@@ -1,5 +1,5 @@
-"""How much of an order is right: under one order (`in_order`), or under a relation of what comes
-before what (`kept`).
+"""How much of an order is right. `score_pairs` gives the mark. The feedback names what can stay
+where it is: under one order (`in_order`), or under a relation of what comes before what (`kept`).
 
 A happens-before relation is a partial order; whatever it leaves open may stand either way. A
 placement contradicts it in the pairs (a, b) with a before b in the relation and b placed before a.
@@ -19,6 +19,10 @@ from lessons.questions import partial_credit, shuffling
 After = Mapping[str, frozenset[str]]  # each event -> all that must come after it
 EXACT_MAX = 6  # 720 orders
 SAMPLE = 500
+PAIR_RULE = "ordered_pairs"
+PAIR_RULE_WORDS = "each pair in the wrong order costs three times its share"
+# A random order has half of its pairs right, so the points must run out well before that.
+WRONG_PAIR_COST = 3
 
 
 def in_order(order: Sequence[str], right: Sequence[str]) -> list[str]:
@@ -55,6 +59,13 @@ def contradictions(order: Sequence[str], after: After) -> After:
         found[one] = after[one] & placed
         placed.add(one)
     return found
+
+
+def score_pairs(order: Sequence[str], after: After) -> Fraction:
+    """Falls from 1 to 0 as the share of reversed pairs (the Kendall distance) rises to a third."""
+    pairs = sum(map(len, after.values()))
+    right = sum(len(after[id].intersection(order[n:])) for n, id in enumerate(order))
+    return max(1 - Fraction(WRONG_PAIR_COST * (pairs - right), pairs or 1), Fraction(0))
 
 
 def kept(order: Sequence[str], after: After) -> list[str]:

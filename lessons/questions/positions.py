@@ -47,6 +47,9 @@ class Places(QuestionType):
     def by_chance(self, question: Question) -> Fraction:
         """What an order drawn at random is worth on average."""
 
+    def score(self, question: Question, order: Sequence[str]) -> Fraction:
+        return self.share(question, len(self.in_place(question, order)))
+
     def ids(self, question: Question) -> list[str]:
         return [part["id"] for part in question.spec[self.parts]]
 
@@ -132,7 +135,7 @@ class Places(QuestionType):
             for one in order
         ]
         return Mark(
-            fraction=partial_credit.decimal(self.share(question, len(in_place))),
+            fraction=partial_credit.decimal(self.score(question, order)),
             said=tuple(said),
             facts={"in_place": len(in_place), "of": len(ids)},
         )

@@ -1,11 +1,12 @@
 """Events and what happened before what: any order that keeps to it is right, so concurrent events
 may stand either way.
 
-A partly right order is worth what can be kept of it, the largest set of events that do not
-contradict what happened before what, above what the worst order keeps: (kept - worst) / (n -
-worst). The worst is the right one backwards, which keeps a largest set of concurrent events. So
-every right order is worth 1 and its reverse 0, and where no events are concurrent it is the rule of
-`ordering`. What is kept is found as `lessons.questions.order_scores` says.
+The mark counts the pairs of which one event happened before the other, so where no events are
+concurrent it is that of `ordering`.
+
+Versions with the former rule count the largest set of events that do not contradict each other,
+above what the worst order keeps: (kept - worst) / (n - worst). The worst is a right one backwards,
+which keeps a largest set of concurrent events.
 """
 
 import re
@@ -19,6 +20,7 @@ from typing import Any
 from lessons.questions import body_lines, order_scores, rendering
 from lessons.questions.forms import FEEDBACK, Field, Form, Options, Rows
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent
+from lessons.questions.order_scores import PAIR_RULE, PAIR_RULE_WORDS
 from lessons.questions.positions import Places, simulated_order
 
 START = r"- \{"
@@ -26,6 +28,7 @@ EVENT = re.compile(rf"- \{{(?P<id>{body_lines.ID})\}}\s+(?P<text>.+)")
 CHAIN = re.compile(rf"{body_lines.ID}(\s*<\s*{body_lines.ID})+")
 BEFORE = ":before: send < receive, receive < reply"
 EVENTS_MIN = 3
+FORMER_RULE = "linear_extension"
 
 
 class CausalOrder(Places):
@@ -36,9 +39,11 @@ class CausalOrder(Places):
     parts = "events"
     noun = "event"
     slowness = 1.6
+    rule_words = {PAIR_RULE: PAIR_RULE_WORDS, FORMER_RULE: "the events that are in sequence count"}
+    former_rules = frozenset({FORMER_RULE})
 
     def parse(self, raw: Raw) -> Answers:
-        answers = Answers(rule="linear_extension")
+        answers = Answers(rule=PAIR_RULE)
         for line, text in body_lines.split(raw, START, answers):
             found = EVENT.fullmatch(text)
             if not found:
@@ -140,8 +145,11 @@ class CausalOrder(Places):
     def share(self, question: Question, in_place: int) -> Fraction:
         return share(in_place, self.after(question))
 
+    def score(self, question: Question, order: Sequence[str]) -> Fraction:
+        return score_order(order, self.after(question), question.rule)
+
     def by_chance(self, question: Question) -> Fraction:
-        return by_chance(*self.relation(question))
+        return by_chance(*self.relation(question), question.rule)
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         """One right order, the author's where it is one, and what makes any other right."""
@@ -193,12 +201,15 @@ def share(in_place: int, after: order_scores.After) -> Fraction:
     return Fraction(max(in_place - worst, 0), of - worst) if of > worst else Fraction(1)
 
 
+def score_order(order: Sequence[str], after: order_scores.After, rule: str) -> Fraction:
+    if rule == FORMER_RULE:
+        return share(len(order_scores.kept(order, after)), after)
+    return order_scores.score_pairs(order, after)
+
+
 @lru_cache(maxsize=256)
-def by_chance(ids: tuple[str, ...], edges: tuple[tuple[str, ...], ...]) -> Fraction:
-    relation = after(ids, edges)
-    return order_scores.by_chance(
-        ids, lambda order: share(len(order_scores.kept(order, relation)), relation)
-    )
+def by_chance(ids: tuple[str, ...], edges: tuple[tuple[str, ...], ...], rule: str) -> Fraction:
+    return order_scores.by_chance(ids, lambda order: score_order(order, after(ids, edges), rule))
 
 
 TYPE = CausalOrder()

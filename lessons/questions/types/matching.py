@@ -1,6 +1,7 @@
 """Each of the one belongs to one of the others; some of the others may belong to none."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from fractions import Fraction
@@ -35,6 +36,8 @@ PAIR = re.compile(
 )
 PAIRS_MIN = 2
 PREFIX = "pair-"
+RULE, FORMER_RULE = "pairs_above_chance", "weighted_pairs"
+WEIGHT_UNITS = 360  # to which weights are rounded in valuing a guess, so that few sums can occur
 
 
 class Matching(QuestionType):
@@ -46,9 +49,11 @@ class Matching(QuestionType):
     needs_why = True
     ways_head = "Right"
     slowness = 1.4
+    rule_words = {RULE: "the right pairs above chance count", FORMER_RULE: "each right pair counts"}
+    former_rules = frozenset({FORMER_RULE})
 
     def parse(self, raw: Raw) -> Answers:
-        answers = Answers(rule="weighted_pairs")
+        answers = Answers(rule=RULE)
         for line, text in body_lines.split(raw, START, answers):
             found = PAIR.fullmatch(text)
             if found:
@@ -183,7 +188,7 @@ class Matching(QuestionType):
 
     def grade(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Mark:
         pairs, feedback = question.key["pairs"], rendering.feedback_of(question)
-        weights = {one: Fraction(question.key["weights"].get(one, "1")) for one in pairs}
+        weights = self.weigh_pairs(question)
         right = [one for one, pair in pairs.items() if answer.get(one) == pair]
         said = [
             Feedback(
@@ -193,26 +198,47 @@ class Matching(QuestionType):
             )
             for one in question.spec["left"]
         ]
-        share = sum((weights[one] for one in right), Fraction(0)) / sum(
-            weights.values(), Fraction(0)
-        )
+        share = self.discount_chance(question, sum((weights[id] for id in right), Fraction(0)))
         return Mark(
             fraction=partial_credit.decimal(share),
             said=tuple(said),
             facts={"right": len(right), "of": len(pairs)},
         )
 
+    def weigh_pairs(self, question: Question) -> dict[str, Fraction]:
+        """The weights add up to 1."""
+        key = question.key
+        weights = {id: Fraction(key["weights"].get(id, "1")) for id in key["pairs"]}
+        total = sum(weights.values())
+        return {id: weight / total for id, weight in weights.items()}
+
+    def discount_chance(self, question: Question, right: Fraction) -> Fraction:
+        """With four matches to choose from, the first quarter of the pairs earns nothing."""
+        matches = len(self.rights(question))
+        if question.rule == FORMER_RULE or matches == 1:
+            return right
+        return max((right * matches - 1) / (matches - 1), Fraction(0))
+
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         sides = self.sides(question)
         return {"pairs": {one: sides.get(pair, "") for one, pair in question.key["pairs"].items()}}
 
     def worth(self, question: Question) -> dict[str, Decimal]:
-        """Whatever the weights, each pair is right once in as many tries as there are right
-        sides.
-        """
+        """A guess picks any match for each item."""
+        misses = len(self.rights(question)) - 1
+        ways = Counter({0: 1})  # to answer, by the weight of their right pairs
+        for weight in self.weigh_pairs(question).values():
+            units = round(weight * WEIGHT_UNITS)
+            hits = Counter({right + units: count for right, count in ways.items()})
+            ways = hits + Counter({right: count * misses for right, count in ways.items()})
+        whole = max(ways)
+        earned = sum(
+            count * self.discount_chance(question, Fraction(right, whole))
+            for right, count in ways.items()
+        )
         return {
             "blank": Decimal(0),
-            "guess": partial_credit.decimal(Fraction(1, len(self.rights(question)))),
+            "guess": partial_credit.decimal(Fraction(earned, ways.total())),
         }
 
     def rights(self, question: Question) -> list[str]:

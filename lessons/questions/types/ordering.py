@@ -1,5 +1,5 @@
-"""One order is right: the author writes it, the student sees another. What is kept in order counts
-(longest common subsequence).
+"""One order is right: the author writes it, the student sees another. The pairs of steps that are
+in order count. Versions with the former rule count the longest common subsequence.
 """
 
 import re
@@ -11,11 +11,13 @@ from typing import Any
 from lessons.questions import body_lines, order_scores, rendering
 from lessons.questions.forms import FEEDBACK, Field, Form, Options, Rows
 from lessons.questions.model import Answers, Item, Question, Raw, SimulatedStudent
+from lessons.questions.order_scores import PAIR_RULE, PAIR_RULE_WORDS
 from lessons.questions.positions import Places, simulated_order
 
 START = r"\d{1,2}\. \{"
 STEP = re.compile(rf"\d{{1,2}}\.\s+\{{(?P<id>{body_lines.ID})\}}\s+(?P<text>.+)")
 STEPS_MIN = 3
+FORMER_RULE = "longest_common_subsequence"
 
 
 class Ordering(Places):
@@ -26,9 +28,11 @@ class Ordering(Places):
     noun = "step"
     shared_key = True
     slowness = 1.5
+    rule_words = {PAIR_RULE: PAIR_RULE_WORDS, FORMER_RULE: "the steps that are in sequence count"}
+    former_rules = frozenset({FORMER_RULE})
 
     def parse(self, raw: Raw) -> Answers:
-        answers = Answers(rule="longest_common_subsequence")
+        answers = Answers(rule=PAIR_RULE)
         for line, text in body_lines.split(raw, START, answers):
             found = STEP.fullmatch(text)
             if not found:
@@ -89,8 +93,11 @@ class Ordering(Places):
     def share(self, question: Question, in_place: int) -> Fraction:
         return share(in_place, len(question.key["order"]))
 
+    def score(self, question: Question, order: Sequence[str]) -> Fraction:
+        return score_order(order, question.key["order"], question.rule)
+
     def by_chance(self, question: Question) -> Fraction:
-        return by_chance(len(question.key["order"]))
+        return by_chance(len(question.key["order"]), question.rule)
 
     def key_view(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, Any]:
         html = rendering.html_of(question, question.spec["steps"])
@@ -113,13 +120,18 @@ def share(in_order: int, of: int) -> Fraction:
     return Fraction(max(in_order - 1, 0), of - 1)
 
 
+def score_order(order: Sequence[str], right: Sequence[str], rule: str) -> Fraction:
+    if rule == FORMER_RULE:
+        return share(len(order_scores.in_order(order, right)), len(right))
+    after = {id: frozenset(right[n:]) for n, id in enumerate(right, 1)}
+    return order_scores.score_pairs(order, after)
+
+
 @cache
-def by_chance(of: int) -> Fraction:
+def by_chance(of: int, rule: str = PAIR_RULE) -> Fraction:
     """The same whatever the steps are."""
     right = [str(n) for n in range(of)]
-    return order_scores.by_chance(
-        right, lambda order: share(len(order_scores.in_order(order, right)), of)
-    )
+    return order_scores.by_chance(right, lambda order: score_order(order, right, rule))
 
 
 TYPE = Ordering()

@@ -468,9 +468,9 @@ def test_a_word_is_kept_as_typed():
 @pytest.mark.parametrize(
     ("pairs", "fraction"),
     [
-        ({"raft": "one"}, Fraction(2, 3)),
-        ({"gossip": "none"}, Fraction(1, 3)),
-        ({"raft": "one", "gossip": "one"}, Fraction(2, 3)),
+        ({"raft": "one"}, Fraction(1, 2)),
+        ({"gossip": "none"}, Fraction(0)),
+        ({"raft": "one", "gossip": "one"}, Fraction(1, 2)),
         ({"raft": "two", "gossip": "two"}, Fraction(0)),
     ],
 )
@@ -490,8 +490,8 @@ def test_pairs_count_by_their_weights(pairs, fraction):
     ("order", "fraction", "out"),
     [
         (("append", "send", "commit"), "1", set()),
-        (("send", "append", "commit"), "0.5", {"append", "send"}),
-        (("commit", "append", "send"), "0.5", {"commit"}),
+        (("send", "append", "commit"), "0", {"append", "send"}),
+        (("commit", "append", "send"), "0", {"commit"}),
         (("commit", "send", "append"), "0", {"append", "send", "commit"}),
     ],
 )
@@ -501,6 +501,28 @@ def test_what_stands_in_order_counts(order, fraction, out):
     wrong = {one.id for one in mark.said if not one.right}
     assert wrong <= out and len(wrong) == 3 - max(mark.facts["in_place"], 0)
     assert all(bool(one.html) == (not one.right) for one in mark.said)
+
+
+@pytest.mark.parametrize(
+    ("steps", "nearly"), [("abcd", "0.5"), ("abcde", "0.7"), ("abcdef", "0.8")]
+)
+def test_a_random_order_earns_little_and_a_nearly_right_one_much(steps, nearly):
+    asked = question("ordering", "Sort.\n\n" + "".join(f"1. {{{id}}} {id}\n" for id in steps))
+    assert kind_of("ordering").worth(asked)["guess"] < Decimal("0.11")
+    assert kind_of("ordering").grade(asked, {}, ["b", "a", *steps[2:]]).fraction == Decimal(nearly)
+
+
+@pytest.mark.parametrize(
+    ("kind", "rule", "answer", "share"),
+    [
+        ("ordering", "longest_common_subsequence", ["send", "append", "commit"], Fraction(1, 2)),
+        ("causal", "linear_extension", ["send", "reply", "receive", "log"], Fraction(1, 2)),
+        ("matching", "weighted_pairs", {"gossip": "none"}, Fraction(1, 3)),
+    ],
+)
+def test_a_stored_version_keeps_its_former_rule(kind, rule, answer, share):
+    stored = replace(question(kind), rule=rule)
+    assert kind_of(kind).grade(stored, {}, answer).fraction == partial_credit.decimal(share)
 
 
 @given(st.permutations("abcdefg"))
@@ -540,8 +562,8 @@ def test_any_order_that_keeps_to_happened_before_is_right_and_its_reverse_is_wor
         left.remove(first)
         order.append(first)
     assert order_scores.kept(order, after) == order
-    assert fraction_of(order, after) == 1
-    assert fraction_of(order[::-1], after) == 0
+    assert fraction_of(order, after) == order_scores.score_pairs(order, after) == 1
+    assert fraction_of(order[::-1], after) == order_scores.score_pairs(order[::-1], after) == 0
 
 
 @given(histories(), st.data())
@@ -575,8 +597,7 @@ def test_what_happened_before_through_others_counts():
     after = order_scores.closure("abc", [("a", "b"), ("b", "c")])
     assert after == {"a": {"b", "c"}, "b": {"c"}, "c": set()}
     mark = grade("causal", placed("send", "reply", "receive", "log"))
-    # 3 of 4 stay; the reverse would keep 2
-    assert mark.fraction == partial_credit.decimal(Fraction(1, 2))
+    assert mark.fraction < Decimal("0.5")
     assert [one.id for one in mark.said if not one.right] in (["reply"], ["receive"])
 
 
@@ -590,7 +611,7 @@ def exact(kind, body=None):
 def test_an_author_is_told_what_a_blank_everything_and_a_guess_are_worth():
     assert exact("single") == {"blank": 0, "guess": partial_credit.decimal(Fraction(1, 3))}
     assert exact("multiple")["everything"] == 0
-    assert exact("matching") == {"blank": 0, "guess": partial_credit.decimal(Fraction(1, 3))}
+    assert exact("matching") == {"blank": 0, "guess": partial_credit.decimal(Fraction(2, 9))}
     assert exact("short") == exact("numeric") == {"blank": 0}
     assert exact("multiple", ":rule: all_or_nothing\n" + BODIES["multiple"])["guess"] == Decimal(
         "0.0625"
