@@ -250,12 +250,12 @@ def matching(entry: Entry, pairs: Sequence[tuple[Answer, str]]) -> None:
         for item, match in pairs
         if match
     ]
+    entry.bank.remark("Matching questions now give points only for what is right beyond chance.")
     become(entry, "matching", rows)
 
 
-def ordering(entry: Entry, steps: Sequence[Answer], *, scored_alike: bool = False) -> None:
-    if not scored_alike:
-        entry.note("A partly right order now earns points for the steps that are in sequence.")
+def ordering(entry: Entry, steps: Sequence[Answer]) -> None:
+    entry.note("A partly right order now earns points for the pairs of steps that are in order.")
     become(entry, "ordering", [{"text": one.text, "feedback": one.feedback} for one in steps])
 
 

@@ -9,10 +9,13 @@ from typing import Any
 from lessons.content.blocks import QuizBlock
 from lessons.exchange.outgoing import NoEquivalent, Outgoing, OutgoingQuiz
 from lessons.exchange.writers import gift, moodle_xml, qti
+from lessons.item_bank import question_store
 from lessons.media import store
-from lessons.questions import rendering, written
+from lessons.questions import registry, rendering, written
 
 WRITERS: dict[str, Any] = {"gift": gift, "moodle": moodle_xml, "qti": qti}
+ONE_VARIANT = "Only one of its variants was exported, so every student gets the same question."
+PAIRS_COUNT = "In the other system, each right pair of a matching question earns its full share."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,10 +41,15 @@ def write_all(
     writer, questions, converted = WRITERS[format], [], []
     for quiz in quizzes:
         kept = []
-        for one in quiz.questions:
+        for question in quiz.questions:
+            template = registry.find_template(question)
+            source = template.sample.source if template else question.source
             out = Outgoing(
-                question=one,
-                written=written.read(one.uid, one.source),
+                question=question_store.parse_question(question.uid, source)
+                if template
+                else question,
+                written=written.read(question.uid, source),
+                problems=[ONE_VARIANT] if template else [],
                 address=writer.address,
                 read_picture=read_picture,
             )
@@ -57,5 +65,6 @@ def write_all(
         filename=f"{name}.{writer.EXTENSION}",
         data=writer.document(converted),
         questions=questions,
-        remarks=["Concepts are not exported."] * any(out.question.concepts for out in questions),
+        remarks=["Concepts are not exported."] * any(out.question.concepts for out in questions)
+        + [PAIRS_COUNT] * any(out.question.type == "matching" for out in questions),
     )

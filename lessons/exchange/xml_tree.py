@@ -4,6 +4,7 @@ A document type with declarations of its own is refused, so no entity is ever ex
 """
 
 import re
+from collections.abc import Callable
 from html.entities import html5
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement, TreeBuilder, tostring
@@ -71,6 +72,17 @@ def content(element: Element | None) -> str:
         return ""
     children = (tostring(one, encoding="unicode", method="html") for one in element)
     return (element.text or "") + "".join(children)
+
+
+def plain(parent: Element, tag: str = ".") -> str:
+    """Moodle writes some values directly, and others into a child `text`."""
+    found = parent.find(f"{tag}/text")
+    return (parent.findtext(tag, "") if found is None else content(found)).strip()
+
+
+def rewrite_texts(parent: Element, rewrite: Callable[[str], str]) -> None:
+    for element in parent.iter():
+        element.text, element.tail = rewrite(element.text or ""), rewrite(element.tail or "")
 
 
 def add(parent: Element, tag: str, text: str | None = None, /, **attributes: str) -> Element:

@@ -8,9 +8,11 @@ from pathlib import PurePosixPath
 from xml.etree.ElementTree import Element
 
 from lessons.exchange import translation
+from lessons.exchange.calculated import moodle as calculated
+from lessons.exchange.calculated.calculation import begin_calculation
 from lessons.exchange.entries import Bank, Entry, NotUnderstood, decoded
 from lessons.exchange.translation import Answer
-from lessons.exchange.xml_tree import content, line_of
+from lessons.exchange.xml_tree import line_of, plain
 
 TAG = re.compile(
     r"(</?(?:a|b|i|u|p|br|hr|em|strong|span|div|font|sub|sup|img|pre|code|tt|ul|ol|li|h[1-6]"
@@ -20,6 +22,7 @@ TAG = re.compile(
 USUAL_FEEDBACK = re.compile(r"Your answer is (partially |in)?correct\.")
 GAP = re.compile(r"\\?\[\\?\[([0-9]{1,3})\\?\]\\?\]")  # in Markdown
 NO = ("0", "false")
+CALCULATED = ("calculated", "calculatedsimple", "calculatedmulti")
 MISSING = {
     "description": "it is a description and not a question.",
     "random": "it stands for a random question of a category. Use a pool instead.",
@@ -61,11 +64,6 @@ def converted(entry: Entry, text: str, form: str) -> str:
     return entry.from_html(html if "<pre" in html else re.sub(r"(?<!>)\n", "<br>", html))
 
 
-def plain(parent: Element, tag: str = ".") -> str:
-    found = parent.find(f"{tag}/text")
-    return (parent.findtext(tag, "") if found is None else content(found)).strip()
-
-
 def text(entry: Entry, parent: Element, tag: str = ".") -> str:
     """Each text carries its own pictures, so two of them can have the same name."""
     found = parent.find(tag)
@@ -94,13 +92,35 @@ def question(element: Element, entry: Entry) -> None:
     entry.name = plain(element, "name")
     if element.find(".//question") is not None:
         raise NotUnderstood("it contains another question.")
+    if entry.original_type in CALCULATED:
+        read_calculated(element, entry)
+    else:
+        read_common_parts(element, entry)
+        TYPES[entry.original_type](element, entry)
+
+
+def read_calculated(element: Element, entry: Entry) -> None:
+    has_choices = entry.original_type == "calculatedmulti"
+    with begin_calculation(entry) as calculation:
+        calculated.read_datasets(element, calculation)
+        calculated.mask_texts(element, calculation, has_choices=has_choices)
+        read_common_parts(element, entry)
+        if has_choices:
+            multichoice(element, entry)
+        else:
+            read_units(element, entry)
+            calculated.add_answers(element, calculation, answers(element, entry, typed=True))
+        calculated.choose_values(element, calculation)
+
+
+def read_common_parts(element: Element, entry: Entry) -> None:
     entry.files = files_of(element.iter("file"))
     entry.written.prompt = text(entry, element, "questiontext")
     if image := plain(element, "image"):  # Moodle 1.9 has it beside the text
         entry.files[PurePosixPath(image).name] = decoded(plain(element, "image_base64"))
         entry.written.prompt += "\n\n" + entry.from_html(f'<img src="{escape(image)}">')
     kind = entry.original_type
-    if kind not in TYPES:
+    if kind not in (*TYPES, *CALCULATED):
         raise NotUnderstood(MISSING.get(kind, f"the site has no questions of type {kind[:40]!r}."))
     translation.points(entry, plain(element, "defaultgrade"))
     translation.explain(entry, text(entry, element, "generalfeedback"))
@@ -108,7 +128,6 @@ def question(element: Element, entry: Entry) -> None:
         entry.note("Its hints were left out.")
     if plain(element, "hidden").lower() not in ("", *NO):
         entry.note("It was hidden in Moodle, so it may be a draft or have been deleted.")
-    TYPES[kind](element, entry)
 
 
 def answers(element: Element, entry: Entry, *, typed: bool = False) -> list[Answer]:
@@ -185,6 +204,11 @@ def numerical(element: Element, entry: Entry) -> None:
         if one.text != "*":
             tolerance = translation.number(plain(source, "tolerance") or "0")
             one.span = translation.around(translation.number(one.text), tolerance)
+    read_units(element, entry)
+    translation.numeric(entry, given)
+
+
+def read_units(element: Element, entry: Entry) -> None:
     units = list(element.iter("unit"))
     own = (one for one in units if translation.number(plain(one, "multiplier") or "1") == 1)
     entry.written.options["unit"] = next((plain(one, "unit_name") for one in own), "")
@@ -194,7 +218,6 @@ def numerical(element: Element, entry: Entry) -> None:
         entry.note("Students now see the unit, and no longer have to give it.")
     if plain(element, "instructions"):
         entry.note("Its instructions were left out.")
-    translation.numeric(entry, given)
 
 
 def matching(element: Element, entry: Entry) -> None:
@@ -210,9 +233,8 @@ def ordering(element: Element, entry: Entry) -> None:
     add_verdicts(element, entry, [])
     if plain(element, "selecttype").upper() not in ("", "0", "ALL"):
         entry.note("Students got some of the steps, and now get all of them.")
-    alike = plain(element, "gradingtype").upper() in ("5", "LONGEST_ORDERED_SUBSET")
     steps = sorted(answers(element, entry), key=lambda one: one.share)  # its place, if it has one
-    translation.ordering(entry, steps, scored_alike=alike)
+    translation.ordering(entry, steps)
 
 
 def essay(element: Element, entry: Entry) -> None:

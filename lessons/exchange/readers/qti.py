@@ -12,6 +12,8 @@ from decimal import Decimal
 from xml.etree.ElementTree import Element
 
 from lessons.exchange import translation
+from lessons.exchange.calculated import canvas as calculated
+from lessons.exchange.calculated.calculation import begin_calculation
 from lessons.exchange.entries import NAME_MAX, Bank, Entry, NotUnderstood
 from lessons.exchange.readers import qti_material
 from lessons.exchange.readers.qti_material import BLANKS
@@ -25,10 +27,8 @@ PROFILES = {  # of Common Cartridge, which Canvas writes beside its own types
     "fib": "short_answer_question",
     "essay": "essay_question",
 }
-MISSING = {
-    "text_only_question": "it is a text and not a question.",
-    "calculated_question": "the site has no questions that are calculated from a formula.",
-}
+MISSING = {"text_only_question": "it is a text and not a question."}
+CALCULATED = "calculated_question"
 # In these types, the material of a response names a blank or an item, outside the prompt.
 NAMED_RESPONSES = ("fill_in_multiple_blanks", "multiple_dropdowns", "matching", "categorization")
 BOUNDS = ("vargt", "vargte", "varlt", "varlte")
@@ -130,10 +130,23 @@ class Item:
         entry, element = self.entry, self.element
         entry.name = element.get("title", "")
         kind = entry.original_type = self.canvas_type or self.inferred_type()
+        if kind == CALCULATED:
+            with begin_calculation(entry) as calculation:
+                calculated.read_variables(element, calculation)
+                self.read_common_parts(group)
+                [answer] = self.with_verdicts([Answer(share=ALL)])
+                calculated.add_answer(element, calculation, answer)
+        else:
+            self.read_common_parts(group)
+            TYPES[kind](self)
+        self.note_leftovers()
+
+    def read_common_parts(self, group: Group | None) -> None:
+        entry, element, kind = self.entry, self.element, self.entry.original_type
         skipped = ("itemfeedback", "rubric", "itemrubric", "objectives", "itemmetadata")
         answers = ("response_lid",) if kind.startswith(NAMED_RESPONSES) else ("render_extension",)
         entry.written.prompt = self.text(element, (*skipped, *answers, "render_choice"))
-        if kind not in TYPES:
+        if kind not in (*TYPES, CALCULATED):
             raise NotUnderstood(
                 MISSING.get(kind, f"the site has no questions of type {kind[:40]!r}.")
             )
@@ -146,8 +159,6 @@ class Item:
             entry.written.options["pool"] = group.pool
             entry.pick = max(1, int(translation.number(group.pick or "1")))
         translation.explain(entry, self.said(GENERAL))
-        TYPES[kind](self)
-        self.note_leftovers()
 
     def note_leftovers(self) -> None:
         if any(self.said(ident) for ident in self.feedback.keys() - self.feedback_texts.keys()):
