@@ -50,7 +50,7 @@ def show_path(request: HttpRequest, mine: Path, agendas: list[Agenda]) -> HttpRe
         "path": mine,
         "summary": sum_up_route(mine, mine.route),
         "agendas": agendas,
-        "review": reviews.offer(request.user, mine.results.answers),
+        "review": reviews.offer(mine.results),
     }
     response = render(request, "learning/path.html", page)
     add_never_cache_headers(response)
@@ -117,7 +117,7 @@ def end(request: HttpRequest) -> HttpResponse:
 def review(request: HttpRequest) -> HttpResponse:
     """Says what is due, and begins a review."""
     if request.method != "POST":
-        offer = reviews.offer(request.user, find_path(request).results.answers)
+        offer = reviews.offer(find_path(request).results)
         return render(request, "learning/review.html", {"review": offer})
     if not request.user.is_authenticated:
         return redirect("account_login")

@@ -1,6 +1,9 @@
 """How well a student knows each concept: the mean of their newest mark for each of its questions,
 and of a full mark for each challenge or exercise that they passed. Reading does not count.
 
+Remembering a key earns nothing. An answer that was changed after its check counts as wrong, and one
+whose key was shown earlier that day is left out. A fresh variant has a key of its own.
+
 It is for the student's own eyes, and no grade is made of it. A mark that a class has not released
 yet is left out, and so is any question under embargo.
 """
@@ -10,11 +13,13 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import UTC, date
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, QuerySet
+from django.db.models.fields.json import KT
 
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, GradeEvent, ResponseEvent
@@ -22,11 +27,16 @@ from academy.quizzes.schedules import embargoes, policy
 from labs.queries import compile_once
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
+from lessons.questions.model import VARIANT
 
 ATTEMPTS_MAX = 500  # the newest are looked at, which is a year of daily reviews and more
+CHECKS_MAX = 2_000
 MASTERED_FROM = Decimal("0.85")
 ON_THE_WAY_FROM = Decimal("0.5")
 SURE_FROM = 2  # good results, because a single one can be a guess
+# Of an event's item. The rest of what was dealt can be large, and stays in the database.
+UID, VARIANT_ID = F("item__question_version__question__uid"), KT(f"item__dealt__{VARIANT}__id")
+Showing = tuple[str, str | None, date]  # of a key: the question, its variant and the day
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,7 +60,7 @@ class Result:
     concepts: Sequence[str]
     share: Decimal
     day: date
-    corrected: bool = False  # the answer was changed after it had been checked
+    variant: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,13 +89,13 @@ def of(results: Iterable[Result]) -> dict[str, Mastery]:
 
 
 def mastery(concept: Concept, results: Sequence[Result]) -> Mastery:
-    """A task is good twice only on different days: repeating it at once proves nothing."""
+    """Mastery needs good results that differ both in their task or variant and in their day."""
     newest = {one.task: one.share for one in results}
     share = sum(newest.values(), Decimal(0)) / len(newest)
-    good = {
-        (one.task, one.day) for one in results if one.share >= MASTERED_FROM and not one.corrected
-    }
-    if share >= MASTERED_FROM and len(good) >= SURE_FROM:
+    good = [result for result in results if result.share >= MASTERED_FROM]
+    problems = {(result.task, result.variant) for result in good}
+    days = {result.day for result in good}
+    if share >= MASTERED_FROM and min(len(problems), len(days)) >= SURE_FROM:
         level = MASTERED
     else:
         level = ON_THE_WAY if share >= ON_THE_WAY_FROM else TO_REPEAT
@@ -94,20 +104,46 @@ def mastery(concept: Concept, results: Sequence[Result]) -> Mastery:
 
 def answers(user: Any) -> list[Result]:
     """The marks that the student may see, oldest first."""
-    days = {
-        one.pk: one.submitted_at.astimezone(UTC).date() for one in seen(user) if one.submitted_at
-    }
-    if not days:
+    submitted = {attempt.pk: attempt.submitted_at for attempt in seen(user) if attempt.submitted_at}
+    if not submitted:
         return []
     being_taken = {uid for uid, by in embargoes.embargoed(policy.now()).items() if by}
     withheld = policy.asked_now(user) | being_taken
-    checks = ResponseEvent.objects.filter(item=OuterRef("item"), kind=ResponseEvent.Kind.CHECK)
+    shown, results = find_unsubmitted_checks(user), []
+    for grade in list_grades(submitted):
+        at = submitted[grade.attempt]
+        showing = (grade.uid, grade.variant, find_day(at))
+        if grade.uid in withheld or shown.get(showing, at) < at:
+            continue
+        shown[showing] = at
+        results.append(
+            Result(
+                task=grade.uid,
+                variant=grade.variant or "",
+                concepts=grade.concepts,
+                share=Decimal(0) if grade.corrected else grade.fraction,
+                day=find_day(at),
+            )
+        )
+    return results
+
+
+def find_day(at: datetime) -> date:
+    return at.astimezone(UTC).date()
+
+
+def list_grades(attempts: Iterable[UUID]) -> list[Any]:
+    """The GradeEvent that counts for each item, oldest first."""
+    responses = ResponseEvent.objects.filter(item=OuterRef("item"))
+    redeals = responses.filter(kind="redeal", seq__gt=OuterRef("seq"))
+    checks = responses.filter(~Exists(redeals), kind=ResponseEvent.Kind.CHECK)
     events = (
-        GradeEvent.objects.filter(item__attempt__in=days)
+        GradeEvent.objects.filter(item__attempt__in=attempts)
         .only("item", "kind", "fraction", "points_max")
         .annotate(
             attempt=F("item__attempt"),
-            uid=F("item__question_version__question__uid"),
+            uid=UID,
+            variant=VARIANT_ID,
             concepts=F("item__question_version__concepts"),
             corrected=Exists(checks.exclude(answer=OuterRef("item__draft"))),
         )
@@ -115,20 +151,16 @@ def answers(user: Any) -> list[Result]:
     )
     by_item: dict[int, list[Any]] = defaultdict(list)
     for event in events:
-        if event.uid not in withheld:
-            by_item[event.item_id].append(event)
-    counting: list[Any] = [marks.effective(one) for one in by_item.values()]
-    return [
-        Result(
-            task=grade.uid,
-            concepts=grade.concepts,
-            share=grade.fraction,
-            day=days[grade.attempt],
-            corrected=grade.corrected,
-        )
-        for grade in counting
-        if grade is not None and grade.points_max
-    ]
+        by_item[event.item_id].append(event)
+    return [grade for grade in map(marks.effective, by_item.values()) if grade and grade.points_max]
+
+
+def find_unsubmitted_checks(user: Any) -> dict[Showing, datetime]:
+    """When a key was first shown in practice that was discarded or is still open."""
+    attempts = Attempt.objects.filter(user=user).exclude(state__in=OVER)
+    checks = ResponseEvent.objects.filter(item__attempt__in=attempts, kind=ResponseEvent.Kind.CHECK)
+    rows = checks.order_by("-received_at").values_list(UID, VARIANT_ID, "received_at")
+    return {(uid, variant, find_day(at)): at for uid, variant, at in rows[:CHECKS_MAX]}
 
 
 @compile_once

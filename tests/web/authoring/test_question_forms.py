@@ -10,7 +10,6 @@ from lessons.authoring import checklist
 from lessons.content import course_files
 from lessons.content.text import parse
 from lessons.item_bank import question_store
-from lessons.models import QuestionVersion, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.questions import registry, written
@@ -148,7 +147,7 @@ def test_a_concept_of_ones_own_is_on_the_learners_path(db, lesson_source, as_use
     hers = as_user(alice)
     assert "0 of 1 concept mastered" in hers.get("/path/").text
     assert "Fire drill" in hers.get("/progress/").text
-    due = reviews.Due(day=date.min, quiz=Quiz.objects.get(), version=QuestionVersion.objects.get())
+    due = reviews.Due(day=date.min, topic="split-brain-drill", uid="q-votes")
     assert reviews.Offer(due=[due]).topics == ["Fire drill"]
 
 

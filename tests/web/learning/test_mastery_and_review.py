@@ -7,7 +7,7 @@ import pytest
 from django.utils import timezone
 
 from academy.exercises.models import Achievement
-from academy.learning import reviews
+from academy.learning import review_schedule, reviews
 from academy.learning.results import Results
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
@@ -27,15 +27,33 @@ from tests.course import put_course
 from tests.quiz_source import ELECT, RIGHT, VOTES, WHICH, quiz_of
 
 DAY = datetime.timedelta(days=1)
+VARIED = """\
+:::{question} q-varied
+:type: single
+:points: 1
+:concepts: majority
+:let-f: 2..1000000000
+How many votes make a leader of {{ 2 * f + 1 }}?
+
+- [ ] {a} {{ f }} | Less than half.
+- [x] {b} {{ f + 1 }} | More than half.
+:::
+"""
 
 
 def votes(n):
-    return VOTES.replace("q-votes", f"q-votes-{n}")
+    return VOTES.replace("q-votes", f"q-votes-{n}").replace(":concepts: majority\n", "")
+
+
+@pytest.fixture
+def varied_quiz(db, lesson_source):
+    revisions.take_file(lesson_source(extra=quiz_of(VARIED)))
+    return Quiz.objects.get()
 
 
 @pytest.fixture
 def quiz(db, lesson_source):
-    """9.1 ends with a quiz of two questions, and 9.2 with one of seven."""
+    """9.1 ends with a quiz of two questions, and 9.2 with one of seven without concepts."""
     check = "\n## Check\n"
     revisions.take_file(lesson_source(extra=check + quiz_of(VOTES, WHICH)))
     long = quiz_of(*map(votes, range(7))).replace("check-9-1", "check-9-2")
@@ -68,11 +86,11 @@ def uid_of(item):
 
 
 def offer(user):
-    return reviews.offer(user, mastery.answers(user))
+    return reviews.offer(Results(user))
 
 
 def due(user):
-    return {one.version.question.uid for one in offer(user).due}
+    return {one.uid for one in offer(user).due}
 
 
 def levels(user):
@@ -127,20 +145,54 @@ def test_a_site_without_lessons_has_an_empty_path(client, db):
 def test_mastery_comes_from_the_newest_answers_and_not_from_reading(alice, bob, quiz):
     tracking.mark_lesson_read(alice, quiz.lesson)
     assert levels(alice) == {}
-    practise(alice, quiz, right=False, days_ago=1)
+    practise(alice, quiz, right=False, days_ago=2)
     assert levels(alice) == {"majority": "to review"}
+    practise(alice, quiz, days_ago=1)
+    assert levels(alice) == {"majority": "in progress"}
     practise(alice, quiz)
     assert levels(alice) == {"majority": "mastered"}
     assert levels(bob) == {}
 
 
-def test_one_question_shows_mastery_only_when_it_is_right_on_two_days(alice, lesson_source):
-    revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
+@pytest.mark.parametrize(
+    ("block", "level"), [(VOTES, "in progress"), (VARIED, "mastered")], ids=["fixed", "varied"]
+)
+def test_one_question_shows_mastery_only_in_two_variants_on_two_days(
+    alice, lesson_source, block, level
+):
+    revisions.take_file(lesson_source(extra=quiz_of(block)))
     for _ in range(2):
         practise(alice, Quiz.objects.get(), days_ago=3)
     assert levels(alice) == {"majority": "in progress"}
     hand_in(reviews.begin(alice))
-    assert levels(alice) == {"majority": "mastered"}
+    assert levels(alice) == {"majority": level}
+
+
+def test_a_key_that_a_result_has_just_shown_earns_nothing(alice, quiz):
+    practise(alice, quiz, right=False)
+    practise(alice, quiz)
+    assert levels(alice) == {"majority": "to review"}
+
+
+def test_a_key_from_discarded_practice_earns_nothing(alice, quiz):
+    attempt = lifecycle.begin(alice, quiz)
+    checked, other = attempt.items.all()
+    lifecycle.note_check(checked, "a", policy.now())
+    lifecycle.abandon(attempt.pk, alice)
+    practise(alice, quiz)
+    assert [answer.task for answer in mastery.answers(alice)] == [uid_of(other)]
+
+
+@pytest.mark.parametrize(("steps", "share"), [("check", 0), ("check again", 1), ("again check", 0)])
+def test_after_a_check_only_a_fresh_variant_counts(alice, varied_quiz, steps, share):
+    attempt = lifecycle.begin(alice, varied_quiz)
+    for step in steps.split():
+        if step == "check":
+            lifecycle.note_check(attempt.items.get(), "a", policy.now())
+        else:
+            lifecycle.deal_again(attempt.pk, alice, 1)
+    hand_in(attempt)
+    assert [answer.share for answer in mastery.answers(alice)] == [share]
 
 
 def test_a_challenge_and_an_exercise_count_for_mastery(alice, lesson_source):
@@ -148,6 +200,7 @@ def test_a_challenge_and_an_exercise_count_for_mastery(alice, lesson_source):
     asked = Question.objects.get().current
     ChallengePassed.objects.create(user=alice, lab="raft", challenge=asked.key["challenge"], t_us=1)
     assert levels(alice) == {asked.concepts[0]: "in progress"}
+    ChallengePassed.objects.update(passed_at=timezone.now() - DAY)
     Achievement.objects.create(user=alice, slug="raft-election", kind="holds")
     assert levels(alice)[asked.concepts[0]] == "mastered"
 
@@ -183,17 +236,56 @@ def test_the_map_shows_the_askers_own_mastery_of_a_design(as_user, client, alice
 def test_right_answers_lengthen_the_interval_and_a_wrong_one_shortens_it():
     day, answers, intervals = datetime.date(2030, 1, 1), [], []
     for share in (1, 1, 1, 1, 0):
-        answers.append(mastery.Result(task="q", concepts=(), share=Decimal(share), day=day))
-        following = reviews.due_days(answers)["q"]
+        answers.append(
+            mastery.Result(task=str(day), concepts=["raft"], share=Decimal(share), day=day)
+        )
+        following = review_schedule.schedule_topics(answers)["raft"]
         intervals.append((following - day).days)
         day = following
-    assert intervals[:4] == [2, 11, 46, reviews.INTERVAL_DAYS_MAX]
+    assert intervals[:4] == [2, 11, 46, review_schedule.INTERVAL_DAYS_MAX]
     assert intervals[4] < 7
 
 
-def test_a_review_asks_the_due_questions_of_several_quizzes_up_to_the_limit(
-    as_user, alice, quiz, long_quiz
+def test_a_concept_gets_the_least_recent_question_and_a_known_key_last():
+    day = datetime.date(2030, 1, 1)
+    answers = [
+        mastery.Result(task=uid, concepts=["a"], share=Decimal(uid != "missed"), day=day + n * DAY)
+        for n, uid in enumerate(["known", "missed", "varied"])
+    ]
+    candidates = []
+    for uid in ("known", "varied", "missed", "new", "new varied"):
+        candidates.append(
+            review_schedule.Candidate(
+                uid=uid, concepts=["a", "b"], has_fixed_key="varied" not in uid
+            )
+        )
+        [drawn] = review_schedule.draw_questions({"a": day, "b": day}, candidates, answers)
+        assert drawn.uid == uid
+
+
+def test_a_review_draws_a_new_question_once_its_page_is_read(alice, quiz, lesson_source):
+    later = quiz_of(VARIED).replace("check-9-1", "check-9-3")
+    lesson, _ = revisions.take_file(lesson_source("9.3", "Votes", extra=later))
+    practise(alice, quiz, days_ago=9)
+    assert due(alice) == {"q-votes"}
+    tracking.mark_lesson_read(alice, lesson)
+    assert due(alice) == {"q-varied"}
+
+
+def test_variants_are_reviewed_during_an_exam_but_not_during_ones_attempt(
+    alice, varied_quiz, taught
 ):
+    practise(alice, varied_quiz, days_ago=9)
+    schedule = QuizSchedule.objects.create(quiz=varied_quiz, school_class=taught(alice))
+    assert due(alice) == {"q-varied"}
+    lifecycle.begin(alice, varied_quiz, schedule.school_class)
+    assert not reviews.select_reviewable(alice)
+
+
+def test_a_review_asks_about_each_due_topic_and_leaves_the_rest_to_the_next(
+    as_user, alice, quiz, long_quiz, monkeypatch
+):
+    monkeypatch.setattr(reviews, "QUESTIONS_MAX", 5)
     practise(alice, quiz, days_ago=9)
     practise(alice, long_quiz, right=False, days_ago=1)
     client = as_user(alice)
@@ -203,10 +295,13 @@ def test_a_review_asks_the_due_questions_of_several_quizzes_up_to_the_limit(
     assert "<h1>Review</h1>" in client.get(address).text
     review = Attempt.objects.get(is_review=True)
     asked = [uid_of(item) for item in review.items.all()]
-    assert len(asked) == 5 and set(asked[:2]) == quiz.uids and set(asked[2:]) < long_quiz.uids
+    assert len(asked) == 5 and asked[0] in quiz.uids and set(asked[1:]) < long_quiz.uids
     assert lifecycle.begin(alice, quiz) != review
     hand_in(review)
     assert "100 %" in client.get(address).text
+    assert due(alice) == long_quiz.uids - set(asked)
+    unmarked = reviews.begin(alice)
+    lifecycle.submit(unmarked.pk, alice, unmarked.submit_key, {})
     assert offer(alice) == reviews.Offer(next_on=timezone.now().date() + DAY)
     assert "Nothing is due" in client.post("/path/review/", follow=True).text
 
@@ -234,7 +329,7 @@ def test_a_review_leaves_out_a_quiz_that_is_taken_for_marks(alice, bob, quiz, ta
     with pytest.raises(Refused):
         reviews.begin(alice)
     QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
-    assert due(alice) == quiz.uids
+    assert due(alice) == {"q-votes"}
 
 
 def test_a_review_leaves_out_a_closed_quiz_until_it_is_graded(alice, quiz, taught):
@@ -271,7 +366,7 @@ def test_a_review_belongs_to_its_student(as_user, client, alice, bob, quiz):
     assert "in progress" in as_user(alice).get("/path/review/").text
     assert "in progress" not in as_user(bob).get("/path/review/").text
     assert as_user(alice).post(f"/attempts/{review.pk}/abandon/")["Location"] == "/path/"
-    assert due(alice) == quiz.uids
+    assert due(alice) == {"q-votes"}
 
 
 def test_review_has_a_link_when_nothing_is_due_and_can_be_taken_early(as_user, client, alice, quiz):
@@ -279,9 +374,9 @@ def test_review_has_a_link_when_nothing_is_due_and_can_be_taken_early(as_user, c
     practise(alice, quiz)
     hers = as_user(alice)
     assert 'class="button" href="/path/review/"' in hers.get("/").text
-    assert "Review 2 questions early" in hers.get("/path/review/").text
+    assert "Review 1 question early" in hers.get("/path/review/").text
     hers.post("/path/review/", {"early": ""})
-    assert {uid_of(item) for item in Attempt.objects.get(is_review=True).items.all()} == quiz.uids
+    assert {uid_of(item) for item in Attempt.objects.get(is_review=True).items.all()} == {"q-votes"}
 
 
 # --- retrying wrong answers ---
@@ -326,7 +421,7 @@ def test_a_retry_leaves_the_review_of_the_day_whole(alice, quiz, long_quiz):
     get_one_wrong(attempt)
     attempt.refresh_from_db()
     hand_in(reviews.begin_retry(attempt))
-    assert len(due(alice)) == reviews.PER_DAY_MAX
+    assert due(alice) == long_quiz.uids
 
 
 def test_a_retry_never_discards_the_answers_of_a_review(as_user, alice, quiz, long_quiz):

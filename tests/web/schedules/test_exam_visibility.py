@@ -33,7 +33,7 @@ def publish(db, lesson_source):
 
 
 def due(user):
-    return reviews.scheduled(user, {"q-votes": timezone.now().date()}, timezone.now())
+    return list(reviews.select_reviewable(user).filter(uid="q-votes"))
 
 
 def test_readers_find_no_trace_of_an_exam_that_no_class_has_set(
