@@ -15,7 +15,6 @@ from lessons.questions import registry, rendering, written
 
 WRITERS: dict[str, Any] = {"gift": gift, "moodle": moodle_xml, "qti": qti}
 ONE_VARIANT = "Only one of its variants was exported, so every student gets the same question."
-PAIRS_COUNT = "In the other system, each right pair of a matching question earns its full share."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,6 +64,17 @@ def write_all(
         filename=f"{name}.{writer.EXTENSION}",
         data=writer.document(converted),
         questions=questions,
-        remarks=["Concepts are not exported."] * any(out.question.concepts for out in questions)
-        + [PAIRS_COUNT] * any(out.question.type == "matching" for out in questions),
+        remarks=list_remarks(quizzes),
     )
+
+
+def list_remarks(quizzes: Sequence[QuizBlock]) -> list[str]:
+    questions = [question for quiz in quizzes for question in quiz.questions]
+    remarks = []
+    if any(quiz.references for quiz in quizzes):
+        remarks.append("Questions that a quiz asks or draws from the bank are left out.")
+    if any(question.concepts for question in questions):
+        remarks.append("Concepts are not exported.")
+    if any(question.type == "matching" for question in questions):
+        remarks.append("In the other system, each right match earns its full share of the points.")
+    return remarks

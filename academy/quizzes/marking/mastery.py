@@ -19,7 +19,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, QuerySet
-from django.db.models.fields.json import KT
+from django.db.models.fields.json import KeyTextTransform, KeyTransform
 
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, GradeEvent, ResponseEvent
@@ -35,7 +35,8 @@ MASTERED_FROM = Decimal("0.85")
 ON_THE_WAY_FROM = Decimal("0.5")
 SURE_FROM = 2  # good results, because a single one can be a guess
 # Of an event's item. The rest of what was dealt can be large, and stays in the database.
-UID, VARIANT_ID = F("item__question_version__question__uid"), KT(f"item__dealt__{VARIANT}__id")
+UID = F("item__question_version__question__uid")
+VARIANT_ID = KeyTextTransform("id", KeyTransform(VARIANT, "item__dealt"))
 Showing = tuple[str, str | None, date]  # of a key: the question, its variant and the day
 
 
@@ -135,7 +136,7 @@ def find_day(at: datetime) -> date:
 def list_grades(attempts: Iterable[UUID]) -> list[Any]:
     """The GradeEvent that counts for each item, oldest first."""
     responses = ResponseEvent.objects.filter(item=OuterRef("item"))
-    redeals = responses.filter(kind="redeal", seq__gt=OuterRef("seq"))
+    redeals = responses.filter(kind=ResponseEvent.Kind.REDEAL, seq__gt=OuterRef("seq"))
     checks = responses.filter(~Exists(redeals), kind=ResponseEvent.Kind.CHECK)
     events = (
         GradeEvent.objects.filter(item__attempt__in=attempts)

@@ -103,6 +103,10 @@ class Parser:
         return left
 
     def read_operand(self) -> str:
+        if self.accept("("):
+            inner = self.read_expression()
+            self.expect(")")
+            return inner
         if not self.tokens:
             raise NotUnderstood("is incomplete")
         token = self.tokens.popleft()
@@ -111,10 +115,6 @@ class Parser:
         if token in self.dialect.prefixes:
             precedence, pattern = self.dialect.prefixes[token]
             return fill_pattern(pattern, self.read_operations(precedence))
-        if token == "(":
-            inner = self.read_expression()
-            self.expect(")")
-            return inner
         if token.isidentifier() and self.accept("("):
             return self.read_call(token.lower())
         if token not in self.names:

@@ -128,7 +128,7 @@ def score_order(order: Sequence[str], right: Sequence[str], rule: str) -> Fracti
 
 
 @cache
-def by_chance(of: int, rule: str = PAIR_RULE) -> Fraction:
+def by_chance(of: int, rule: str) -> Fraction:
     """The same whatever the steps are."""
     right = [str(n) for n in range(of)]
     return order_scores.by_chance(right, lambda order: score_order(order, right, rule))

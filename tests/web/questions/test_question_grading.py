@@ -643,9 +643,9 @@ def test_the_guess_is_the_mean_of_every_order(kind):
 
 def test_the_guess_in_a_long_order_is_near_the_mean_and_always_the_same():
     ordering.by_chance.cache_clear()
-    first = ordering.by_chance(8)
+    first = ordering.by_chance(8, ordering.FORMER_RULE)
     ordering.by_chance.cache_clear()
-    assert ordering.by_chance(8) == first
+    assert ordering.by_chance(8, ordering.FORMER_RULE) == first
     # of 8, 3.7703 stand in order on average
     assert abs(first - Fraction(27703, 70000)) < Fraction(1, 50)
 
