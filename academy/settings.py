@@ -67,6 +67,7 @@ INSTALLED_APPS = [
     "academy.oncall",
     "academy.gradebook",
     "academy.planning",
+    "academy.exams",
     "academy.insight",
     "academy.question_bank",
     "academy.learning",

@@ -14,6 +14,7 @@ urlpatterns = [
     path("classes/", include("academy.quiz_management.urls")),
     path("classes/", include("academy.insight.urls")),
     path("classes/", include("academy.planning.urls")),
+    path("classes/", include("academy.exams.urls")),
     path("classes/", include("academy.lectures.urls")),
     path("classes/", include("academy.student_view.urls")),
     path("classes/", include("academy.class_progress.urls")),

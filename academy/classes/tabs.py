@@ -46,6 +46,7 @@ STAFF_TABS = {
     "Grades": [
         Page("Gradebook", "gradebook:grid", ("gradebook",)),
         Page("Quizzes", "quiz_management:quizzes", ("quizzes",)),
+        Page("Exams", "exams:list", ("exams",), "manage"),
         Page("Regrades", "class_regrades:regrades", ("regrades",), "change"),
     ],
     "People": [

@@ -11,6 +11,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.db.models import Q
 from django.urls import Resolver404, resolve, reverse
 
+from academy.exams import quiz_names
 from academy.gradebook.models import Column
 from academy.planning import openings
 from academy.quizzes.models import QuizSchedule
@@ -42,6 +43,7 @@ def offered(school_class_id: int | None) -> dict[str, list[Item]]:
         is_asked=True,
         lesson__published__isnull=False,
     )
+    quizzes |= Quiz.objects.filter(pk__in=own, lesson=None, task="")  # its exams from the bank
     return {
         "Lessons": [
             Item(title=str(one), page=reverse("lesson", args=[one.number])) for one in lessons
@@ -85,7 +87,7 @@ def link_to(item: Item, launch_url: str, points: Decimal | None) -> dict[str, An
         "window": {"targetName": "_blank"},
     }
     if points is not None:
-        link["lineItem"] = line_item(item.title, points, f"quiz:{item.quiz}")
+        link["lineItem"] = line_item(item.title, points, name_resource(item.quiz))
     if item.due_at:  # without `available`, which would shut out a student who has an extension
         link["submission"] = {"endDateTime": item.due_at.isoformat(timespec="seconds")}
     return link
@@ -100,9 +102,13 @@ def fit_maximum(points: Decimal, product: str) -> Decimal:
     return min(max(points.to_integral_value(ROUND_HALF_UP), Decimal(1)), MOODLE_POINTS_MAX)
 
 
+def name_resource(quiz_name: str) -> str:
+    return f"quiz:{quiz_names.get_stem(quiz_name)}"
+
+
 def line_item_of(column: Column) -> dict[str, Any]:
     schedule = column.schedule
-    resource = f"quiz:{schedule.quiz.name}" if schedule else f"column:{column.lms_key}"
+    resource = name_resource(schedule.quiz.name) if schedule else f"column:{column.lms_key}"
     return line_item(column.title, column.points, resource)
 
 

@@ -14,6 +14,7 @@ from academy.planning import editing, weeks
 from academy.planning.plan_forms import FirstDayForm
 from academy.planning.postponing import Postponement
 from academy.planning.terms import STATUSES, Entry
+from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.quizzes.schedules.exposure import describe_twins
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
@@ -90,8 +91,16 @@ def set_status(school_class: SchoolClass, sent: QueryDict) -> str:
     changed = editing.set_status(school_class, keys, status)
     others = len(set(keys)) - len(changed)
     rest = f" {counted(others, 'item')} cannot be graded." if others else ""
-    twins = list_twins(school_class, changed) if status == "graded" else []
-    return " ".join([f"Made {name_entries(changed)} {status}.{rest}", *twins])
+    notes = list_grading_notes(school_class, changed) if status == "graded" else []
+    return " ".join([f"Made {name_entries(changed)} {status}.{rest}", *notes])
+
+
+def list_grading_notes(school_class: SchoolClass, entries: Sequence[Entry]) -> list[str]:
+    """What the instructor should know about the entries that have just become graded."""
+    names = [entry.name for entry in entries if entry.kind == "quiz"]
+    closing = school_class.quiz_schedules.filter(quiz__name__in=names, practice_open=False)
+    closed = describe_closed_practice(Quiz.objects.filter(schedules__in=closing))
+    return [note for note in (closed, *list_twins(school_class, entries)) if note]
 
 
 def list_twins(school_class: SchoolClass, entries: Sequence[Entry]) -> list[str]:

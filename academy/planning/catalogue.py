@@ -86,8 +86,8 @@ def describe_step(step: Step) -> Material:
     return Material(title=step.title, url=step.url, lesson=lesson, steps=(step,))
 
 
-def describe_quiz(quiz: Quiz) -> Material:
-    """For one that a class still takes although its lesson is withdrawn or held back."""
+def describe_quiz(quiz: Quiz, time_limit_s: int | None) -> Material:
+    """For an exam from the bank, or a quiz whose lesson is withdrawn or held back."""
     url = reverse("quizzes:quiz", args=[quiz.name])
-    minutes = max(1, round(quiz.size * QUESTION_S / 60))
+    minutes = max(1, round((time_limit_s or quiz.size * QUESTION_S) / 60))
     return describe_step(Step(line=quiz.line, title=str(quiz), url=url, minutes=minutes))

@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 from auditlog.context import disable_auditlog
 from django.db import transaction
 from django.db.models import Model
+from django.dispatch import Signal
 
 from academy.audit.models import record
 from academy.classes import members
@@ -26,6 +27,7 @@ from academy.site.refusals import Refused
 
 M = TypeVar("M", bound=Model)
 WORDS = {"opens_at": "opens", "due_at": "is due", "closes_at": "closes"}
+class_copied = Signal()  # with `source` and `copy`, inside the transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,6 +124,7 @@ def copy(
     }
     copy_plan(source, made, shift, section_ids)
     copy_gradebook(source, made, copy_quizzes(source, made, shift, section_ids))
+    class_copied.send(SchoolClass, source=source, copy=made)
     record(made, "copied a class", {"from": ["", source.name], "days": ["", str(shift.days)]})
     if archive:
         members.archive(source)
@@ -163,6 +166,10 @@ def copy_quizzes(
             late_zone=schedule.late_zone and made.time_zone,
             released_at=None,
             former=[],
+            hides_variants=False,
+            # The pools of an exam from the bank are fair only with the versions that it kept.
+            kept_versions=schedule.kept_versions if schedule.quiz.is_from_bank else {},
+            kept_slots=None,
             **shift.dates(schedule),
         ).pk
         for own in schedule.section_dates.all():

@@ -275,6 +275,8 @@ def choose_graded_dates(
 
 def ungrade(entry: Entry, schedule: QuizSchedule) -> None:
     """The item takes the dates back. A deadline that has passed no longer follows its week."""
+    if schedule.quiz.is_from_bank:
+        raise Refused(f"“{schedule.quiz}” is an exam, so it is either graded or not in the plan.")
     item, keeps_dates = entry.item, entry.has_own_dates or has_passed(entry)
     item.opens_at, item.due_at = (entry.opens_at, entry.due_at) if keeps_dates else (None, None)
     item.has_own_dates = bool(item.opens_at or item.due_at)

@@ -30,10 +30,11 @@ from academy.planning.offers import list_offers
 from academy.planning.plan_forms import NO_ROUTE, AddForm, DatesForm, ItemForm, StartForm
 from academy.planning.prerequisites import list_prerequisites
 from academy.planning.terms import Entry, load_term
+from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.site.refusals import Refused
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
-from lessons.models import Lesson
+from lessons.models import Lesson, Quiz
 from lessons.progress import tracking
 from lessons.routes.files import list_routes
 from lessons.routes.steps import list_steps, outline_lessons
@@ -182,6 +183,8 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     if entry.kind in ("page", "lesson") and not is_built_in(entry.lesson):
         lesson = Lesson.objects.filter(number=entry.lesson).first()
         page["own_lesson"] = lesson if rights.may_publish(request.user, lesson) else None
+    if entry.kind == "quiz" and not entry.schedule:
+        page["closed_practice"] = describe_closed_practice(Quiz.objects.filter(name=entry.name))
     return show_form(request, "item", page | {"title": entry.label})
 
 
@@ -205,4 +208,4 @@ def save_item(
             form.notes.append("Sections whose deadline has passed keep their dates.")
     if status == "graded" != entry.status:
         editing.set_status(school_class, entry.key, status)
-        form.notes += actions.list_twins(school_class, [entry])
+        form.notes += actions.list_grading_notes(school_class, [entry])

@@ -40,7 +40,7 @@ from lessons.routes.steps import Step, name_page, outline_lessons
 
 WEEK = timedelta(days=7)
 DUE_TIME = time(23, 59)
-NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|test|challenges?)\b", re.IGNORECASE)
+NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|midterm|final|test|challenges?)\b", re.IGNORECASE)
 STATUSES = ("required", "optional", "graded")
 
 
@@ -336,7 +336,7 @@ def make_entry(
     else:
         dates = {"opens_at": week.starts_at, "due_at": week.due_at, "closes_at": None}
     if schedule and material is None and item.kind == "quiz":
-        material = describe_quiz(schedule.quiz)
+        material = describe_quiz(schedule.quiz, schedule.time_limit_s)
     lost = str(schedule.quiz) if schedule else f"{item.kind.capitalize()} {item.name}"
     shown = material or Material(title=lost)
     is_unset_exam = item.kind == "quiz" and not schedule and not any(s.page for s in shown.steps)

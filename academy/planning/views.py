@@ -21,6 +21,7 @@ from academy.classes.staff_views import managed, student_of
 from academy.planning import copies, section_dates
 from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
+from academy.quiz_management.closed_practice import count_closed_questions
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.schedules import placements, policy, rule_warnings
 from academy.site.refusals import Refused
@@ -63,7 +64,9 @@ def preview(source: SchoolClass, data: dict[str, Any]) -> dict[str, Any]:
     schedules, term = copies.schedules_of(source), load_term(source)
     return {
         "basis": basis(data),
-        "ends_practice": any(not (one.practice_open or one.quiz.is_exam) for one in schedules),
+        "closed_count": count_closed_questions(
+            one.quiz for one in schedules if copies.can_be_set(one) and not one.practice_open
+        ),
         "shift": shift,
         "term": term,
         "plan_begins": term and term.plan.first_day + timedelta(days=shift.days),

@@ -144,13 +144,12 @@ class ScheduleForm(OnTheClassClock):
         label="Shuffle the choices even if the questions keep their order", required=False
     )
     practice_open = forms.BooleanField(
-        label="Everybody may practise this quiz before it closes",
+        label="Everybody may practise its public questions with a fixed key before it closes",
         required=False,
-        help_text="Practice shows the questions with their right answers to everybody who opens "
-        "the site, not only to this class. Without the tick, only staff see them "
-        "outside an attempt in class until the quiz has closed. If the quiz has no "
-        "closing date, the questions stay hidden until you set one, open practice or "
-        "archive the class.",
+        help_text="Practice shows the right answers to everybody who opens the site, not only to "
+        "this class. Without the tick, these questions are hidden until the quiz has closed. If "
+        "it has no closing date, they stay hidden until you set one, open practice or archive "
+        "the class.",
     )
     late_unit = forms.ChoiceField(
         label="Count lateness in",

@@ -56,7 +56,7 @@ def grade(
         return move(restore(schedule), due_at=due_at, opens_at=opens_at or KEEP)
     is_quiz = line.kind == "quiz"
     quiz = Quiz.objects.filter(name=name).first() if is_quiz else task_quizzes.publish_quiz(line)
-    if quiz is None:
+    if quiz is None or quiz.is_from_bank:  # such an exam is set on its own page
         raise Refused(
             "Only a quiz, an exercise, a design brief, an incident or a lab with challenges can "
             "be graded."

@@ -234,7 +234,7 @@ def merged(schedule: QuizSchedule, own: PolicyOverride) -> dict[str, Any]:
 
 
 def check(schedule: QuizSchedule) -> None:
-    if schedule.practice_open and schedule.quiz.is_exam:
+    if schedule.practice_open and schedule.quiz.is_exam and not schedule.quiz.borrowed_uids:
         raise Refused(f"{schedule.quiz} is an exam, so it cannot be opened for practice.")
     names = ("opens_at", "due_at", "closes_at", "late", "late_zone")
     found = problems({name: getattr(schedule, name) for name in names})

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods
 from academy.accounts.views import step_aside
 from academy.classes.access import access, is_somebody, may_open_classes
 from academy.classes.models import Role, SchoolClass
+from academy.exams import quiz_names
 from academy.gradebook.models import Column
 from academy.lti import content, enrolment, grades, plan_links
 from academy.lti.models import Course, Identity, Platform
@@ -88,6 +89,8 @@ def arrive(request: HttpRequest, platform: Platform, launch: Launch, identity: I
         messages.info(request, TEST_USER)
     if course.school_class is None:
         return without_class(request, course, role, page)
+    if successor := quiz_names.find_successor(quiz, course.school_class.pk):
+        page, quiz = reverse("quizzes:quiz", args=[successor]), successor
     may = access(identity.user, course.school_class)
     if course.school_class.archived:
         if role:

@@ -1,6 +1,7 @@
 """A class on a running site. Prints JSON; called by `academy.operations.bench.main`.
 
-Everybody logs in, begins a lab and answers a quiz. Then half of the class plays, and
+Everybody logs in, begins a lab and answers an exam of 20 variants, or a lesson's quiz. Then half
+of the class plays, and
 
 - `deadline`: everybody changes an answer and hands in during the quiz's last minute. Students read
   the lesson before and after the quiz, and the instructor keeps loading the gradebook;
@@ -29,6 +30,7 @@ from academy.operations.bench.enrolment import (
     close_quiz_in,
     enrol,
     instructor_cookie,
+    set_exam,
 )
 from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.stream import FRAME_MS, all_answered, percentiles
@@ -53,7 +55,9 @@ T = TypeVar("T")
 def main() -> int:
     options = json.loads(sys.argv[1])
     django.setup()
-    classroom = Classroom(options, enrol(options["students"]))
+    takes_quiz = options["paper"] == "quiz"
+    school_class = enrol(options["students"], takes_quiz=takes_quiz)
+    classroom = Classroom(options, school_class, QUIZ if takes_quiz else set_exam(school_class))
     result = asyncio.run(classroom.measure())
     saved = [id for one in classroom.people for id in one.saved]
     result["answers"] = found = answers.audit(saved, classroom.handed_in)
@@ -65,8 +69,8 @@ def main() -> int:
 
 
 class Classroom:
-    def __init__(self, options: dict[str, Any], school_class: int) -> None:
-        self.options, self.school_class = options, school_class
+    def __init__(self, options: dict[str, Any], school_class: int, quiz: str) -> None:
+        self.options, self.school_class, self.quiz = options, school_class, quiz
         self.rush = options["scenario"] == "rush"
         self.visits: list[Visit] = []
         self.seen = Seen()
@@ -91,6 +95,7 @@ class Classroom:
         usage = Usage(self.options["processes"])
         watching = asyncio.create_task(self.watch_gradebook())
         result = {"students": len(self.people), "scenario": self.options["scenario"]}
+        result["paper"] = self.options["paper"]
         result |= await self.arrival()
         players = await self.open_labs(self.people[len(self.people) // 2 :])
         result |= await self.handing_in()
@@ -128,7 +133,7 @@ class Classroom:
         student.lab = await self.do(student.begin_lab, self.options["lab"])
         if student.lab:
             await self.look_at_lab(student)
-        if await self.do(student.begin_quiz, QUIZ, self.school_class):
+        if await self.do(student.begin_quiz, self.quiz, self.school_class):
             assert student.page
             for number in range(len(student.page.questions)):
                 await asyncio.sleep(random.uniform(*THINK_S))  # noqa: S311

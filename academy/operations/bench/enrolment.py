@@ -6,9 +6,10 @@ from typing import Any
 
 PASSWORD = "a-long-walk-to-the-lake"  # noqa: S105 - of accounts on a throw-away site
 QUIZ = "check-8-5"
+EXAM_SIZE = 20
 
 
-def enrol(students: int) -> int:
+def enrol(students: int, *, takes_quiz: bool = True) -> int:
     """A class that takes the quiz, without limits, and its accounts: `student-0` and so on, with
     one password.
     """
@@ -21,7 +22,8 @@ def enrol(students: int) -> int:
     from lessons.models import Quiz
 
     school_class = demonstration.class_of("a full class", demonstration.instructor())
-    demonstration.schedule(school_class, Quiz.objects.get(name=QUIZ))
+    if takes_quiz:
+        demonstration.schedule(school_class, Quiz.objects.get(name=QUIZ))
     user_model, password = get_user_model(), make_password(PASSWORD)
     users = user_model.objects.bulk_create(
         [user_model(username=f"student-{n}", password=password) for n in range(students)]
@@ -29,6 +31,25 @@ def enrol(students: int) -> int:
     seated = {"school_class": school_class, "how": JoinMethod.CODE, "agreed_at": timezone.now()}
     Membership.objects.bulk_create([Membership(user=user, **seated) for user in users])
     return int(school_class.pk)
+
+
+def set_exam(school_class_id: int) -> str:
+    """Sets a balanced exam of questions with variants, the same in every run. Returns its name."""
+    from academy.classes.models import SchoolClass
+    from academy.exams import balance, candidates, scope, setting
+    from academy.exams.models import Exam, make_slot
+    from academy.insight.simulation import demonstration
+
+    school_class, user = SchoolClass.objects.get(pk=school_class_id), demonstration.instructor()
+    parts = [lesson.make_part(lesson.pages) for lesson in scope.list_lessons(school_class)]
+    exam = Exam(school_class=school_class, title="Midterm", minutes=90, parts=parts)
+    drawable = candidates.list_drawable(exam, user)
+    varied = [candidate for candidate in drawable if not candidate.version.has_fixed_key]
+    chosen = balance.choose_questions(varied, [], exam.minutes, "bench")[:EXAM_SIZE]
+    assert len(chosen) == EXAM_SIZE, "the course has too few questions with variants"
+    exam.slots = [make_slot(candidates.list_alike(candidate, varied)) for candidate in chosen]
+    exam.save()
+    return setting.set_exam(exam, user, rules={}).quiz.name
 
 
 def instructor_cookie() -> str:

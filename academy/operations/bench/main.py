@@ -18,7 +18,7 @@ from academy.runtime.paths import ROOT
 USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--speed X] [--every S]
            [--together [S]] [--lab SLUG] [--scenario NAME]
        manage.py bench class [--students N] [--within S] [--speed X] [--every S] [--lab SLUG]
-           [--scenario deadline|rush] [--last S]
+           [--scenario deadline|rush] [--last S] [--paper exam|quiz]
        manage.py bench follow [--students N] [--seconds S] [--speed X] [--every S]
        manage.py bench gradebook [--students N] [--columns N] [--times N]
        manage.py bench reading [--students N] [--within S] [--seconds S]
@@ -118,7 +118,7 @@ def stream() -> argparse.ArgumentParser:
 def classroom() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="manage.py bench class",
-        description="Measure a class that logs in, plays, answers a quiz and hands in.",
+        description="Measure a class that logs in, plays, takes an exam and hands in.",
     )
     parser.add_argument("--students", type=between(int, 2, 1000), default=300)
     parser.add_argument(
@@ -151,6 +151,12 @@ def classroom() -> argparse.ArgumentParser:
         type=between(float, 5, 600),
         default=60,
         help="seconds before the deadline within which all hand in",
+    )
+    parser.add_argument(
+        "--paper",
+        choices=["exam", "quiz"],
+        default="exam",
+        help="an exam of 20 questions with variants, or the quiz of a lesson",
     )
     return parser
 

@@ -214,6 +214,8 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -
     if school_class is not None:
         keep_rules(quiz, school_class)
         lock_enrolment(school_class, user)
+        if quiz.is_from_bank:  # its instructor may have changed it while this waited for the lock
+            quiz.refresh_from_db(fields=["slots"])
     earlier = _attempts_at(user, quiz, school_class)
     if earlier.filter(state=State.IN_PROGRESS).exists():
         return None

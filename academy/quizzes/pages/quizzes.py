@@ -27,7 +27,7 @@ from lessons.models import Quiz
 
 def known(request: HttpRequest, quizzes: QuerySet[Quiz], name: str) -> Quiz:
     """A quiz exists for the readers of its lesson, and an exam only for authors. Both also exist
-    for the members of a class that has set them.
+    for the members of a class that has set them, and an exam from the bank for nobody else.
     """
     found, user = quizzes.select_related("lesson").filter(name=name).first(), request.user
     if found is None or not (is_listed_for(found, user) or is_set_for(found, user)):
@@ -37,7 +37,7 @@ def known(request: HttpRequest, quizzes: QuerySet[Quiz], name: str) -> Quiz:
 
 def is_listed_for(found: Quiz, user: Any) -> bool:
     if found.is_exam:
-        return may_write(user)
+        return not found.is_from_bank and may_write(user)
     return may_read_quiz(user, found)
 
 
@@ -55,6 +55,8 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     taken = Quiz.objects.exclude(is_asked=False, schedules=None)
     found = known(request, taken | Quiz.objects.exclude(task=""), name)
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
+    if found.is_from_bank:
+        return render(request, "quizzes/exam.html", page)
     if not found.task:
         demand.prepare_quiz(found)
         page["is_held_back"] = not may_read_quiz(request.user, found)

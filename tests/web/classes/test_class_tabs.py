@@ -31,7 +31,7 @@ STAFF_PAGES = {
     "People": ["Members", "Announcements"],
 }
 INSTRUCTOR_PAGES = STAFF_PAGES | {
-    "Grades": ["Gradebook", "Quizzes", "Regrades"],
+    "Grades": ["Gradebook", "Quizzes", "Exams", "Regrades"],
     "People": ["Members", "Sections", "Accommodations", "Announcements"],
     "Settings": ["General", "LMS", "Copy for next term"],
 }
@@ -105,7 +105,8 @@ def test_each_role_has_the_tabs_that_it_can_open(as_user, school, instructor, as
 def test_an_archived_class_offers_only_what_still_opens(as_user, school, instructor):
     members.archive(school)
     pages = open_every_tab(as_user(instructor), school)
-    assert (pages["Grades"], pages["People"]) == (STAFF_PAGES["Grades"], STAFF_PAGES["People"])
+    assert pages["Grades"] == [*STAFF_PAGES["Grades"], "Exams"]
+    assert pages["People"] == STAFF_PAGES["People"]
     assert pages["Settings"] == INSTRUCTOR_PAGES["Settings"]
 
 

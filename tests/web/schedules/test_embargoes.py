@@ -152,6 +152,7 @@ def values(own):
         "id": [some],
         "key": ["x"],
         "token": ["x"],
+        "exam_id": [1],
         "uidb64": ["x"],
     }
 

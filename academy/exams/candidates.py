@@ -1,0 +1,108 @@
+"""The questions that an exam can ask, with what a draft needs to know about each."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Hashable, Iterable
+from dataclasses import dataclass, replace
+from typing import Any
+
+from django.db.models import QuerySet
+
+from academy.classes import holds
+from academy.classes.models import SchoolClass
+from academy.exams.models import Exam
+from lessons.item_bank import selection
+from lessons.item_bank.selection import Criteria
+from lessons.models import Question, QuestionVersion
+from lessons.questions import registry
+from lessons.questions.model import QuestionType
+
+# Rules of thumb, which have not been measured with students.
+CHOICE_S = 60  # for one choice of a few; other types take a multiple of it
+WORKING_S = 50  # more if the answer must be worked out
+DIFFICULTY_FACTORS = {"easy": 0.75, "medium": 1, "hard": 1.5}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Candidate:
+    version: QuestionVersion
+    part: str  # the title of the exam's last part that it needs, if any
+
+    @property
+    def question(self) -> Question:
+        return self.version.question
+
+    @property
+    def uid(self) -> str:
+        return self.question.uid
+
+    @property
+    def kind(self) -> QuestionType:
+        return registry.type_of(self.question.type)
+
+    @property
+    def can_be_memorised(self) -> bool:
+        return self.version.has_fixed_key and not self.question.is_private
+
+    @property
+    def profile(self) -> Hashable:
+        """Questions with the same profile can stand in for each other on a paper."""
+        question, version = self.question, self.version
+        return (
+            (version.points, frozenset(version.concepts), version.has_fixed_key),
+            (question.type, question.difficulty, question.is_private),
+        )
+
+    @property
+    def time_s(self) -> float:
+        is_worked_out = self.question.type == "numeric" or not self.version.has_fixed_key
+        usual_s = CHOICE_S * self.kind.slowness + WORKING_S * is_worked_out
+        return usual_s * DIFFICULTY_FACTORS[self.question.difficulty]
+
+
+def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) -> list[Candidate]:
+    sections = selection.map_sections()
+
+    def find_part(question: Question) -> str:
+        needed = {sections.get(section) for section in question.pages}
+        parts = (part for part in reversed(exam.parts) if not needed.isdisjoint(part["pages"]))
+        return next((part["title"] for part in parts), "")
+
+    return [
+        Candidate(version=version, part=find_part(version.question))
+        for version in versions
+        if version
+    ]
+
+
+def select_allowed(school_class: SchoolClass, user: Any) -> QuerySet[Question]:
+    usable = selection.select_usable(user).filter(type__in=registry.types())
+    return usable.exclude(lesson__in=holds.select_withheld(school_class))
+
+
+def find_available(school_class: SchoolClass, user: Any, uids: Collection[str]) -> set[str]:
+    """Those that the user, or another instructor of the class, may still use."""
+    colleagues = holds.select_instructors().filter(school_class=school_class).exclude(user=user)
+    available: set[str] = set()
+    for instructor in (user, *(member.user for member in colleagues.select_related("user"))):
+        if missing := set(uids) - available:
+            allowed = select_allowed(school_class, instructor).filter(uid__in=missing)
+            available.update(allowed.values_list("uid", flat=True))
+    return available
+
+
+def list_drawable(exam: Exam, user: Any, criteria: Criteria | None = None) -> list[Candidate]:
+    """What the site may choose by itself: quick types unless others are asked for, and nothing
+    from the exam of a lesson, which its author is probably saving for another day.
+    """
+    criteria = criteria or Criteria(pages=exam.pages)
+    types = criteria.types or list(filter(registry.is_quick, registry.types()))
+    allowed = select_allowed(exam.school_class, user).exclude(is_private=True, stands_alone=False)
+    questions = selection.filter_questions(allowed, replace(criteria, types=types))
+    return describe_versions(exam, (question.current for question in questions))
+
+
+def list_alike(first: Candidate, others: Iterable[Candidate]) -> list[str]:
+    """Its id, then those of the others that can stand in for it."""
+    alike = (other.uid for other in others if other.profile == first.profile)
+    return list(dict.fromkeys([first.uid, *alike]))

@@ -1,0 +1,174 @@
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Any, cast
+
+from django import forms
+
+from academy.classes.forms import check_printable
+from academy.classes.models import SchoolClass
+from academy.exams import scope
+from academy.exams.drafts import Draft
+from academy.exams.models import MINUTES_MAX, MINUTES_MIN, Exam
+from academy.exams.papers import VERSIONS_MAX
+from academy.gradebook.models import WEIGHT_MAX, Category
+from academy.quiz_management.fields import ExactField, WholeField
+from academy.quiz_management.forms import POINTS_MAX, OnTheClassClock
+from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
+from academy.quizzes.schedules import policy
+from lessons.concepts import own_concepts
+from lessons.item_bank.selection import Criteria
+from lessons.questions import registry
+
+ANY = {"": "Any"}
+
+
+def offer_choices(form: forms.Form, name: str, choices: dict[str, str]) -> None:
+    cast(forms.ChoiceField, form.fields[name]).choices = list(choices.items())
+
+
+class OutlineForm(forms.Form):
+    """Its `cleaned_data` are the title, the minutes and the parts."""
+
+    title = forms.CharField(
+        label="Title", max_length=120, initial="Midterm", validators=[check_printable]
+    )
+    minutes = WholeField(MINUTES_MIN, MINUTES_MAX, "minutes", label="Minutes", initial=45)
+    weeks = forms.MultipleChoiceField(required=False)
+    lessons = forms.MultipleChoiceField(required=False)
+    pages = forms.MultipleChoiceField(required=False)
+
+    def __init__(self, school_class: SchoolClass, data: Any, draft: Draft | None = None) -> None:
+        super().__init__(data)
+        self.plan, self.course = scope.list_weeks(school_class), scope.list_lessons(school_class)
+        offer_choices(self, "weeks", {week.title: "" for week in self.plan})
+        offer_choices(self, "lessons", {lesson.title: "" for lesson in self.course})
+        offer_choices(self, "pages", {page: "" for lesson in self.course for page in lesson.pages})
+        if draft:
+            parts = draft.exam.parts
+            self.initial = {
+                "title": draft.exam.title,
+                "minutes": draft.limit_minutes,
+                "weeks": [part["title"] for part in parts if part["week"]],
+                "pages": [page for part in parts if not part["week"] for page in part["pages"]],
+            }
+        elif school_class.exams.exists():
+            self.initial = {"title": ""}
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or {}
+        weeks, lessons, pages = (data.pop(name, ()) for name in ("weeks", "lessons", "pages"))
+        parts = [week.make_part(week.pages) for week in self.plan if week.title in weeks]
+        planned = {page for part in parts for page in part["pages"]}
+        parts += [
+            lesson.make_part(set(lesson.pages if lesson.title in lessons else pages) - planned)
+            for lesson in self.course
+        ]
+        data["parts"] = [part for part in parts if part["pages"]]
+        if not data["parts"]:
+            self.add_error(None, "Choose at least one week or page.")
+        return data
+
+
+class SearchForm(forms.Form):
+    words = forms.CharField(label="Words", required=False, max_length=200)
+    concept = forms.ChoiceField(label="Concept", required=False)
+    type = forms.ChoiceField(label="Type", required=False)
+    difficulty = forms.ChoiceField(label="Difficulty", required=False)
+    source = forms.ChoiceField(
+        label="From",
+        required=False,
+        choices=[("", "The exam's pages"), ("bank", "The whole bank")],
+    )
+
+    def __init__(self, data: Any) -> None:
+        super().__init__(data)
+        concepts = sorted(own_concepts.list_concepts(), key=lambda concept: concept.name.lower())
+        types = {name: kind.title for name, kind in registry.types().items()}
+        offer_choices(self, "concept", ANY | {concept.slug: concept.name for concept in concepts})
+        offer_choices(self, "type", ANY | types)
+        offer_choices(self, "difficulty", ANY | {name: name for name in registry.DIFFICULTIES})
+
+    def build_criteria(self, exam: Exam) -> Criteria:
+        data = self.cleaned_data
+        return Criteria(
+            concepts=data["concept"].split(),
+            types=data["type"].split(),
+            difficulties=data["difficulty"].split(),
+            pages=() if data["source"] else exam.pages,
+        )
+
+
+class SetForm(OnTheClassClock):
+    """The few rules that an exam needs. It is due when it closes."""
+
+    time_limit = WholeField(1, TIME_LIMIT_S_MAX // 60, "minutes", label="Time limit in minutes")
+    category = forms.ChoiceField(label="Category")
+    category_name = forms.CharField(
+        label="Name of the new category",
+        required=False,
+        max_length=120,
+        initial="Exams",
+        validators=[check_printable],
+    )
+    points = ExactField(Decimal("0.01"), POINTS_MAX, "points", label="Points", initial=100)
+    weight = ExactField(
+        Decimal(0),
+        WEIGHT_MAX,
+        "a weight",
+        label="Weight",
+        initial=1,
+        help_text="A new category gets this weight in the total. Otherwise it is the exam's "
+        "weight beside the other columns.",
+    )
+    closes_practice = forms.BooleanField(
+        label="Take its public questions with a fixed key out of practice", required=False
+    )
+
+    def __init__(self, exam: Exam, data: Any) -> None:
+        super().__init__(data, initial={"time_limit": exam.minutes})
+        self.begin(exam.school_class, None)
+        del self.fields["due_at"]
+        self.fields["opens_at"].required = self.fields["closes_at"].required = True
+        self.categories = {str(row.pk): row for row in exam.school_class.categories.all()}
+        existing = {
+            pk: f"{category} (weight {category.weight.normalize():f}"
+            + (", drops the lowest scores)" if category.drop_lowest else ")")
+            for pk, category in self.categories.items()
+        }
+        others = {"new": "A new category", "none": "No category"}
+        prompt = {"": "Choose a category"} if existing else {}
+        offer_choices(self, "category", prompt | existing | others)
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or {}
+        opens_at, closes_at = data.get("opens_at"), data.get("closes_at")
+        if closes_at and closes_at <= policy.now():
+            self.add_error("closes_at", "This time has passed. Choose one in the future.")
+        self.add_problems(
+            {"opens_at": opens_at, "due_at": None, "closes_at": closes_at, "late": []}
+        )
+        if data.get("category") == "new" and data.get("category_name") == "":
+            self.add_error("category_name", "Give the new category a name.")
+        return data
+
+    def build_arguments(self) -> dict[str, Any]:
+        """For `setting.set_exam`."""
+        data = self.cleaned_data
+        new = Category(school_class=self.school_class, name=data["category_name"])
+        return {
+            "rules": {
+                "opens_at": data["opens_at"],
+                "due_at": data["closes_at"],
+                "closes_at": data["closes_at"],
+                "time_limit_s": 60 * data["time_limit"],
+                "practice_open": not data["closes_practice"],
+            },
+            "points": data["points"],
+            "weight": data["weight"],
+            "category": (self.categories | {"new": new}).get(data["category"]),
+        }
+
+
+class PrintForm(forms.Form):
+    count = WholeField(1, VERSIONS_MAX, "versions", label="Number of versions", initial=2)

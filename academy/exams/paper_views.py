@@ -1,0 +1,74 @@
+"""An exam's preview and its printed versions."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from academy.classes.invitation_views import number
+from academy.exams import papers
+from academy.exams.drafts import load_draft
+from academy.exams.forms import PrintForm
+from academy.exams.views import get_exam, render_exam, return_to_exam
+from academy.site.refusals import Refused
+
+STUDENTS = (1, 2, 3)
+
+
+@login_required
+@require_safe
+@never_cache
+def preview_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    exam = get_exam(request, pk, exam_id, archived=True)
+    student, show_key = number(request.GET.get("student", "1")), "key" in request.GET
+    if student not in STUDENTS:
+        raise Http404("The preview has no such student.")
+    try:
+        paper = papers.deal_paper(load_draft(exam, request.user), student, "preview")
+    except Refused as refused:
+        messages.error(request, str(refused))
+        return return_to_exam(exam)
+    [sheet] = papers.lay_out([paper], show_key=show_key, is_printed=False)
+    return render_exam(request, "preview", exam, sheet=sheet, students=STUDENTS, show_key=show_key)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    exam, form = get_exam(request, pk, exam_id, archived=True), PrintForm(request.POST or None)
+    try:
+        if form.is_valid():
+            papers.store_papers(exam, request.user, form.cleaned_data["count"])
+            return redirect("exams:print", pk, exam_id)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+    draft, stored = load_draft(exam, request.user), exam.papers.defer("items")
+    return render_exam(
+        request,
+        "print",
+        exam,
+        form=form,
+        papers=stored,
+        current=[paper.number for paper in stored if paper.digest == draft.digest],
+        online_count=sum(not papers.fits_on_paper(asked.kind) for asked in draft.sample),
+    )
+
+
+@login_required
+@require_safe
+@never_cache
+def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> HttpResponse:
+    """The versions that `?version=` names, or their keys."""
+    exam = get_exam(request, pk, exam_id, archived=True)
+    numbers = [number(text) for text in request.GET.getlist("version")[: papers.VERSIONS_MAX]]
+    chosen = list(exam.papers.filter(number__in=numbers))
+    if not chosen:
+        raise Http404("The exam has no such version.")
+    sheets = papers.lay_out(chosen, show_key=show_key, is_printed=True)
+    minutes = load_draft(exam, request.user).limit_minutes
+    return render_exam(request, "papers", exam, sheets=sheets, show_key=show_key, minutes=minutes)

@@ -1,0 +1,70 @@
+"""What an exam can be about: weeks of the class's plan, or pages of the lessons."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from academy.classes.models import SchoolClass
+from academy.exams.models import Part
+from academy.planning import openings
+from academy.planning.terms import load_term
+from lessons.concepts import own_concepts
+from lessons.content.concepts import Concept
+from lessons.course import outlines
+from lessons.item_bank import selection
+from lessons.routes.steps import name_page
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reading:
+    """The pages of a week or of a lesson."""
+
+    title: str
+    pages: dict[str, str]  # their titles, by names such as "8.5/election"
+    week: int | None = None
+
+    def make_part(self, chosen: Collection[str]) -> Part:
+        pages = [page for page in self.pages if page in chosen]
+        return Part(title=self.title, week=self.week, pages=pages)
+
+
+def list_weeks(school_class: SchoolClass) -> list[Reading]:
+    """Those that have required pages. An exam does not ask about optional reading."""
+    term = load_term(school_class)
+    weeks = (
+        Reading(
+            title=week.title,
+            week=week.number,
+            pages={
+                step.name: step.title
+                for entry in week.entries
+                for step in entry.steps
+                if step.kind == "page" and entry.status != "optional"
+            },
+        )
+        for week in (term.weeks if term else ())
+    )
+    return [reading for reading in weeks if reading.week and reading.pages]
+
+
+def list_lessons(school_class: SchoolClass) -> list[Reading]:
+    return [
+        Reading(
+            title=f"Lesson {lesson}",
+            pages={
+                name_page(lesson.number, page).name: page.title
+                for page in outlines.load_shape(lesson).pages
+            },
+        )
+        for lesson in openings.select_lessons(school_class.pk)
+    ]
+
+
+def list_taught_concepts(pages: Collection[str]) -> list[Concept]:
+    sections = selection.map_sections()
+    return [
+        concept
+        for concept in own_concepts.list_concepts()
+        if sections.get(f"{concept.lesson}/{concept.section}") in pages
+    ]

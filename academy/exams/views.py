@@ -1,0 +1,188 @@
+"""Drafting and setting an exam. Only those who manage the class see any of it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.paginator import Paginator
+from django.db.models import Q
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from academy.classes.staff_views import managed
+from academy.exams import candidates, editing, setting
+from academy.exams.drafts import load_draft
+from academy.exams.forms import OutlineForm, SearchForm, SetForm
+from academy.exams.models import Exam
+from academy.quiz_management import scheduling
+from academy.quiz_management.views import schedule_of, warn
+from academy.site.refusals import Refused
+from lessons.item_bank import selection
+
+RESULTS_PER_PAGE = 25
+SLOT_ACTIONS = {
+    "swap": editing.swap_slot,
+    "unpin": editing.unpin_slot,
+    "remove": editing.remove_slot,
+}
+
+
+def get_exam(request: HttpRequest, pk: int, exam_id: int, *, archived: bool = False) -> Exam:
+    return get_object_or_404(managed(request, pk, archived=archived).exams, pk=exam_id)
+
+
+def render_exam(request: HttpRequest, name: str, exam: Exam, **page: Any) -> HttpResponse:
+    status = 422 if "form" in page and page["form"].errors else 200
+    page |= {"class": exam.school_class, "exam": exam}
+    return render(request, f"exams/{name}.html", page, status=status)
+
+
+def return_to_exam(exam: Exam, slot_id: str = "") -> HttpResponse:
+    fragment = f"slot-{slot_id}" if slot_id else None
+    return redirect(reverse("exams:exam", args=[exam.school_class_id, exam.pk], fragment=fragment))
+
+
+@login_required
+@require_safe
+@never_cache
+def list_exams(request: HttpRequest, pk: int) -> HttpResponse:
+    school_class = managed(request, pk, archived=True)
+    schedules: dict[int | None, Any] = {
+        schedule.quiz_id: schedule for schedule in school_class.quiz_schedules.all()
+    }
+    exams = [(exam, schedules.get(exam.quiz_id)) for exam in school_class.exams.all()]
+    return render(request, "exams/list.html", {"class": school_class, "exams": exams})
+
+
+@login_required
+@require_safe
+def find_exam(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    school_class = managed(request, pk, archived=True)
+    quiz = schedule_of(school_class, schedule).quiz
+    return return_to_exam(get_object_or_404(school_class.exams, quiz=quiz))
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+def create_exam(request: HttpRequest, pk: int) -> HttpResponse:
+    school_class = managed(request, pk)
+    form = OutlineForm(school_class, request.POST or None)
+    try:
+        if form.is_valid():
+            exam = editing.create_exam(school_class, request.user, **form.cleaned_data)
+            return return_to_exam(exam)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+    return render_exam(request, "outline", Exam(school_class=school_class), form=form)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+def change_outline(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    exam = get_exam(request, pk, exam_id)
+    form = OutlineForm(exam.school_class, request.POST or None, load_draft(exam, request.user))
+    try:
+        if form.is_valid():
+            editing.change_outline(exam, request.user, **form.cleaned_data)
+            return return_to_exam(exam)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+    return render_exam(request, "outline", exam, form=form)
+
+
+@login_required
+@require_safe
+@never_cache
+def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    exam = get_exam(request, pk, exam_id, archived=True)
+    draft = load_draft(exam, request.user)
+    has_begun = draft.schedule and scheduling.attempts_at(draft.schedule)
+    may_edit = not (has_begun or exam.school_class.archived)
+    return render_exam(request, "exam", exam, draft=draft, has_begun=has_begun, may_edit=may_edit)
+
+
+@login_required
+@require_POST
+def edit_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    """Returns to the place on the page at which the button was pressed."""
+    exam, user = get_exam(request, pk, exam_id), request.user
+    action, slot_id = request.POST.get("do", ""), request.POST.get("slot", "")
+    before = [slot["id"] for slot in exam.slots]
+    try:
+        if uid := request.POST.get("pin"):
+            slot_id = editing.pin_question(exam, user, uid)
+        elif action in SLOT_ACTIONS:
+            SLOT_ACTIONS[action](exam, user, slot_id)
+        elif action == "draw":
+            editing.draw_again(exam, user)
+        elif action == "grade":
+            setting.grade_again(exam)
+        elif action == "delete":
+            editing.delete_exam(exam)
+            messages.success(request, f"Deleted the draft “{exam}”.")
+            return redirect("exams:list", pk)
+    except Refused as refused:
+        messages.error(request, str(refused))
+        return return_to_exam(exam)
+    above = exam.slots[: before.index(slot_id) + 1] if slot_id in before else []
+    return return_to_exam(exam, above[-1]["id"] if above else "")
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    """The search stands in the query, also when one of its results or a draw is posted."""
+    exam, user = get_exam(request, pk, exam_id), request.user
+    form = SearchForm(request.GET)
+    if not form.is_valid():
+        return render_exam(request, "add", exam, form=form)
+    if request.method == "POST":
+        try:
+            if "draw" in request.POST:
+                editing.add_draw(exam, user, form.build_criteria(exam))
+                return return_to_exam(exam, exam.slots[-1]["id"])
+            editing.add_question(exam, user, request.POST.get("uid", ""))
+            messages.success(request, f"Added it as question {len(exam.slots)}.")
+        except Refused as refused:
+            messages.error(request, str(refused))
+        return redirect(request.get_full_path())
+    allowed = candidates.select_allowed(exam.school_class, user)
+    questions = selection.filter_questions(allowed, form.build_criteria(exam))
+    for word in form.cleaned_data["words"].split():
+        questions = questions.filter(Q(words__icontains=word) | Q(uid__icontains=word))
+    ordered = questions.order_by("-is_private", "current__has_fixed_key", "pk")
+    results = Paginator(ordered, RESULTS_PER_PAGE).get_page(request.GET.get("page"))
+    return render_exam(
+        request,
+        "add",
+        exam,
+        form=form,
+        results=results,
+        candidates=candidates.describe_versions(exam, (question.current for question in results)),
+        asked=[row.uids[0] for row in load_draft(exam, user).rows if len(row.pool) == 1],
+    )
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+def set_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    exam = get_exam(request, pk, exam_id)
+    draft, form = load_draft(exam, request.user), SetForm(exam, request.POST or None)
+    if draft.schedule:
+        return return_to_exam(exam)
+    try:
+        if form.is_valid():
+            schedule = setting.set_exam(exam, request.user, **form.build_arguments())
+            messages.success(request, f"Set “{exam}” for this class.")
+            warn(request, schedule, form.notes)
+            return return_to_exam(exam)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+    fixed_count = sum(candidate.can_be_memorised for candidate in draft.questions.values())
+    return render_exam(request, "set", exam, form=form, draft=draft, fixed_count=fixed_count)
