@@ -4,6 +4,7 @@ from lessons.content import blocks, course_files
 from lessons.content.text import Prose
 
 LESSONS = course_files.read_all()
+QUESTIONS = [question for lesson in LESSONS for question in lesson.text.questions]
 
 
 def html_of(parts):

@@ -7,8 +7,9 @@ from collections import Counter
 import pytest
 
 from labs.catalog import slugs
-from lessons.content import course_files
 from lessons.questions import item_flaws, registry
+from lessons.questions.labs import trial_runs
+from tests.web.course.course_text import LESSONS
 
 BANK_MIN = 220
 ASKED = range(12, 21)
@@ -18,7 +19,7 @@ PREDICTED = set(slugs()) - {"tickets", "studio"}
 
 @pytest.fixture(scope="module")
 def texts():
-    return {file.number: file.text for file in course_files.read_all()}
+    return {file.number: file.text for file in LESSONS}
 
 
 @pytest.fixture(scope="module")
@@ -68,7 +69,8 @@ def test_each_option_has_feedback_of_its_own(bank):
 
 
 def test_no_question_is_answered_by_its_form(bank):
-    assert [str(problem) for question in bank for problem in item_flaws.tells(question)] == []
+    with trial_runs(False):  # test_course_variants.py tries the variants
+        assert [str(problem) for question in bank for problem in item_flaws.tells(question)] == []
     singles = [question for question in bank if question.type == "single"]
     chance = sum(1 / len(question.items) for question in singles) / len(singles)
     # whoever picks the longest choice is no better than luck
@@ -83,7 +85,9 @@ def test_what_a_form_gives_away_is_found(bank):
     """The other way round: the checks above can fail."""
     from dataclasses import replace
 
-    single = next(question for question in bank if question.type == "single")
+    single = next(
+        question for question in bank if question.type == "single" and not question.is_template
+    )
     wordy = tuple(
         replace(item, text=item.text + " and a great deal more than that") if item.right else item
         for item in single.items
