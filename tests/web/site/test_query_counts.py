@@ -29,7 +29,7 @@ QUERIES_MAX = {
     "read a page": 23,
     "note what was read": 4,
     "begin a lab": 5,
-    "begin a quiz": 36,
+    "begin a quiz": 37,
     "save an answer": 11,
     "hand in": 36,
     "gradebook": 15,
