@@ -68,7 +68,8 @@ def changes(old: QuestionVersion, new: QuestionVersion) -> list[Change]:
                 becomes=listed(sorted(ids(new.spec)), {}),
             )
         )
-    return found
+    is_rule_retired = old.rule in registry.type_of(new.question.type).former_rules
+    return [] if is_rule_retired and [change.what for change in found] == ["rule"] else found
 
 
 def of_rubric(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:

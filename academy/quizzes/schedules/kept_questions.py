@@ -3,7 +3,7 @@
 A quiz follows corrections to the questions that it takes from the bank. If a change would give
 later students another maximum, other concepts or a key that they can memorise, the class keeps the
 earlier version. A quiz that was set before the built-in questions had variants keeps those too,
-until an instructor edits them.
+until an instructor edits them, and the same holds where a release scores the same text differently.
 """
 
 from __future__ import annotations
@@ -45,16 +45,18 @@ def follow_changes(changes: Mapping[str, tuple[int, int]], **kwargs: Any) -> Non
     affected = [
         schedule.pk
         for schedule in QuizSchedule.objects.select_related("quiz")
-        if changes.keys() & {*schedule.quiz.borrowed_uids, *schedule.kept_versions}
+        if changes.keys() & schedule.quiz.uids
     ]
     rows = QuestionVersion.objects.filter(question__uid__in=changes).select_related("question")
     versions = rows.in_bulk() if affected else {}
     locked = QuizSchedule.objects.select_for_update(no_key=True).filter(pk__in=affected)
     for schedule in locked.order_by("pk"):
         kept, borrowed = dict(schedule.kept_versions), schedule.quiz.borrowed_uids
-        for uid in changes.keys() & {*borrowed, *kept}:
+        for uid in changes.keys() & schedule.quiz.uids:
             old, new = versions[kept.pop(uid, changes[uid][0])], versions[changes[uid][1]]
-            if not is_correction(old, new) if uid in borrowed else is_built_in(new):
+            is_upgrade = uid in schedule.kept_versions and is_built_in(new)
+            has_new_rule = old.source == new.source and old.rule != new.rule
+            if has_new_rule or (not is_correction(old, new) if uid in borrowed else is_upgrade):
                 kept[uid] = old.pk
         if kept != schedule.kept_versions:
             QuizSchedule.objects.filter(pk=schedule.pk).update(kept_versions=kept)

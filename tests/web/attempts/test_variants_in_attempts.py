@@ -14,18 +14,19 @@ from academy.quiz_management import notices
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import accepted_answers, marks
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.regrades import modes, requests
+from academy.quizzes.regrades import modes, question_changes, requests
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
 from lessons.content import course_files
 from lessons.content.text import parse
 from lessons.item_bank import borrowing, dealing, selection
 from lessons.item_bank.dealing import Purpose
-from lessons.models import Lesson, Question, Quiz
+from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.publishing import revisions
 from lessons.questions.model import VARIANT
+from lessons.questions.types import ordering
 from tests.job_cases import work_off
-from tests.quiz_source import LONG, TRIPS, VOTES, WORD, pooled, quiz_of
+from tests.quiz_source import LONG, ORDER, TRIPS, VOTES, WORD, pooled, quiz_of
 
 CHOICE = """\
 :::{question} q-half
@@ -162,6 +163,16 @@ def test_a_quiz_that_was_set_before_the_upgrade_stays_as_it_was(
     publish(upgraded[0], upgraded[1].replace("Four", "Five"), upgraded[2], pick=2)
     schedule.refresh_from_db()
     assert list(schedule.kept_versions) == ["q-long"]
+
+
+def test_a_new_scoring_rule_does_not_reach_a_quiz_that_is_set(publish, school, alice):
+    publish(ORDER)
+    QuestionVersion.objects.update(rule=ordering.FORMER_RULE, sha256="")
+    set_quiz(school)
+    publish(ORDER, VOTES)
+    kept, current = Tab(alice, school).versions[0], load_version("q-order")
+    assert kept.rule == ordering.FORMER_RULE != current.rule
+    assert question_changes.changes(kept, current) == []
 
 
 def test_an_old_tab_is_judged_by_its_own_variant_and_earns_nothing(publish, alice):

@@ -340,6 +340,7 @@ def test_a_question_that_nobody_was_asked_is_free(schedule, quiz, alice, bob, le
     schedule(alice)
     moved = quiz_of(VOTES).replace("check-9-1", "elsewhere")
     revisions.take_file(lesson_source(extra=quiz_of(WHICH) + moved))
+    quiz.refresh_from_db()
     assert refusal(bob, quiz)
     assert refusal(bob, Quiz.objects.get(name="elsewhere")) == ""
 
@@ -436,7 +437,7 @@ def test_who_gave_up_saw_the_question_and_not_its_key(quiz, bob, taught):
     assert [one.uid for one in exposure.of(quiz, taught()).seen if one.told] == ["q-votes"]
 
 
-def test_what_is_under_embargo_costs_two_queries(schedule, alice, django_assert_num_queries):
+def test_what_is_under_embargo_costs_three_queries(schedule, alice, django_assert_num_queries):
     schedule(alice)
-    with django_assert_num_queries(2):
+    with django_assert_num_queries(3):
         assert len(embargoes.embargoed(timezone.now())) == 8
