@@ -11,12 +11,13 @@ the same instant) says so by `Unclear`; whoever asks then takes another seed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Mapping, Sequence, Sized
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Literal
 
 from labs.engine.chunks import Run
 from labs.engine.commands import Command
+from labs.engine.diagrams import Diagram
 from labs.engine.errors import LabError
 from labs.engine.events import Event, NoteEvent, StateEvent
 from labs.engine.simulation import Simulation
@@ -52,11 +53,15 @@ class Moment:
 class Measured:
     """What was found: the id of a node, a number as text, or one of the choices. `why` says in a
     sentence how it came about; `options` are all that may be answered where it is no number.
+
+    `rows` are the rows that a picture marks afterwards, each named by its first cell. If `value`
+    counts them and `options` names all rows, `ask_which` can ask for the rows themselves.
     """
 
     value: str
     why: str = ""
     options: tuple[str, ...] = ()
+    rows: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,6 +71,7 @@ class Table:
     title: str
     columns: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
+    diagram: Diagram | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +82,7 @@ class Measure:
 
     name: str
     title: str
-    kind: Literal["node", "number", "choice"]
+    kind: Literal["node", "number", "choice", "set"]
     take: Callable[[Moment], Measured]
     unit: str = ""
     at: bool = True
@@ -90,6 +96,27 @@ class Given:
     title: str
     show: Callable[[Moment], Table]
     at: bool = True
+
+
+def ask_which(count: Callable[[Moment], Measured]) -> Callable[[Moment], Measured]:
+    """Turn "how many?" into "which?", for a measure of the kind `set`.
+
+    Some options must be right and some wrong, so that neither a blank nor ticking all can be right.
+    """
+
+    def take(moment: Moment) -> Measured:
+        measured = count(moment)
+        rows = tuple(option for option in measured.options if option in measured.rows)
+        if not 0 < len(rows) < len(measured.options):
+            raise Unclear("The answer is all of them, or none.")
+        return replace(measured, value=", ".join(rows), rows=rows)
+
+    return take
+
+
+def number_rows(rows: Sized) -> tuple[str, ...]:
+    """Return the names of rows that are numbered from 1."""
+    return tuple(str(number) for number in range(1, len(rows) + 1))
 
 
 Looks = Mapping[int, Callable[[Moment], None]]

@@ -241,14 +241,25 @@ def facts(asked: Asked, looked: Observation, lab: Lab | None = None) -> dict[str
         "at_us": asked.measure[1],
         "measured": looked.measured.value,
         "why": looked.measured.why,
+        "rows": list(getattr(looked.measured, "rows", ())),  # older engines have none
+        "opens_us": _find_opening_us(asked),
         "digest": looked.digest,
     }
 
 
+def _find_opening_us(asked: Asked) -> int:
+    """Where the events that decide the answer begin: at the state that was shown, or else at the
+    script's last action, or else at the start.
+    """
+    shown_us = [at_us for _, at_us in asked.shows if 0 < at_us < asked.measure[1]]
+    acted_us = [at_us for at_us, *_ in asked.script if at_us <= asked.measure[1]]
+    return int(max(shown_us or acted_us, default=0))
+
+
 @transaction.atomic
 def play(user: Any, facts: Mapping[str, Any], place: str) -> Run:
-    """The run a question asked about, for its student to play; `facts["at_us"]` is the moment to
-    open it at. It is a copy of what the question did, so it counts for no challenge. Raises
+    """The run a question asked about, for its student to play; `facts["opens_us"]` is where to
+    open it. It is a copy of what the question did, so it counts for no challenge. Raises
     runs.RunRequestRefused, Unavailable.
     """
     lab, scenario, parameters = lab_of(facts), facts["scenario"], facts["parameters"]

@@ -205,5 +205,5 @@ def replay(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     except LabError as error:
         messages.error(request, str(error))
         return redirect("quizzes:attempt", pk)
-    at_s = max(0, facts["at_us"] / 1e6 - 1)
+    at_s = max(0, facts.get("opens_us", facts["at_us"]) / 1e6 - 1)
     return redirect(f"{reverse('labs:run', args=[run.pk])}#t={at_s:.3f}")

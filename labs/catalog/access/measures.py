@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.access import shop, signing
 from labs.catalog.access.shop import ALICE, MALLORY, S
+from labs.engine.diagrams import Timeline
 from labs.engine.events import NoteEvent
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
 
@@ -50,7 +51,12 @@ def show_login(moment: Moment) -> Table:
 def show_attempts(moment: Moment) -> Table:
     times = (one.fields["arrived_us"] / S for one in moment.notes("impersonated", "locked_out"))
     rows = tuple((str(number), f"{time:.1f} s") for number, time in enumerate(times, 1))
-    return Table(title="Mallory's requests", columns=("Request", "At the gateway"), rows=rows)
+    return Table(
+        title="Mallory's requests",
+        columns=("Request", "At the gateway"),
+        rows=rows,
+        diagram=Timeline(at=1),
+    )
 
 
 def readable(moment: Moment) -> Measured:

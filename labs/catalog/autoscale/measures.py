@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.autoscale.service import FRONT, controller
+from labs.engine.diagrams import Bars, Timeline
 from labs.engine.events import MessageEvent
 from labs.engine.measures import (
     Given,
@@ -11,8 +12,10 @@ from labs.engine.measures import (
     Moment,
     Table,
     Unclear,
+    ask_which,
     listed,
     milliseconds,
+    number_rows,
     seconds,
 )
 from labs.parts import pricing
@@ -114,6 +117,8 @@ def cold_starts(moment: Moment) -> Measured:
     return Measured(
         value=str(functions.cold),
         why=f"No function was free when these requests came: {listed(started)}.",
+        options=number_rows(ends),
+        rows=tuple(started),
     )
 
 
@@ -143,6 +148,7 @@ def signals(moment: Moment) -> Table:
         title="Utilisation of each replica",
         columns=("Replica", "Utilisation"),
         rows=tuple((id, f"{percent} %") for id, percent in busy(moment).items()),
+        diagram=Bars(value=1),
     )
 
 
@@ -161,6 +167,7 @@ def asked(moment: Moment) -> Table:
         title=f"What the autoscaler asked for until {seconds(moment.at_us)}",
         columns=("At", "Replicas"),
         rows=tuple((seconds(one.at_us), str(one.replicas)) for one in lately(moment)),
+        diagram=Bars(value=1),
     )
 
 
@@ -172,6 +179,7 @@ def requests(moment: Moment) -> Table:
             (str(number), seconds(at_us), f"{milliseconds(work_us)} ms")
             for number, (at_us, work_us) in enumerate(served(moment), 1)
         ),
+        diagram=Timeline(at=1, note="{2} of work"),
     )
 
 
@@ -226,6 +234,7 @@ MEASURES = (
         unit="functions",
     ),
     Measure("cheaper", "What is cheaper for this load?", "choice", cheaper),
+    Measure("which_cold", "Which requests cause a cold start?", "set", ask_which(cold_starts)),
 )
 GIVENS = (
     Given("signals", "Utilisation of each replica", signals),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.balancing.lanes import balancers
+from labs.engine.diagrams import Bars, Tiles, Timeline
 from labs.engine.events import FaultEvent, MessageEvent
 from labs.engine.measures import Given, Moment, Table, Unclear, milliseconds, seconds
 from labs.engine.process import DOWN
@@ -86,9 +87,11 @@ def servers_now(moment: Moment) -> Table:
         for name, backend in backends.items()
     )
     return Table(
-        title=f"What the balancer knows at {seconds(moment.at_us)}",
+        title=f"What the balancer knows at {seconds(moment.at_us)}. "
+        f"The last request went to {requests[-1].dst}",
         columns=("Server", "Open requests", "Response time lately", "Got the last request"),
         rows=rows,
+        diagram=Bars(value=1, note="response time {2}"),
     )
 
 
@@ -101,6 +104,7 @@ def arrivals(moment: Moment) -> Table:
         title=f"Requests at s1, which needs {work_ms} ms for each",
         columns=("Number", "Arrives at"),
         rows=tuple((str(i), seconds(event.arrives_us)) for i, event in enumerate(requests, 1)),
+        diagram=Timeline(at=1),
     )
 
 
@@ -119,6 +123,7 @@ def after_stop(moment: Moment) -> Table:
         rows=tuple(
             (seconds(event.t_us), event.dst if i == 0 else "?") for i, event in enumerate(shown)
         ),
+        diagram=Timeline(at=0, label="to {1}", colour=1),
     )
 
 
@@ -128,6 +133,7 @@ def clients(moment: Moment) -> Table:
         title="The clients, the numbers that their addresses give, and their servers",
         columns=("Client", "Number", "Server"),
         rows=tuple((key, str(seed_of(key) % NUMBERS), server) for key, server in found.items()),
+        diagram=Tiles(text="{1}", note="on {2}", colour=2),
     )
 
 

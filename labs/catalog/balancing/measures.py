@@ -11,7 +11,16 @@ from labs.catalog.balancing.givens import (
     sent,
     stopped,
 )
-from labs.engine.measures import Measure, Measured, Moment, Unclear, listed, seconds
+from labs.engine.measures import (
+    Measure,
+    Measured,
+    Moment,
+    Unclear,
+    ask_which,
+    listed,
+    number_rows,
+    seconds,
+)
 from labs.engine.placement import preference
 from labs.engine.rng import seed_of
 from labs.parts.balancing import algorithms
@@ -75,6 +84,7 @@ def waiting(moment: Moment) -> Measured:
         value=str(count),
         why=f"{len(arrived)} requests came, {served} are done, and "
         f"{len(arrived) - served - count} is being worked on.",
+        rows=number_rows(arrived)[len(arrived) - count :],
     )
 
 
@@ -106,6 +116,7 @@ def lost_requests(moment: Moment) -> Measured:
         value=str(len(lost)),
         why=f"The second check failed at {seconds(until_us)}. Until then, the balancer sent "
         f"{server} requests at {listed([seconds(event.t_us) for event in lost])}.",
+        rows=tuple(seconds(event.t_us) for event in lost),
     )
 
 
@@ -124,6 +135,8 @@ def moved_clients(moment: Moment) -> Measured:
         why=f"Without {call.servers[-1]}, {listed(moved)} would change."
         if moved
         else "Nobody would change.",
+        options=tuple(clients),
+        rows=tuple(moved),
     )
 
 
@@ -156,4 +169,5 @@ MEASURES = (
         moved_clients,
         unit="clients",
     ),
+    Measure("which_move", "Which clients get another server?", "set", ask_which(moved_clients)),
 )

@@ -14,6 +14,7 @@ from labs.catalog.caching.cluster import caches, database
 from labs.catalog.caching.config import DATABASE
 from labs.catalog.caching.content import Content
 from labs.catalog.caching.messages import MISS, Get, GetReply, Read, ReadReply
+from labs.engine.diagrams import Tiles, Timeline
 from labs.engine.events import FaultEvent, MessageEvent, OperationEvent
 from labs.engine.measures import (
     Given,
@@ -22,14 +23,17 @@ from labs.engine.measures import (
     Moment,
     Table,
     Unclear,
+    ask_which,
     listed,
     milliseconds,
+    number_rows,
     seconds,
 )
 
 REQUESTS = (8, 20)  # so many are enough to think about, and not too many
 CLOSE_US = 20_000  # what lies closer to a border than this could fall on either side of it
 PER_ROW = 6
+NEXT_READS = 6
 AFTER_US = 150_000  # so long after the first value is back, arrivals are shown
 
 
@@ -93,6 +97,21 @@ def missed_traces(moment: Moment) -> set[int]:
     return {event.body.trace for event in bodies(moment, GetReply) if event.body.status == MISS}
 
 
+def number_reads(moment: Moment) -> dict[str, OperationEvent]:
+    """The reads, by their number among all requests."""
+    numbered = enumerate(operations(moment), 1)
+    return {str(number): begun for number, (begun, _) in numbered if begun.f == "read"}
+
+
+def list_next_reads(moment: Moment) -> list[OperationEvent]:
+    """The first six requests after the last action."""
+    since_us = last_fault_us(moment)
+    later = [begun for begun, _ in operations(moment) if begun.t_us >= since_us][:NEXT_READS]
+    if len(later) < NEXT_READS or any(begun.f != "read" for begun in later):
+        raise Unclear(f"The last action was not followed by {NEXT_READS} reads.")
+    return later
+
+
 # Measures
 
 
@@ -107,7 +126,30 @@ def hits(moment: Moment) -> Measured:
     return Measured(
         value=str(found),
         why=f"Answered from the cache: {'numbers' if found > 1 else 'number'} {listed(answered)}.",
+        options=number_rows(asked),
+        rows=tuple(answered),
     )
+
+
+def count_next_hits(moment: Moment) -> Measured:
+    reads, missed = list_next_reads(moment), missed_traces(moment)
+    rows = tuple(
+        str(number) for number, read in enumerate(reads, 1) if read.operation not in missed
+    )
+    fates = [f"{read.key} {'misses' if read.operation in missed else 'hits'}" for read in reads]
+    return Measured(
+        value=str(len(rows)),
+        why=f"In this order, {listed(fates)}.",
+        options=number_rows(reads),
+        rows=rows,
+    )
+
+
+def count_misses(moment: Moment) -> Measured:
+    reads, missed = number_reads(moment), missed_traces(moment)
+    rows = tuple(number for number, read in reads.items() if read.operation in missed)
+    why = f"The cache had no value for {len(rows)} of the {len(reads)} reads."
+    return Measured(value=str(len(rows)), why=why, options=tuple(reads), rows=rows)
 
 
 def next_out(moment: Moment) -> Measured:
@@ -159,7 +201,9 @@ def stale_reads(moment: Moment) -> Measured:
         if stale
         else "Every read gave out the newest value."
     )
-    return Measured(value=str(len(stale)), why=words)
+    return Measured(
+        value=str(len(stale)), why=words, options=tuple(number_reads(moment)), rows=tuple(stale)
+    )
 
 
 def lost_writes(moment: Moment) -> Measured:
@@ -230,6 +274,33 @@ def requests(moment: Moment) -> Table:
     return Table(title=f"The {len(asked)} requests", columns=("Number", "Key"), rows=tuple(rows))
 
 
+def tabulate_reads(title: str, reads: list[OperationEvent]) -> Table:
+    rows = tuple((str(number), read.key) for number, read in enumerate(reads, 1))
+    return Table(title=title, columns=("Number", "Key"), rows=rows, diagram=Tiles(text="{1}"))
+
+
+def show_reads(moment: Moment) -> Table:
+    return tabulate_reads("The requests, in order", reads_only(moment))
+
+
+def show_next_reads(moment: Moment) -> Table:
+    return tabulate_reads("The next six requests, in order", list_next_reads(moment))
+
+
+def show_contents(moment: Moment) -> Table:
+    policy, (_, ended) = only_cache(moment).policy, operations(moment)[-1]
+    if policy.used < policy.capacity or not ended or moment.at_us - ended.t_us < CLOSE_US:
+        raise Unclear("The cache is not full, or is about to store an entry.")
+    keys = list(policy.order())
+    places = ["next out", *["then"] * (len(keys) - 1)]
+    return Table(
+        title=f"The full cache at {seconds(moment.at_us)}, in the order of eviction",
+        columns=("Key", "Order"),
+        rows=tuple(zip(keys, places, strict=True)),
+        diagram=Tiles(label="{1}", text="{0}", colour=1),
+    )
+
+
 def timeline(moment: Moment) -> Table:
     """Every request with its moment: reads and writes of one key."""
     found = operations(moment)
@@ -243,6 +314,7 @@ def timeline(moment: Moment) -> Table:
         title=f"All requests, for the key {found[0][0].key}",
         columns=("Number", "At", "Request"),
         rows=rows,
+        diagram=Timeline(at=1, note="{2}", colour=2),
     )
 
 
@@ -276,6 +348,7 @@ def arrivals(moment: Moment) -> Table:
         title=title,
         columns=("After", "What happens"),
         rows=tuple((f"{milliseconds(t - since_us)} ms", words) for t, words in sorted(rows)),
+        diagram=Timeline(at=0, label="", note="{1}", colour=1),
     )
 
 
@@ -290,6 +363,7 @@ def writes(moment: Moment) -> Table:
         f"{seconds(last_fault_us(moment) or moment.at_us)}",
         columns=("Key", "At"),
         rows=rows,
+        diagram=Timeline(at=1, colour=0),
     )
 
 
@@ -319,10 +393,17 @@ MEASURES = (
         lost_writes,
         unit="keys",
     ),
+    Measure("which_hit", "Which requests are hits?", "set", ask_which(hits)),
+    Measure("which_stale", "Which reads return a stale value?", "set", ask_which(stale_reads)),
+    Measure("next_hits", "Which of the six requests are hits?", "set", ask_which(count_next_hits)),
+    Measure("which_miss", "Which reads go on to the database?", "set", ask_which(count_misses)),
 )
 GIVENS = (
     Given("requests", "The keys asked for, in order", requests),
     Given("timeline", "All reads and writes of the one key", timeline),
     Given("arrivals", "What reaches the cache after a key was invalidated", arrivals),
     Given("writes", "The acknowledged writes", writes),
+    Given("reads", "The keys asked for, as tiles", show_reads),
+    Given("contents", "The entries of the full cache", show_contents),
+    Given("next_reads", "The six reads after the last action", show_next_reads),
 )

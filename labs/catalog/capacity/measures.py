@@ -7,6 +7,7 @@ which every request is shown.
 from __future__ import annotations
 
 from labs.catalog.capacity.service import BOXES, SERVICE
+from labs.engine.diagrams import Timeline
 from labs.engine.events import MessageEvent, OperationEvent
 from labs.engine.measures import (
     Given,
@@ -15,8 +16,10 @@ from labs.engine.measures import (
     Moment,
     Table,
     Unclear,
+    ask_which,
     listed,
     milliseconds,
+    number_rows,
     seconds,
 )
 from labs.engine.metrics import percentile
@@ -153,6 +156,8 @@ def waited(moment: Moment) -> Measured:
     return Measured(
         value=str(len(late)),
         why=f"These had to wait: {listed(numbers)}." if late else "No request had to wait.",
+        options=number_rows(came_us),
+        rows=tuple(numbers),
     )
 
 
@@ -218,6 +223,7 @@ def arrivals(moment: Moment) -> Table:
             (str(number), seconds(at_us))
             for number, at_us in enumerate(arrived(moment).values(), 1)
         ),
+        diagram=Timeline(at=1),
     )
 
 
@@ -240,6 +246,7 @@ MEASURES = (
         waited,
         unit="requests",
     ),
+    Measure("which_wait", "Which requests have to wait?", "set", ask_which(waited)),
 )
 GIVENS = (
     Given("boxes", "Load and workers of each component", rates),

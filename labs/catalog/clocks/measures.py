@@ -6,6 +6,7 @@ from labs.catalog.clocks.clock_invariants import server_of
 from labs.catalog.clocks.node import Server
 from labs.catalog.clocks.stamps import SERVERS, Stamps, before, relation, time_text, vector_text
 from labs.catalog.clocks.versions import LAST_WRITE_WINS, TITLE, last_write
+from labs.engine.diagrams import Diagram, SpaceTime, Timeline
 from labs.engine.events import NoteEvent
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
 
@@ -28,10 +29,15 @@ def stamped(moment: Moment) -> list[NoteEvent]:
     return [e for e in moment.events if isinstance(e, NoteEvent) and "event" in e.fields]
 
 
-def table(title: str, columns: tuple[str, ...], rows: list[tuple[str, ...]]) -> Table:
+def table(
+    title: str,
+    columns: tuple[str, ...],
+    rows: list[tuple[str, ...]],
+    diagram: Diagram | None = None,
+) -> Table:
     if not 0 < len(rows) <= ROWS_MAX:
         raise Unclear(f"“{title}” has {len(rows)} rows; expected 1 to {ROWS_MAX}.")
-    return Table(title=title, columns=columns, rows=tuple(rows))
+    return Table(title=title, columns=columns, rows=tuple(rows), diagram=diagram)
 
 
 # Givens
@@ -46,6 +52,7 @@ def events(moment: Moment) -> Table:
         "All events so far",
         ("Event", "Server", "What it does"),
         [(note.fields["event"], note.node, deed(note)) for note in stamped(moment)],
+        diagram=SpaceTime(process=1, cause=2, colour=1),
     )
 
 
@@ -66,6 +73,7 @@ def writes(moment: Moment) -> Table:
             for note in stamped(moment)
             if note.fields.get("key") == TITLE
         ],
+        diagram=Timeline(at=2, note="{1}", colour=0),
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.failover import messages as m
 from labs.catalog.failover.pool import NEEDED, ROUND_US
+from labs.engine.diagrams import Timeline
 from labs.engine.events import MessageEvent, NoteEvent
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
 
@@ -56,7 +57,12 @@ def show_failures(moment: Moment) -> Table:
         for id in m.SERVERS[: NEEDED + moment.simulation.parameters["spares"]]
         for since, until in moment.simulation.processes[id].node.memory.outages
     )
-    return Table(title="Broken servers", columns=("Server", "From (s)", "To (s)"), rows=rows)
+    return Table(
+        title="Broken servers",
+        columns=("Server", "From (s)", "To (s)"),
+        rows=rows,
+        diagram=Timeline(at=1, until=2, colour=0),
+    )
 
 
 MEASURES = (

@@ -6,6 +6,7 @@ from statistics import median
 
 from labs.catalog.geo import messages as m
 from labs.catalog.geo.invariants import members
+from labs.engine.diagrams import Bars
 from labs.engine.events import OperationEvent
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
 from labs.engine.regions import one_way_us
@@ -32,7 +33,12 @@ def show_regions(moment: Moment) -> Table:
     columns = ("Region", "Round trip from Frankfurt (ms)", "Voters")[: 3 if voters else 2]
     has_africa = any(row[0] == "Johannesburg" for row in rows)
     title = f"{SOURCE}; Johannesburg from Azure's medians" if has_africa else SOURCE
-    return Table(title=title, columns=columns, rows=tuple(row[: len(columns)] for row in rows))
+    return Table(
+        title=title,
+        columns=columns,
+        rows=tuple(row[: len(columns)] for row in rows),
+        diagram=Bars(value=1, note="voters: {2}" if voters else ""),
+    )
 
 
 MEASURES = (Measure("latency", "How long does a request take?", "number", latency, unit="ms"),)

@@ -10,6 +10,7 @@ from labs.catalog.gossip.crdt import count_of
 from labs.catalog.gossip.display import fields_of, tag_name
 from labs.catalog.gossip.document import Document
 from labs.catalog.gossip.messages import Rumour
+from labs.engine.diagrams import Cells
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed, seconds
 
 Rows = Iterator[tuple[str, ...]]
@@ -77,6 +78,7 @@ def counters(moment: Moment) -> Table:
         rows=tuple(
             (id, *(str(count_of(copy.likes, one)) for one in copies)) for id, copy in copies.items()
         ),
+        diagram=Cells(first=1),
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.locks import messages as m
 from labs.catalog.locks.cluster import store_of
 from labs.catalog.locks.shop import FIRST_LOCK_SERVER, STORE, WORKERS
+from labs.engine.diagrams import Tiles, Timeline
 from labs.engine.events import MessageEvent, TimerEvent
 from labs.engine.measures import NONE, Given, Measure, Measured, Moment, Table, Unclear, listed
 
@@ -53,7 +54,7 @@ def buyers(moment: Moment) -> Measured:
             f" Ana sent her write at about {second_request_ms(moment)} ms. Every read that was "
             "sent before that found 1 left."
         )
-    return Measured(value=str(len(names)), why=why)
+    return Measured(value=str(len(names)), why=why, rows=tuple(names))
 
 
 def buyer(moment: Moment) -> Measured:
@@ -92,7 +93,12 @@ def deadlock(moment: Moment) -> Measured:
 
 def show_starts(moment: Moment) -> Table:
     rows = tuple((worker, str(at_ms)) for worker, at_ms in starts_ms(moment).items())
-    return Table(title="First requests", columns=("Worker", "Sent at (ms)"), rows=rows)
+    return Table(
+        title="First requests",
+        columns=("Worker", "Sent at (ms)"),
+        rows=rows,
+        diagram=Timeline(at=1, colour=0),
+    )
 
 
 def show_lock_requests(moment: Moment) -> Table:
@@ -101,7 +107,10 @@ def show_lock_requests(moment: Moment) -> Table:
         for one in arrivals(moment, FIRST_LOCK_SERVER)
     )
     return Table(
-        title="What reaches lock server 1", columns=("At (ms)", "From", "Request"), rows=rows
+        title="What reaches lock server 1",
+        columns=("At (ms)", "From", "Request"),
+        rows=rows,
+        diagram=Timeline(at=0, label="{1}", note="{2}", colour=1),
     )
 
 
@@ -118,6 +127,7 @@ def show_store_requests(moment: Moment) -> Table:
         title="What reaches the store, in this order",
         columns=("From", "Request", "Token"),
         rows=rows,
+        diagram=Tiles(text="{1}", note="token {2}", colour=0),
     )
 
 

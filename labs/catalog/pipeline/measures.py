@@ -8,8 +8,9 @@ from labs.catalog.pipeline.config import BANK, LOG, PAYMENT
 from labs.catalog.pipeline.labels import LABELS, NAMES
 from labs.catalog.pipeline.messages import Deliver, Event, Publish, name_of
 from labs.catalog.pipeline.settings import SETTINGS
+from labs.engine.diagrams import Tiles
 from labs.engine.events import MessageEvent
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed
+from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, ask_which, listed
 
 ORDERS_MAX = 14
 SETTLED_US = 3_000_000
@@ -58,6 +59,7 @@ def orders(moment: Moment) -> Table:
         title="The orders",
         columns=("Order", "Customer", "Customer's number", "Euros", "Remark"),
         rows=rows,
+        diagram=Tiles(label="{0}: {3} €", text="{1}", note="customer {2}\n{4}", colour=1),
     )
 
 
@@ -91,17 +93,24 @@ def charged(moment: Moment) -> Measured:
     )
 
 
-def counted(events: list[Event], where: str) -> Measured:
+def counted(moment: Moment, events: list[Event], where: str) -> Measured:
     names = listed([one.title for one in events]) if events else "nothing"
-    return Measured(value=str(len(events)), why=f"{where} contains {names}.")
+    return Measured(
+        value=str(len(events)),
+        why=f"{where} contains {names}.",
+        options=tuple(
+            dict.fromkeys(f"#{sent.body.event.id}" for sent in messages(moment, Publish))
+        ),
+        rows=tuple(f"#{event.id}" for event in events),
+    )
 
 
 def stuck(moment: Moment) -> Measured:
-    return counted(list(settled(moment).backlog(PAYMENT)), "The backlog of payment")
+    return counted(moment, list(settled(moment).backlog(PAYMENT)), "The backlog of payment")
 
 
 def dead(moment: Moment) -> Measured:
-    return counted(settled(moment).dead(PAYMENT), "The dead-letter queue")
+    return counted(moment, settled(moment).dead(PAYMENT), "The dead-letter queue")
 
 
 def reader(moment: Moment) -> Measured:
@@ -128,4 +137,6 @@ MEASURES = (
     Measure("stuck", "How many orders still wait for payment?", "number", stuck, unit="orders"),
     Measure("dead", "How many orders are in the dead-letter queue?", "number", dead, unit="orders"),
     Measure("reader", "Which consumer gets the last order?", "choice", reader),
+    Measure("which_stuck", "Which orders are never charged?", "set", ask_which(stuck)),
+    Measure("which_dead", "Which orders end in the dead-letter queue?", "set", ask_which(dead)),
 )

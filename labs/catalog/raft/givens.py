@@ -8,14 +8,16 @@ from itertools import groupby
 
 from labs.catalog.raft.actions import leader
 from labs.catalog.raft.challenges import raft
-from labs.catalog.raft.measures import first_write, leading
+from labs.catalog.raft.measures import first_write, leading, logs_at
 from labs.catalog.raft.messages import AppendEntriesReply
+from labs.engine.diagrams import Bars, Cells
 from labs.engine.events import MessageEvent
 from labs.engine.measures import Given, Moment, Table, Unclear, milliseconds, seconds
 from labs.engine.process import DOWN, PAUSED, UP
 from labs.engine.rng import Rng
 
 DRAWS = 9  # as many patiences as are told in advance
+ENTRIES_MAX = 14  # that fit side by side on a phone
 MAX_US = 1 << 60
 
 
@@ -60,6 +62,7 @@ def election_timeouts(moment: Moment) -> Table:
         title=f"At {seconds(moment.at_us)}",
         columns=("Server", "State", "Its election timeout expires at"),
         rows=rows,
+        diagram=Bars(value=2, origin=moment.at_us / 1e6, note="{1}"),
     )
 
 
@@ -73,6 +76,7 @@ def servers(moment: Moment) -> Table:
         title=f"At {seconds(moment.at_us)}",
         columns=("Server", "State", "Last entry", "Its election timeout expires at"),
         rows=rows,
+        diagram=Bars(value=3, origin=moment.at_us / 1e6, note="{1}, last entry {2}"),
     )
 
 
@@ -117,6 +121,7 @@ def replicas(moment: Moment) -> Table:
         title=f"What {id} knows at {seconds(moment.at_us)}",
         columns=("Server", "State", "Holds the log up to"),
         rows=rows,
+        diagram=Bars(value=2, note="{1}", colour=1),
     )
 
 
@@ -144,6 +149,31 @@ def logs(moment: Moment) -> Table:
     )
 
 
+def show_terms(moment: Moment) -> Table:
+    """The term of each entry. Long logs are cut at the front, where they all agree."""
+    by_server = logs_at(moment, moment.at_us)
+    if any(1 not in log for log in by_server.values()):
+        raise Unclear("A log is empty or compacted.")
+    last = max(max(log) for log in by_server.values())
+    indices = range(max(1, last - ENTRIES_MAX + 1), last + 1)
+    if len({log.get(indices[0]) for log in by_server.values()}) > 1:
+        raise Unclear("The logs differ in more entries than can be shown.")
+    rows = tuple(
+        (
+            id,
+            state(moment, id),
+            *(str(log[index].term) if index in log else "" for index in indices),
+        )
+        for id, log in by_server.items()
+    )
+    return Table(
+        title=f"The logs at {seconds(moment.at_us)}: the term of the entry at each index",
+        columns=("Server", "State", *map(str, indices)),
+        rows=rows,
+        diagram=Cells(first=2, note="{1}"),
+    )
+
+
 def answers(moment: Moment) -> Table:
     """The first write of a client: when each follower's answer is back at the leader."""
     id, index, appended_us = first_write(moment)
@@ -162,7 +192,12 @@ def answers(moment: Moment) -> Table:
         raise Unclear("Not every follower has answered.")
     rows = tuple((other, f"{milliseconds(back[other] - appended_us)} ms") for other in others)
     title = f"The first write: entry {index}, in the log of {id} at {seconds(appended_us)}"
-    return Table(title=title, columns=("Follower", f"Its answer reaches {id} after"), rows=rows)
+    return Table(
+        title=title,
+        columns=("Follower", f"Its answer reaches {id} after"),
+        rows=rows,
+        diagram=Bars(value=1),
+    )
 
 
 def snapshots(moment: Moment) -> Table:
@@ -175,6 +210,7 @@ def snapshots(moment: Moment) -> Table:
         title=f"At {seconds(moment.at_us)}",
         columns=("Server", "State", "Snapshot up to", "Last entry"),
         rows=tuple(rows),
+        diagram=Bars(value=3, note="{1}; snapshot: {2}", colour=1),
     )
 
 
@@ -190,4 +226,5 @@ GIVENS = (
     Given("logs", "Every log", logs),
     Given("answers", "When the answers to the first write are back", answers),
     Given("snapshots", "Where every log begins and ends", snapshots),
+    Given("terms", "Every log, entry by entry", show_terms),
 )

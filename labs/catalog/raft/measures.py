@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import permutations
 
 from labs.catalog.raft.actions import leader, members_of
 from labs.catalog.raft.challenges import raft
@@ -14,6 +15,7 @@ from labs.engine.measures import (
     Measured,
     Moment,
     Unclear,
+    ask_which,
     listed,
     milliseconds,
     seconds,
@@ -112,6 +114,24 @@ def current_leader(moment: Moment) -> Measured:
     return Measured(value=NONE, why=why, options=options)
 
 
+def count_electable(moment: Moment) -> Measured:
+    """The running servers that a majority would vote for, judging by their logs."""
+    simulation, members = moment.simulation, members_of(moment.simulation)
+    running = {id: raft(simulation, id) for id in members if simulation.processes[id].status == UP}
+    if any(simulation.network.links[a][b].cut for a, b in permutations(running, 2)):
+        raise Unclear("A link is still cut.")
+    ends = {id: (node.last_index, node.term_at(node.last_index)) for id, node in running.items()}
+    votes = {
+        id: sum(voter.log_is_up_to_date(*end) for voter in running.values())
+        for id, end in ends.items()
+    }
+    needed = len(members) // 2 + 1
+    winners = tuple(id for id, count in votes.items() if count >= needed)
+    counts = listed([f"{id} can get {count}" for id, count in votes.items()])
+    why = f"A candidate needs {needed} votes, including its own: {counts}."
+    return Measured(value=str(len(winners)), why=why, options=members, rows=winners)
+
+
 def takeover(moment: Moment) -> Measured:
     """From the stop of a leader to the next one's first moment."""
     stops = [
@@ -126,6 +146,7 @@ def takeover(moment: Moment) -> Measured:
     return Measured(
         value=milliseconds(took_us),
         why=f"{why}{milliseconds(took_us)} ms after {stops[-1].node} stopped.",
+        rows=(won.node,),
     )
 
 
@@ -158,7 +179,8 @@ def highest_term(moment: Moment) -> Measured:
 def commit_index(moment: Moment) -> Measured:
     id = leading(moment)
     node = raft(moment.simulation, id)
-    held = sorted([node.last_index, *node.memory.match_index.values()], reverse=True)
+    reach = {id: node.last_index} | node.memory.match_index
+    held = sorted(reach.values(), reverse=True)
     needed = len(members_of(moment.simulation)) // 2 + 1
     found = node.memory.commit_index
     why = (
@@ -168,7 +190,9 @@ def commit_index(moment: Moment) -> Measured:
     if found != held[needed - 1]:
         raise Unclear("Entries of an earlier term are stored on a majority.")
     return Measured(
-        value=str(found), why=f"{why}, so {needed} servers hold everything up to there."
+        value=str(found),
+        why=f"{why}, so {needed} servers hold everything up to there.",
+        rows=tuple(server for server, index in reach.items() if index >= found),
     )
 
 
@@ -319,4 +343,7 @@ MEASURES = (
         unit="ms",
     ),
     Measure("repaired_by", "What are the returning servers sent?", "choice", repaired_by),
+    Measure(
+        "electable", "Which servers can win the next election?", "set", ask_which(count_electable)
+    ),
 )

@@ -7,8 +7,20 @@ from copy import deepcopy
 
 from msgspec.structs import replace
 
+from labs.engine.diagrams import Timeline
 from labs.engine.events import MessageEvent, OperationEvent
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed, seconds
+from labs.engine.measures import (
+    Given,
+    Measure,
+    Measured,
+    Moment,
+    Table,
+    Unclear,
+    ask_which,
+    listed,
+    number_rows,
+    seconds,
+)
 from labs.parts.messages import Request
 from labs.parts.rate_limits.gateway import Gateway
 from labs.parts.rate_limits.invariants import find_gateways
@@ -95,7 +107,12 @@ def refused(moment: Moment) -> Measured:
     if not numbers:
         raise Unclear("Every request passed.")
     word = "numbers" if len(numbers) > 1 else "number"
-    return Measured(value=str(len(numbers)), why=f"Refused: {word} {listed(numbers)}.")
+    return Measured(
+        value=str(len(numbers)),
+        why=f"Refused: {word} {listed(numbers)}.",
+        options=number_rows(arrived(moment)),
+        rows=tuple(numbers),
+    )
 
 
 def left(moment: Moment) -> Measured:
@@ -133,7 +150,12 @@ def busiest(moment: Moment) -> Measured:
 
 def arrivals(moment: Moment) -> Table:
     rows = tuple((str(n), seconds(at_us)) for n, (at_us, _) in enumerate(arrived(moment), 1))
-    return Table(title="The requests that reach the gateway", columns=("Number", "At"), rows=rows)
+    return Table(
+        title="The requests that reach the gateway",
+        columns=("Number", "At"),
+        rows=rows,
+        diagram=Timeline(at=1),
+    )
 
 
 def rule(moment: Moment) -> Table:
@@ -171,6 +193,7 @@ MEASURES = (
         busiest,
         unit="requests",
     ),
+    Measure("which_refused", "Which requests are refused?", "set", ask_which(refused)),
 )
 GIVENS = (
     Given("arrivals", "When each request reaches the gateway", arrivals),

@@ -6,6 +6,7 @@ from labs.catalog.recovery import backups as b
 from labs.catalog.recovery import messages as m
 from labs.catalog.recovery.actions import active
 from labs.catalog.recovery.database import Database, Incident
+from labs.engine.diagrams import Tiles
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed
 
 
@@ -25,8 +26,13 @@ def lost_hours(moment: Moment) -> Measured:
 
 
 def backups_used(moment: Moment) -> Measured:
-    days = [b.day_of(at_min) for at_min in recovered(moment)[0].memory.applied]
-    return Measured(value=str(len(days)), why=f"It applied the backups of {listed(days)}.")
+    applied = recovered(moment)[0].memory.applied
+    days = [b.day_of(at_min) for at_min in applied]
+    return Measured(
+        value=str(len(days)),
+        why=f"It applied the backups of {listed(days)}.",
+        rows=tuple(map(b.clock, applied)),
+    )
 
 
 def show_backups(moment: Moment) -> Table:
@@ -34,7 +40,12 @@ def show_backups(moment: Moment) -> Table:
         (b.clock(one.at_min), one.kind, "corrupt" if one.corrupt else "intact")
         for one in moment.simulation.processes[m.STORE].node.disk.backups
     )
-    return Table(title="Backups, oldest first", columns=("Taken", "Kind", "State"), rows=rows)
+    return Table(
+        title="Backups, oldest first",
+        columns=("Taken", "Kind", "State"),
+        rows=rows,
+        diagram=Tiles(text="{2}", note="{1}", colour=2),
+    )
 
 
 MEASURES = (

@@ -3,8 +3,19 @@
 from __future__ import annotations
 
 from labs.catalog.request_path.site import CONTINENTS, country
+from labs.engine.diagrams import Timeline
 from labs.engine.events import MessageEvent, OperationEvent
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, seconds
+from labs.engine.measures import (
+    Given,
+    Measure,
+    Measured,
+    Moment,
+    Table,
+    Unclear,
+    ask_which,
+    number_rows,
+    seconds,
+)
 from labs.parts.access import get_node
 from labs.parts.clients.browsers import (
     FIRST_WINDOW_BYTES,
@@ -78,7 +89,12 @@ def waterfall(moment: Moment) -> Table:
         for m in messages
     )
     columns = ("Sent", "Arrived", "From", "To", "What")
-    return Table(title="All messages of one page", columns=columns, rows=rows)
+    return Table(
+        title="All messages of one page",
+        columns=columns,
+        rows=rows,
+        diagram=Timeline(at=0, until=1, label="", note="{2} → {3}: {4}", colour=2),
+    )
 
 
 def browser(moment: Moment) -> Browsers:
@@ -138,6 +154,8 @@ def lookups(moment: Moment) -> Measured:
     return Measured(
         value=str(len(numbers)),
         why=f"These visits had to make a DNS lookup: {', '.join(numbers)}.",
+        options=number_rows(visits),
+        rows=tuple(numbers),
     )
 
 
@@ -148,6 +166,7 @@ def visits(moment: Moment) -> Table:
         title=f"All visits from {CONTINENTS[FAR]}; an address may be kept for {ttl_s:g} s",
         columns=("Number", "At"),
         rows=rows,
+        diagram=Timeline(at=1),
     )
 
 
@@ -167,6 +186,7 @@ MEASURES = (
         lookups,
         unit="visits",
     ),
+    Measure("which_look_up", "Which visits have to make a DNS lookup?", "set", ask_which(lookups)),
 )
 GIVENS = (
     Given("waterfall", "All messages of one page", waterfall),

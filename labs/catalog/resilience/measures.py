@@ -5,8 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from labs.catalog.resilience.services import DATABASE, QUIET_PER_S
+from labs.engine.diagrams import Tiles, Timeline
 from labs.engine.events import MessageEvent, OperationEvent
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed, seconds
+from labs.engine.measures import (
+    Given,
+    Measure,
+    Measured,
+    Moment,
+    Table,
+    Unclear,
+    ask_which,
+    listed,
+    number_rows,
+    seconds,
+)
 from labs.parts.calls.rpc_client import Call
 from labs.parts.messages import OK, Reply, Request
 from labs.parts.servers.server import Server
@@ -81,7 +93,12 @@ def errors(moment: Moment) -> Measured:
         if ended.type != "ok":
             bad.append(str(number))
     words = "No request" if not bad else f"{'Numbers' if len(bad) > 1 else 'Number'} {listed(bad)}"
-    return Measured(value=str(len(bad)), why=f"{words} ended in an error.")
+    return Measured(
+        value=str(len(bad)),
+        why=f"{words} ended in an error.",
+        options=number_rows(found),
+        rows=tuple(bad),
+    )
 
 
 def breaker_sent(moment: Moment) -> Measured:
@@ -106,7 +123,12 @@ def breaker_sent(moment: Moment) -> Measured:
             if 0 < after_us < CLOSE_US or abs(after_us - policy.breaker_open_us) < CLOSE_US:
                 raise Unclear("A request came at the very moment at which the breaker changed.")
     times = [seconds(at_us) for trace, at_us in came.items() if trace in sent]
-    return Measured(value=str(len(sent)), why=f"It sent those that came at {listed(times)}.")
+    return Measured(
+        value=str(len(sent)),
+        why=f"It sent those that came at {listed(times)}.",
+        options=number_rows(came),
+        rows=tuple(str(number) for number, trace in enumerate(came, 1) if trace in sent),
+    )
 
 
 def calls_of(moment: Moment, id: str) -> tuple[Call, ...]:
@@ -137,6 +159,7 @@ def arrivals(moment: Moment) -> Table:
             (str(number), seconds(at_us))
             for number, at_us in enumerate(arrived(moment).values(), 1)
         ),
+        diagram=Timeline(at=1),
     )
 
 
@@ -147,6 +170,7 @@ def requests(moment: Moment) -> Table:
         title=f"The clients' requests until {seconds(moment.at_us)}",
         columns=("Number", "Request"),
         rows=tuple((str(number), begun.f) for number, (begun, _) in enumerate(found, 1)),
+        diagram=Tiles(text="{1}", colour=1),
     )
 
 
@@ -188,6 +212,10 @@ MEASURES = (
         "number",
         breaker_sent,
         unit="requests",
+    ),
+    Measure("which_fail", "Which requests end in an error?", "set", ask_which(errors)),
+    Measure(
+        "which_sent", "Which requests does the catalogue send on?", "set", ask_which(breaker_sent)
     ),
 )
 GIVENS = (

@@ -11,8 +11,19 @@ from labs.catalog.sharding.keys import INITIALS, names
 from labs.catalog.sharding.layout import Layout, servers, table
 from labs.catalog.sharding.messages import Request
 from labs.catalog.sharding.placement.hashing import key64, nth64
+from labs.engine.diagrams import Bars, Ring, Tiles
 from labs.engine.events import FlowEvent, MessageEvent
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed, seconds
+from labs.engine.measures import (
+    Given,
+    Measure,
+    Measured,
+    Moment,
+    Table,
+    Unclear,
+    ask_which,
+    listed,
+    seconds,
+)
 from labs.engine.rng import Rng, mix, seed_of
 
 KEYS_LISTED = 12
@@ -58,13 +69,15 @@ def shard_ids(moment: Moment) -> tuple[str, ...]:
 
 def keys_moved(moment: Moment) -> Measured:
     before, now = table(first_layout(moment)), holders(moment)
-    moved = [
-        f"{key} ({before[key][0]} to {shard})"
-        for key, shard in now.items()
-        if before[key][0] != shard
-    ]
-    words = f"{listed(moved)} moved" if moved else "None of them moved"
-    return Measured(value=str(len(moved)), why=f"{words}; {len(now) - len(moved)} stayed.")
+    moved = tuple(key for key, shard in now.items() if before[key][0] != shard)
+    moves = [f"{key} ({before[key][0]} to {now[key]})" for key in moved]
+    words = f"{listed(moves)} moved" if moved else "None of them moved"
+    return Measured(
+        value=str(len(moved)),
+        why=f"{words}; {len(now) - len(moved)} stayed.",
+        options=tuple(now),
+        rows=moved,
+    )
 
 
 def holder(moment: Moment) -> Measured:
@@ -112,7 +125,12 @@ def busiest_percent(moment: Moment) -> Measured:
 
 def keys(moment: Moment) -> Table:
     rows = tuple((key, shard) for key, shard in holders(moment).items())
-    return Table(title=f"At {seconds(moment.at_us)}", columns=("Key", "Held by"), rows=rows)
+    return Table(
+        title=f"At {seconds(moment.at_us)}",
+        columns=("Key", "Held by"),
+        rows=rows,
+        diagram=Tiles(label="on {1}", text="{0}", colour=1),
+    )
 
 
 def remainders(moment: Moment) -> Table:
@@ -120,7 +138,12 @@ def remainders(moment: Moment) -> Table:
     count = len(first_layout(moment).members)
     whole = count * (count + 1)
     rows = tuple((key, str(key64(key) % whole)) for key in listed_keys(moment))
-    return Table(title="The keys", columns=("Key", f"Remainder of its hash by {whole}"), rows=rows)
+    return Table(
+        title="The keys",
+        columns=("Key", f"Remainder of its hash by {whole}"),
+        rows=rows,
+        diagram=Tiles(text="{1}"),
+    )
 
 
 def place(bits: int) -> int:
@@ -160,6 +183,18 @@ def places(moment: Moment) -> Table:
     )
 
 
+def show_keys_on_ring(moment: Moment) -> Table:
+    members = servers(first_layout(moment))
+    rows = [(id, str(at), "shard" if id in members else "spare") for at, id in circle(moment)]
+    rows += [(key, at, "key") for key, at in places(moment).rows]
+    return Table(
+        title=f"The hash ring, clockwise from 0 to {CIRCLE - 1}",
+        columns=("Name", "Place", "Kind"),
+        rows=tuple(sorted(rows, key=lambda row: int(row[1]))),
+        diagram=Ring(place=1, role=2, size=CIRCLE),
+    )
+
+
 def letters(moment: Moment) -> Table:
     """How many keys begin with which letters, and which one is the celebrity."""
     all_keys = names(moment.simulation.parameters["keys"])
@@ -169,7 +204,9 @@ def letters(moment: Moment) -> Table:
         for span in LETTERS
     ]
     title = f"{len(all_keys)} keys; the hot key is {all_keys[0]}"
-    return Table(title=title, columns=("First letter", "Keys"), rows=tuple(rows))
+    return Table(
+        title=title, columns=("First letter", "Keys"), rows=tuple(rows), diagram=Bars(value=1)
+    )
 
 
 MEASURES = (
@@ -189,6 +226,7 @@ MEASURES = (
         busiest_percent,
         unit="%",
     ),
+    Measure("which_move", "Which keys move to another shard?", "set", ask_which(keys_moved)),
 )
 GIVENS = (
     Given("keys", "Twelve keys and who holds them", keys),
@@ -201,4 +239,5 @@ GIVENS = (
     Given("ring", "Where every shard stands on the circle", ring, at=False),
     Given("places", "Twelve keys and their places on the circle", places, at=False),
     Given("letters", "How many keys begin with which letters", letters, at=False),
+    Given("keys_on_ring", "The ring with its shards and twelve keys", show_keys_on_ring, at=False),
 )

@@ -9,6 +9,7 @@ from labs.catalog.streams.ledger import TODAY, Ledger
 from labs.catalog.streams.messages import ACCOUNTS, STREAM, TOTALS
 from labs.catalog.streams.stream import COUNTED
 from labs.catalog.streams.windows import in_seconds
+from labs.engine.diagrams import Timeline
 from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear, listed
 from labs.engine.process import UP
 
@@ -56,6 +57,7 @@ def arrivals(moment: Moment) -> Table:
         rows=tuple(
             (str(at), one.account, in_seconds(one.happened_ms)) for at, one in enumerate(read, 1)
         ),
+        diagram=Timeline(at=2, note="{1}", colour=1),
     )
 
 

@@ -2,7 +2,7 @@
 
 What is dealt is a run (parameters, seed, script) and what it shows: tables from which the answer
 follows. A seed whose run gives no clear answer is passed over. Nothing of the run but those tables
-reaches the browser before the question is answered.
+reaches the browser before the question is answered. A table with a diagram is drawn as a picture.
 """
 
 import json
@@ -25,6 +25,7 @@ from lessons.questions import (
     forms,
     labs,
     numbers,
+    partial_credit,
     quantities,
     rendering,
     trials,
@@ -41,6 +42,7 @@ from lessons.questions.model import (
     Raw,
     SimulatedStudent,
 )
+from lessons.questions.pictures import drawing
 from lessons.questions.value_answers import NUMBER_LENGTH_MAX, VALUE_FIELD
 
 MOMENT = r"(?P<at>\d{1,5}(\.\d{1,6})?)s"
@@ -273,7 +275,7 @@ class Predict(QuestionType):
             "title": measure.title,
             "kind": measure.kind,
             "unit": measure.unit,
-            "options": list(looked.measured.options),
+            "options": [] if measure.kind == "number" else list(looked.measured.options),
             "told": labs.in_words(lab, all_values, told),
             "tables": [plain(one) for one in looked.tables],
             "facts": predictions.facts(asked, looked, lab),
@@ -281,16 +283,34 @@ class Predict(QuestionType):
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
         """Neither the seed, nor the script, nor what was measured."""
+        chosen = answer if isinstance(answer, list) else [answer]
+        pictures = [drawing.draw_table(table) for table in dealt["tables"] if "diagram" in table]
+        listed = drawing.place_options(pictures, dealt["options"], chosen)
         return {
-            **{name: dealt[name] for name in ("title", "kind", "unit", "told", "tables")},
-            "options": [{"text": one, "marked": one == answer} for one in dealt["options"]],
+            **{name: dealt[name] for name in ("title", "kind", "unit", "told")},
+            "tables": [table for table in dealt["tables"] if "diagram" not in table],
+            "pictures": pictures,
+            "answers_in_picture": len(listed) < len(dealt["options"]),
+            "input_type": "checkbox" if dealt["kind"] == "set" else "radio",
+            "options": [{"text": option, "marked": option in chosen} for option in listed],
             "value": answer or "",
             "blank": answer is None,
         }
 
+    def describe_prompt(self, question: Question, dealt: Mapping[str, Any]) -> str:
+        told = [f"{label}: {value}" for label, value in dealt["told"]]
+        tables = map(drawing.describe_table, dealt["tables"])
+        hint = "select all that apply" if dealt["kind"] == "set" else dealt["unit"]
+        asked = f"{dealt['title']} ({hint})" if hint else dealt["title"]
+        return "\n".join([super().describe_prompt(question, dealt), *told, *tables, asked])
+
     def read(
         self, question: Question, dealt: Mapping[str, Any], fields: answer_fields.Fields
-    ) -> str | None:
+    ) -> str | list[str] | None:
+        if dealt["kind"] == "set":
+            sent = answer_fields.texts(fields, VALUE_FIELD)
+            ticked = {answer_fields.known(text, dealt["options"], "An answer") for text in sent}
+            return [option for option in dealt["options"] if option in ticked] or None
         if dealt["kind"] != "number":
             chosen = answer_fields.one(fields, VALUE_FIELD)
             return answer_fields.known(chosen, dealt["options"], "An answer") if chosen else None
@@ -325,17 +345,24 @@ class Predict(QuestionType):
             found = self.facts(dealt)
         except predictions.Unavailable as error:
             return {"value": "", "why": str(error)}
-        return {"value": found["measured"], "why": found["why"]}
+        rows = found.get("rows") or ([] if dealt["kind"] == "number" else [found["measured"]])
+        return {"value": found["measured"], "why": found["why"], "rows": rows}
 
     def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
         return str(self.facts(dealt)["measured"])
 
     def grade(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Mark:
         found = self.facts(dealt)
-        right = same(dealt["kind"], question.key, found["measured"], answer)
+        if dealt["kind"] == "set":
+            chosen, options = set(answer or ()), set(dealt["options"])
+            share = partial_credit.score_selection(chosen, set(found["rows"]), options)
+            fraction = partial_credit.decimal(share)
+        else:
+            fraction = Decimal(same(dealt["kind"], question.key, found["measured"], answer))
+        right = None if 0 < fraction < 1 else bool(fraction)
         html = format_html("<p>{}</p>", found["why"]) if found["why"] else ""
         return Mark(
-            fraction=Decimal(right),
+            fraction=fraction,
             said=(Feedback(id=VALUE_FIELD, right=right, html=html),),
             facts=found,
         )
@@ -351,12 +378,16 @@ class Predict(QuestionType):
 
     def simulated_answer(
         self, question: Question, dealt: Mapping[str, Any], student: SimulatedStudent
-    ) -> str | None:
+    ) -> str | list[str] | None:
         """The engine is asked what the student would have reasoned out."""
         try:
             right: str = self.facts(dealt)["measured"]
         except predictions.Unavailable:
             return None
+        if dealt["kind"] == "set":
+            slips = () if student.knows else student.dice.sample(dealt["options"], 2)
+            chosen = set(self.facts(dealt)["rows"]).symmetric_difference(slips)
+            return [option for option in dealt["options"] if option in chosen] or None
         if student.knows:
             return right
         if dealt["kind"] == "number":
@@ -370,6 +401,7 @@ def plain(table: Table) -> dict[str, Any]:
         "title": table.title,
         "columns": list(table.columns),
         "rows": [list(row) for row in table.rows],
+        **({"diagram": table.diagram.encode()} if table.diagram else {}),
     }
 
 
