@@ -158,10 +158,13 @@ def show_terms(moment: Moment) -> Table:
     indices = range(max(1, last - ENTRIES_MAX + 1), last + 1)
     if len({log.get(indices[0]) for log in by_server.values()}) > 1:
         raise Unclear("The logs differ in more entries than can be shown.")
+    states = {id: state(moment, id) for id in by_server}
+    if not leader(moment.simulation):  # the roles would hint at who has been cut off
+        states |= {id: "running" for id in states if moment.simulation.processes[id].status == UP}
     rows = tuple(
         (
             id,
-            state(moment, id),
+            states[id],
             *(str(log[index].term) if index in log else "" for index in indices),
         )
         for id, log in by_server.items()
