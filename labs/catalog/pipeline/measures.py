@@ -55,11 +55,12 @@ def orders(moment: Moment) -> Table:
         )
         for one in published(moment)
     )
+    tiles = Tiles(label="{0}: {3} €", text="{1}", note="customer {2}\n{4}", colour=1)
     return Table(
         title="The orders",
         columns=("Order", "Customer", "Customer's number", "Euros", "Remark"),
         rows=rows,
-        diagram=Tiles(label="{0}: {3} €", text="{1}", note="customer {2}\n{4}", colour=1),
+        diagram=None if remarks else tiles,  # a remark about a crash is too long for a tile
     )
 
 

@@ -76,7 +76,7 @@ def servers(moment: Moment) -> Table:
         title=f"At {seconds(moment.at_us)}",
         columns=("Server", "State", "Last entry", "Its election timeout expires at"),
         rows=rows,
-        diagram=Bars(value=3, origin=moment.at_us / 1e6, note="{1}, last entry {2}"),
+        diagram=Bars(value=3, origin=moment.at_us / 1e6, note="{1}\nlast entry {2}"),
     )
 
 
@@ -213,7 +213,7 @@ def snapshots(moment: Moment) -> Table:
         title=f"At {seconds(moment.at_us)}",
         columns=("Server", "State", "Snapshot up to", "Last entry"),
         rows=tuple(rows),
-        diagram=Bars(value=3, note="{1}; snapshot: {2}", colour=1),
+        diagram=Bars(value=3, note="{1}\nsnapshot up to: {2}", colour=1),
     )
 
 

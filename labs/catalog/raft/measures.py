@@ -313,7 +313,7 @@ def repaired_by(moment: Moment) -> Measured:
 
 
 MEASURES = (
-    Measure("leader", "Which server leads?", "node", current_leader),
+    Measure("leader", "Which server leads in the end?", "node", current_leader),
     Measure(
         "takeover",
         "How long after the stop does the next leader begin?",

@@ -19,6 +19,12 @@ class Axis:
     def locate(self, number: float) -> str:
         return f"{100 * (number - self.low) / (self.high - self.low):.1f}%"
 
+    def anchor_text(self, start: float, end: float) -> tuple[str, str]:
+        """Where the label of a span is attached, so that it stays above the axis."""
+        middle = (start + end) / 2
+        third = min(2, int(3 * (middle - self.low) / (self.high - self.low)))
+        return ("start", "middle", "end")[third], self.locate((start, middle, end)[third])
+
     def list_ticks(self) -> list[Layout]:
         least = (self.high - self.low) / STEPS_MAX
         power = 10 ** math.floor(math.log10(least))
@@ -59,6 +65,6 @@ def lay_out_timeline(table: StoredTable) -> Layout:
         start, end = read_number(texts[0]), read_number(texts[-1])
         if start is not None and end is not None:
             row.update(start=axis.locate(start), end=axis.locate(end), text=" – ".join(texts))
-            row["is_late"] = start > (axis.low + axis.high) / 2
+            row["anchor"], row["text_x"] = axis.anchor_text(start, end)
     title = " – ".join(table["columns"][column] for column in columns)
     return {"rows": rows, "ticks": axis.list_ticks(), "axis": title, "has_spans": until is not None}

@@ -188,7 +188,8 @@ def test_the_browser_gets_neither_seed_nor_key():
             assert str(dealt["seed"]) not in text
             assert facts["digest"] not in text
             assert facts["why"] not in text
-        assert set(view) == {"title", "kind", "unit", "told", "tables", "options", "value", "blank"}
+        public = ("title", "kind", "unit", "told", "tables", "options")
+        assert view == TYPE.view(found, {name: dealt[name] for name in public}, None)
 
 
 # What is answered
@@ -242,7 +243,7 @@ def test_a_version_whose_code_is_gone_gives_a_mark_only_by_a_stored_key():
     del old["facts"]
     with pytest.raises(predictions.Unavailable, match="which is gone"):
         TYPE.grade(found, old, "n1")
-    assert TYPE.view(found, old, "n1")["tables"] == dealt["tables"]
+    assert TYPE.view(found, old, "n1") == TYPE.view(found, dealt, "n1")
     assert TYPE.key_view(found, old)["value"] == ""
 
 
@@ -352,9 +353,13 @@ def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(f
     assert len(shown) >= 6
     assert all(one["why"] for one in facts)
     assert all(
-        one["measured"] in given["options"]
+        set(one["rows"] or [one["measured"]]) <= set(given["options"])
         for one, given in zip(facts, dealt, strict=True)
         if given["kind"] != "number"
+    )
+    view = TYPE.view(found, dealt[0], None)
+    assert render_to_string(TYPE.templates, {"view": view}).count("<table>") == len(
+        dealt[0]["tables"]
     )
     told = {name for name, _ in dealt[0]["told"]}
     assert len(told) == sum("|" in text for text in found.spec["parameters"].values())

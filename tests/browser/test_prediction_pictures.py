@@ -1,0 +1,67 @@
+"""A student answers in a picture, sees it marked, and plays the run on."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from academy.accounts.models import User
+from academy.quizzes.attempts import lifecycle
+from lessons.models import Quiz
+from lessons.publishing import revisions
+from tests.browser.test_axe import violations
+from tests.browser.test_quizzes import LESSON
+from tests.lab_page import log_in
+from tests.quiz_source import quiz_of
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+RING = """:::{question} q-ring
+:type: predict
+:points: 1
+:concepts: majority
+:lab: sharding
+:scenario: steady
+:virtual_nodes: 2
+:spares: 1
+:rate_per_s: 1
+:keys_per_s: 5000
+:script: 2s add-shard
+:show: keys_on_ring
+:measure: which_move at 5s
+:why: The new shard takes the keys before its points.
+The spare joins the ring.
+:::
+"""
+
+
+def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
+    revisions.take_file(LESSON + quiz_of(RING))
+    alice = User.objects.create_user("alice")
+    attempt = lifecycle.begin(alice, Quiz.objects.get(name="check-9-1"))
+    dealt = attempt.items.get().dealt
+    moved = dealt["facts"]["rows"]
+    stayed = next(key for key in dealt["options"] if key not in moved)
+    log_in(page, live_site, alice)
+    page.set_viewport_size({"width": 390, "height": 900})
+    page.goto(f"{live_site}/attempts/{attempt.pk}/")
+    assert violations(page, "asked") == []
+
+    with page.expect_response(lambda response: stayed in (response.request.post_data or "")):
+        for key in moved:
+            page.locator(".sketch-canvas").get_by_text(key).click()
+        page.get_by_role("checkbox", name=stayed).press("Space")
+    assert set(attempt.items.get().draft) == {*moved, stayed}
+
+    page.reload()
+    page.get_by_role("button", name="Check", exact=True).click()
+    expect(page.locator(".sketch-right")).to_have_count(len(moved))
+    expect(page.locator(".sketch-part:has(.sketch-wrong)")).to_contain_text(stayed)
+    assert violations(page, "marked") == []
+    assert page.evaluate("document.documentElement.scrollWidth") == 390
+    page.screenshot(path="/tmp/pic/2.png", full_page=True)  # TMP
+
+    with page.expect_popup() as opened:
+        page.get_by_role("button", name="Play this run").click()
+    expect(opened.value).to_have_url(re.compile(r"/runs/.*#t=1"))
+    opened.value.wait_for_timeout(6000)  # TMP
+    opened.value.screenshot(path="/tmp/pic/3.png")  # TMP
