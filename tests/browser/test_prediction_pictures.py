@@ -58,10 +58,7 @@ def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
     expect(page.locator(".sketch-part:has(.sketch-wrong)")).to_contain_text(stayed)
     assert violations(page, "marked") == []
     assert page.evaluate("document.documentElement.scrollWidth") == 390
-    page.screenshot(path="/tmp/pic/2.png", full_page=True)  # TMP
 
     with page.expect_popup() as opened:
         page.get_by_role("button", name="Play this run").click()
     expect(opened.value).to_have_url(re.compile(r"/runs/.*#t=1"))
-    opened.value.wait_for_timeout(6000)  # TMP
-    opened.value.screenshot(path="/tmp/pic/3.png")  # TMP
