@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from academy.classes import holds
 from academy.classes.models import SchoolClass
 from academy.exams.models import Exam
+from academy.question_bank.access import select_listed
 from lessons.item_bank import selection
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
@@ -76,7 +77,7 @@ def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) ->
 
 
 def select_allowed(school_class: SchoolClass, user: Any) -> QuerySet[Question]:
-    usable = selection.select_usable(user).filter(type__in=registry.types())
+    usable = select_listed(user).filter(is_withdrawn=False, type__in=registry.types())
     return usable.exclude(lesson__in=holds.select_withheld(school_class))
 
 

@@ -21,7 +21,8 @@ from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
 from lessons.content import course_files
 from lessons.content.concepts import Concept
-from lessons.item_bank import question_store, selection
+from lessons.item_bank import dealing, question_store, selection, variant_stock
+from lessons.questions.trials import SURVEY_RUNS
 
 GONE = "has been withdrawn from the bank, or is no longer shared"
 TAKEN = "has nothing left to draw, because the exam already asks every question that fits it"
@@ -106,6 +107,11 @@ class Draft:
         """Changes with any question that a paper may have."""
         pools = [[candidate.version.pk for candidate in row.pool] for row in self.rows]
         return selection.derive_seed(str(pools))
+
+    def prepare_runs(self) -> None:
+        """Has workers simulate the runs of its predictions, without waiting for them."""
+        runs = variant_stock.RUNS_MAX if self.schedule else SURVEY_RUNS
+        dealing.prepare((candidate.version for candidate in self.questions.values()), runs)
 
     def build_quiz_slots(self) -> list[dict[str, Any]]:
         """The value of `Quiz.slots`. Raises Refused if a paper cannot be dealt."""

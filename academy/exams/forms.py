@@ -12,15 +12,12 @@ from academy.exams.drafts import Draft
 from academy.exams.models import MINUTES_MAX, MINUTES_MIN, Exam
 from academy.exams.papers import VERSIONS_MAX
 from academy.gradebook.models import WEIGHT_MAX, Category
+from academy.question_bank.filters import FilterForm
 from academy.quiz_management.fields import ExactField, WholeField
 from academy.quiz_management.forms import POINTS_MAX, OnTheClassClock
 from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.schedules import policy
-from lessons.concepts import own_concepts
 from lessons.item_bank.selection import Criteria
-from lessons.questions import registry
-
-ANY = {"": "Any"}
 
 
 def offer_choices(form: forms.Form, name: str, choices: dict[str, str]) -> None:
@@ -71,23 +68,15 @@ class OutlineForm(forms.Form):
 
 
 class SearchForm(forms.Form):
-    words = forms.CharField(label="Words", required=False, max_length=200)
-    concept = forms.ChoiceField(label="Concept", required=False)
-    type = forms.ChoiceField(label="Type", required=False)
-    difficulty = forms.ChoiceField(label="Difficulty", required=False)
+    words = FilterForm.base_fields["words"]
+    concept = FilterForm.base_fields["concept"]
+    type = FilterForm.base_fields["type"]
+    difficulty = FilterForm.base_fields["difficulty"]
     source = forms.ChoiceField(
         label="From",
         required=False,
         choices=[("", "The exam's pages"), ("bank", "The whole bank")],
     )
-
-    def __init__(self, data: Any) -> None:
-        super().__init__(data)
-        concepts = sorted(own_concepts.list_concepts(), key=lambda concept: concept.name.lower())
-        types = {name: kind.title for name, kind in registry.types().items()}
-        offer_choices(self, "concept", ANY | {concept.slug: concept.name for concept in concepts})
-        offer_choices(self, "type", ANY | types)
-        offer_choices(self, "difficulty", ANY | {name: name for name in registry.DIFFICULTIES})
 
     def build_criteria(self, exam: Exam) -> Criteria:
         data = self.cleaned_data

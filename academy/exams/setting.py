@@ -12,14 +12,13 @@ from django.db.models import QuerySet
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import SchoolClass
-from academy.exams import quiz_names
 from academy.exams.drafts import Draft, load_draft
 from academy.exams.models import Exam, generate_seed
 from academy.gradebook import categories, columns
 from academy.gradebook.models import Category
 from academy.planning import copies
 from academy.planning.models import Item
-from academy.quiz_management import graded_items, scheduling
+from academy.quiz_management import exam_names, graded_items, scheduling
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.models.schedules import When
 from academy.site.refusals import Refused
@@ -85,7 +84,7 @@ def store_quiz(draft: Draft) -> Quiz:
     if quiz and (quiz.title, quiz.slots) == (exam.title, slots):
         return quiz
     if quiz is None or is_shared(quiz, exam):
-        name = quiz_names.generate_name(quiz.name if quiz else "")
+        name = exam_names.generate_name(quiz.name if quiz else "")
         quiz = Quiz(name=name, is_asked=False, is_exam=True)
     quiz.title, quiz.slots = exam.title, slots
     quiz.save()
@@ -108,6 +107,7 @@ def update_quiz(draft: Draft, schedule: QuizSchedule) -> None:
         uid: version for uid, version in schedule.kept_versions.items() if uid in draft.questions
     }
     schedule.save(update_fields=["quiz", "kept_versions"])
+    draft.prepare_runs()
     sizes = [str(before.size), str(quiz.size)]
     record(schedule.school_class, f"changed the exam {quiz}"[:120], {"questions": sizes})
 

@@ -7,7 +7,6 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
-from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -19,6 +18,7 @@ from academy.exams import candidates, editing, setting
 from academy.exams.drafts import load_draft
 from academy.exams.forms import OutlineForm, SearchForm, SetForm
 from academy.exams.models import Exam
+from academy.question_bank.filters import match_word
 from academy.quiz_management import scheduling
 from academy.quiz_management.views import schedule_of, warn
 from academy.site.refusals import Refused
@@ -101,6 +101,7 @@ def change_outline(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id, archived=True)
     draft = load_draft(exam, request.user)
+    draft.prepare_runs()
     has_begun = draft.schedule and scheduling.attempts_at(draft.schedule)
     may_edit = not (has_begun or exam.school_class.archived)
     return render_exam(request, "exam", exam, draft=draft, has_begun=has_begun, may_edit=may_edit)
@@ -154,8 +155,7 @@ def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
         return redirect(request.get_full_path())
     allowed = candidates.select_allowed(exam.school_class, user)
     questions = selection.filter_questions(allowed, form.build_criteria(exam))
-    for word in form.cleaned_data["words"].split():
-        questions = questions.filter(Q(words__icontains=word) | Q(uid__icontains=word))
+    questions = questions.filter(*map(match_word, form.cleaned_data["words"].split()))
     ordered = questions.order_by("-is_private", "current__has_fixed_key", "pk")
     results = Paginator(ordered, RESULTS_PER_PAGE).get_page(request.GET.get("page"))
     return render_exam(

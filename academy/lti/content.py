@@ -11,9 +11,9 @@ from django.contrib.auth.models import AnonymousUser
 from django.db.models import Q
 from django.urls import Resolver404, resolve, reverse
 
-from academy.exams import quiz_names
 from academy.gradebook.models import Column
 from academy.planning import openings
+from academy.quiz_management import exam_names
 from academy.quizzes.models import QuizSchedule
 from academy.studio import briefs
 from labs import catalog
@@ -103,7 +103,7 @@ def fit_maximum(points: Decimal, product: str) -> Decimal:
 
 
 def name_resource(quiz_name: str) -> str:
-    return f"quiz:{quiz_names.get_stem(quiz_name)}"
+    return f"quiz:{exam_names.get_stem(quiz_name)}"
 
 
 def line_item_of(column: Column) -> dict[str, Any]:

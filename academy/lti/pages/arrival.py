@@ -17,7 +17,6 @@ from django.views.decorators.http import require_http_methods
 from academy.accounts.views import step_aside
 from academy.classes.access import access, is_somebody, may_open_classes
 from academy.classes.models import Role, SchoolClass
-from academy.exams import quiz_names
 from academy.gradebook.models import Column
 from academy.lti import content, enrolment, grades, plan_links
 from academy.lti.models import Course, Identity, Platform
@@ -25,6 +24,7 @@ from academy.lti.pages.frames import explains_refusals
 from academy.lti.pages.launch import COOKIE_PATH, TICKET_COOKIE
 from academy.lti.protocol import launches
 from academy.lti.protocol.launches import Launch
+from academy.quiz_management import exam_names
 from academy.quiz_management.forms import free_quizzes
 from academy.site.refusals import Refused
 
@@ -89,7 +89,7 @@ def arrive(request: HttpRequest, platform: Platform, launch: Launch, identity: I
         messages.info(request, TEST_USER)
     if course.school_class is None:
         return without_class(request, course, role, page)
-    if successor := quiz_names.find_successor(quiz, course.school_class.pk):
+    if successor := exam_names.find_successor(quiz, course.school_class.pk):
         page, quiz = reverse("quizzes:quiz", args=[successor]), successor
     may = access(identity.user, course.school_class)
     if course.school_class.archived:

@@ -49,7 +49,21 @@ def set_exam(school_class_id: int) -> str:
     assert len(chosen) == EXAM_SIZE, "the course has too few questions with variants"
     exam.slots = [make_slot(candidates.list_alike(candidate, varied)) for candidate in chosen]
     exam.save()
-    return setting.set_exam(exam, user, rules={}).quiz.name
+    quiz = setting.set_exam(exam, user, rules={}).quiz
+    prepare_runs(quiz.uids)
+    return quiz.name
+
+
+def prepare_runs(uids: set[str]) -> None:
+    """A real exam is set ahead of time, so no worker is still simulating when it begins."""
+    from lessons.item_bank import variant_stock
+    from lessons.models import VariantStock
+
+    VariantStock.objects.update(runs_wanted=0)
+    versions = variant_stock.select_simulated().filter(question__uid__in=uids)
+    variant_stock.order_runs(versions, variant_stock.RUNS_MAX)
+    while stock := variant_stock.find_neediest():
+        variant_stock.add_run(stock)
 
 
 def instructor_cookie() -> str:

@@ -12,12 +12,13 @@ from django.utils import timezone
 
 from academy.classes import members
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
-from academy.exams import editing, quiz_names, scope, setting, urls
+from academy.exams import editing, scope, setting, urls
 from academy.exams.drafts import load_draft
 from academy.exams.models import Exam
 from academy.lti import content
 from academy.planning import copies, terms
 from academy.planning import editing as planning
+from academy.quiz_management import exam_names
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import QuizSchedule
@@ -260,7 +261,7 @@ def test_changing_next_terms_exam_leaves_the_original(exam, school, instructor, 
     assert read(exam).schedule.quiz.slots == original.quiz.slots
     assert not any(entry.is_missing for entry in terms.load_term(copied.school_class).entries)
     old, new = original.quiz.name, changed.quiz.name
-    assert quiz_names.find_successor(old, copied.school_class_id) == new != old
+    assert exam_names.find_successor(old, copied.school_class_id) == new != old
     assert content.name_resource(old) == content.name_resource(new)
 
 
