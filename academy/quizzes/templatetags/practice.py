@@ -23,7 +23,7 @@ def embargo_of(context: dict[str, Any], block: QuizBlock) -> embargoes.Embargo |
     if not (block.exam or block.references or all(one.uid in held for one in block.questions)):
         return None
     quiz = Quiz.objects.filter(name=block.name).first()
-    return quiz and embargoes.of_quiz(quiz, context["request"].user, at, held)
+    return embargoes.of_quiz(quiz, context["request"].user, at, held) if quiz else None
 
 
 @register.simple_tag(takes_context=True)

@@ -58,7 +58,7 @@ def limit_number(value: Number) -> Number:
 
 def raise_to_power(base: Number, exponent: Number) -> Number:
     bits = max(base.numerator.bit_length(), base.denominator.bit_length())
-    if exponent.denominator == 1 and bits * abs(exponent) <= 2 * EXACT_BITS_MAX:
+    if exponent.denominator == 1 and bits * abs(exponent.numerator) <= 2 * EXACT_BITS_MAX:
         return Fraction(base) ** int(exponent)
     return from_decimal(WORKING.power(to_decimal(base), to_decimal(exponent)))
 
@@ -66,7 +66,7 @@ def raise_to_power(base: Number, exponent: Number) -> Number:
 def round_half_up(value: Number, decimals: Number = 0) -> Number:
     """As taught at school: 2.5 becomes 3, and -2.5 becomes -3."""
     scale = Fraction(10) ** require_whole(decimals, 2 * DECIMALS_MAX)
-    rounded = math.floor(abs(require_number(value)) * scale + Fraction(1, 2)) / scale
+    rounded = math.floor(abs(Fraction(require_number(value))) * scale + Fraction(1, 2)) / scale
     return -rounded if value < 0 else rounded
 
 

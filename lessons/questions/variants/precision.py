@@ -23,7 +23,7 @@ def settle_precision(variant: Variant) -> None:
     atol, rtol = (read_tolerance(variant, name) for name in ("atol", "rtol"))
     if key is None:
         return
-    reach, exact = max(atol, rtol * abs(key)), count_decimals(key)
+    reach, exact = max(atol, abs(rtol * key)), count_decimals(key)
     if decimals is not None:
         sentence = ask_to_round(decimals)
     else:
