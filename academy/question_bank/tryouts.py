@@ -32,6 +32,10 @@ class Tryout:
         return dealing.get_variant_id(self.dealt)
 
     @property
+    def measured(self) -> str:
+        return self.kind.describe_key(self.question, self.dealt) if self.kind.simulates else ""
+
+    @property
     def can_check(self) -> bool:
         return registry.is_quick(self.kind.name)
 
@@ -51,9 +55,6 @@ def deal_tryout(version: QuestionVersion, number: int) -> Tryout:
 
 def check_answer(tryout: Tryout, posted: QueryDict) -> None:
     kind, question, dealt = tryout.kind, tryout.question, tryout.dealt
-    if posted.get("variant_id", "") != tryout.variant_id:
-        tryout.error = "That variant is no longer available, so here is another one."
-        return
     fields = presentation.fields_of(posted, SLOT)
     try:
         answer = kind.read(question, dealt, fields)

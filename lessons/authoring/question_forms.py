@@ -27,7 +27,15 @@ from lessons.course import embeds, outlines
 from lessons.item_bank import dealing, question_store
 from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
-from lessons.questions import form_values, item_flaws, registry, rendering, variable_table, written
+from lessons.questions import (
+    form_values,
+    item_flaws,
+    registry,
+    rendering,
+    trials,
+    variable_table,
+    written,
+)
 from lessons.questions.model import Question
 from lessons.questions.variants import survey
 from lessons.questions.variants.substitution import PLACEHOLDER
@@ -132,7 +140,8 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
         faults = kind.problems(parsed, embeds.find_lab_info) + survey.find_problems(parsed)
     if parsed is not None and not faults:
         preview = render_student_preview(request, parsed)
-        warnings = [found.what for found in (*kind.warnings(parsed), *item_flaws.tells(parsed))]
+        flaws = (*kind.warnings(parsed), *item_flaws.tells(parsed), *trials.find_warnings(parsed))
+        warnings = [flaw.what for flaw in flaws]
     is_template = variable_table.is_template(question.options)
     if kind.takes_variables and not is_template and PLACEHOLDER.search(block):
         warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
@@ -142,7 +151,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
         "problems": problems + describe_problems(faults),
         "warnings": warnings,
         "preview": preview,
-        "has_variants": is_template,
+        "has_variants": is_template or kind.simulates,
     }
 
 
@@ -170,7 +179,8 @@ def describe_form(question: Written) -> dict[str, Any]:
 def render_student_preview(request: HttpRequest, question: Question) -> str:
     """Renders a whole document with the template that an attempt uses."""
     kind = registry.type_of(question.type)
-    seed = request.POST.get("variant", "")[:9] if question.is_template else rendering.SAMPLE
+    is_variant = question.is_template or kind.simulates
+    seed = request.POST.get("variant", "")[:9] if is_variant else rendering.SAMPLE
     try:
         dealt = dealing.deal_question(question, seed)
         asked = question_store.load_variant(question, dealt)
@@ -181,6 +191,7 @@ def render_student_preview(request: HttpRequest, question: Question) -> str:
         "question": asked,
         "templates": kind.templates,
         "view": view,
-        "is_variant": question.is_template,
+        "is_variant": is_variant,
+        "measured": kind.describe_key(asked, dealt) if kind.simulates else "",
     }
     return render_to_string("admin/lessons/question_preview.html", context, request)

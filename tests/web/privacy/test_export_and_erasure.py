@@ -623,7 +623,7 @@ MARKERS = {
     "drafts": ["planted-draft"],
     "form_drafts": ["planted-form"],
     "revisions": ["planted-revision"],
-    "questions": "q_1",
+    "questions": ["q_1"],
     "open_editors": ["9.1"],
     "decisions": ["q-word", "Essay", "check-9-1", "best_of"],
     "admin_log": ["lesson"],

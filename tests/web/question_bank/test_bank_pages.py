@@ -107,7 +107,7 @@ def test_a_tryout_checks_a_practice_variant_without_an_attempt(ines):
     page = ines.get(f"{locate(question)}?variant=3")
     ms = int(re.search(r"<p>One way takes (\d+)", page.text)[1])
     for typed, points in ((2 * ms, 1), (ms, 0), ("long", None)):
-        posted = {"q1-value": typed, "variant_id": page.context["tryout"].variant_id}
+        posted = {"q1-value": typed}
         checked = ines.post(f"{locate(question)}?variant=3", posted).context["tryout"]
         assert checked.points == points and bool(checked.error) == (points is None)
     assert not Attempt.objects.exists()
