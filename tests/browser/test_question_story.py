@@ -50,7 +50,7 @@ def write_the_exam(page):
 def import_and_export(page):
     dialog = insert(page, "Import questions…")
     file = {"name": "bank.txt", "mimeType": "text/plain", "buffer": BANK}
-    dialog.get_by_label("Question bank").set_input_files(file)
+    dialog.get_by_label("File of questions").set_input_files(file)
     expect(dialog).to_contain_text("1 unchanged, 1 changed, 1 left out", timeout=SLOW_MS)
     dialog.get_by_label("Who leads?").uncheck()
     confirm(dialog, "Import")

@@ -41,7 +41,9 @@ export function pictureDialog(editor, file = null, old = null) {
   const caption = textInput({ value: old?.caption });
   shown.onload = shown.onerror = ({ type }) => shown.toggleAttribute("hidden", type === "error");
   input.onchange = () => {
-    if (input.files[0]) shown.src = URL.createObjectURL(input.files[0]);
+    const reader = new FileReader(); // outside the admin, the CSP allows no blob: pictures
+    reader.onload = () => shown.setAttribute("src", reader.result);
+    if (input.files[0]) reader.readAsDataURL(input.files[0]);
     else if (old) shown.src = editor.page.mediaFolder + old.name;
   };
   input.onchange();

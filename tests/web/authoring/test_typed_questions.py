@@ -12,6 +12,7 @@ from lessons.content import course_files
 from lessons.content.markdown import MARKDOWN
 from lessons.item_bank import question_store
 from lessons.questions import form_values, typed_text, written
+from lessons.questions.variants.substitution import PLACEHOLDER
 
 PLAIN = [
     *("What is 2*3*4 in ms?", "(a*b)*(c*d)", "*.txt or *.md", "__init__ and _x_", "> 5", "- 3"),
@@ -120,4 +121,8 @@ def test_every_question_of_the_course_keeps_its_text_in_the_form():
     forms = [form_values.from_written(one) for one in parts]
     for before, form in zip(parts, forms, strict=True):
         assert written.block(form_values.to_written(form)) == written.block(before)
+        if form.variables:
+            form.sources = {}  # as if every text was typed again
+            retyped = written.block(form_values.to_written(form))
+            assert PLACEHOLDER.findall(retyped) == PLACEHOLDER.findall(written.block(before))
     assert sum(one.is_markdown for one in forms) < len(forms) / 20

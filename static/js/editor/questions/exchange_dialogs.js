@@ -1,4 +1,4 @@
-// Importing and exporting question banks. Both dialogs first list what happens to each question.
+// Importing and exporting files of questions. Both dialogs first list what happens to each question.
 import { el } from "../../../player/dom.js";
 import { field, openDialog, progressLine } from "../dialog.js";
 import { select } from "./controls.js";
@@ -95,7 +95,7 @@ export function importDialog(editor, setting, accept) {
     ]);
   });
   const formats = "GIFT, Moodle XML, or the .zip or .imscc file that Canvas exports.";
-  const fields = [field("Question bank", file, formats), setting];
+  const fields = [field("File of questions", file, formats), setting];
   openDialog({
     title: "Import questions",
     action: "Import",
