@@ -362,7 +362,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
             )
         if why := policy.why_no_feedback(attempt, policy.now()):
             raise Refused(why)
-        question_selection.deal_again(item)
+        is_fresh = question_selection.deal_again(item)
         item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
         item.typed = None
         item.save(
@@ -376,7 +376,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
                 "draft_event",
             ]
         )
-        if item.draft_rev <= LOGGED_DRAFTS_MAX:
+        if is_fresh and item.draft_rev <= LOGGED_DRAFTS_MAX:
             log(item, Kind.REDEAL, None, policy.now())
     return item
 

@@ -90,8 +90,8 @@ def fix_choices(item: AttemptItem) -> None:
         )
 
 
-def deal_again(item: AttemptItem) -> None:
-    """Other than before, if there is anything else. Not saved."""
+def deal_again(item: AttemptItem) -> bool:
+    """Says whether it found a variant that this attempt has not shown yet. Not saved."""
     item.remember_deal()
     seen = [dealing.get_variant_id(dealt) or dealt for _, dealt in item.earlier_deals if dealt]
     version, seen_ids = item.question_version, [id for id in seen if isinstance(id, str)]
@@ -99,7 +99,8 @@ def deal_again(item: AttemptItem) -> None:
         item.seed = derive_seed(item.seed, "again")
         item.dealt = dealing.deal_paper({version: item.seed}, Purpose.PRACTICE, seen_ids)[version]
         if (dealing.get_variant_id(item.dealt) or item.dealt) not in seen:
-            return
+            return True
+    return False
 
 
 def deal_items(attempt: Attempt, versions: Sequence[QuestionVersion]) -> list[AttemptItem]:

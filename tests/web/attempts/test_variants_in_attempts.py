@@ -12,7 +12,7 @@ from academy.gradebook import cell_values
 from academy.insight import measures
 from academy.quiz_management import notices
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.marking import accepted_answers, marks
+from academy.quizzes.marking import accepted_answers, marks, mastery
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import modes, question_changes, requests
 from academy.quizzes.schedules import embargoes, policy
@@ -184,6 +184,16 @@ def test_an_old_tab_is_judged_by_its_own_variant_and_earns_nothing(publish, alic
     assert "does not count" in old.post("1/draft/", 2 * old.one_way).json()["heard"]
     row = old.submit(2 * old.one_way)
     assert (row.final.answer, row.grade.fraction) == (None, 0)
+
+
+@pytest.mark.parametrize(("delays", "share"), [("11..99", 1), ("11", 0)])
+def test_only_a_fresh_variant_counts_after_a_key_was_shown(publish, alice, delays, share):
+    publish(TRIPS.replace("2..9", "2").replace("11..99", delays))
+    Tab(alice).post("1/check/", 1)
+    Tab(alice).post("1/again/")
+    tab = Tab(alice)
+    tab.submit(2 * tab.one_way)
+    assert [result.share for result in mastery.answers(alice)] == [share]
 
 
 def test_a_regrade_keeps_the_values_and_corrects_the_formula(publish, school, alice):
