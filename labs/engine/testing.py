@@ -229,7 +229,9 @@ def agree(
         solved = str(solve(tables))
         near = off and abs(float(solved) - float(measured.value)) <= off
         assert solved == measured.value or near, (solved, measured, tables)
-        assert not measured.options or measured.value in measured.options, measured
+        if measured.options:
+            of_rows = (str(len(measured.rows)), ", ".join(measured.rows))  # a count, or a set
+            assert measured.value in (*measured.options, *of_rows), measured
         check(measured)
         found.append(measured.value)
         if len(found) >= runs and len(set(found)) >= least:

@@ -62,3 +62,5 @@ def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
     with page.expect_popup() as opened:
         page.get_by_role("button", name="Play this run").click()
     expect(opened.value).to_have_url(re.compile(r"/runs/.*#t=1"))
+    expect(opened.value.get_by_text("epoch 1", exact=True).first).to_be_visible()
+    expect(opened.value.get_by_text("epoch 1", exact=True)).to_have_count(0, timeout=60_000)

@@ -49,7 +49,10 @@ def allowed(moment: Moment) -> Measured:
     if len(cloud.memory.decided) < len(iam.CALLS):
         raise Unclear("Not every call has been made under this policy.")
     calls = cloud.allowed(FUNCTION) + cloud.allowed(THIEF)
-    return Measured(value=str(len(calls)), why=f"The policy allows {listed(calls)}.")
+    return Measured(
+        value=str(len(calls)),
+        why=f"The policy allows {listed(calls) if calls else 'none of them'}.",
+    )
 
 
 def show_policy(moment: Moment) -> Table:

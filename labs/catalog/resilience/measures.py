@@ -131,6 +131,15 @@ def breaker_sent(moment: Moment) -> Measured:
     )
 
 
+def count_sent_with_quick_failures(moment: Moment) -> Measured:
+    """The breaker opens when a failure is back, which a student must take to be at once."""
+    came = arrived(moment)
+    for reply in messages(moment, Reply, DATABASE, ASKS):
+        if reply.arrives_us - came[reply.body.trace] >= CLOSE_US:
+            raise Unclear("A failure took long to come back.")
+    return breaker_sent(moment)
+
+
 def calls_of(moment: Moment, id: str) -> tuple[Call, ...]:
     node = moment.simulation.processes[id].node
     return node.calls() if isinstance(node, Server) else ()
@@ -215,7 +224,10 @@ MEASURES = (
     ),
     Measure("which_fail", "Which requests end in an error?", "set", ask_which(errors)),
     Measure(
-        "which_sent", "Which requests does the catalogue send on?", "set", ask_which(breaker_sent)
+        "which_sent",
+        "Which requests does the catalogue send on?",
+        "set",
+        ask_which(count_sent_with_quick_failures),
     ),
 )
 GIVENS = (

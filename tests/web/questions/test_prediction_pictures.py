@@ -69,6 +69,7 @@ def test_a_picture_marks_the_answer_only_when_the_key_may_be_shown(diagram):
     html = render(dealt, answer, locked=True, show_key=True)
     marks = dict(re.findall(r'value="(.*?)".*?sketch-mark sketch-(\w+)', html, re.DOTALL))
     assert marks == {"a": "right", "b": "missed", "c": "missed", "&lt;i&gt;": "wrong"}
+    assert render(dealt, locked=True, show_key=True).count("</span> Answer") == 3  # a printed key
 
 
 @pytest.mark.parametrize(
