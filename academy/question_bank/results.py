@@ -63,7 +63,7 @@ def summarise_results(version: QuestionVersion, user: Any) -> list[Result]:
     results = []
     for title, is_practice in (("For marks", False), ("In practice", True)):
         answers = list_first_answers(version, hidden, is_practice=is_practice)
-        earned = sum((answer.fraction or 0 for answer in answers), Decimal(0))
+        earned = sum((answer.fraction or Decimal(0) for answer in answers), Decimal(0))
         # Totals of different quizzes cannot be compared, so there is nothing to correlate with.
         table = answer_counts.table(version, answers, [Decimal(0)] * len(answers))
         facility = earned / len(answers) if len(answers) >= N_MIN else None
