@@ -63,7 +63,7 @@ class OutlineForm(forms.Form):
         ]
         data["parts"] = [part for part in parts if part["pages"]]
         if not data["parts"]:
-            self.add_error(None, "Choose at least one week or page.")
+            self.add_error(None, "Choose at least one page, or a week that has pages.")
         return data
 
 

@@ -30,7 +30,7 @@ class Reading:
 
 
 def list_weeks(school_class: SchoolClass) -> list[Reading]:
-    """Those that have required pages. An exam does not ask about optional reading."""
+    """With their required pages, because an exam does not ask about optional reading."""
     term = load_term(school_class)
     weeks = (
         Reading(
@@ -45,7 +45,7 @@ def list_weeks(school_class: SchoolClass) -> list[Reading]:
         )
         for week in (term.weeks if term else ())
     )
-    return [reading for reading in weeks if reading.week and reading.pages]
+    return [reading for reading in weeks if reading.week]
 
 
 def list_lessons(school_class: SchoolClass) -> list[Reading]:

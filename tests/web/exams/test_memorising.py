@@ -25,7 +25,7 @@ from tests.tiers import repeats
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ROUNDS = 10
-STUDENTS = 8
+STUDENTS = 20
 GAIN_MAX = 15  # points in 100
 
 
@@ -104,14 +104,15 @@ def simulate_runs(draft):
             variant_stock.add_run(stock)
 
 
-@pytest.mark.parametrize("route", ["essentials", "whole-module"])
+@pytest.mark.parametrize("route", ["essentials", pytest.param("whole-module", marks=pytest.mark.soak)])
 def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatch):
     put_course(searchable=False)
     Question.objects.update(secret=Cast(MD5("uid"), UUIDField()))
     school = taught()
     planning.start(school, list_routes()[route], timezone.now().date(), 12)
-    parts = [week.make_part(week.pages) for week in scope.list_weeks(school) if week.week <= 6]
-    for seed in map(str, range(repeats(1, 5))):
+    parts = [week.make_part(week.pages) for week in scope.list_weeks(school)[:6] if week.pages]
+    gains = []
+    for seed in map(str, range(repeats(1, 3))):
         monkeypatch.setattr(editing, "generate_seed", lambda seed=seed: seed)
         exam = editing.create_exam(school, instructor, title="Midterm", minutes=45, parts=parts)
         exam.seed = seed
@@ -119,7 +120,8 @@ def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatc
         draft = load_draft(exam, instructor)
         gain = mean(measure_gain(draft, student) for student in range(STUDENTS))
         print(f"{route}: gain {gain:.1f}, fixed {draft.memorisable_percent} %, {draft.spread}")
-        assert gain <= GAIN_MAX
+        gains.append(gain)
         assert 38 <= draft.estimated_minutes <= 45
         assert {asked.part for asked in draft.sample} == {part["title"] for part in parts}
         assert {"numeric", "predict"} < {asked.question.type for asked in draft.sample}
+    assert max(gains) <= GAIN_MAX
