@@ -19,7 +19,7 @@ rows: dict[str, bytes] = {}  # by table; those that had some before, such as the
 
 def put_course(searchable=True):
     """`searchable`: with the search index, which takes most of the time. The import leaves out the
-    trial runs of labs, which store nothing and which `test_lesson_parsing.py` makes.
+    trial runs of labs, which store nothing and which `test_course_variants.py` makes.
     """
     if rows:
         put({name: one for name, one in rows.items() if searchable or "searchentry" not in name})

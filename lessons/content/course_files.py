@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
+from hashlib import sha256
 from pathlib import Path
 
 from lessons.content import encoding
@@ -18,6 +19,7 @@ from lessons.own_folders import lesson_folders
 from lessons.questions.labs import trial_runs
 
 FOLDER = Path(__file__).resolve().parent.parent / "text"
+CHECKSUMS = FOLDER / "SHA256SUMS"  # of the lessons as they were shipped
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,6 +66,12 @@ def is_built_in(number: str) -> bool:
     return (FOLDER / f"{number}.md").exists()
 
 
+def is_as_shipped(file: File) -> bool:
+    """People edit the project's lessons in place, so a file's folder does not tell."""
+    checksums = CHECKSUMS.read_bytes() if CHECKSUMS.is_file() else b""
+    return sha256(file.source.encode()).hexdigest().encode() in checksums
+
+
 def folder_of(number: str) -> Path:
     """Where the file of a lesson is, or where a new one belongs."""
     own = lesson_folders()
@@ -100,10 +108,13 @@ def problems(
     others: Anchors | None = None,
     names: Names = NOBODY,
     quick: bool = False,
+    trust_shipped: bool = False,
 ) -> dict[str, list[Problem]]:
     """By file name, sorted by line; files without any are left out. `others` are lessons that exist
-    without a file, `names` questions. `quick` leaves out the trial runs of predictions in the
-    project's own lessons, which its tests have made.
+    without a file, `names` questions.
+
+    Trying variants and predictions takes nearly all the time, and the project's tests do it for its
+    own lessons. `quick` leaves it out for all of those, and `trust_shipped` for the unchanged ones.
     """
     taken: dict[tuple[int, ...], File] = {}
     strays = {}
@@ -127,7 +138,8 @@ def problems(
     names = Names(asked_in=asked, types=names.types, quizzes=quizzes, concepts=names.concepts)
     found: dict[str, list[Problem]] = {}
     for file in files:
-        with trial_runs(not quick or file.path.parent != FOLDER):
+        is_trusted = quick or (trust_shipped and is_as_shipped(file))
+        with trial_runs(not is_trusted or file.path.parent != FOLDER):
             mine = list(file.text.problems) or check(file.text, lab_info, anchors, names)
         if file.path.name in strays:
             # the rest would be about the other file

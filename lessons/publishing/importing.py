@@ -39,11 +39,13 @@ class Fault:
         return "\n".join(f"{self.name}, {problem}" for problem in self.problems)
 
 
-def find_faults(files: Sequence[course_files.File], quick: bool = False) -> list[Fault]:
+def find_faults(
+    files: Sequence[course_files.File], quick: bool = False, trust_shipped: bool = False
+) -> list[Fault]:
     """Checks these lessons, and the concepts and labs that they mention."""
     numbers = {file.path.name: file.number for file in files if NUMBER.fullmatch(file.number)}
     problems_by_file = course_files.problems(
-        files, embeds.find_lab_info, collect_anchors(), collect_names(), quick
+        files, embeds.find_lab_info, collect_anchors(), collect_names(), quick, trust_shipped
     )
     for file in files:
         for problem in folders.problems(file.text, file.path.parent):

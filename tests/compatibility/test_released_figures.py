@@ -8,10 +8,10 @@ from labs import runs
 from labs.pages import figures
 from labs.pages.former_figures import FORMER_FIGURES
 from lessons.authoring.checklist import check_outdated_guides
-from lessons.content import course_files
 from lessons.content.references import check
 from lessons.content.text import parse
 from lessons.course import embeds
+from tests.web.course.course_text import LESSONS
 
 LESSON = (
     '---\nid: "9.1"\ntitle: Load\n---\n# Load\n\n'
@@ -72,12 +72,12 @@ def test_a_guide_never_waits_for_a_removed_button(lab, figure, see, is_kept):
 
 
 def test_no_guide_of_the_course_is_outdated():
-    for file in course_files.read_all():
+    for file in LESSONS:
         assert list(check_outdated_guides(file.text)) == [], file.number
 
 
 def test_the_course_shows_every_figure_with_todays_controls():
-    blocks = [lab for file in course_files.read_all() for lab in file.text.labs if lab.view]
+    blocks = [lab for file in LESSONS for lab in file.text.labs if lab.view]
     for block in blocks:
         info = embeds.find_lab_info(block.lab)
         assert block.view.of(info) == replace(block.view, asked=frozenset()).of(info), block.name

@@ -1,9 +1,10 @@
 """What keeps the first import of the course and of the static files short."""
 
 import io
+from hashlib import sha256
 
 import pytest
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
@@ -83,6 +84,20 @@ def test_posters_and_trial_runs_are_left_out_only_while_the_site_has_no_lessons(
 def test_lessons_of_ones_own_are_checked_in_full_before_they_are_published(take):
     assert take("--quick", projects=False) == ["9.1.md"]
     assert not Lesson.objects.exists()
+
+
+def test_a_shipped_lesson_is_tried_only_by_validate_until_it_is_changed(
+    take, tmp_path, monkeypatch
+):
+    lesson, checksums = tmp_path / "9.1.md", tmp_path / "SHA256SUMS"
+    monkeypatch.setattr(course_files, "CHECKSUMS", checksums)
+    assert take("--no-posters", projects=True) == ["9.1.md"]
+    checksums.write_text(f"{sha256(lesson.read_bytes()).hexdigest()}  9.1.md\n")
+    assert take("--no-posters", projects=True) == []
+    with pytest.raises(CommandError, match="1 problem in 1 of 1 lessons"):
+        call_command("content", "validate", stderr=io.StringIO())
+    lesson.write_text(lesson.read_text().replace("Who leads?", "Who wins?"))
+    assert take("--no-posters", projects=True) == ["9.1.md"]
 
 
 def test_a_restart_imports_the_course_only_if_a_file_or_the_database_changed(

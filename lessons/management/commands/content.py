@@ -149,7 +149,7 @@ class Command(BaseCommand):
 
         files = self.read(options["folder"])
         quick = options["quick"] and not Lesson.objects.exists()
-        faults = importing.find_faults(files, quick)
+        faults = importing.find_faults(files, quick, trust_shipped=True)
         if not options["keep_going"]:
             self.require(files, faults)
         left_out = {fault.name for fault in faults}

@@ -7,7 +7,6 @@ import pytest
 
 from academy.learning import reviews
 from lessons.authoring import checklist
-from lessons.content import course_files
 from lessons.content.text import parse
 from lessons.item_bank import question_store
 from lessons.progress import tracking
@@ -15,6 +14,7 @@ from lessons.publishing import revisions
 from lessons.questions import registry, written
 from lessons.questions.written import Written
 from tests.quiz_source import ESSAY, QUIZ, TRUTH, UPLOAD, VOTES, quiz_of
+from tests.web.course.course_text import LESSONS
 
 AWKWARD = ":key: value\n- [a link](https://example.org)\n- {x} y\n1. {a} b\n:::\n::::\nThe end."
 CONCEPT = "\n:::{concept} split-brain-drill\n:name: Fire drill\nTwo *leaders* on purpose.\n:::\n"
@@ -44,7 +44,7 @@ def ask(as_user, instructor):
 
 @pytest.mark.slow
 def test_every_question_of_the_course_comes_out_of_its_form_unchanged():
-    questions = [one for file in course_files.read_all() for one in file.text.questions]
+    questions = [one for file in LESSONS for one in file.text.questions]
     assert len(questions) > 200
     for question in questions:
         assert meaning(through_the_form(question)) == meaning(question), question.uid

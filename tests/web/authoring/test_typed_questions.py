@@ -8,11 +8,11 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from lessons.content import course_files
 from lessons.content.markdown import MARKDOWN
 from lessons.item_bank import question_store
 from lessons.questions import form_values, typed_text, written
 from lessons.questions.variants.substitution import PLACEHOLDER
+from tests.web.course.course_text import LESSONS
 
 PLAIN = [
     *("What is 2*3*4 in ms?", "(a*b)*(c*d)", "*.txt or *.md", "__init__ and _x_", "> 5", "- 3"),
@@ -116,7 +116,7 @@ def test_a_question_with_other_markdown_opens_as_markdown(ask):
 
 @pytest.mark.slow
 def test_every_question_of_the_course_keeps_its_text_in_the_form():
-    questions = [one for file in course_files.read_all() for one in file.text.questions]
+    questions = [one for file in LESSONS for one in file.text.questions]
     parts = [written.read(one.uid, one.source) for one in questions]
     forms = [form_values.from_written(one) for one in parts]
     for before, form in zip(parts, forms, strict=True):

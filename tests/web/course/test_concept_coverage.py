@@ -8,9 +8,10 @@ from django.core.management import CommandError, call_command
 
 from labs.runs import known_labs
 from lessons.concepts import coverage, prerequisites
-from lessons.content import concepts, course_files
+from lessons.content import concepts
 from lessons.content.concepts import Concept
 from lessons.content.text import parse
+from tests.web.course.course_text import LESSONS
 
 
 def concept(
@@ -32,7 +33,7 @@ def concept(
 
 @pytest.fixture(scope="module")
 def texts():
-    return {file.number: file.text for file in course_files.read_all()}
+    return {file.number: file.text for file in LESSONS}
 
 
 @pytest.mark.slow

@@ -4,17 +4,17 @@ from collections import Counter
 
 import pytest
 
-from lessons.content import course_files
 from lessons.questions.pictures.axes import read_number
 from lessons.questions.types.predict import TYPE
 from tests.tiers import repeats
+from tests.web.course.course_text import LESSONS
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
 def predictions():
-    questions = (question for file in course_files.read_all() for question in file.text.questions)
+    questions = (question for file in LESSONS for question in file.text.questions)
     return {question.uid: question for question in questions if question.type == "predict"}
 
 

@@ -2,6 +2,8 @@
 
 import pytest
 
+from lessons.content import course_files
+from lessons.course import embeds
 from lessons.questions import registry
 from lessons.questions.variants import survey
 from tests.web.course.course_text import LESSONS, QUESTIONS
@@ -25,6 +27,11 @@ def test_each_choice_has_feedback_of_its_own_in_every_known_variant():
         for variant in registry.find_template(question).known_good:
             feedback = [answer.feedback for answer in variant.answers if answer.id]
             assert all(feedback) and len(set(feedback)) == len(feedback), uid
+
+
+@pytest.mark.slow
+def test_the_course_passes_the_trials_that_an_import_leaves_out():
+    assert course_files.problems(LESSONS, embeds.find_lab_info) == {}
 
 
 @pytest.mark.slow

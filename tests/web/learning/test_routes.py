@@ -17,7 +17,7 @@ from academy.quizzes.models import QuizSchedule
 from labs.exercises import registry
 from labs.runs import known_labs
 from labs.studio import library
-from lessons.content import concepts, course_files
+from lessons.content import concepts
 from lessons.content.concepts import Concept
 from lessons.content.route_lines import Line
 from lessons.content.text import parse
@@ -28,6 +28,7 @@ from lessons.publishing import revisions
 from lessons.routes import checks, files
 from lessons.routes.steps import count_minutes, list_steps
 from tests.course import put_course
+from tests.web.course.course_text import LESSONS
 from tests.web.learning.small_course import (
     BUILD,
     END,
@@ -308,7 +309,7 @@ def test_the_check_finds_what_a_route_relies_on_but_skipped(lines, problem):
 
 @pytest.mark.slow
 def test_no_route_of_the_course_relies_on_a_page_that_it_skipped():
-    texts = {file.number: file.text for file in course_files.read_all()}
+    texts = {file.number: file.text for file in LESSONS}
     assert checks.check_routes(concepts.every(), texts) == []
     course = checks.outline_texts(texts)
     steps = {slug: list_steps(route, course) for slug, route in files.list_routes().items()}

@@ -10,7 +10,6 @@ from labs.catalog import find
 from labs.engine.definition import Chapter
 from labs.engine.events import CheckEvent, FaultEvent, NoteEvent
 from labs.engine.testing import play
-from lessons.content import course_files
 from lessons.content.blocks import GuideBlock
 from lessons.content.guides import SECONDS, STEPS_MAX
 from lessons.content.lab_references import values_of
@@ -19,6 +18,7 @@ from lessons.content.problems import ContentError
 from lessons.content.references import check
 from lessons.content.text import parse
 from lessons.course import embeds
+from tests.web.course.course_text import LESSONS
 
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
 LAB = ":::{lab} raft\n:name: first\n:::\n\n"  # the guide's fence is line 11
@@ -196,7 +196,7 @@ def test_a_formula_on_a_line_of_its_own_can_scroll():
 
 
 def test_the_position_of_the_right_prediction_gives_nothing_away():
-    parts = [part for file in course_files.read_all() for part in file.text.parts]
+    parts = [part for file in LESSONS for part in file.text.parts]
     steps = [step for part in parts if isinstance(part, GuideBlock) for step in part.steps]
     shown = [[one.right for _, one in step.mixed_choices] for step in steps if step.choices]
     by_chance = sum(sum(rights) / len(rights) for rights in shown)

@@ -12,6 +12,7 @@ from lessons.content.references import check
 from lessons.content.text import Prose, parse
 from lessons.content.text_limits import SOURCE_BYTES_MAX
 from lessons.course import embeds
+from tests.web.course.course_text import LESSONS
 
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
 LAB = ":::{lab} raft\n:name: first\n:scenario: steady\nWhen labs cannot run.\n:::\n"
@@ -27,9 +28,9 @@ def problems(body, head=HEAD):
 
 
 def test_the_lessons_of_the_course_have_no_problems():
-    files = course_files.read_all()
-    assert "8.5" in [file.number for file in files]
-    assert course_files.problems(files, embeds.find_lab_info) == {}
+    """`test_course_variants.py` also tries their variants and predictions."""
+    assert "8.5" in [file.number for file in LESSONS]
+    assert course_files.problems(LESSONS, embeds.find_lab_info, quick=True) == {}
 
 
 def test_a_text_becomes_prose_blocks_and_an_outline():
