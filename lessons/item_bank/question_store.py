@@ -18,6 +18,7 @@ from lessons.content import blocks, pages, quizzes, text_limits
 from lessons.content.problems import Problem
 from lessons.content.text import Text, inner, parse
 from lessons.course.outlines import may_read_quiz
+from lessons.item_bank import fixed_predictions
 from lessons.item_bank.borrowing import resolve_references
 from lessons.item_bank.twins import fingerprint_question
 from lessons.models import Lesson, Question, QuestionVersion, Quiz
@@ -119,7 +120,7 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
 
 def has_fixed_key(question: model.Question) -> bool:
     if registry.type_of(question.type).simulates:
-        return False  # until `variant_stock` has compared its runs
+        return fixed_predictions.is_listed(question)  # `variant_stock` surveys the others
     template = registry.find_template(question)
     return template is None or template.has_fixed_key
 

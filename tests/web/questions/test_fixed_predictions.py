@@ -1,0 +1,43 @@
+"""The list of built-in predictions with a fixed key agrees with the course."""
+
+import pytest
+
+from lessons.content.course_files import FOLDER
+from lessons.content.text import parse
+from lessons.item_bank import dealing, question_store
+from lessons.item_bank.fixed_predictions import DIGESTS, digest_settings
+from lessons.item_bank.variant_stock import FIXED_SHARE
+from lessons.questions import trials
+from lessons.questions.variants.template import DISTINCT_MIN
+
+
+def list_predictions():
+    texts = (parse(path.read_text(encoding="utf-8")) for path in sorted(FOLDER.glob("*.md")))
+    return [question for text in texts for question in text.questions if question.type == "predict"]
+
+
+def can_be_memorised(question):
+    variants = {}
+    for number in range(trials.SURVEY_RUNS):
+        dealt = dealing.deal_question(question, str(number))
+        variants[dealing.get_variant_id(dealt)] = dealt
+        hits, _ = trials.find_best_guess(question, variants.values())
+        if len(variants) >= DISTINCT_MIN and hits < FIXED_SHARE * len(variants):
+            return False
+    return True
+
+
+def survey_course():
+    fixed = filter(can_be_memorised, list_predictions())
+    return {question.uid: digest_settings(question) for question in fixed}
+
+
+@pytest.mark.slow
+def test_the_listed_predictions_are_stored_with_a_fixed_key():
+    fixed = filter(question_store.has_fixed_key, list_predictions())
+    assert {question.uid for question in fixed} == set(DIGESTS)
+
+
+@pytest.mark.soak
+def test_the_list_has_every_prediction_that_can_be_memorised():
+    assert survey_course() == DIGESTS
