@@ -80,7 +80,7 @@ def lay_out(papers: Sequence[Paper], *, show_key: bool, is_printed: bool) -> lis
     ids = {version_id for paper in papers for version_id, _ in paper.items}
     versions = QuestionVersion.objects.select_related("question").in_bulk(ids)
     # On paper, a matching question must list what its menus offer.
-    overrides = {"blank": False} | ({"rich": True} if is_printed else {})
+    overrides = {"blank": False, "is_key_only": True} | ({"rich": True} if is_printed else {})
 
     def make_item(name: str, version_id: int, dealt: Mapping[str, Any]) -> Item:
         question = question_store.load_question(versions[version_id], dealt)
