@@ -45,6 +45,7 @@ class QuestionInsight:
     words: str
     title: str  # of the type
     place: str = ""  # the pool it is drawn from
+    sample_html: str = ""  # the prompt of the variant in whose terms the answers are listed
     concepts: tuple[str, ...] = ()
     figures: ItemFigures
     blank: Decimal | None = None
@@ -264,6 +265,7 @@ def question(
         words=question_store.summarise_prompt(asked),
         title=asked.title,
         place=place,
+        sample_html=asked.prompt_html if asked.is_template else "",
         concepts=tuple(versions[newest[0]].concepts),
         figures=ItemFigures(n=figures.n) if few else figures,
     )

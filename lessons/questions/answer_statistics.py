@@ -69,11 +69,15 @@ def by_part(given: Given, parts: Mapping[str, str]) -> list[Way]:
 def by_mistake(given: Given, choices: Mapping[str, str]) -> list[Way]:
     """Who ticked each choice although it was wrong in their variant. `choices`: id -> HTML."""
     pairs = zip(given.answers, given.right_parts(), strict=True)
-    wrong = [set(answer or ()).difference(right) for answer, right in pairs]
+    wrong = [set(answer).difference(right) for answer, right in pairs]
     return [
-        Way(label="all right", chose=[share == 1 for share in given.fractions], right=True),
+        Way(
+            label="the right answer for their variant",
+            chose=[share == 1 for share in given.fractions],
+            right=True,
+        ),
         *(
-            Way(label=f"wrongly ticked: {words(html)}", chose=chose, right=False)
+            Way(label=f"wrongly chosen: {words(html)}", chose=chose, right=False)
             for id, html in choices.items()
             if any(chose := [id in ticked for ticked in wrong])
         ),

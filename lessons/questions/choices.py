@@ -253,9 +253,8 @@ class Choices(QuestionType):
     def ways_to_answer(self, question: Question, given: Given) -> list[Way]:
         """Each choice. One seems to count wrongly where the doubted answer differs from the key."""
         if question.is_template:  # which choice is right can differ between students
-            if self.has_several_keys:
-                return answer_statistics.by_mistake(given, rendering.named(question))
-            return super().ways_to_answer(question, given)
+            ticked = replace(given, answers=[chosen(answer) for answer in given.answers])
+            return answer_statistics.by_mistake(ticked, rendering.named(question))
         right = self.key_view(question, {})["right"]
         suspects = set(right) ^ set(chosen(given.doubted)) if given.doubted is not None else set()
         return [

@@ -112,7 +112,7 @@ def paused(
     what was typed and could not be kept.
     """
     at = policy.now()
-    page = {
+    page: dict[str, Any] = {
         "attempt": found,
         "embargo": embargo,
         "unsaved": unsaved or {},
@@ -122,6 +122,9 @@ def paused(
             request.user, found.quiz.lesson, at, embargoes.embargoed(at)
         ),
     }
+    page["can_begin_anew"] = not found.is_review and found.quiz in page["remains"].get(
+        "quizzes", ()
+    )
     return render(request, "quizzes/paused.html", page, status=422 if unsaved else 200)
 
 

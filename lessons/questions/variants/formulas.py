@@ -100,7 +100,8 @@ def parse_formula(text: str) -> Formula:
     except FormulaError as error:
         raise FormulaError(f"The formula {text[:60]!r} {error}.") from None
     except (SyntaxError, ValueError, ArithmeticError, RecursionError, MemoryError):
-        raise FormulaError(f"The formula {text[:60]!r} cannot be read.") from None
+        hint = " Write a product with *, as in 2 * n." if re.search(r"\b\d+ ?[a-z(]", text) else ""
+        raise FormulaError(f"The formula {text[:60]!r} cannot be read.{hint}") from None
 
 
 def check_node(node: Any, source: bytes, depth: int) -> set[str]:

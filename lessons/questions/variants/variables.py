@@ -29,6 +29,7 @@ from lessons.questions.variants.formulas import (
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,29}")
 SEVERAL = re.compile(r"(?P<count>\w+) (?P<different>different )?(?P<sorted>sorted )?of ")
+DASHED_RANGE = re.compile(r"(\d+)(?:-|\u2013| to )(\d+)")
 DRAW_STEPS = 3
 
 
@@ -100,6 +101,8 @@ def parse_variable(name: str, text: str) -> Variable:
         raise FormulaError(f"The values of {name} have more than {2 * LENGTH_MAX} characters.")
     several = SEVERAL.match(text)
     text = text[several.end() :] if several else text
+    if ends := DASHED_RANGE.fullmatch(text):
+        raise FormulaError(f"Write the range of {name} as {ends[1]}..{ends[2]}.")
     first, *rest = split_unquoted(text, "..")
     parts = [first, *split_unquoted(rest[0], " by ")] if rest else split_unquoted(text, "|")
     if rest and (len(rest) > 1 or len(parts) > 3):

@@ -239,6 +239,30 @@ def test_one_mistake_is_one_row_whatever_the_numbers(publish, taught, person):
     assert "You forgot the return trip." in line.label
 
 
+def test_right_choices_are_one_row_whichever_was_right(publish, taught, person):
+    answers = "- [if n % 4] {a} Odd\n- [if n % 4 == 0] {b} Even\n:::\n"
+    publish(CHOICE.partition("- [x]")[0] + answers)
+    students = [person(f"student{n}") for n in range(10)]
+    school = taught(*students)
+    schedule = set_quiz(school)
+    for n, tab in enumerate(Tab(student, school) for student in students):
+        values = {row.label.text: row.input["value"] for row in tab.page.select(".option")}
+        tab.submit(
+            **{"q1-choice": values["Odd" if bool(tab.numbers[0] % 4) == (n < 7) else "Even"]}
+        )
+    right, *wrong = measures.of_quiz(schedule).questions[0].tables[0].lines
+    assert (right.count, right.right, sum(line.count for line in wrong)) == (7, True, 3)
+
+
+def test_paused_practice_leads_to_the_questions_that_stay_open(publish, school, bob):
+    publish(TRIPS, VOTES)
+    tab = Tab(bob)
+    set_quiz(school)
+    assert "you can practise the others now" in tab.client.get(tab.url).text
+    tab.post("abandon/")
+    assert Tab(bob).uids == ["q-trips"]
+
+
 def test_an_accepted_answer_holds_only_for_its_variant(publish, alice):
     publish(TRIPS)
     row = Tab(alice).submit(1)

@@ -148,7 +148,7 @@ def test_a_type_that_fails_at_a_question_stops_nothing_and_is_named(own_folder, 
 
 def test_templates_that_types_share_are_none_of_a_type(root):
     folders = [root / "templates" / name for name in ("quizzes/types", "lessons/questions")]
-    there = {path.stem for folder in folders for path in folder.iterdir()}
+    there = {path.stem for folder in folders for path in folder.glob("*.html")}
     assert there - set(registry.types()) == registry.TAKEN
 
 

@@ -148,6 +148,8 @@ def test_the_prompt_says_how_exact_to_be():
         ("{{ n / 3 }}?\n- [x] {{ n }}", {}, "Round it in a variable"),
         ("{{n}}?\n- [x] {{ n * m }}", {"let_m": "1..9"}, "students cannot see"),
         ("{{n}}?\n- [x] {{ m }}", {}, "no variable m"),
+        ("{{n}}?\n- [x] {{ 2n }}", {}, "Write a product with *"),
+        ("{{n}}?\n- [x] {{ n }}", {"let_m": "3-7"}, "as 3..7"),
         ("{{n}}?\n- [x] n * 2", {}, "A formula goes between"),
         ("{{n}}?\n- [x] {{ n }}", {"require": "n > 9"}, "No values meet"),
     ],
