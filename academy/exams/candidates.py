@@ -6,7 +6,7 @@ from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from academy.classes import holds
 from academy.classes.models import SchoolClass
@@ -92,14 +92,27 @@ def find_available(school_class: SchoolClass, user: Any, uids: Collection[str]) 
     return available
 
 
-def list_drawable(exam: Exam, user: Any, criteria: Criteria | None = None) -> list[Candidate]:
+def search_questions(
+    allowed: QuerySet[Question], user: Any, criteria: Criteria
+) -> QuerySet[Question]:
+    """Also finds the user's own questions that name no pages, since they may suit any exam."""
+    on_pages = selection.filter_questions(Question.objects.all(), Criteria(pages=criteria.pages))
+    in_scope = allowed.filter(Q(pk__in=on_pages) | Q(owner=user, pages=[]))
+    return selection.filter_questions(in_scope, replace(criteria, pages=()))
+
+
+def list_drawable(exam: Exam, user: Any, search: Criteria | None = None) -> list[Candidate]:
     """What the site may choose by itself: quick types unless others are asked for, and nothing
     from the exam of a lesson, which its author is probably saving for another day.
     """
-    criteria = criteria or Criteria(pages=exam.pages)
+    criteria = search or Criteria(pages=exam.pages)
     types = criteria.types or list(filter(registry.is_quick, registry.types()))
     allowed = select_allowed(exam.school_class, user).exclude(is_private=True, stands_alone=False)
-    questions = selection.filter_questions(allowed, replace(criteria, types=types))
+    criteria = replace(criteria, types=types)
+    if search:
+        questions = search_questions(allowed, user, criteria)
+    else:
+        questions = selection.filter_questions(allowed, criteria)
     return describe_versions(exam, (question.current for question in questions))
 
 

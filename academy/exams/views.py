@@ -22,7 +22,6 @@ from academy.question_bank.filters import match_word
 from academy.quiz_management import scheduling
 from academy.quiz_management.views import schedule_of, warn
 from academy.site.refusals import Refused
-from lessons.item_bank import selection
 
 RESULTS_PER_PAGE = 25
 SLOT_ACTIONS = {
@@ -154,7 +153,7 @@ def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
             messages.error(request, str(refused))
         return redirect(request.get_full_path())
     allowed = candidates.select_allowed(exam.school_class, user)
-    questions = selection.filter_questions(allowed, form.build_criteria(exam))
+    questions = candidates.search_questions(allowed, user, form.build_criteria(exam))
     questions = questions.filter(*map(match_word, form.cleaned_data["words"].split()))
     ordered = questions.order_by("-is_private", "current__has_fixed_key", "pk")
     results = Paginator(ordered, RESULTS_PER_PAGE).get_page(request.GET.get("page"))

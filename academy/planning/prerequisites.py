@@ -1,14 +1,20 @@
-"""Finds the entries of a plan that rely on a page which is missing or comes too late."""
+"""Finds the entries of a plan that rely on a page which is missing or comes too late.
+
+Most entries need the pages that teach their concepts. A question from the bank needs the pages that
+it names, because those are what it was drawn by.
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from academy.planning.catalogue import Course, find_material
 from academy.planning.terms import Entry, Term, TermWeek
 from lessons.concepts import own_concepts
 from lessons.content.route_lines import Line
+from lessons.item_bank.selection import map_sections
 from lessons.models import Question, Quiz
 from lessons.routes.checks import find_gaps
 
@@ -20,7 +26,7 @@ class Prerequisite:
     entry: Entry
     others: list[str]  # the keys of later entries that lack it too
     week: TermWeek
-    concepts: list[str]  # the names of those that the entry needs from the page
+    concepts: list[str]  # the names of those that the entry needs from the page, if known
     key: str  # of the entry that has the page, or under which it can be added
     title: str
     later_week: TermWeek | None  # None if the plan lacks the page
@@ -34,12 +40,17 @@ def list_prerequisites(term: Term, course: Course) -> list[Prerequisite]:
         for entry in week.entries:
             for step in entry.steps:
                 places.setdefault(step.line, (entry, week))
+    quiz_names = [step.name for step in term.steps if step.kind == "quiz"]
+    quizzes = list(Quiz.objects.filter(name__in=quiz_names))
     needed: dict[tuple[Line, str], dict[str, None]] = defaultdict(dict)
-    for gap in find_gaps(term.steps, list(concepts.values()), course, load_topics(term)):
+    for gap in find_gaps(term.steps, list(concepts.values()), course, load_topics(quizzes)):
         needed[gap.step.line, gap.page][concepts[gap.concept].name] = None
+    for line, page in find_unread_pages(term, quizzes):
+        needed.setdefault((line, page), {})
+    positions = {line: position for position, line in enumerate(places)}
 
     found: dict[str, Prerequisite] = {}
-    for (line, page), names in needed.items():
+    for line, page in sorted(needed, key=lambda need: positions[need[0]]):
         entry, week = places[line]
         later, later_week = places.get(Line("page", page), (None, None))
         material = find_material("page", page, course)
@@ -53,7 +64,7 @@ def list_prerequisites(term: Term, course: Course) -> list[Prerequisite]:
                 entry=entry,
                 others=[],
                 week=week,
-                concepts=list(names),
+                concepts=list(needed[line, page]),
                 key=later.key if later else f"page:{page}",
                 title=f"{material.lesson} {material.title}",
                 later_week=later_week,
@@ -61,10 +72,25 @@ def list_prerequisites(term: Term, course: Course) -> list[Prerequisite]:
     return list(found.values())
 
 
-def load_topics(term: Term) -> dict[str, list[tuple[str, str]]]:
-    """By quiz: pairs of a question and a concept that it is about."""
-    names = [step.name for step in term.steps if step.kind == "quiz"]
-    uids = {quiz.name: sorted(quiz.uids) for quiz in Quiz.objects.filter(name__in=names)}
+def find_unread_pages(term: Term, quizzes: Sequence[Quiz]) -> Iterator[tuple[Line, str]]:
+    """Pairs of a quiz and a page that does not precede it, but that a borrowed question needs."""
+    borrowed = {quiz.line: sorted(quiz.borrowed_uids) for quiz in quizzes if quiz.borrowed_uids}
+    if not borrowed:
+        return
+    questions = Question.objects.filter(uid__in=set().union(*borrowed.values()))
+    sections, pages = dict(questions.values_list("uid", "pages")), map_sections()
+    seen: set[Line] = set()
+    for step in term.steps:
+        seen.add(step.line)
+        for uid in borrowed.get(step.line, ()):
+            for section in sections.get(uid, ()):
+                if (page := pages.get(section)) and Line("page", page) not in seen:
+                    yield step.line, page
+
+
+def load_topics(quizzes: Sequence[Quiz]) -> dict[str, list[tuple[str, str]]]:
+    """By quiz: pairs of one of its own questions and a concept that the question is about."""
+    uids = {quiz.name: sorted(quiz.uids - quiz.borrowed_uids) for quiz in quizzes}
     questions = Question.objects.filter(uid__in=set().union(*uids.values()))
     topics = dict(questions.values_list("uid", "current__concepts"))
     return {

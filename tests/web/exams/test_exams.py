@@ -24,6 +24,8 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import embargoes
 from academy.site.refusals import Refused
+from lessons.concepts import own_concepts
+from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
@@ -86,7 +88,7 @@ def copy_class(school):
 def store_alone(uid, owner, **fields):
     question_store.store_questions(None, [question_store.read_block(write_sum(uid))[0]])
     alone = {"stands_alone": True, "is_private": True, "owner": owner, "pages": ["9.1/a"]}
-    Question.objects.filter(uid=uid).update(**alone, **fields)
+    Question.objects.filter(uid=uid).update(**alone | fields)
 
 
 def count_points(attempt):
@@ -130,6 +132,33 @@ def test_questions_are_pinned_swapped_removed_and_added(exam, ines):
     assert len(read(exam).sample) == 4
     ines.post(edit, {"do": "delete"})
     assert not Exam.objects.exists()
+
+
+def test_only_a_search_finds_own_questions_without_pages(exam, instructor, ines, bob):
+    store_alone("q-own", instructor, pages=[], difficulty="easy")
+    store_alone("q-later", instructor, pages=["9.3/b"], difficulty="easy")
+    store_alone("q-shared", bob, pages=[], difficulty="easy", is_shared=True)
+    editing.change_outline(exam, instructor, title="Long", minutes=60, parts=exam.parts)
+    assert "q-own" not in read(exam).questions
+    search = locate(exam, "add") + "?difficulty=easy"
+    assert [found.uid for found in ines.get(search).context["candidates"]] == ["q-own"]
+    ines.post(search, {"draw": ""})
+    assert list_pools(exam)[-1] == ["q-own"]
+
+
+def test_the_plan_warns_of_the_pages_that_an_exam_needs(exam, school, ines, monkeypatch):
+    def list_missing():
+        plan = ines.get(f"/classes/{school.pk}/plan/")
+        key = f"quiz:{read(exam).schedule.quiz.name}"
+        needs = plan.context["prerequisites"]
+        return [need.key for need in needs if key in (need.entry.key, *need.others)]
+
+    ines.post(locate(exam, "set"), SET)
+    elsewhere = Concept(slug="majority", name="Majority", lesson="9.3", section="b", definition="")
+    monkeypatch.setattr(own_concepts, "list_concepts", lambda: [elsewhere])
+    assert list_missing() == []
+    Question.objects.filter(uid="q-1-a").update(pages=["9.1/a", "9.2/b"])
+    assert list_missing() == ["page:9.2/b"]
 
 
 def test_draws_neither_repeat_a_question_nor_run_short(taught, instructor, ines):
