@@ -9,6 +9,7 @@ from django.shortcuts import get_object_or_404
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
+from academy.form_drafts import store as form_drafts
 from academy.question_bank import access, uses
 from academy.question_bank.filters import FilterForm
 from lessons.access import rights
@@ -59,6 +60,7 @@ def save_question(request: HttpRequest) -> dict[str, Any]:
         standalone.revise_question(row, question, base=request.POST.get("base", ""))
         may_be_set = row.is_shared or uses.list_schedules(row, request.user)
         messages.success(request, f"The question is saved. {EFFECT if may_be_set else ''}")
+    form_drafts.finish(request, request.POST.get("draft_key", ""))
     return {"url": reverse("bank:question", args=[uid])}
 
 

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.question_bank import dialog_views, views
+from academy.question_bank import dialog_views, quiz_views, views
 
 app_name = "bank"
 
@@ -11,5 +11,7 @@ urlpatterns = [
     path("save/", dialog_views.save_question, name="save"),
     path("import/", dialog_views.import_questions, name="import"),
     path("export/", dialog_views.export_questions, name="export"),
+    path("borrowable/", quiz_views.list_borrowable, name="borrowable"),
+    path("candidates/", quiz_views.count_candidates, name="candidates"),
     path("questions/<slug:uid>/", views.show_question, name="question"),
 ]

@@ -123,7 +123,7 @@ def verify(entry: Entry) -> None:
     entry.name = " ".join(entry.name.split())[:NAME_MAX]
     paragraphs = entry.written.prompt[:TEXT_MAX].split("\n\n")
     prompt = "\n\n".join(one[: text_limits.PARAGRAPH_MAX] for one in paragraphs)
-    entry.words = rendering.words(outgoing.MARKDOWN.render(prompt))
+    entry.words = rendering.summarise(outgoing.MARKDOWN.render(prompt))
     if entry.is_refused:
         return
     alone = replace(entry.written, uid="q", options=entry.written.options | {"pool": ""})

@@ -27,13 +27,18 @@ from lessons.models import Question, Quiz
 from lessons.questions.registry import is_quick
 
 
+def select_borrowable(number: str) -> QuerySet[Question]:
+    """The public questions outside the lesson with this number."""
+    return select_public().exclude(lesson__number=number)
+
+
 def resolve_references(block: QuizBlock, text: Text) -> tuple[list[dict[str, Any]], list[Problem]]:
     """The slots that can be filled, and a problem for each reference that cannot."""
     if not block.references:
         return [], []
     if kept := find_kept_slots(block):
         return kept, []
-    elsewhere = select_public().exclude(lesson__number=text.matter.number)
+    elsewhere = select_borrowable(text.matter.number)
     known = set(elsewhere.values_list("uid", flat=True))
     known |= {one.uid for quiz in text.quizzes if not quiz.exam for one in quiz.questions}
     # Named questions come first, so that a shortage falls on the draw that competes with them.

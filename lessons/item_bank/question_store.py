@@ -128,7 +128,7 @@ def has_fixed_key(question: model.Question) -> bool:
 def index_question(row: Question, question: model.Question) -> Question:
     row.fingerprint, row.words = (
         fingerprint_question(question),
-        rendering.words(question.prompt_html),
+        rendering.summarise(question.prompt_html),
     )
     row.pages, row.difficulty = list(question.pages), question.difficulty or "medium"
     return row
@@ -303,5 +303,5 @@ def get_question_type(question: model.Question) -> model.QuestionType:
 
 def summarise_prompt(question: model.Question, most: int = 120) -> str:
     """Returns the prompt as plain text of limited length, for lists."""
-    words = rendering.words(question.prompt_html)
+    words = rendering.summarise(question.prompt_html)
     return words if len(words) <= most else words[: most - 1].rstrip() + "…"

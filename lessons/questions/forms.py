@@ -29,6 +29,7 @@ class Field:
     control: Control = "text"
     choices: tuple[tuple[str, str], ...] = ()  # value and label
     initial: str = ""
+    further: str | None = None  # replaces `initial` in a row that is added below others
     placeholder: str = ""
     help: str = ""
     most: int = 1

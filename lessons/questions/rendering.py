@@ -4,6 +4,7 @@ names.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from html import unescape
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     from lessons.questions.model import Item, Question, QuestionType
 
 SAMPLE = "0" * 32  # the seed of nobody's question
+TABLE = re.compile(r"<table\b.*?</table>", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,6 +41,11 @@ def inline(html: str) -> str:
 def words(html: str) -> str:
     """Without markup, for places that can hold none, such as an option of a select."""
     return " ".join(unescape(strip_tags(maths.flatten(html))).split())
+
+
+def summarise(html: str) -> str:
+    """The words for a list of questions, without tables, whose cells make no sense in one line."""
+    return words(TABLE.sub(" [table] ", html))
 
 
 def html_of(question: Question, parts: Iterable[Mapping[str, str]]) -> dict[str, str]:

@@ -27,10 +27,17 @@ START = r"- \["
 VALUE = re.compile(r"- \[(?P<mark>[ xX]|[1-9]\d?%)\]\s+(?P<text>.+)")
 
 
-def rows(help: str) -> Rows:
+def rows(help: str, further_mark: str = "x") -> Rows:
     """The answers in an author's form."""
     shares = (("x", "Right"), ("75%", "75 %"), ("50%", "50 %"), ("25%", "25 %"), ("", "Wrong"))
-    worth = Field(name="mark", label="Worth", control="select", choices=shares, initial="x")
+    worth = Field(
+        name="mark",
+        label="Worth",
+        control="select",
+        choices=shares,
+        initial="x",
+        further=further_mark,
+    )
     return Rows(
         label="Answers",
         noun="answer",

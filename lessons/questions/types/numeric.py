@@ -62,7 +62,8 @@ class Numeric(value_answers.Values):
             rows=value_answers.rows(
                 "A formula such as {{ 2 * rate }}. Add common mistakes as wrong answers."
                 if has_variants(self, options)
-                else "A number, or a range such as 75..300. The first match counts."
+                else "A number, or a range such as 75..300. The first match counts.",
+                further_mark="",
             ),
             variant_fields=(
                 Field(name="decimals", label="Decimal places", placeholder="as needed"),

@@ -4,11 +4,12 @@ import { openDialog } from "./dialog.js";
 import { editConcept, insertConcept } from "./questions/concepts.js";
 import { exportBank, importBank } from "./questions/exchange_dialogs.js";
 import { editQuestion, newQuestion } from "./questions/question_dialog.js";
-import { editQuiz } from "./questions/quiz_dialog.js";
+import { FROM_BANK, openQuizForm } from "./questions/quiz_dialog.js";
 
 const ENTRIES = [
   ["Question…", "Added to the quiz at the cursor, or to a new one.", newQuestion],
   ["Quiz…", "A new quiz that every reader can practise.", (editor) => newQuestion(editor, {})],
+  [FROM_BANK, "A new quiz that picks or draws existing questions.", openQuizForm],
   [
     "Exam…",
     "A new quiz that only the classes that set it can see.",
@@ -18,7 +19,7 @@ const ENTRIES = [
   ["Import questions…", "From Moodle or Canvas, or from a GIFT file.", importBank],
   ["Export questions…", "A quiz as a file for Moodle or Canvas.", exportBank],
 ];
-const FORMS = { question: editQuestion, quiz: editQuiz, concept: editConcept };
+const FORMS = { question: editQuestion, quiz: openQuizForm, concept: editConcept };
 
 export async function opening(open, showSource = null) {
   try {

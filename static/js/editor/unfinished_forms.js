@@ -62,7 +62,7 @@ export class UnfinishedForms {
 
   /**
    * Saves this open dialog from now on, and fills it with its draft if it has one. `state` is
-   * {read(), write(value), describe()}.
+   * {read(), write(value), describe()}. The dialog gets the property `draft`.
    */
   keep(dialog, { entry, form, block = null }, state = fieldsOf(dialog)) {
     const key = `${page.key}:${entry ?? form}:${block ? nameOf(block) : ""}`.slice(0, 200);
@@ -114,7 +114,7 @@ export class UnfinishedForms {
     dialog.element.addEventListener("accepted", finish);
     if (draft.content) fill();
     drawButtons();
-    return dialog;
+    return Object.assign(dialog, { draft });
   }
 
   async flush() {

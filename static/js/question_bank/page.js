@@ -33,9 +33,12 @@ class BankQuestionDialog extends QuestionDialog {
 
   async submit(cancelled) {
     await this.check();
+    await bank.unfinished.flush(); // so that the site can delete the draft even if this page is gone
     cancelled.throwIfAborted();
     const edited = this.block ? { uid, base: this.opened.version } : {};
-    const { url } = await ask(bank, "save", { question: this.question, ...edited });
+    const { key, version } = this.dialog.draft;
+    const fields = { question: this.question, draft_key: key, draft_version: version, ...edited };
+    const { url } = await ask(bank, "save", fields);
     this.dialog.element.dispatchEvent(new Event("accepted"));
     await bank.unfinished.flush(); // or the next page would offer the draft again
     location.assign(url);

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from academy.classes import members
 from academy.classes.models import JoinMethod
+from academy.form_drafts import store as form_drafts
 from academy.privacy import erasure, export
 from academy.question_bank import tryouts
 from academy.quizzes.attempts import lifecycle
@@ -24,6 +25,7 @@ from lessons.media import store
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import ESSAY, QUIZ, TRUTH, UPLOAD, VOTES, quiz_of
+from tests.web.exams.small_bank import publish, write_sum
 
 PROMPT = "One way takes {{ ms }} ms. How long is a round trip?"
 
@@ -165,7 +167,7 @@ def test_colleagues_see_a_question_and_its_picture_only_while_it_is_shared(ines,
 def test_students_are_refused(ines, as_user, alice):
     question, student = write_question(ines), as_user(alice)
     assert student.get("/bank/").status_code == student.get(locate(question)).status_code == 403
-    for action in ("change", "open", "save", "import", "export"):
+    for action in ("change", "open", "save", "import", "export", "borrowable", "candidates"):
         assert student.post(f"/bank/{action}/", {"uid": question.uid}).status_code == 403
 
 
@@ -256,3 +258,24 @@ def test_erasure_deletes_only_the_questions_that_nobody_needs(carl, colleague, i
     assert set(Question.objects.filter(owner=None)) == {shared, asked}
     assert search(ines, source="shared") == [shared.uid]
     assert "a former colleague" in ines.get(locate(asked)).text
+
+
+def test_saving_deletes_the_draft_of_the_form(ines, instructor):
+    version = form_drafts.save(instructor, "bank:new:", "typed", "")
+    draft = {"draft_key": "bank:new:", "draft_version": version}
+    ines.post("/bank/save/", {"question": "{}", **draft})
+    assert form_drafts.drafts_of(instructor).exists()
+    ines.post("/bank/save/", {"question": fill_form(), **draft})
+    assert not form_drafts.drafts_of(instructor).exists()
+
+
+def test_a_quiz_is_offered_the_public_questions_of_other_lessons(ines):
+    write_question(ines)
+    table = "seven?\n\n| Server | Read |\n|---|---|\n| A | 25 ms |"
+    publish(1, write_sum("q-other", varies=False).replace("seven?", table))
+    publish(2, write_sum("q-here"))
+    [offered] = ines.post("/bank/borrowable/", {"number": "9.2"}).json()["questions"]
+    assert offered["words"] == "In q-other, what is 3 plus seven? [table]"
+    sent = {"number": "9.2", "draw": "2 type=numeric"}
+    assert ines.post("/bank/candidates/", sent).json() == {"count": 1}
+    assert ines.post("/bank/candidates/", sent | {"draw": "2"}).status_code == 422

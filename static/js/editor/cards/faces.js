@@ -3,6 +3,7 @@ import { button, el, svg } from "../../../player/dom.js";
 import { readGuide } from "../guide_steps.js";
 import { nounOf } from "../kinds.js";
 import { plainWords } from "../markup.js";
+import { countBorrowed } from "../questions/bank_references.js";
 
 const ICONS = {
   Drag: "M9 6h.1M15 6h.1M9 12h.1M15 12h.1M9 18h.1M15 18h.1",
@@ -40,10 +41,11 @@ const FACES = {
   },
   quiz({ options, first }, { cards }) {
     const size = cards.filter(({ part }) => part.parent?.first === first).length;
+    const borrowed = countBorrowed(options);
     const isExam = "exam" in options && !/^(false|no)$/i.test(options.exam);
     return {
       label: isExam ? "Exam" : "Quiz",
-      facts: [count(size, "question")],
+      facts: [count(size + borrowed, "question"), borrowed && `${borrowed} from the bank`],
       words: options.title,
     };
   },

@@ -1,8 +1,14 @@
-// The settings of a quiz: its title, whether it is an exam, and how many questions a pool gives.
+// The settings of a quiz: its title, whether it is an exam, how many questions a pool gives, and
+// what it takes from the bank.
 import { el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
+import { drawsEditor, NO_CRITERIA } from "./bank_draws.js";
+import { countBorrowed, hasCriteria, readDraws } from "./bank_references.js";
+import { questionPicker } from "./bank_search.js";
 import { escapeProducts, select, text, unescapeProducts } from "./controls.js";
+import { ask } from "./site.js";
 
+export const FROM_BANK = "Quiz from the bank…";
 export const USES = [
   ["", "Practice: every reader can take it"],
   ["true", "Exam: only classes that set it can see it"],
@@ -26,42 +32,76 @@ export function quizFields(options) {
   ];
 }
 
-function bankFields(options) {
-  const input = (name) =>
-    text(options[name] ?? "", (typed) => Object.assign(options, { [name]: typed }));
-  return [
-    field("Also ask from the bank", input("ask"), "Ids, with commas between them."),
-    field("Also draw from the bank", input("draw"), "For example: 2 concept=majority type=numeric"),
-  ];
-}
-
 export function optionLines(options) {
   const given = Object.entries(options).filter(([, value]) => value.trim());
   return given.map(([name, value]) => `:${name}: ${value.trim()}`);
 }
 
-export function editQuiz(editor, block) {
-  const options = { ...block.options };
-  const inside = editor.blocks().filter((one) => one.parent?.first === block.first);
-  const pools = inside.map((one) => one.options.pool).filter(Boolean);
-  const picked = (options.pick ?? "").split(",").map((one) => one.replace(/\s/g, "").split("="));
-  const picks = [...new Set(pools)].map((pool) => {
-    const size = pools.filter((one) => one === pool).length;
-    const value = Object.fromEntries(picked)[pool] ?? 1;
-    const input = el("input", { type: "number", min: 1, max: Math.max(size - 1, 1), value });
+/** Edits `options.pick`. `pools` has the pool's name for each question that is in one. */
+function poolFields(pools, options) {
+  const pairs = (options.pick ?? "").split(",").map((pick) => pick.replace(/\s/g, "").split("="));
+  const picks = new Map(pools.map((pool) => [pool, new Map(pairs).get(pool) ?? 1]));
+  const store = () => {
+    options.pick = [...picks].map((pick) => pick.join("=")).join(", ");
+  };
+  store();
+  return [...picks].map(([pool, count]) => {
+    const size = pools.filter((name) => name === pool).length;
+    const change = (typed) => {
+      picks.set(pool, typed);
+      store();
+    };
+    const input = text(count, change, { type: "number", min: 1, max: Math.max(size - 1, 1) });
     const label = `Questions to draw from the pool “${pool}”`;
-    return { pool, input, row: field(label, input, `It has ${size}, and must keep one back.`) };
+    return field(label, input, `It has ${size}, and must keep one back.`);
   });
+}
+
+/** An earlier release kept an unfinished form as the list of its fields' values. */
+function convertDraft([title, exam, ...counts], pools) {
+  const pick = [...new Set(pools)].map((pool, n) => `${pool}=${counts[n] ?? 1}`).join(", ");
+  return { title: escapeProducts(title), exam: exam || "false", pick };
+}
+
+function replaceOptions(source, options) {
+  const [fence, ...lines] = source.split("\n");
+  const body = lines.slice(lines.findIndex((line) => !/^\s*:[a-z][\w-]*:/.test(line)));
+  return [fence, ...optionLines(options), ...body].join("\n");
+}
+
+/** Edits the quiz `block`. Without one, it inserts a quiz that has only questions of the bank. */
+export async function openQuizForm(editor, block) {
+  const requests = [ask(editor, "open", { source: editor.value }), ask(editor, "borrowable")];
+  const bank = Object.assign(...(await Promise.all(requests)));
+  const inside = editor.blocks().filter(({ parent }) => block && parent?.first === block.first);
+  const pools = inside.map((question) => question.options.pool).filter(Boolean);
+  const body = el("div", { class: "question-fields quiz-fields" });
+  let options;
+  const write = (value) => {
+    options = Array.isArray(value) ? { ...block.options, ...convertDraft(value, pools) } : value;
+    body.replaceChildren(
+      el("div", { class: "question-grid" }, ...quizFields(options), ...poolFields(pools, options)),
+      questionPicker(bank, options),
+      drawsEditor(editor, bank, options),
+    );
+    body.querySelector("input").focus();
+  };
+  write({ title: "", ...block?.options });
   const dialog = openDialog({
-    title: "Edit the quiz",
-    action: "Save",
-    body: [...quizFields(options), ...picks.map(({ row }) => row), ...bankFields(options)],
+    title: block ? "Edit the quiz" : "New quiz from the bank",
+    action: block ? "Save" : "Insert",
+    wide: true,
+    body: [body],
     submit() {
-      options.pick = picks.map(({ pool, input }) => `${pool}=${input.value}`).join(", ");
-      const [fence, ...lines] = block.text.split("\n");
-      const body = lines.slice(lines.findIndex((line) => !/^\s*:[a-z][\w-]*:/.test(line)));
-      editor.replace(block, [fence, ...optionLines(options), ...body].join("\n"));
+      if (!readDraws(options.draw).every(hasCriteria)) throw new Error(NO_CRITERIA);
+      if (!block && !countBorrowed(options)) throw new Error("Add a question or a draw.");
+      if (block) editor.replace(block, replaceOptions(block.text, options));
+      else editor.insertBlock(replaceOptions(`::::{quiz} ${bank.free_quiz}\n::::`, options));
     },
   });
-  editor.unfinished.keep(dialog, { form: "quiz", block });
+  editor.unfinished.keep(dialog, block ? { form: "quiz", block } : { entry: FROM_BANK }, {
+    read: () => options,
+    write,
+    describe: () => [options.title, options.pick, options.ask, options.draw].join("\n"),
+  });
 }

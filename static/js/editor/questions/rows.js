@@ -10,8 +10,11 @@ function newId() {
   return number.toString(16).padStart(8, "0").slice(2);
 }
 
-export function newRow(layout) {
-  const values = layout.columns.map(({ name, initial }) => [name, initial]);
+export function newRow(layout, isFurther = false) {
+  const values = layout.columns.map(({ name, initial, further }) => [
+    name,
+    isFurther ? (further ?? initial) : initial,
+  ]);
   return { id: newId(), pair: newId(), ...Object.fromEntries(values) };
 }
 
@@ -73,7 +76,10 @@ export function rowsEditor(layout, rows, changed) {
     );
     return el("li", {}, el("div", { class: "question-cells" }, ...cells), actions);
   };
-  const add = button(`Add ${layout.noun}`, () => redraw(rows.push(newRow(layout)) - 1));
+  const add = button(`Add ${layout.noun}`, () => {
+    rows.push(newRow(layout, rows.length > 0));
+    redraw(rows.length - 1);
+  });
   add.className = "academy-button academy-small";
   redraw();
   const help = el("p", { class: "question-help" }, layout.help);

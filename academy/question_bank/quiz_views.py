@@ -1,0 +1,34 @@
+"""What the editor's form for a quiz needs to know about the bank."""
+
+from typing import Any
+
+from django.db.models import Q
+from django.http import HttpRequest
+
+from academy.question_bank import access
+from lessons.authoring.question_forms import as_editor_view
+from lessons.content.bank_references import read_references
+from lessons.conversion.refusal import Refused
+from lessons.item_bank import borrowing
+
+
+@as_editor_view
+def list_borrowable(request: HttpRequest) -> dict[str, Any]:
+    """The questions that a quiz of the lesson `number` can ask, in the order of the course."""
+    public = Q(pk__in=borrowing.select_borrowable(request.POST["number"]))
+    questions = access.hide_embargoed(request.user, public).filter(public)
+    rows = questions.order_by("lesson__order", "pk").values_list(
+        "uid", "words", "lesson__number", "type", "difficulty", "current__concepts"
+    )
+    names = ("uid", "words", "lesson", "type", "difficulty", "concepts")
+    return {"questions": [dict(zip(names, row, strict=True)) for row in rows]}
+
+
+@as_editor_view
+def count_candidates(request: HttpRequest) -> dict[str, int]:
+    """The number of questions among which one `draw` chooses."""
+    references = read_references({"draw": request.POST.get("draw", "")}, 1, [])
+    if len(references) != 1:
+        raise Refused("This draw cannot be read. Check its number and what it asks for.")
+    bank = borrowing.select_borrowable(request.POST["number"])
+    return {"count": len(borrowing.list_candidates(references[0], bank, set()))}
