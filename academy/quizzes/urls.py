@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.quizzes.pages import attempts, checks, clock, drafts, files, labs, quizzes
+from academy.quizzes.pages import attempts, checks, clock, drafts, files, labs, quizzes, replays
 
 app_name = "quizzes"
 
@@ -24,5 +24,9 @@ urlpatterns = [
     path("attempts/<uuid:pk>/<int:slot>/lab/runs/", labs.create_run, name="runs"),
     path("attempts/<uuid:pk>/<int:slot>/lab/choose/", labs.choose, name="choose_run"),
     path("attempts/<uuid:pk>/<int:slot>/lab/verdict/", attempts.asks(labs.verdict), name="verdict"),
-    path("attempts/<uuid:pk>/<int:slot>/replay/", labs.replay, name="replay"),
+    path(
+        "attempts/<uuid:pk>/<int:slot>/replay/",
+        attempts.asks(replays.replay_prediction),
+        name="replay",
+    ),
 ]

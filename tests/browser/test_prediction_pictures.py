@@ -1,7 +1,5 @@
 """A student answers in a picture, sees it marked, and plays the run on."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
@@ -61,6 +59,9 @@ def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
 
     with page.expect_popup() as opened:
         page.get_by_role("button", name="Play this run").click()
-    expect(opened.value).to_have_url(re.compile(r"/runs/.*#t=1"))
+    expect(opened.value.get_by_text("Your answer:")).to_contain_text(stayed)
+    expect(opened.value.get_by_text("Outcome:")).to_contain_text(moved[0])
     expect(opened.value.get_by_text("epoch 1", exact=True).first).to_be_visible()
+    assert violations(opened.value, "replayed") == []
+    opened.value.get_by_role("button", name="Play", exact=True).click()
     expect(opened.value.get_by_text("epoch 1", exact=True)).to_have_count(0, timeout=60_000)

@@ -1,11 +1,9 @@
-"""Labs inside attempts: playing a challenge, choosing the run that counts, and playing the run that
-a predict question asked about.
-"""
+"""Labs inside attempts: playing a challenge, and choosing the run that counts."""
 
 from __future__ import annotations
 
 import uuid
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from hashlib import blake2b
 from typing import Any
 from urllib.parse import urlencode
@@ -19,18 +17,14 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.challenges import ChallengeRun
-from academy.quizzes.marking import marks
-from academy.quizzes.models import AttemptItem, ResponseEvent, State
+from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import attempts, presentation
 from academy.quizzes.pages.drafts import item_of
-from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from labs import runs
-from labs.engine.errors import LabError
 from labs.models import Run
 from labs.pages.json_api import json_view
 from labs.pages.player import player_context
-from labs.replay import predictions
 
 
 def challenge_of(request: HttpRequest, pk: uuid.UUID, slot: int) -> AttemptItem:
@@ -169,41 +163,3 @@ def seen(item: AttemptItem, run: Run, ask: bool = False) -> Any:
         if ask and item.attempt.state == State.IN_PROGRESS
         else challenges.verdict_of(item, run)
     )
-
-
-def facts_told(item: AttemptItem) -> Mapping[str, Any]:
-    """The facts behind a mark that the student may see: of a graded attempt, or of an answer that
-    was checked in practice.
-    """
-    attempt = item.attempt
-    if attempt.is_over:
-        rows = marks.graded([attempt])[attempt.pk]
-        grade = next((one.grade for one in rows if one.item.pk == item.pk), None)
-        return grade.facts if grade and presentation.releases(attempt)["feedback"] else {}
-    check = item.responses.filter(kind=ResponseEvent.Kind.CHECK).last()
-    if check is None or challenges.is_challenge(item):
-        return {}
-    if policy.why_no_feedback(attempt, policy.now()):
-        return {}
-    return marks.mark(item, check.answer).facts
-
-
-@require_POST
-def replay(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
-    """The very run that a predict question asked about, to play: once it was answered and what came
-    of it may be seen.
-    """
-    item = item_of(request, pk, slot)
-    facts = facts_told(item)
-    if "measured" not in facts:
-        raise Http404("There is no run to play.")
-    # practice can deal another run for the same question
-    place = f"review:{item.pk}" if item.attempt.is_over else f"checked:{item.pk}:{facts['seed']}"
-    run = Run.objects.filter(owner=request.user.pk, place=place, share_key=None).first()
-    try:
-        run = run or predictions.play(request.user, facts, place)
-    except LabError as error:
-        messages.error(request, str(error))
-        return redirect("quizzes:attempt", pk)
-    at_s = max(0, facts.get("opens_us", facts["at_us"]) / 1e6 - 1)
-    return redirect(f"{reverse('labs:run', args=[run.pk])}#t={at_s:.3f}")

@@ -8,7 +8,9 @@ import pytest
 
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
+from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, GradeEvent, QuizSchedule, State
+from academy.quizzes.schedules import policy
 from labs.models import Run
 from lessons.models import Quiz
 from lessons.publishing import revisions
@@ -94,9 +96,29 @@ def test_a_checked_prediction_offers_its_run_to_its_student(practice, as_user, a
     address = f"/attempts/{practice.pk}/{item.slot}/replay/"
     assert client.post(address).status_code == 404
     assert address in check(client, item, {"value": wrong_of(item)}, headers=HTMX)
-    assert client.post(address).url.startswith(f"/runs/{Run.objects.get().pk}/")
+    assert client.post(address).url == address
+    page = client.get(address).text
+    assert f"Your answer: <b>{wrong_of(item)}</b>" in page
+    assert f"Outcome: <b>{right_of(item)}</b>" in page
+    assert f'data-opens-at-us="{item.dealt["facts"]["opens_us"]}"' in page
     assert Run.objects.get().seed == item.dealt["seed"]
-    assert as_user(bob).post(address).status_code == 404
+    assert as_user(bob).post(address).status_code == as_user(bob).get(address).status_code == 404
+    lifecycle.deal_again(practice.pk, alice, item.slot)
+    assert as_user(alice).post(address).status_code == 404
+
+
+@pytest.mark.parametrize("released", [(), ("feedback",), ("feedback", "key")])
+def test_the_run_of_a_graded_prediction_shows_only_what_is_released(
+    practice, as_user, alice, monkeypatch, released
+):
+    item = item_of(practice, "q-predict")
+    sent = {item.slot: Sent(answer=wrong_of(item), base_rev=0)}
+    lifecycle.submit(practice.pk, alice, practice.submit_key, sent)
+    marks.grade_answers(practice.pk, one_replay=False)
+    monkeypatch.setattr(policy.Policy, "shows", lambda self, what, at: what in released)
+    page = as_user(alice).post(f"/attempts/{practice.pk}/{item.slot}/replay/", follow=True).text
+    assert ("Your answer:" in page) is ("feedback" in released)
+    assert ("Outcome:" in page) is ("Measured in your run" in page) is ("key" in released)
 
 
 @pytest.mark.quick
