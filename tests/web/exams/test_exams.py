@@ -330,6 +330,9 @@ def test_printed_versions_differ_and_outlast_changes(exam, instructor, ines):
     paper, key = show("papers", version=1), show("keys", version=1)
     assert list_sums(paper) == list_sums(key) != list_sums(show("papers", version=2))
     assert all(f"<b>{int(n) + 7}</b>" in key for _, n in list_sums(paper))
+    answers = key.partition("exam-answers")[2].partition("</table>")[0]
+    assert all(str(int(n) + 7) in answers.split() for _, n in list_sums(paper))
+    assert answers.count("See the question below") == 1 and "exam-answers" not in paper
     assert "answer-key" not in paper and "Count on by seven" not in paper
     for version_id, dealt in exam.papers.first().items:
         if variant := dealing.get_variant_id(dealt):
