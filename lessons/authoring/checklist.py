@@ -42,6 +42,11 @@ class Checklist:
     warnings: tuple[Problem, ...]
     twins: tuple[Problem, ...] = ()  # repeated after publishing, because they give answers away
 
+    @property
+    def is_pending(self) -> bool:
+        """Whether only a worker's unfinished trials keep the lesson from being published."""
+        return bool(self.errors) and all(error.is_pending for error in self.errors)
+
 
 def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     text = parse(source)
@@ -58,6 +63,7 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
             *check_headings(text),
             *check_lost_anchors(lesson, text),
         ]
+    errors = [error for error in errors if not error.is_pending] or errors
     twins = sort_problems(list(check_twins(lesson, text, author)))
     surveyed = () if errors else survey_predictions(text)
     warnings = sort_problems([*find_warnings(text, source), *surveyed])

@@ -142,13 +142,14 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
         preview = render_student_preview(request, parsed)
         flaws = (*kind.warnings(parsed), *item_flaws.tells(parsed), *trials.find_warnings(parsed))
         warnings = [flaw.what for flaw in flaws]
+    warnings += [fault.what for fault in faults if fault.is_pending]
     is_template = variable_table.is_template(question.options)
     if kind.takes_variables and not is_template and PLACEHOLDER.search(block):
         warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
     return {
         "form": describe_form(question),
         "text": block,
-        "problems": problems + describe_problems(faults),
+        "problems": problems + describe_problems(fault for fault in faults if not fault.is_pending),
         "warnings": warnings,
         "preview": preview,
         "has_variants": is_template or kind.simulates,
@@ -157,7 +158,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
 
 def describe_problems(problems: Iterable[Problem]) -> list[str]:
     """Describes problems without their examples, which are markup."""
-    return [f"{problem.what} Expected: {problem.expected}" for problem in problems]
+    return [problem.describe() for problem in problems]
 
 
 def describe_form(question: Written) -> dict[str, Any]:

@@ -12,6 +12,7 @@ class Problem:
     """`line` counts from 1; `example` is a line that would have been right. `remedy`
     names the editor's button that corrects it, perhaps with an argument after a colon
     (static/js/editor/remedies.js). Without one, the editor offers the form of the block.
+    `is_pending` marks a check that a worker has not finished, which is not the author's mistake.
     """
 
     line: int
@@ -19,8 +20,15 @@ class Problem:
     expected: str
     example: str
     remedy: str = ""
+    is_pending: bool = False
+
+    def describe(self) -> str:
+        """Without the example, which is markup."""
+        return self.what if self.is_pending else f"{self.what} Expected: {self.expected}"
 
     def __str__(self) -> str:
+        if self.is_pending:
+            return f"line {self.line}: {self.what}"
         return f"line {self.line}: {self.what} Expected: {self.expected} Example: {self.example}"
 
 

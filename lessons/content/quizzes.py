@@ -13,7 +13,7 @@ from markdown_it.token import Token
 from lessons.content import blocks, concepts
 from lessons.content.markdown import MARKDOWN
 from lessons.content.problems import Problem, one_of
-from lessons.questions import registry
+from lessons.questions import labs, registry
 from lessons.questions.model import Question, Raw
 from lessons.questions.variants import survey
 
@@ -39,6 +39,14 @@ class Names:
     # name -> number; a quiz keeps its lesson, since attempts are kept under it
     quizzes: Mapping[str, str] = field(default_factory=dict)
     concepts: Mapping[str, str] = field(default_factory=dict)  # defined in a text: slug -> number
+    published: Mapping[str, Question] = field(default_factory=dict)  # by uid
+
+    def has_published_runs(self, question: Question) -> bool:
+        """Whether this is a prediction whose runs were tried when it was published."""
+        earlier = self.published.get(question.uid)
+        if earlier is None or not registry.type_of(question.type).simulates:
+            return False
+        return earlier.spec == question.spec
 
     def beside(self, number: str, defined: Iterable[blocks.ConceptBlock]) -> "Names":
         """Once the lesson defines these concepts, and no others."""
@@ -205,7 +213,8 @@ def wrong(
     for question in questions:
         found += wrong_name(question, number, names, seen)
         found += wrong_concepts(question, names)
-        found += registry.type_of(question.type).problems(question, lab_info)
+        with labs.trial_runs(labs.are_trials_wanted() and not names.has_published_runs(question)):
+            found += registry.type_of(question.type).problems(question, lab_info)
         found += survey.find_problems(question)
         seen.add(question.uid)
     return found

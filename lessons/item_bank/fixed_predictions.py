@@ -1,6 +1,6 @@
 """The built-in predictions that are known to have a fixed key.
 
-`variant_stock` would find that out too, but a new site may draft an exam before it has. They are
+`variant_stock` would find most of them, but a new site may draft an exam before it has. They are
 listed by a digest of their runs' settings, so a question that an author changes is surveyed anew.
 """
 
@@ -13,6 +13,13 @@ DIGESTS = {
     "q-8-6-predict-lost": "9924b45f3827",
     "q-8-6-predict-chain": "aef9e007a301",
     "q-8-6-predict-write": "96283eef8772",
+    # Their runs look different, so a survey misses that one pattern answers them.
+    "q-8-2-predict-token": "d964ab5896ad",  # whoever reads second
+    "q-8-3-predict-vets": "d9df2d83fbdd",  # four cases, of which three give 1
+    "q-8-6-predict-errors": "cc64e177653a",  # the orders
+    "q-8-6-predict-layers": "e819b3f6f8d6",  # six cases
+    "q-8-7-predict-window": "b853ff5e0454",  # the value at 8 s
+    "q-8-8-predict-revoked": "d5c6072c017c",  # one answer for each of 13 expiry times
 }
 
 

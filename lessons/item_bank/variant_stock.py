@@ -25,7 +25,7 @@ from lessons.item_bank.purposes import Purpose, find_purpose
 from lessons.models import PreparedVariant, QuestionVersion, VariantStock
 from lessons.questions import registry
 from lessons.questions.model import VARIANT
-from lessons.questions.trials import SURVEY_RUNS, find_best_guess
+from lessons.questions.trials import SURVEY_RUNS, find_best_guess, is_key_told
 from lessons.questions.variants.template import DISTINCT_MIN
 
 logger = logging.getLogger(__name__)
@@ -148,8 +148,9 @@ def can_be_memorised(stock: VariantStock) -> bool:
     if len(variants) < DISTINCT_MIN or min(counts[purpose] for purpose in Purpose) < READY_MIN:
         return True
     question = question_store.load_question(stock.version)
-    hits, _ = find_best_guess(question, [variant.dealt for variant in variants])
-    return hits >= FIXED_SHARE * len(variants)
+    deals = [variant.dealt for variant in variants]
+    hits, _ = find_best_guess(question, deals)
+    return hits >= FIXED_SHARE * len(deals) or is_key_told(question, deals)
 
 
 def fix_key(version: QuestionVersion) -> None:

@@ -133,6 +133,7 @@ def collect_names() -> Names:
     quizzes = dict(Quiz.objects.filter(task="").values_list("name", "lesson__number"))
     return Names(
         asked_in=asked,
+        published={question.uid: question for _, text in texts for question in text.questions},
         types=dict(Question.objects.values_list("uid", "type")),
         quizzes=quizzes,
         concepts={concept.slug: concept.lesson for concept in own_concepts.load_stored_concepts()},

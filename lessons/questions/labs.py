@@ -19,6 +19,7 @@ from lessons.content.problems import Problem, one_of
 from lessons.questions.forms import Field, Options, select
 from lessons.questions.model import LabInfo, Question, Raw
 from lessons.questions.registry import COMMON
+from lessons.questions.workers import NotReady
 
 EXAMPLE = ":lab: raft"
 APART = "|"
@@ -186,6 +187,11 @@ def are_trials_wanted() -> bool:
     return _trial_runs.get()
 
 
+def report_pending(question: Question) -> Problem:
+    what = "The site is still trying this question's lab runs. Try again in a minute."
+    return Problem(line=question.line, what=what, expected="", example="", is_pending=True)
+
+
 def tried(
     question: Question, what: Callable[[], Any], expected: str, example: str
 ) -> list[Problem]:
@@ -194,6 +200,8 @@ def tried(
         return []
     try:
         what()
+    except NotReady:
+        return [report_pending(question)]
     except LabError as error:
         return [Problem(line=question.line, what=str(error), expected=expected, example=example)]
     return []

@@ -2,7 +2,7 @@
 stored, and these runs are never dealt to students.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any
@@ -13,12 +13,14 @@ from lessons.questions import labs, registry
 from lessons.questions.model import VARIANT, Question
 from lessons.questions.variants.survey import GUESSES
 from lessons.questions.variants.template import DISTINCT_MIN
-from lessons.questions.workers import on_worker
+from lessons.questions.workers import NotReady, on_worker
 
 SURVEY_RUNS = 48
 CONVINCING_RUNS = 12  # end an author's survey early, if they all differ and no key dominates
 # More than half, because one of two equally likely keys reaches 60 % in every fifth survey.
 DOMINANT_SHARE = 2 / 3
+TOLD_SHARE = 0.8  # of the variants, whose key a student gets by remembering the told parameters
+REPEATS_MIN = 8  # variants that repeat the told parameters of another, before that share counts
 EXPECTED = (
     "a run whose answer follows from what is shown, for most seeds and under each alternative."
 )
@@ -53,8 +55,15 @@ def survey_runs(encoded: Mapping[str, Any]) -> dict[str, str]:
         variants[dealt[VARIANT]["id"]] = dealt
         hits, guess = find_best_guess(question, variants.values())
         is_varied = len(variants) >= DISTINCT_MIN or len(variants) == number >= CONVINCING_RUNS
-        if is_varied and hits <= len(variants) / 2:
+        is_given_away = is_key_told(question, variants.values())
+        if is_varied and hits <= len(variants) / 2 and not is_given_away:
             return {}
+    if is_given_away:
+        what = (
+            "In most variants, the answer follows from the told parameters alone, so the question "
+            "counts as having a fixed key."
+        )
+        warnings[what] = f"at least {DISTINCT_MIN} combinations, or alternatives that are not told."
     if hits > DOMINANT_SHARE * len(variants):
         what = f"{guess[:40]!r} is right in {hits / len(variants):.0%} of the variants."
         warnings[what] = "no answer that is right more than half of the time."
@@ -81,6 +90,22 @@ def find_best_guess(question: Question, variants: Collection[Mapping[str, Any]])
     )
 
 
+def is_key_told(question: Question, variants: Collection[Mapping[str, Any]]) -> bool:
+    """Whether it pays to memorise one answer for each of a few combinations of told parameters:
+    that is mostly right, and wrong less than half as often as the best single answer.
+    """
+    groups = defaultdict(list)
+    for dealt in variants:
+        groups[str(dealt.get("told"))].append(dealt)
+    repeats = len(variants) - len(groups)
+    if len(groups) >= DISTINCT_MIN or repeats < REPEATS_MIN:
+        return False
+    # One variant of each group teaches its answer, so it does not count as a hit.
+    share = sum(find_best_guess(question, group)[0] - 1 for group in groups.values()) / repeats
+    blind_share = find_best_guess(question, variants)[0] / len(variants)
+    return share >= TOLD_SHARE and 1 - share < (1 - blind_share) / 2
+
+
 def find_problems(question: Question) -> list[Problem]:
     trial = partial(try_alternatives, encode_question(question), question.uid)
     return labs.tried(question, trial, EXPECTED, registry.type_of(question.type).example)
@@ -93,6 +118,8 @@ def find_warnings(question: Question) -> list[Problem]:
         return []
     try:
         warnings = survey_runs(encode_question(question))
+    except NotReady:
+        return [labs.report_pending(question)]
     except LabError as error:
         warnings = {f"The variants could not be compared. {error}": EXPECTED}
     return [

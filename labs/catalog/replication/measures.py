@@ -88,8 +88,11 @@ def quorum_read(moment: Moment) -> Measured:
     if len(heard) > r and heard[:r] != [at]:
         raise Unclear("Chance decides which replicas answer first.")
     value = (read.value or NOTHING) if read.type == "ok" else ERROR
+    last_written = {row.version.source: row for row in confirmed(moment)}  # before any read repair
+    copies = (node.row("picture") for node in servers(simulation).values())
+    candidates = {value, *(row.value or NOTHING for row in (*last_written.values(), *copies))}
     why = f"With R = {r}, {at} had the answer of {listed(heard[:r])}. So it returned {value}."
-    return Measured(value=value, why=why, options=(*pictures(moment), ERROR))
+    return Measured(value=value, why=why, options=(*sorted(candidates - {ERROR}), ERROR))
 
 
 MEASURES = (

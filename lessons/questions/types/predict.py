@@ -8,6 +8,7 @@ reaches the browser before the question is answered. A table with a diagram is d
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from decimal import Decimal
 from hashlib import blake2b
 from typing import Any
@@ -54,13 +55,14 @@ SEEDS_MAX = 60  # that are tried until a run is clear
 # The parts of what is dealt that a student sees. Runs that agree in them are one variant.
 VISIBLE = ("told", "tables", "options")
 TOLERANCES = ("atol", "rtol")
+TELLING = {"tell": "tells", "do-not-tell": "untold"}  # options, and their names in the spec
 
 
 class Predict(QuestionType):
     name = "predict"
     title = "Predict, then run"
     example = ":measure: leader at 8s"
-    options = frozenset({"lab", "scenario", "script", "measure", "show", "tell", *TOLERANCES})
+    options = frozenset({"lab", "scenario", "script", "measure", "show", *TELLING, *TOLERANCES})
     any_option = True
     can_check = False
     deals_again = True
@@ -104,8 +106,9 @@ class Predict(QuestionType):
         }
         if shows:
             answers.spec["shows"] = [{"name": found["name"], "at": found["at"]} for found in shows]
-        if told := raw.options.get("tell", "").replace(",", " ").split():
-            answers.spec["tells"] = told
+        for option, part in TELLING.items():
+            if names := raw.options.get(option, "").replace(",", " ").split():
+                answers.spec[part] = names
         answers.key = {
             name: self.tolerance(name, raw, answers) for name in TOLERANCES if name in raw.options
         }
@@ -138,6 +141,9 @@ class Predict(QuestionType):
             moments("measure", "What they predict", "measures", 1, "{name} at {at}s"),
             *forms.TOLERANCES,
             tell,
+            replace(
+                tell, name="do-not-tell", label="Vary these parameters without telling students"
+            ),
         )
         return Form(
             about="Students predict what a run will do. Each of them gets a different run.",
@@ -195,9 +201,10 @@ class Predict(QuestionType):
                 "parameter",
                 name,
                 [one["name"] for one in info["parameters"]],
-                ":tell: nodes",
+                f":{option}: nodes",
             )
-            for name in spec.get("tells", ())
+            for option, part in TELLING.items()
+            for name in spec.get(part, ())
             if name not in {one["name"] for one in info["parameters"]}
         ]
         looks = [
@@ -256,7 +263,9 @@ class Predict(QuestionType):
         lab = runs.lab(spec["lab"])
         measure = predictions.measure_of(lab, asked.measure[0])
         told = [
-            name for name, text in spec["parameters"].items() if len(labs.alternatives(text)) > 1
+            name
+            for name, text in spec["parameters"].items()
+            if len(labs.alternatives(text)) > 1 and name not in spec.get("untold", ())
         ]
         told += [name for name in spec.get("tells", ()) if name not in told]
         all_values = lab.check_parameters(
@@ -287,7 +296,8 @@ class Predict(QuestionType):
         pictures = [drawing.draw_table(table) for table in dealt["tables"] if "diagram" in table]
         listed = drawing.place_options(pictures, dealt["options"], chosen)
         return {
-            **{name: dealt[name] for name in ("title", "kind", "unit", "told")},
+            **{name: dealt[name] for name in ("title", "kind", "unit")},
+            "told": list_settings(dealt),
             "tables": [table for table in dealt["tables"] if "diagram" not in table],
             "pictures": pictures,
             "answers_in_picture": len(listed) < len(dealt["options"]),
@@ -403,6 +413,12 @@ def plain(table: Table) -> dict[str, Any]:
         "rows": [list(row) for row in table.rows],
         **({"diagram": table.diagram.encode()} if table.diagram else {}),
     }
+
+
+def list_settings(dealt: Mapping[str, Any]) -> list[list[str]]:
+    """The told parameters, except those that a table of settings has too."""
+    shown = {row[0] for table in dealt["tables"] for row in table["rows"] if len(row) == 2}
+    return [[label, value] for label, value in dealt["told"] if label not in shown]
 
 
 def identify_variant(dealt: Mapping[str, Any]) -> str:

@@ -143,3 +143,15 @@ def test_the_prompt_as_text_has_all_that_a_student_sees():
         "- Name: a; Place: 125; Kind: key",
         "Which move? (select all that apply)",
     ]
+
+
+def test_a_setting_that_a_table_shows_is_not_told_again():
+    rules = {"title": "The rules", "columns": ["Rule", "Setting"], "rows": [["Shards", "3"]]}
+    assert render(make_dealt()).count("Shards") == 1
+    assert render(make_dealt(tables=[rules])).count("Shards") == 1
+
+
+def test_an_alternative_can_stay_untold():
+    block = ":type: predict\n:lab: raft\n:nodes: 3|5\n:measure: leader at 1s\n{}Look."
+    for option, count in (("", 1), (":do-not-tell: nodes\n", 0)):
+        assert len(TYPE.deal(parse_question("q-1", block.format(option)), "1")["told"]) == count

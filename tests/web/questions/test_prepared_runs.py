@@ -47,12 +47,13 @@ def version(publish):
 
 @pytest.fixture
 def fake_runs(monkeypatch):
-    def fake(variants=1000, key=lambda number: number % 3):
+    def fake(variants=1000, key=lambda number: number % 3, told=lambda number: 0):
         def deal(question, seed):
             assert workers.current.get() is None, "a request simulates"
             number = int(seed.partition("/")[2] or 0) % variants
             facts = {"measured": str(key(number)), "why": ""}
-            return {"kind": "number", "facts": facts, VARIANT: {"id": str(number)}}
+            shown = {"kind": "number", "told": [["Release", str(told(number))]]}
+            return {**shown, "facts": facts, VARIANT: {"id": str(number)}}
 
         monkeypatch.setattr(type(TYPE), "deal", staticmethod(deal))
 
@@ -130,6 +131,9 @@ def test_the_seed_of_a_run_depends_on_the_secret(version):
         ({"variants": 20}, False),
         ({"key": lambda number: int(number < 3)}, True),
         ({"key": lambda number: 1000 + number}, True),  # within the tolerance
+        ({"told": lambda number: number % 6}, True),
+        ({"told": lambda number: number % 4}, False),
+        ({"told": lambda number: number % 21}, False),
     ],
 )
 def test_few_variants_or_one_answer_make_a_fixed_key(publish, fake_runs, runs, is_fixed):
@@ -237,6 +241,7 @@ def test_waiting_for_a_run_costs_neither_an_attempt_nor_time(site, version, alic
         ({}, []),
         ({"key": lambda number: int(number % 8 == 0)}, ["'0' is right in 88% of the variants."]),
         ({"variants": 6}, ["is only 6"]),
+        ({"told": lambda number: number % 3}, ["from the told parameters alone"]),
     ],
 )
 def test_publishing_warns_of_runs_that_can_be_memorised(
@@ -257,3 +262,14 @@ def test_an_author_reads_what_the_worker_found(site, lesson, lesson_source, fake
     fake_runs(key=refuse)
     checked = checklist.check_lesson(lesson, lesson_source(extra=quiz_of(PREDICT)))
     assert [error.what for error in checked.errors] == ["Nobody leads."]
+
+
+@pytest.mark.slow
+def test_an_author_waits_only_for_runs_that_have_changed(site, version, lesson_source):
+    def check(block):
+        return checklist.check_lesson(version.question.lesson, lesson_source(extra=quiz_of(block)))
+
+    site.is_working = False
+    assert not check(PREDICT).errors and site.waited_s == 0
+    checked = check(PREDICT.replace(":points: 2", ":points: 2\n:think_ms: 400"))
+    assert checked.is_pending and "Expected" not in str(checked.errors[0])
