@@ -222,7 +222,16 @@ SHAPES: dict[str, ExportedColumns] = {
             "words",
         ),
         left=dict.fromkeys(
-            ("id", "lesson", "fingerprint", "is_private", "stands_alone", "secret"), OURS
+            (
+                "id",
+                "lesson",
+                "fingerprint",
+                "is_private",
+                "stands_alone",
+                "secret",
+                "had_public_runs",
+            ),
+            OURS,
         ),
     ),
     "lessons.SectionRead": ExportedColumns(

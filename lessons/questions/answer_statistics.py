@@ -84,6 +84,18 @@ def by_mistake(given: Given, choices: Mapping[str, str]) -> list[Way]:
     ]
 
 
+def by_mark(given: Given) -> list[Way]:
+    """For answers that cannot be compared, because each student had another run."""
+    pairs = zip(given.answers, given.fractions, strict=True)
+    shares = [None if answer is None else share for answer, share in pairs]
+    ways = (
+        Way(label="right for their run", chose=[share == 1 for share in shares], right=True),
+        Way(label="partly right", chose=[share not in (None, 0, 1) for share in shares]),
+        Way(label="wrong for their run", chose=[share == 0 for share in shares], right=False),
+    )
+    return [way for way in ways if any(way.chose)]
+
+
 def spelled(answer: Any) -> str:
     """Plain data in words."""
     if isinstance(answer, Mapping):

@@ -23,7 +23,7 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
        manage.py bench gradebook [--students N] [--columns N] [--times N]
        manage.py bench reading [--students N] [--within S] [--seconds S]
        manage.py bench real [--lab SLUG] [--times N]
-       manage.py bench requests [--students N] [--times N]
+       manage.py bench requests [--students N] [--times N] [--paper exam|quiz]
        manage.py bench sandbox [--times N]
        manage.py bench shortcuts [--times N]"""
 
@@ -115,6 +115,15 @@ def stream() -> argparse.ArgumentParser:
     return parser
 
 
+def add_paper(parser: argparse.ArgumentParser, default: str) -> None:
+    parser.add_argument(
+        "--paper",
+        choices=["exam", "quiz"],
+        default=default,
+        help="an exam of 20 questions with variants, or the quiz of a lesson",
+    )
+
+
 def classroom() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="manage.py bench class",
@@ -152,12 +161,7 @@ def classroom() -> argparse.ArgumentParser:
         default=60,
         help="seconds before the deadline within which all hand in",
     )
-    parser.add_argument(
-        "--paper",
-        choices=["exam", "quiz"],
-        default="exam",
-        help="an exam of 20 questions with variants, or the quiz of a lesson",
-    )
+    add_paper(parser, "exam")
     return parser
 
 
@@ -215,6 +219,7 @@ def requests() -> argparse.ArgumentParser:
     parser.add_argument(
         "--times", type=between(int, 1, 300), default=20, help="how many students take a turn"
     )
+    add_paper(parser, "quiz")
     return parser
 
 

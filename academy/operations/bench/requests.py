@@ -25,7 +25,7 @@ import django
 from django.core.handlers.asgi import ASGIHandler
 from django.db.backends.signals import connection_created
 
-from academy.operations.bench.enrolment import PASSWORD, QUIZ, enrol, instructor_cookie
+from academy.operations.bench.enrolment import PASSWORD, QUIZ, enrol, instructor_cookie, set_exam
 from academy.operations.bench.student import Student, Visit
 
 ADDRESS = "http://127.0.0.1"
@@ -39,11 +39,12 @@ def main() -> int:
     options = json.loads(sys.argv[1])
     application = load_site()
     school_class = enrol(max(options["students"], options["times"] + WARM_UP))
+    quiz = QUIZ if options["paper"] == "quiz" else set_exam(school_class)
     meter = Meter()
     for number in range(options["times"] + WARM_UP):
         if number == WARM_UP:
             meter.costs.clear()
-        take_turn(meter, application, number, school_class)
+        take_turn(meter, application, number, school_class, quiz)
     failed = [f"{one.what}: {one.status} {one.said}" for one in meter.visits if one.failed]
     print(json.dumps({"requests": meter.summarise(), "failed": failed[:3]}, indent=2))
     return 1 if failed else 0
@@ -60,7 +61,7 @@ def load_site() -> Any:
     return application
 
 
-def take_turn(meter: Meter, site: Any, number: int, school_class: int) -> None:
+def take_turn(meter: Meter, site: Any, number: int, school_class: int, quiz: str) -> None:
     """One student does everything once, so a machine whose speed varies slows all rows alike."""
     student, instructor = MeteredStudent(meter, site, number), MeteredStudent(meter, site, number)
     instructor.cookies["sessionid"] = instructor_cookie().partition("=")[2]
@@ -70,7 +71,7 @@ def take_turn(meter: Meter, site: Any, number: int, school_class: int) -> None:
     student.visit("an empty view, logged in", "GET", EMPTY)
     student.read(LESSON)
     student.begin_lab(LAB)
-    if student.begin_quiz(QUIZ, school_class):
+    if student.begin_quiz(quiz, school_class):
         assert student.page
         for question in range(len(student.page.questions)):
             student.answer(question)

@@ -31,6 +31,7 @@ from lessons.questions import (
     rendering,
     trials,
 )
+from lessons.questions.answer_statistics import Given, Way, by_mark
 from lessons.questions.forms import Field, Form, Options
 from lessons.questions.model import (
     VARIANT,
@@ -385,6 +386,9 @@ class Predict(QuestionType):
         )
         if spec["script"]:
             yield f"Script: {', '.join(f'{at} s {step}' for at, step in spec['script'])}."
+
+    def ways_to_answer(self, question: Question, given: Given) -> list[Way]:
+        return by_mark(given)
 
     def simulated_answer(
         self, question: Question, dealt: Mapping[str, Any], student: SimulatedStudent

@@ -371,3 +371,9 @@ def test_every_challenge_of_every_lab_is_asked_once():
     assert sorted(asked) == sorted(
         (lab.slug, one.name) for lab in known_labs.listed() for one in lab.challenges
     )
+
+
+def test_statistics_do_not_compare_the_answers_to_different_runs():
+    given = Mock(answers=["n1", "n2", "n1", None], fractions=[1, 1, 0, 0])
+    ways = TYPE.ways_to_answer(question(LEADER), given)
+    assert [(way.right, sum(way.chose)) for way in ways] == [(True, 2), (False, 1)]
