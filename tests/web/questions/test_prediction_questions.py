@@ -362,7 +362,8 @@ def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(f
         dealt[0]["tables"]
     )
     told = {name for name, _ in dealt[0]["told"]}
-    assert len(told) == sum("|" in text for text in found.spec["parameters"].values())
+    varied = {name for name, text in found.spec["parameters"].items() if "|" in text}
+    assert len(told) == len(varied.difference(found.spec.get("untold", ())))
 
 
 @pytest.mark.slow
