@@ -104,7 +104,9 @@ def simulate_runs(draft):
             variant_stock.add_run(stock)
 
 
-@pytest.mark.parametrize("route", ["essentials", pytest.param("whole-module", marks=pytest.mark.soak)])
+@pytest.mark.parametrize(
+    "route", ["essentials", pytest.param("whole-module", marks=pytest.mark.soak)]
+)
 def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatch):
     put_course(searchable=False)
     Question.objects.update(secret=Cast(MD5("uid"), UUIDField()))
