@@ -102,7 +102,7 @@ def search_questions(
 
 
 def list_drawable(exam: Exam, user: Any, search: Criteria | None = None) -> list[Candidate]:
-    """What the site may choose by itself: quick types unless others are asked for, and nothing
+    """The candidates for a draw: quick types unless others are asked for, and nothing
     from the exam of a lesson, which its author is probably saving for another day.
     """
     criteria = search or Criteria(pages=exam.pages)

@@ -1,4 +1,4 @@
-"""What an exam can be about: weeks of the class's plan, or pages of the lessons."""
+"""The scope of an exam: weeks of the class's plan, or pages of the lessons."""
 
 from __future__ import annotations
 

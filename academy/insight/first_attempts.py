@@ -42,7 +42,7 @@ LEFT JOIN LATERAL (
 ) g ON true
 """  # noqa: S608 - names of kinds
 
-# What stands for an answer that was typed into a variant, and null for all others.
+# The listed answer that a variant's typed answer matched, and null for other questions.
 LISTED_ANSWER = (
     f"CASE WHEN g.facts ? '{LINE}' THEN jsonb_build_object('{LINE}', g.facts -> '{LINE}') END"
 )

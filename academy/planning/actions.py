@@ -96,7 +96,7 @@ def set_status(school_class: SchoolClass, sent: QueryDict) -> str:
 
 
 def list_grading_notes(school_class: SchoolClass, entries: Sequence[Entry]) -> list[str]:
-    """What the instructor should know about the entries that have just become graded."""
+    """Notes for the instructor about the entries that have just become graded."""
     names = [entry.name for entry in entries if entry.kind == "quiz"]
     closing = school_class.quiz_schedules.filter(quiz__name__in=names, practice_open=False)
     closed = describe_closed_practice(Quiz.objects.filter(schedules__in=closing))

@@ -1,4 +1,4 @@
-"""What the editor's dialogs call when they are opened in the bank. Refusals are 422 `{text}`."""
+"""The endpoints of the editor's dialogs in the bank. Refusals are 422 `{text}`."""
 
 from typing import Any
 

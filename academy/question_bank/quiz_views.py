@@ -1,4 +1,4 @@
-"""What the editor's form for a quiz needs to know about the bank."""
+"""The bank's endpoints for the editor's quiz form."""
 
 from typing import Any
 

@@ -23,7 +23,7 @@ def get_stem(name: str) -> str:
 
 
 def find_successor(name: str, school_class_id: int) -> str | None:
-    """What this exam is called in the class now. None for any other quiz."""
+    """The exam's current name in the class. None for any other quiz."""
     if not name.startswith(PREFIX):
         return None
     schedules = QuizSchedule.objects.filter(

@@ -189,7 +189,7 @@ class Choices(QuestionType):
         return "; ".join(sorted(rendering.words(one.html) for one in question.items if one.right))
 
     def name_choices(self, question: Question, dealt: Mapping[str, Any]) -> dict[str, str]:
-        """What the browser calls each choice. In a variant that is its position, because the id of
+        """The form value of each choice. In a variant that is its position, because the id of
         the right choice can be the same in all variants.
         """
         order = shuffling.order_of(dealt, self.ids(question))

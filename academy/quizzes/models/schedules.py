@@ -85,7 +85,7 @@ class QuizSchedule(models.Model):
     former = models.JSONField(default=list, blank=True, editable=False)
     # Whether the embargo also covers questions with variants, as it did before there were any.
     hides_variants = models.BooleanField(default=False, db_default=False, editable=False)
-    # What the class is asked although the bank has moved on (`schedules.kept_questions`): versions
+    # The questions that the class keeps as the bank changes (`schedules.kept_questions`): versions
     # by the ids of their questions, and the quiz's earlier slots.
     kept_versions = models.JSONField(
         default=dict, db_default=models.Value({}, models.JSONField()), blank=True, editable=False

@@ -1,4 +1,4 @@
-"""What all kinds of picture know about the rows of a table."""
+"""A table's rows, as all kinds of picture use them."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

@@ -51,7 +51,7 @@ class Variant:
 
     @property
     def visible_text(self) -> str:
-        """What a student sees, whatever the order of the choices."""
+        """The prompt and the choices, whatever their order."""
         return "\n".join([self.prompt, *sorted(one.text for one in self.answers if one.id)])
 
     def add_sentence(self, sentence: str) -> None:
@@ -59,5 +59,5 @@ class Variant:
         self.prompt += f" {sentence}" if ends_in_prose else f"\n\n{sentence}"
 
     def encode(self) -> dict[str, Any]:
-        """What an attempt stores. With the source, no later release can change what was asked."""
+        """JSON for an attempt. With the source, no later release can change what was asked."""
         return {"id": self.id, "values": self.values, "source": self.source}
