@@ -67,6 +67,7 @@ def render_page(
         "url": shift.get_absolute_url(),
         "slug": shift.slug,
         "title": shift.variant.incident.title,
+        "node_names": "\n".join(box.id for box in shift.variant.design.boxes),
         "turn": len(shift.actions),
         "error": shift.error,
         "attempt": shift.attempt,

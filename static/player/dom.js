@@ -1,12 +1,8 @@
 // Making elements, in one short way. Text is always set as text; nothing here parses HTML.
 
-const LITERAL_TAGS = ["code", "kbd", "pre"];
-
 /** `el("button", {class: "icon", "aria-label": "Play", onclick}, "text", child)` */
 export function el(tag, attributes = {}, ...children) {
-  const node = document.createElement(tag);
-  if (LITERAL_TAGS.includes(tag)) node.translate = false;
-  return fill(node, attributes, children);
+  return fill(document.createElement(tag), attributes, children);
 }
 
 export function svg(tag, attributes = {}, ...children) {
@@ -45,6 +41,11 @@ export function setText(node, text) {
 export function setAttribute(node, name, value) {
   if (value === null || value === false) node.removeAttribute(name);
   else if (node.getAttribute(name) !== String(value)) node.setAttribute(name, value);
+}
+
+/** Lists the names that js/accessibility/translation.js keeps from the browser's translation. */
+export function declareNodeNames(element, names) {
+  setAttribute(element, "data-node-names", names.join("\n"));
 }
 
 /**

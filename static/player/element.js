@@ -4,7 +4,7 @@
 //
 // A view is a class in the registry. It is built from the element, the parts and an abort signal, and
 // has `picture` (an element), `isDrawn`, `draw(moment)`, `key(event)` and `cameFrom(link)`.
-import { el } from "./dom.js";
+import { declareNodeNames, el } from "./dom.js";
 import { explainFailure, loadPicture } from "./figure/picture.js";
 import { Frames } from "./page/frames.js";
 import { parseMoment, parseParameters } from "./page/lesson_links.js";
@@ -14,6 +14,8 @@ import { find, whenAdded } from "./page/registry.js";
 import { assemble } from "./run/assemble.js";
 
 export class LabRun extends HTMLElement {
+  nodeIds = new Set(); // also of nodes that have gone, because lists of events still name them
+
   connectedCallback() {
     if (this.attached || !this.isConnected) return;
     // A picture's async module can define this element before the parser has read its children.
@@ -223,6 +225,7 @@ export class LabRun extends HTMLElement {
     const { t_us, playing, speed, exact } = clock;
     const jumped = viewer.jumped || t_us < playback.t_us;
     const state = playback.moveTo(t_us);
+    if (state) this.declareNodes(state.nodes);
     viewer.jumped = !frames.mayDraw; // what was not seen moving is not shown moving later
     if (playback.here) viewer.seen_us = Math.max(viewer.seen_us, t_us);
     viewer.now = { state, t_us, now_ms, jumped, seen_us: viewer.seen_us, reduced: viewer.reduced };
@@ -251,6 +254,15 @@ export class LabRun extends HTMLElement {
     if (state) viewer.emit("drawn", moment);
     frames.drawn = this.view.isDrawn;
     return moves;
+  }
+
+  declareNodes(nodes) {
+    const { nodeIds, lab } = this;
+    const { size } = nodeIds;
+    for (const id in nodes) nodeIds.add(id);
+    if (nodeIds.size === size) return;
+    const names = [...nodeIds].map((id) => lab.topology.names?.[id] ?? id);
+    declareNodeNames(this, names);
   }
 
   /** On a phone the player can be taller than the screen, and then the picture matters most. */

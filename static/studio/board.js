@@ -1,5 +1,5 @@
 // The board: tools, palette, drawing, sheet and footer around one editor. See docs/internals/board.md.
-import { el, setText } from "../player/dom.js";
+import { declareNodeNames, el, setText } from "../player/dom.js";
 import { commandButton, updateButtons } from "./buttons.js";
 import { Dock } from "./dock.js";
 import { difference, nameOf } from "./edits.js";
@@ -78,6 +78,7 @@ export class Board {
     this.isDraft = !difference(editor.design, editor.draft);
     const isJudged = this.judged && !difference(this.judged.design, editor.design);
     this.verdict = isJudged ? this.judged.verdict : null;
+    declareNodeNames(this.element, editor.design.boxes.map(nameOf));
     this.draw();
     this.sheet.update();
     this.rehearsal.update();

@@ -10,6 +10,7 @@ export class Dock {
       class: "board-dock",
       role: "toolbar",
       "aria-label": "Parts",
+      translate: "yes", // kinds of parts, even if a component is named after one
       hidden: board.editor.readOnly,
       onkeydown: (event) => this.pressed(event),
       onfocusin: ({ target }) => this.stopAt(target),

@@ -39,6 +39,8 @@ def test_the_first_night_needs_neither_eyes_nor_a_mouse(live_site, new_context, 
     service = hear(r'row "(\w+) \d+ [1-9]\d* 0 \d+ ms"')
     follow("link", service)
     assert hear(r'row "(\S+) up \d+ 100 %') == f"{service}.1"
+    restart = page.get_by_role("button", name=f"Restart {service}, ")
+    expect(restart.locator("[translate=no]")).to_have_text(service)
     assert violations(page, "console") + in_the_dark(page, "console") == []
     assert page.evaluate("document.documentElement.scrollWidth") <= 320
     letter = hear(rf"{began}, (\w) A new version of {service}")

@@ -117,6 +117,18 @@ def test_a_frame_does_not_undo_a_translation(reader):
     expect(pause).to_have_text("Play")
 
 
+def test_node_names_are_kept_from_translation_also_after_an_update(stage):
+    stage.lab = "resilience"
+    caption = "<figcaption>A slow catalog fills the database.</figcaption>"
+    stage.open(find("resilience").scenarios[0].name, around="{lab}" + caption)
+    until(stage.page, "p.view.isDrawn")
+    stage.page.evaluate("() => import('/static/js/accessibility/translation.js')")
+    kept = stage.page.locator("figure > figcaption [translate=no]")
+    expect(kept).to_have_text(["catalog"])
+    player(stage.page, "p.parentNode.lastChild.replaceChildren('Restart stock, not the ', 'front')")
+    expect(kept).to_have_text(["stock"])
+
+
 def test_a_figure_fits_320_px_and_its_guide_never_covers_the_focus(engine_reader, speed):
     page = engine_reader.page
     engine_reader.resize(320, 560)

@@ -1,17 +1,69 @@
 // Tells the browser's translation to leave code, commands and the names of nodes alone. A script
 // does this because lessons and questions are stored as HTML, including those of earlier releases.
-import { markNodeNames } from "../../player/text/node_names.js";
+//
+// A lab, a design or an incident lists its nodes in `data-node-names`, one on each line.
+// One observer marks whatever is added to the page, before the browser paints it.
+import { compileNames, markNodeNames } from "./node_names.js";
 
 const LITERAL =
   "code, kbd, pre, samp, math, text.mono, .code-field, .join-code, .oc-logs, .sketch-canvas svg";
-const PROSE = ".prose, .prompt, .question, .page-question, .guide-strip, [data-guide], figcaption";
+// Declared names apply only near their system. Elsewhere in a lesson, "checkout" is just a word.
+const SYSTEM = `[data-node-names], lab-run, lab-compare, .lab-figure, [data-guide],
+  :is(.question, .page-question):has(lab-run), main:has(studio-board)`;
+const PROSE = ".prose, .prompt, .question, .page-question, figcaption";
+// Chromium puts its translations into <font> elements.
+const SKIPPED = "[translate], font, script, style, noscript, textarea";
 
-function markLiterals() {
-  for (const literal of document.querySelectorAll(`:is(${LITERAL}):not([translate])`))
-    literal.setAttribute("translate", "no");
-  for (const prose of document.querySelectorAll(PROSE)) markNodeNames(prose);
+const namesInProse = compileNames([]);
+let namesInSystem = namesInProse;
+
+/** Returns whether the names have changed. */
+function readDeclaredNames() {
+  const { source } = namesInSystem;
+  const systems = [...document.querySelectorAll("[data-node-names]")];
+  const names = systems.flatMap((system) => system.dataset.nodeNames.split("\n"));
+  namesInSystem = compileNames(names.map((name) => name.trim()));
+  return namesInSystem.source !== source;
 }
 
-addEventListener("htmx:afterSwap", markLiterals);
-addEventListener("quiz:replaced", markLiterals);
-markLiterals();
+function markText(text) {
+  const parent = text.parentElement;
+  if (!parent || !namesInSystem.test(text.wholeText) || parent.closest(SKIPPED)) return;
+  if (parent.closest(SYSTEM)) markNodeNames(text, namesInSystem);
+  else if (parent.closest(PROSE)) markNodeNames(text, namesInProse);
+}
+
+function markElement(root) {
+  for (const literal of findAll(root, `:is(${LITERAL}):not([translate])`))
+    literal.setAttribute("translate", "no");
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  const texts = [];
+  while (walker.nextNode()) texts.push(walker.currentNode);
+  for (const text of texts) markText(text);
+}
+
+function findAll(root, selector) {
+  return [...(root.matches(selector) ? [root] : []), ...root.querySelectorAll(selector)];
+}
+
+function markChanges(records, observer) {
+  const added = records
+    .filter(({ target }) => !target.closest('[translate="no"]'))
+    .flatMap(({ addedNodes }) => [...addedNodes]);
+  const elements = added.filter((node) => node instanceof Element && node.isConnected);
+  const hasDeclaration =
+    records.some(({ type }) => type === "attributes") ||
+    elements.some((element) => findAll(element, "[data-node-names]").length);
+  const roots = hasDeclaration && readDeclaredNames() ? [document.body] : elements;
+  for (const root of roots) markElement(root);
+  for (const node of added) if (node instanceof Text) markText(node);
+  observer.takeRecords(); // the marks themselves
+}
+
+readDeclaredNames();
+markElement(document.body);
+new MutationObserver(markChanges).observe(document.body, {
+  subtree: true,
+  childList: true,
+  attributeFilter: ["data-node-names"],
+});

@@ -2,7 +2,7 @@
 // runs on. Labs and guides are alive: where one of them changed, came or went, the frame has to be
 // loaded anew.
 import { jsonPart } from "../../player/page/page_data.js";
-import { unmarkNodeNames } from "../../player/text/node_names.js";
+import { unmarkNodeNames } from "../accessibility/node_names.js";
 
 const INERT_DOCUMENT = document.implementation.createHTMLDocument(); // its copies load no media
 

@@ -30,7 +30,6 @@ export class Guide {
     // Moves are compared with the author's words, which the browser may translate later.
     for (const step of this.steps)
       step.dataset.words = step.querySelector(".guide-words")?.textContent ?? "";
-    for (const code of element.querySelectorAll("code")) code.translate = false;
     this.title = element.querySelector(".guide-title")?.textContent.trim() || "Guided steps";
     this.words = element.querySelector(".guide-state");
     this.follow = link("Follow this guide in the lab", () => on.choose(this));

@@ -1,19 +1,16 @@
 // A challenge's goal, which stands above its figure, and the verdict, which stands below it.
 import { button, el, setText } from "../dom.js";
-import { markNodeNames } from "../text/node_names.js";
 import { describeProgress, ProgressAnnouncer } from "./progress.js";
 
 /** A quiz prints the goal and the hints itself. */
 export function makeGoal({ figure, page }) {
-  const goal = el(
+  return el(
     "p",
     { class: "figure-task challenge-task", hidden: Boolean(page.challenge) },
     el("b", {}, `Challenge: ${figure.title}`),
     page.passed ? el("span", { class: "challenge-passed" }, "✓ You have met it before") : null,
     el("span", {}, figure.task),
   );
-  markNodeNames(goal);
-  return goal;
 }
 
 export class Outcome {
@@ -40,7 +37,6 @@ export class Outcome {
   showHint() {
     const { hints } = this.challenge;
     this.hints.append(el("li", {}, hints[this.hints.children.length]));
-    markNodeNames(this.hints);
     setText(this.hintButton, "Next hint");
     if (this.hints.children.length < hints.length) return;
     this.hints.focus({ preventScroll: true });
@@ -56,7 +52,7 @@ export class Outcome {
     this.bar.value = progress;
     this.element.classList.toggle("met", this.isMet);
     setText(this.verdict, this.isMet ? "Challenge met." : state ? "Not met yet." : "Not started.");
-    if (setText(this.details, describeProgress(lab, text))) markNodeNames(this.details);
+    setText(this.details, describeProgress(lab, text));
     this.announcer.update(goal);
   }
 }

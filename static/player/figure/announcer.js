@@ -1,6 +1,5 @@
 // @ts-check
 // The live region of a figure. Sentences that come close together are announced together.
-import { markNodeNames } from "../text/node_names.js";
 
 const GAP_MS = 1500;
 const SENTENCES_MAX = 4;
@@ -34,7 +33,6 @@ export class MomentAnnouncer {
   flush() {
     if (!this.waiting.size) return;
     this.element.textContent = [...this.waiting].slice(-SENTENCES_MAX).join(" ");
-    markNodeNames(this.element);
     this.waiting.clear();
     this.spoken_ms = performance.now();
   }

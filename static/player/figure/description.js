@@ -1,7 +1,6 @@
 // A picture in words: a summary, lists and tables. It is always in the accessibility tree, and is
 // never announced. Its elements are updated in place, so that a screen reader keeps its position.
-import { el, setText } from "../dom.js";
-import { markNodeNames } from "../text/node_names.js";
+import { el, setAttribute, setText } from "../dom.js";
 
 const SYMBOLS = /[✓✕✗] (?=\w)/g; // before a word, which says the same
 const CODE_START = /^(SELECT|UPDATE|BEGIN|COMMIT|WHERE|AND|GET|POST|PATCH)\b/;
@@ -17,14 +16,14 @@ export class PictureDescription {
   }
 
   /** `describe()` returns a `Description` (types.js). */
-  update({ playing, jumped, now_ms, state }, describe) {
+  update({ playing, jumped, now_ms }, describe) {
     if (playing && !jumped && now_ms < this.updated_ms + REFRESH_MS) return;
     this.updated_ms = now_ms;
     const { summary, parts = [] } = describe();
-    if (setText(this.summary, summary.replace(SYMBOLS, ""))) markNodeNames(this.summary);
+    setText(this.summary, summary.replace(SYMBOLS, ""));
     const filled = parts.filter((part) => (part.items ?? part.rows).length);
     const outlines = filled.map((part) => (part.items ? outlineList(part) : outlineTable(part)));
-    patchChildren(this.parts, outlines, state.nodes);
+    patchChildren(this.parts, outlines);
   }
 }
 
@@ -45,16 +44,15 @@ function outlineTable({ title, columns, rows }) {
   return ["table", [caption, ["thead", [head]], ["tbody", body]]];
 }
 
-function patchChildren(parent, outlines, nodes) {
+function patchChildren(parent, outlines) {
   for (const [index, [tag, content, attributes]] of outlines.entries()) {
     const old = parent.children[index];
     const child = old?.localName === tag ? old : el(tag, attributes);
     if (child !== old) parent.insertBefore(child, old ?? null);
-    if (Array.isArray(content)) patchChildren(child, content, nodes);
+    if (Array.isArray(content)) patchChildren(child, content);
     else {
-      const isLiteral = Object.hasOwn(nodes, content) || CODE_START.test(content);
-      if (child.translate === isLiteral) child.translate = !isLiteral;
-      if (setText(child, String(content).replace(SYMBOLS, ""))) markNodeNames(child);
+      setAttribute(child, "translate", CODE_START.test(content) && "no");
+      setText(child, String(content).replace(SYMBOLS, ""));
     }
   }
   while (parent.children.length > outlines.length) parent.lastElementChild.remove();

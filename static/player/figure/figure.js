@@ -3,7 +3,6 @@
 
 import { button, el, icon, setAttribute, setText } from "../dom.js";
 import { add, find } from "../page/registry.js";
-import { markNodeNames } from "../text/node_names.js";
 import { Banner } from "../widgets/banner.js";
 import { Verdict } from "../widgets/verdict.js";
 import { hasParameters } from "./controls.js";
@@ -76,7 +75,6 @@ export class Figure extends Exhibit {
       ),
       this.announcement,
     );
-    markNodeNames(this.element.firstElementChild);
     host.replaceChildren(this.element);
     this.listen(signal);
   }
@@ -178,7 +176,7 @@ export class Figure extends Exhibit {
     moment.verdict = kind; // a guide may be waiting for it
     if (kind !== this.status.dataset.kind) this.markStatus(kind, text, moment);
     setAttribute(this.status, "data-kind", kind);
-    if (setText(this.status, text)) markNodeNames(this.status);
+    setText(this.status, text);
   }
 
   update(moment) {

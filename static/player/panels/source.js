@@ -71,7 +71,7 @@ class Source {
   take(told) {
     this.told = told;
     this.files.replaceChildren(
-      ...told.files.map(({ name }) => el("option", { value: name }, name)),
+      ...told.files.map(({ name }) => el("option", { value: name, translate: "no" }, name)),
     );
     this.handlers.replaceChildren(el("option", { value: "" }, "Go to…"), ...this.groups());
     this.bar.hidden = false;

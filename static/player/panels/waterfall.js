@@ -285,7 +285,9 @@ class Waterfall {
     const says = this.spec.call && bar.body && messageText(this.lab, bar.body).trim();
     const what = says || (isWhole(bar) ? bar.name : AT_NODE[bar.kind]);
     const end = bar.gone ? ", never arrived" : bar.open ? ", under way" : "";
-    who.replaceChildren(el("b", {}, place), ` ${what}`);
+    const words = `${place} ${what}`; // unchanged words keep their translation
+    if (who.words !== words) who.replaceChildren(el("b", {}, place), ` ${what}`);
+    who.words = words;
     const i = track.firstChild;
     i.className =
       `piece ${bar.kind}${bar.open ? " open" : ""}${bar.gone ? " gone" : ""}` +

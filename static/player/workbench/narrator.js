@@ -4,7 +4,6 @@
 import { el, setText } from "../dom.js";
 import { positionAt } from "../state/events.js";
 import { isNotable, seconds, sentence } from "../text/descriptions.js";
-import { markNodeNames } from "../text/node_names.js";
 
 const ALOUD_MS_MIN = 1500;
 const ALOUD_SENTENCES_MAX = 2;
@@ -72,7 +71,7 @@ export class Narrator {
     if (this.notice && now_ms > this.notice.until_ms) this.notice = null;
     const shown =
       this.notice ?? (waiting ? { text: waiting, kind: "waiting" } : this.lastNews(store, t_us));
-    if (setText(this.line, shown.text)) markNodeNames(this.line);
+    setText(this.line, shown.text);
     if (this.element.dataset.kind !== shown.kind) this.element.dataset.kind = shown.kind;
   }
 
