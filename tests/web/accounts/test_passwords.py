@@ -119,3 +119,13 @@ def test_a_refused_request_counts_for_no_other_limit(client, settings):
     ]
     settings.ACCOUNT_RATE_LIMITS = {"guest": "3/m/ip"}
     assert [Client().post("/accounts/guest/").status_code for _ in range(3)] == [302, 302, 429]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("salt", ["a-salt-of-sixteen", "too long for libsodium" * 3])
+def test_a_hash_accepts_only_its_own_password(salt):
+    hasher = Argon2PasswordHasher()
+    encoded = hasher.encode("pässword", salt)
+    tries = ("pässword", "password", "pässword\0", "")
+    assert [typed for typed in tries if hasher.verify(typed, encoded)] == ["pässword"]
+    assert not hasher.verify("pässword", encoded[:-8])
