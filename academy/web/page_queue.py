@@ -9,6 +9,7 @@ A view that waits for something slow gives its slot up meanwhile, with `step_asi
 import asyncio
 import heapq
 import itertools
+from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -17,10 +18,11 @@ from typing import Any
 from django.db import connection
 
 from academy.web import arrivals, busy, lifespan, priorities
-from academy.web.priorities import ANSWER, Priority
+from academy.web.priorities import ANSWER, EXAM, ORDINARY, Priority
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
+OVERTAKES_MAX = 3  # by exam pages in a row, or a class that begins a quiz would starve all readers
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
 
@@ -97,12 +99,13 @@ class Slots:
     def __init__(self, pages_max: int) -> None:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
-        self.waiting: list[tuple[int, int, asyncio.Future[None]]] = []  # a heap
+        self.waiting: dict[int, list[tuple[int, asyncio.Future[None]]]] = defaultdict(list)  # heaps
+        self.overtakes = 0
         self.order = itertools.count()
 
     def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
         slot: asyncio.Future[None] = asyncio.Future()
-        heapq.heappush(self.waiting, (priority.rank, order, slot))
+        heapq.heappush(self.waiting[priority.rank], (order, slot))
         self.grant()
         return slot
 
@@ -113,15 +116,23 @@ class Slots:
         self.grant()
 
     def grant(self) -> None:
-        while self.waiting:
-            rank, _, slot = self.waiting[0]
-            if not slot.cancelled():
-                spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
-                if len(self.granted) >= self.pages_max + spare:
-                    return
-                self.granted.add(slot)
-                slot.set_result(None)
-            heapq.heappop(self.waiting)
+        while ranks := self.list_waiting_ranks():
+            rank = min(ranks)
+            spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
+            if len(self.granted) >= self.pages_max + spare:
+                return
+            if rank == EXAM.rank and ORDINARY.rank in ranks:
+                self.overtakes = (self.overtakes + 1) % (OVERTAKES_MAX + 1)
+                rank = EXAM.rank if self.overtakes else ORDINARY.rank
+            _, slot = heapq.heappop(self.waiting[rank])
+            self.granted.add(slot)
+            slot.set_result(None)
+
+    def list_waiting_ranks(self) -> list[int]:
+        for heap in self.waiting.values():
+            while heap and heap[0][1].cancelled():
+                heapq.heappop(heap)
+        return [rank for rank, heap in self.waiting.items() if heap]
 
 
 class Turn:

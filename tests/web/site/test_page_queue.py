@@ -43,7 +43,7 @@ class Site:
         await until(lambda: path in self.begun)
 
     async def wait_until_queued(self, count):
-        await until(lambda: len(self.turns.slots.waiting) == count)
+        await until(lambda: sum(map(len, self.turns.slots.waiting.values())) == count)
 
     async def close(self):
         for path in self.begun:
@@ -181,6 +181,19 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
     await site.wait_until_begun("/lessons/8.2/")
     assert site.begun == ["/lessons/8.1/", first, second, exam, "/lessons/8.2/"]
     await site.close()
+
+
+async def test_lessons_get_every_fourth_slot_from_exam_pages_and_none_from_answers():
+    slots, served = page_queue.Slots(1), ""
+    held = [slots.request(ANSWER, 0), slots.request(ANSWER, 0)]
+    kinds = {"L": ORDINARY, "E": EXAM, "A": ANSWER}
+    waiting = {slots.request(kinds[kind], n): kind for n, kind in enumerate("LLLEEEEEEEAAAAA")}
+    while waiting:
+        slots.release(held.pop(0))
+        for slot in slots.granted.intersection(waiting):
+            served += waiting.pop(slot)
+            held.append(slot)
+    assert served == "AAAAAEEELEEELEL"
 
 
 async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
