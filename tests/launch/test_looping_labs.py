@@ -143,7 +143,7 @@ def test_pages_runs_and_an_exam_go_on_beside_looping_labs(site, data, lines, eve
             is_over.set()
     with psycopg.connect(data.running()["DATABASE_URL"]) as database:
         [ended_after_s] = database.execute(ENDED_AFTER_S).fetchone()
-    log = (data.logs / "worker-live.log").read_text()
+    log = "".join(file.read_text() for file in data.logs.glob("worker-live*.log"))
 
     print(f"load {os.getloadavg()[0]:.1f} on {os.cpu_count()} cores; {len(pages.result())} pages")
     print(f"other runs began after {[round(seconds, 2) for seconds in began_s]} s")

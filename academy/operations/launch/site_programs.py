@@ -1,4 +1,4 @@
-"""The site's own processes: two web servers and five Celery workers."""
+"""The site's own processes: two web servers and six Celery workers."""
 
 import sys
 from collections.abc import Mapping, Sequence
@@ -22,7 +22,10 @@ WEB = [
 # name: (queues, processes, niceness)
 WORKERS = {
     "acts": ("acts", 2, 0),  # the short periodic tasks, which must never wait behind a lab
-    "live": ("live", 4, 0),  # live runs, and the moments that players seek
+    # Live runs, and the moments that players seek. Linux shares a full machine out by program, so
+    # the labs need as many programs as the pages to get the half that admission counts on.
+    "live": ("live", 2, 0),
+    "live-2": ("live", 2, 0),
     "sandbox": ("sandbox", 2, 5),  # student code; an endless loop must take little from the pages
     "real": ("real", 2, 5),  # one real cluster in each process; REAL_CLUSTERS changes their number
     # Marking can wait a few seconds, players cannot. One process may be waiting for a slow LMS.
