@@ -12,10 +12,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext
+from contextvars import ContextVar
 from copy import copy
 from functools import cache, wraps
 from inspect import signature
-from typing import Any, Self, TypeVar
+from typing import Any, ParamSpec, Self, TypeVar
 
 import psycopg
 from django.db import (
@@ -30,7 +31,12 @@ from django.db.transaction import TransactionManagementError
 from psycopg.pq import TransactionStatus
 
 Row = TypeVar("Row")
+Result = TypeVar("Result")
+Arguments = ParamSpec("Arguments")
 Values = Sequence[Any] | Mapping[str, Any]
+CHANGED_TYPE = (NotSupportedError, ProgrammingError)  # of a result, or of a parameter
+
+is_repeatable: ContextVar[bool] = ContextVar("is_repeatable", default=False)
 
 
 class UnpreparedCursor(psycopg.Cursor[Any]):
@@ -43,19 +49,45 @@ def fetch_rows(*statements: str, given: Values = ()) -> list[Any]:
 
     A prepared statement fails once a migration has changed the type of one of its columns, and the
     failure aborts its transaction. So statements are prepared only where they begin a transaction,
-    which can then be repeated without loss.
+    which can then be repeated without loss, or inside `prepare_throughout`.
     """
     database: Any = connections[DEFAULT_DB_ALIAS]
     if database.connection is None:
         database.ensure_connection()
+    if is_repeatable.get():
+        return execute_statements(database, psycopg.Cursor, statements, given)
     if database.connection.pgconn.transaction_status == TransactionStatus.IDLE:
         try:
             return execute_statements(database, psycopg.Cursor, statements, given)
-        except (NotSupportedError, ProgrammingError):  # the type of a result, or of a parameter
-            with database.wrap_database_errors:
-                database.connection.rollback()
-                database.connection.execute("DEALLOCATE ALL", prepare=False)
+        except CHANGED_TYPE:
+            forget_statements(database)
     return execute_statements(database, UnpreparedCursor, statements, given)
+
+
+def prepare_throughout(work: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
+    """Decorates a function that makes one transaction and has no other effect. All its calls of
+    `fetch_rows` are prepared, because the whole function can be repeated after a migration.
+    """
+
+    @wraps(work)
+    def run(*args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+        if transaction.get_autocommit():
+            token = is_repeatable.set(True)
+            try:
+                return work(*args, **kwargs)
+            except CHANGED_TYPE:
+                forget_statements(connections[DEFAULT_DB_ALIAS])
+            finally:
+                is_repeatable.reset(token)
+        return work(*args, **kwargs)
+
+    return run
+
+
+def forget_statements(database: Any) -> None:
+    with database.wrap_database_errors:
+        database.connection.rollback()
+        database.connection.execute("DEALLOCATE ALL", prepare=False)
 
 
 def execute_statements(

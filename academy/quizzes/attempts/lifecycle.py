@@ -16,10 +16,18 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.db import IntegrityError, transaction
-from django.db.models import F, Max, Q, QuerySet
+from django.db.models import BigIntegerField, Exists, F, Q, QuerySet
+from django.db.models.functions import Coalesce
 
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import question_selection, tries
+from academy.quizzes.attempts.answer_log import (
+    LOGGED_DRAFTS_MAX,
+    log,
+    logged,
+    logged_max,
+    store_draft,
+)
 from academy.quizzes.attempts.endings import end, end_if_due, finalize, handed_in
 from academy.quizzes.attempts.locks import items_of, keep_rules, lock, lock_enrolment, lock_item
 from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
@@ -36,13 +44,12 @@ from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
-from labs.queries import fetch_rows
+from labs.queries import compile_once, prepare_throughout, take_first
 from lessons.models import QuestionVersion, Quiz
 
-LOGGED_DRAFTS_MAX = 300  # of one question; drafts beyond are saved and no longer logged one by one
-LOGGED_CHARACTERS_MAX = 500_000  # the same for long answers, such as code
 PRACTICE_PER_HOUR_MAX = 60  # of one user
 BEGIN_TRIES = 5  # looks for an attempt of another tab, each of which another tab has overtaken
+NO_CLASS = 0  # stands for practice in a compiled query, where None matches no row
 TOO_LATE = "The attempt is over. The answer that you sent just now is kept, but it does not count."
 
 Kind = ResponseEvent.Kind
@@ -91,12 +98,29 @@ def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Att
 
 def in_progress(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
     """Ended first where its time is up."""
-    found = _attempts_at(user, quiz, school_class).filter(state=State.IN_PROGRESS).first()
+    found = _find_running(user, quiz, school_class)
     return found if found is not None and not finalize(found.pk) else None
 
 
-def _attempts_at(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> QuerySet[Attempt]:
-    return Attempt.objects.filter(user=user, quiz=quiz, school_class=school_class, is_review=False)
+def _find_running(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
+    return take_first(_list_running(user, quiz, getattr(school_class, "pk", NO_CLASS)))
+
+
+def _select_attempts(user: int, quiz: int, school_class: int) -> QuerySet[Attempt]:
+    place = Coalesce("school_class", NO_CLASS, output_field=BigIntegerField())
+    own = Attempt.objects.filter(user=user, quiz=quiz, is_review=False)
+    return own.alias(place=place).filter(place=school_class)
+
+
+@compile_once
+def _list_running(user: int, quiz: int, school_class: int) -> QuerySet[Attempt]:
+    return _select_attempts(user, quiz, school_class).filter(state=State.IN_PROGRESS)
+
+
+@compile_once
+def _list_last_number(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, int]:
+    earlier = _select_attempts(user, quiz, school_class)
+    return earlier.order_by("-number").values_list("number", flat=True)[:1]
 
 
 @question_selection.wait_for_runs
@@ -166,15 +190,8 @@ def _limit_practice(user: Any, at: datetime) -> None:
 
 def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Policy:
     at = policy.now()
-    enrolments = Membership.objects.agreed().filter(
-        school_class=school_class, user=user, role=Role.STUDENT
-    )
-    # whoever deleted their account meanwhile begins nothing any more
-    enrolment = enrolments.filter(user__is_active=True).exists()
-    schedule = QuizSchedule.objects.filter(
-        quiz=quiz, school_class=school_class, ungraded_at=None
-    ).first()
-    if not enrolment or schedule is None or school_class.archived:
+    schedule = take_first(_list_assigned(user, quiz, school_class))
+    if schedule is None or school_class.archived:
         raise Refused(
             "This quiz is not set for you in this class. You can practise it without a grade."
         )
@@ -192,6 +209,17 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
     return rules
 
 
+@compile_once
+def _list_assigned(user: int, quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+    """A student who has deleted their account meanwhile begins nothing any more."""
+    enrolments = Membership.objects.agreed().filter(
+        school_class=school_class, user=user, role=Role.STUDENT, user__is_active=True
+    )
+    return QuizSchedule.objects.filter(
+        Exists(enrolments), quiz=quiz, school_class=school_class, ungraded_at=None
+    ).order_by()
+
+
 def may_practise(user: Any, quiz: Quiz, at: datetime) -> Policy:
     """Practice shows the key. Nobody sees it during an attempt that counts, nor where a class takes
     the quiz for marks. Raises Refused.
@@ -203,11 +231,17 @@ def may_practise(user: Any, quiz: Quiz, at: datetime) -> Policy:
 
 def counted(user: Any, quiz: Quiz, school_class: SchoolClass) -> int:
     """How many attempts have been used up."""
+    return len(_list_used_up(user, quiz, school_class))
+
+
+@compile_once
+def _list_used_up(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, Any]:
     return (
         Attempt.objects.filter(user=user, quiz=quiz, school_class=school_class)
         .exclude(state=State.VOIDED)
         .exclude(grading_error__startswith=NOT_USED_UP)
-        .count()
+        .order_by()
+        .values_list("pk")
     )
 
 
@@ -223,11 +257,10 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -
         lock_enrolment(school_class, user)
         if quiz.is_from_bank:  # its instructor may have changed it while this waited for the lock
             quiz.refresh_from_db(fields=["slots"])
-    earlier = _attempts_at(user, quiz, school_class)
-    if earlier.filter(state=State.IN_PROGRESS).exists():
+    if _find_running(user, quiz, school_class):
         return None
     rules = may_begin(user, quiz, school_class)
-    number = earlier.aggregate(n=Max("number"))["n"] or 0
+    number = take_first(_list_last_number(user, quiz, getattr(school_class, "pk", NO_CLASS))) or 0
     at = policy.now()
     attempt = Attempt.objects.create(
         quiz=quiz,
@@ -252,6 +285,7 @@ def save(pk: uuid.UUID, user: Any, slot: int, sent: Sent) -> AttemptItem:
     return save_read(pk, user, slot, lambda item: sent)
 
 
+@prepare_throughout
 def save_read(
     pk: uuid.UUID, user: Any, slot: int, read: Callable[[AttemptItem], Sent]
 ) -> AttemptItem:
@@ -303,48 +337,8 @@ def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
         raise Conflict([item])
     item.draft, item.draft_rev, item.drafted_at = sent.answer, item.draft_rev + 1, at
     item.typed, item.draft_event = sent.typed, sent.client_event_id
-    item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at", "draft_event"])
-    if item.draft_rev <= logged_max(sent.typed or sent.answer):
-        log(item, Kind.DRAFT, sent.answer, at, sent.client_event_id, last_seq, typed=sent.typed)
+    store_draft(item, last_seq + 1)
     return item
-
-
-def logged_max(answer: Any) -> int:
-    return min(LOGGED_DRAFTS_MAX, LOGGED_CHARACTERS_MAX // len(repr(answer)))
-
-
-def log(
-    item: AttemptItem,
-    kind: str,
-    answer: Any,
-    at: datetime,
-    client_event_id: uuid.UUID | None = None,
-    last_seq: int | None = None,
-    *,
-    typed: Any = None,
-) -> ResponseEvent:
-    """One more line of an item's log. The caller holds the attempt, and may know `last_seq`."""
-    return ResponseEvent.objects.create(
-        item=item,
-        seq=(logged(item)[0] if last_seq is None else last_seq) + 1,
-        kind=kind,
-        answer=answer,
-        typed=typed,
-        received_at=at,
-        waited=arrivals.measure_wait(),
-        client_event_id=client_event_id,
-    )
-
-
-def logged(item: AttemptItem, client_event_id: uuid.UUID | None = None) -> tuple[int, bool]:
-    """The number of the last line of an item's log, 0 where there is none, and whether it has this
-    answer of a browser's. Asked with every answer, so Django does not write the statement.
-    """
-    sql = (
-        "SELECT coalesce(max(seq), 0), coalesce(bool_or(client_event_id = %s::uuid), false) "
-        "FROM quizzes_responseevent WHERE item_id = %s"
-    )
-    return fetch_rows(sql, given=[client_event_id, item.pk])[0]
 
 
 def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:

@@ -31,8 +31,13 @@ def keep_rules(quiz: Quiz, school_class: SchoolClass) -> None:
 
 def lock_enrolment(school_class: SchoolClass, user: Any) -> None:
     """Whoever adds an attempt holds it, so that no two count the same attempts."""
+    _lock_enrolment(school_class, user)
+
+
+@compile_once
+def _lock_enrolment(school_class: int, user: int) -> QuerySet[Membership]:
     rows = Membership.objects.select_for_update(no_key=True)
-    rows.filter(school_class=school_class, user=user).first()
+    return rows.filter(school_class=school_class, user=user)
 
 
 def lock(pk: uuid.UUID, user: Any = None, *, wait: bool = True) -> Attempt:

@@ -12,7 +12,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
-from academy.quizzes.attempts import lifecycle, question_selection, tries
+from academy.quizzes.attempts import answer_log, lifecycle, question_selection, tries
 from academy.quizzes.inline.questions import stamp_variant
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem, EndReason, GradeEvent, ResponseEvent, State
@@ -66,5 +66,5 @@ def store_first_try(item: AttemptItem, user: Any, answer: Any, at: datetime) -> 
     attempt.save()
     item.draft, item.tries = answer, tries.add_try({}, answer)
     item.save()
-    final = lifecycle.log(item, ResponseEvent.Kind.FINAL, answer, at, last_seq=0)
+    final = answer_log.log(item, ResponseEvent.Kind.FINAL, answer, at, last_seq=0)
     marks.event_of(item, final, mark, GradeEvent.Kind.AUTO).save()

@@ -15,7 +15,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from academy.quizzes.attempts import endings, files, lifecycle, locks
+from academy.quizzes.attempts import answer_log, endings, files, lifecycle, locks
 from academy.quizzes.marking import interventions, reopening
 from academy.quizzes.models import (
     OVER,
@@ -159,11 +159,11 @@ def take_over(was: AttemptItem, item: AttemptItem, accepted: ResponseEvent | Non
         item.draft, item.drafted_at = accepted.answer, accepted.received_at
         item.typed, item.draft_rev = accepted.typed, item.draft_rev + 1
         item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at"])
-        lifecycle.log(item, Kind.DRAFT, item.draft, accepted.received_at, typed=item.typed)
+        answer_log.log(item, Kind.DRAFT, item.draft, accepted.received_at, typed=item.typed)
     if accepted and files.takes_file(item):
         AnswerFile.objects.update_or_create(item=item, defaults={"data": files.read_late(was)})
         LateFile.objects.filter(item=was).delete()
     LateFile.objects.filter(item=was).update(item=item)
     for event in was.responses.filter(kind=Kind.LATE):
         if item.drafted_at is None or event.received_at > item.drafted_at:
-            lifecycle.log(item, Kind.LATE, event.answer, event.received_at, typed=event.typed)
+            answer_log.log(item, Kind.LATE, event.answer, event.received_at, typed=event.typed)

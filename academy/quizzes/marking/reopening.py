@@ -16,7 +16,7 @@ from django.db.models import Max
 
 from academy.classes.models import Role
 from academy.quizzes import signals
-from academy.quizzes.attempts import challenges, files, lifecycle, locks
+from academy.quizzes.attempts import answer_log, challenges, files, lifecycle, locks
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.schedules import policy
@@ -99,7 +99,7 @@ def carry(item: AttemptItem, attempt: Attempt) -> AttemptItem:
     names += ("draft", "typed", "draft_rev", "drafted_at")
     made = attempt.items.create(**{name: getattr(item, name) for name in names})
     if made.drafted_at:
-        lifecycle.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at, typed=made.typed)
+        answer_log.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at, typed=made.typed)
     files.copy(item, made)
     item.runs.update(item=made)
     played = Run.objects.filter(owner=attempt.user_id, place=challenges.place_of(item))

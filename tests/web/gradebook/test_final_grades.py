@@ -19,7 +19,7 @@ from academy.exams.models import Exam
 from academy.gradebook import bulk, categories, consistency, csv_files, final_grades, letters
 from academy.planning import copies
 from academy.quiz_management import scheduling
-from academy.quizzes.attempts import lifecycle
+from academy.quizzes.attempts import answer_log, lifecycle
 from academy.quizzes.models import Attempt, RegradeRun
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
@@ -231,7 +231,7 @@ def test_all_open_work_is_listed_with_a_link_that_works(
         members.enrol(school, person(name), JoinMethod.CODE)
     item = hand_in(midterm, "alice", "b").items.get()
     Attempt.objects.update(finalize_reason="time")
-    lifecycle.log(item, "late", "a", policy.now())
+    answer_log.log(item, "late", "a", policy.now())
     Attempt.objects.filter(pk=hand_in(midterm, "cleo", "b").pk).update(state="needs_review")
     lifecycle.begin(bob, midterm.schedule.quiz, school)
     close_quiz(midterm)

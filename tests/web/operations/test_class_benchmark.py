@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from academy.operations.bench import classroom, student
 from academy.operations.bench.answers import audit
-from academy.quizzes.attempts import lifecycle
+from academy.quizzes.attempts import answer_log, lifecycle
 from lessons.models import Quiz
 from tests.course import put_course
 
@@ -21,7 +21,7 @@ def test_a_missing_a_replaced_and_a_repeated_answer_are_counted(alice):
     first, second = attempt.items.all()[:2]
 
     def logged(item, kind, answer):
-        lifecycle.log(item, kind, answer, timezone.now(), id := uuid.uuid4())
+        answer_log.log(item, kind, answer, timezone.now(), id := uuid.uuid4())
         return str(id)
 
     def faults(*saved):

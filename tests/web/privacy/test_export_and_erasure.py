@@ -42,7 +42,7 @@ from academy.oncall.models import Shift
 from academy.privacy import erasure, export, personal_data, views
 from academy.privacy.exported_columns import SHAPES
 from academy.privacy.personal_data import DELETED, KEPT, LINES, OF_ACCOUNTS, STAYS, WORDS
-from academy.quizzes.attempts import challenges, lifecycle
+from academy.quizzes.attempts import answer_log, challenges, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import (
@@ -318,7 +318,7 @@ def plant_classes(user, scheduled, alice):
     done = Attempt.objects.filter(user=user, school_class=first.school_class).last()
     module = Module(b"planted-module")
     modules.store(user, module)
-    lifecycle.log(done.items.first(), "late", {"source": name_module(module)}, timezone.now())
+    answer_log.log(done.items.first(), "late", {"source": name_module(module)}, timezone.now())
     tokens.create(user, f"planted-token of {NAME}")
     note(user, done)
     Shift.objects.create(user=user, attempt=done, slug="graded-incident", night={})

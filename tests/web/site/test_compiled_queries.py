@@ -7,7 +7,7 @@ from django.db import ProgrammingError, connection, transaction
 from django.db.transaction import TransactionManagementError
 
 from academy.accounts.models import User
-from labs.queries import compile_once, fetch_rows, match_any
+from labs.queries import compile_once, fetch_rows, match_any, prepare_throughout
 
 
 @compile_once
@@ -101,3 +101,23 @@ def test_a_repeated_statement_stays_in_its_transaction(migrate):
     assert fetch_rows("SELECT count(*) FROM parcel") == [(2,)]
     with pytest.raises(ProgrammingError, match="height"):
         fetch_rows("SELECT height FROM parcel")
+
+
+def test_a_transaction_that_is_prepared_throughout_writes_once_after_a_migration(migrate):
+    find = "SELECT weight AS grams FROM parcel"
+
+    @prepare_throughout
+    @transaction.atomic
+    def weigh(name):
+        User.objects.bulk_create([User(username=name)])
+        return fetch_rows(find)
+
+    assert weigh("ann") == [(1,)]
+    assert (find,) in fetch_rows("SELECT statement FROM pg_prepared_statements")
+    migrate("ALTER TABLE parcel ALTER weight TYPE bigint")
+    assert weigh("ben") == weigh("cat") == [(1,)]
+    migrate("ALTER TABLE parcel ALTER weight TYPE integer")
+    with transaction.atomic():  # the caller's own writes could not be repeated
+        User.objects.bulk_create([User(username="dan")])
+        assert weigh("eve") == [(1,)]
+    assert User.objects.count() == 5

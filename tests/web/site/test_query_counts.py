@@ -29,8 +29,8 @@ QUERIES_MAX = {
     "read a page": 23,
     "note what was read": 4,
     "begin a lab": 5,
-    "begin a quiz": 38,
-    "save an answer": 11,
+    "begin a quiz": 37,
+    "save an answer": 10,
     "hand in": 37,
     "gradebook": 19,
 }
