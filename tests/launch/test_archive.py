@@ -4,6 +4,7 @@ that is not whole.
 
 import json
 import os
+import re
 import shutil
 import stat
 import zipfile
@@ -18,7 +19,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from academy.management.commands.prepare import Command
 from academy.operations.archive import file
 from academy.operations.archive.file import ArchiveError
-from academy.operations.archive.restore import keep_secret_key
+from academy.operations.archive.restore import drop, keep_secret_key, list_unknown_tables
 from tests.launch.conftest import new_database
 
 pytestmark = pytest.mark.slow
@@ -115,6 +116,36 @@ def test_a_restored_site_is_the_one_that_was_backed_up(site, database, data, bac
         name = database.rpartition("/")[2]
         similar = "SELECT datname FROM pg_database WHERE datname LIKE %s"
         assert server.execute(similar, [f"{name}%"]).fetchall() == [(name,)]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("is_damaged", [False, True])
+def test_a_database_that_no_backup_can_bring_back_is_kept(site, database, tmp_path, is_damaged):
+    before, backup = everything(database), tmp_path / "with-notes.academy"
+    with psycopg.connect(database, autocommit=True) as server:
+        server.execute("CREATE TABLE notes (id serial); INSERT INTO notes DEFAULT VALUES")
+        assert site("backup", backup)[0] == 0
+        if is_damaged:
+            server.execute("DROP TABLE notes, django_migrations")
+    replaced = everything(database)
+
+    code, said = site("restore", backup, "--replace")
+    assert code == 0, said
+    assert everything(database) == before
+    assert "The table notes is not Academy's" in said
+    assert ("could not be backed up" in said) == is_damaged
+    kept = re.search(r"is kept as (\w+)", said)[1]
+    assert everything(f"{database.rpartition('/')[0]}/{kept}") == replaced
+    with psycopg.connect(database, autocommit=True) as server:
+        drop(server, kept)
+
+
+def test_unknown_tables_are_found_in_every_schema(db):
+    with connection.cursor() as cursor:
+        cursor.execute("CREATE TABLE notes (); CREATE SCHEMA own; CREATE TABLE own.auth_group ()")
+    unknown = set(list_unknown_tables())
+    assert {"own.auth_group", "public.notes"} <= unknown
+    assert unknown.isdisjoint({"public.auth_group", "public.django_migrations"})
 
 
 @pytest.mark.quick

@@ -3,9 +3,10 @@
 from pathlib import Path
 from typing import Any
 
+import psycopg
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from academy.operations.archive.file import ArchiveError
+from academy.operations.archive.file import ArchiveError, member
 from academy.operations.archive.load import load
 from academy.operations.archive.restore import restore
 from academy.operations.launch.data_directory import DataDirectory
@@ -32,7 +33,11 @@ class Command(BaseCommand):
     def handle(self, *args: Any, file: Path, **options: Any) -> None:
         try:
             if options["load"]:
-                load(file)
+                for table in load(file):
+                    self.stdout.write(
+                        f"The table {table} is not Academy's, so it was not restored. Its rows "
+                        f"are in {member(table)} in the backup, which is a zip file."
+                    )
                 return
             if DataDirectory().holder() == "up":
                 raise CommandError(
@@ -40,7 +45,7 @@ class Command(BaseCommand):
                     "replaces its database."
                 )
             manifest = restore(file.absolute(), options["replace"], self.stdout.write)
-        except ArchiveError as error:
+        except (ArchiveError, psycopg.Error) as error:
             raise CommandError(str(error)) from error
         self.stdout.write(
             f"Restored the site of {manifest.made_at}: {len(manifest.tables)} tables, "

@@ -6,9 +6,9 @@ import zipfile
 import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
-from typing import IO
+from typing import IO, Self
 
 FORMAT = "academy-backup"
 VERSION = 1
@@ -31,6 +31,15 @@ class Manifest:
     @property
     def rows(self) -> int:
         return sum(table["rows"] for table in self.tables.values())
+
+    def omit_tables(self, omitted: set[str]) -> Self:
+        tables = {name: table for name, table in self.tables.items() if name not in omitted}
+        sequences = {
+            name: state
+            for name, state in self.sequences.items()
+            if name.rpartition(".")[0] in tables
+        }
+        return replace(self, tables=tables, sequences=sequences)
 
 
 @contextmanager

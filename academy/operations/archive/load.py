@@ -45,15 +45,22 @@ def check_known(manifest: Manifest) -> None:
         )
 
 
-def load(path: Path) -> None:
+def list_site_tables() -> set[str]:
+    return {"django_migrations", *connection.introspection.django_table_names()}
+
+
+def load(path: Path) -> list[str]:
+    """Returns the tables that were skipped, because no migration says how to create them."""
     with file.reading(path) as (archive, manifest):
         check_known(manifest)
         if tables():
             raise ArchiveError("The database to load into is not empty.")
         migrate_to(manifest)
-        fill(archive, manifest)
+        skipped = manifest.tables.keys() - tables() - list_site_tables()
+        fill(archive, manifest.omit_tables(skipped))
     call_command("migrate", interactive=False, verbosity=0)
     grant_jail_rights()
+    return sorted(skipped)
 
 
 def migrate_to(manifest: Manifest) -> None:

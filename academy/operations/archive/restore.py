@@ -9,6 +9,7 @@ computed again.
 import os
 import secrets
 import subprocess
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -16,7 +17,7 @@ from urllib.parse import urlsplit
 import psycopg
 import redis
 from django.conf import settings
-from django.db import connection
+from django.db import Error, connection
 from psycopg import sql
 
 from academy.operations.archive import file, load
@@ -24,25 +25,24 @@ from academy.operations.archive.backup import backup, stamped, tables
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.operations.launch.data_directory import DataDirectory, write_private
 from academy.operations.launch.processes import error_message
-from academy.runtime.paths import command_line
+from academy.runtime.paths import COMMAND, command_line
+
+ALL_TABLES = """
+    SELECT schemaname, tablename FROM pg_tables
+    WHERE schemaname !~ '^pg_' AND schemaname <> 'information_schema' ORDER BY 1, 2"""
 
 
 def restore(path: Path, replace: bool, say) -> Manifest:
     with file.reading(path) as (archive, manifest):
         load.check_known(manifest)
         secret_key = archive.read("secret_key").decode()
-    full = bool(tables())
-    if full and not replace:
+    if not replace and tables():
         raise ArchiveError(
             "This site already has content. `restore FILE --replace` first makes a backup of "
             "that content and then puts your backup in its place."
         )
-    if full:
-        kept = DataDirectory().backups / stamped("replaced")
-        kept.parent.mkdir(parents=True, exist_ok=True)
-        backup(kept)
-        say(f"The content that was replaced is in {kept}")
-    exchange(path)
+    is_saved = save_current_content(say)
+    exchange(path, keep_old=not is_saved, say=say)
     for url in {settings.REDIS_BROKER_URL, settings.REDIS_CHUNKS_URL}:
         with redis.Redis.from_url(url) as client:
             client.flushdb()
@@ -50,7 +50,31 @@ def restore(path: Path, replace: bool, say) -> Manifest:
     return manifest
 
 
-def exchange(path: Path) -> None:
+def save_current_content(say: Callable[[str], object]) -> bool:
+    """Returns whether all of it can be restored again, so that its database may be dropped."""
+    try:
+        if tables():
+            kept = DataDirectory().backups / stamped("replaced")
+            kept.parent.mkdir(parents=True, exist_ok=True)
+            backup(kept)
+            say(f"The content that was replaced is in {kept}")
+        unknown = list_unknown_tables()
+    except (Error, psycopg.Error, OSError) as error:  # COPY raises psycopg's own errors
+        say(f"The current database could not be backed up: {error}")
+        return False
+    if unknown:
+        say(f"The current database has tables that Academy does not know: {', '.join(unknown)}")
+    return not unknown
+
+
+def list_unknown_tables() -> list[str]:
+    known = {("public", table) for table in load.list_site_tables()}
+    with connection.cursor() as cursor:
+        cursor.execute(ALL_TABLES)
+        return [".".join(table) for table in cursor.fetchall() if table not in known]
+
+
+def exchange(path: Path, keep_old: bool = False, say: Callable[[str], object] = print) -> None:
     url = os.environ["DATABASE_URL"]
     site = urlsplit(url).path.strip("/")
     fresh = f"{site}_{secrets.token_hex(4)}"
@@ -59,12 +83,22 @@ def exchange(path: Path) -> None:
     with maintenance(url) as server:
         create_database(server, fresh)
         try:
-            load_into(urlsplit(url)._replace(path=f"/{fresh}").geturl(), path)
+            notes = load_into(urlsplit(url)._replace(path=f"/{fresh}").geturl(), path)
             swap(server, site, fresh)
         except BaseException:
             drop(server, fresh)
             raise
-        drop(server, f"{fresh}_old")
+        if notes:
+            say(notes)
+        old = f"{fresh}_old"
+        if keep_old:
+            allow_connections(server, old)
+            say(
+                f"The previous database is kept as {old}. When you no longer need it, run: "
+                f"{COMMAND} dbshell -- -c 'DROP DATABASE \"{old}\"'"
+            )
+        else:
+            drop(server, old)
 
 
 def create_database(server: psycopg.Connection, name: str) -> None:
@@ -81,8 +115,8 @@ def create_database(server: psycopg.Connection, name: str) -> None:
         ) from None
 
 
-def load_into(url: str, path: Path) -> None:
-    """In a process of its own: migrations then know no other database than the fresh one."""
+def load_into(url: str, path: Path) -> str:
+    """Loads in a child process, whose migrations know no other database. Returns its output."""
     command = command_line("restore", str(path), "--load")
     environment = {**os.environ, "DATABASE_URL": url}
     loaded = subprocess.run(command, env=environment, capture_output=True, text=True)  # noqa: S603
@@ -91,6 +125,7 @@ def load_into(url: str, path: Path) -> None:
             "The backup could not be loaded, and the site was not changed. "
             f"{error_message(loaded.stderr)}"
         )
+    return loaded.stdout.strip()
 
 
 def swap(server: psycopg.Connection, site: str, fresh: str) -> None:
@@ -103,8 +138,12 @@ def swap(server: psycopg.Connection, site: str, fresh: str) -> None:
             server.execute(rename.format(old, sql.Identifier(f"{fresh}_old")))
             server.execute(rename.format(new, old))
     except BaseException:
-        server.execute(sql.SQL("ALTER DATABASE {} ALLOW_CONNECTIONS true").format(old))
+        allow_connections(server, site)
         raise
+
+
+def allow_connections(server: psycopg.Connection, name: str) -> None:
+    server.execute(sql.SQL("ALTER DATABASE {} ALLOW_CONNECTIONS true").format(sql.Identifier(name)))
 
 
 def drop(server: psycopg.Connection, name: str) -> None:
