@@ -9,11 +9,11 @@ A view that waits for something slow gives its slot up meanwhile, with `step_asi
 import asyncio
 import heapq
 import itertools
-from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any
+from time import monotonic
+from typing import Any, NamedTuple
 
 from django.db import connection
 
@@ -22,7 +22,10 @@ from academy.web.priorities import ANSWER, EXAM, ORDINARY, Priority
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
-OVERTAKES_MAX = 3  # by exam pages in a row, or a class that begins a quiz would starve all readers
+# A class that begins a quiz would starve all readers. So an ordinary request that has waited so
+# many times as long as the next exam page is starving, and is overtaken only so often in a row.
+WAIT_RATIO_MAX, OVERTAKES_MAX = 5, 3
+BACKLOG_MIN = 10  # waiting answers and exam pages, which is about a second of work
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
 
@@ -93,19 +96,25 @@ class PageQueue:
             gone.cancel()
 
 
+class Waiter(NamedTuple):
+    order: int
+    since_s: float
+    slot: asyncio.Future[None]
+
+
 class Slots:
     """A semaphore with priorities. A slot is a future that resolves when it is granted."""
 
     def __init__(self, pages_max: int) -> None:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
-        self.waiting: dict[int, list[tuple[int, asyncio.Future[None]]]] = defaultdict(list)  # heaps
+        self.waiting: list[list[Waiter]] = [[] for _ in range(ORDINARY.rank + 1)]  # heaps, by rank
         self.overtakes = 0
         self.order = itertools.count()
 
     def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
         slot: asyncio.Future[None] = asyncio.Future()
-        heapq.heappush(self.waiting[priority.rank], (order, slot))
+        heapq.heappush(self.waiting[priority.rank], Waiter(order, monotonic(), slot))
         self.grant()
         return slot
 
@@ -121,18 +130,22 @@ class Slots:
             spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
             if len(self.granted) >= self.pages_max + spare:
                 return
-            if rank == EXAM.rank and ORDINARY.rank in ranks:
+            if rank == EXAM.rank and ORDINARY.rank in ranks and self.is_starving():
                 self.overtakes = (self.overtakes + 1) % (OVERTAKES_MAX + 1)
                 rank = EXAM.rank if self.overtakes else ORDINARY.rank
-            _, slot = heapq.heappop(self.waiting[rank])
+            slot = heapq.heappop(self.waiting[rank]).slot
             self.granted.add(slot)
             slot.set_result(None)
 
     def list_waiting_ranks(self) -> list[int]:
-        for heap in self.waiting.values():
-            while heap and heap[0][1].cancelled():
+        for heap in self.waiting:
+            while heap and heap[0].slot.cancelled():
                 heapq.heappop(heap)
-        return [rank for rank, heap in self.waiting.items() if heap]
+        return [rank for rank, heap in enumerate(self.waiting) if heap]
+
+    def is_starving(self) -> bool:
+        now_s, exam, ordinary = monotonic(), self.waiting[EXAM.rank], self.waiting[ORDINARY.rank]
+        return now_s - ordinary[0].since_s > WAIT_RATIO_MAX * (now_s - exam[0].since_s)
 
 
 class Turn:
@@ -159,6 +172,12 @@ class Turn:
 
 
 current_turn: ContextVar[Turn | None] = ContextVar("page_turn", default=None)
+
+
+def has_backlog() -> bool:
+    """Whether many answers and exam pages wait behind this view. False outside a request."""
+    turn = current_turn.get()
+    return turn is not None and sum(map(len, turn.slots.waiting[: ORDINARY.rank])) >= BACKLOG_MIN
 
 
 def give_up_slot() -> None:

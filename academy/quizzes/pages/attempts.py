@@ -29,6 +29,7 @@ from academy.quizzes.models import Attempt, AttemptItem, Outage, State
 from academy.quizzes.pages import available_quizzes, feedback, lost_session, presentation
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
+from academy.web import page_queue
 from labs.queries import compile_once, take_first
 from lessons.item_bank import quiz_places
 
@@ -155,7 +156,7 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
         "rows": [],
         "receipt": receipt,
         "embargo": embargo,
-        "waits": presentation.waits(found),
+        "waits": must_wait_for_results(found),
         "late": find_late_slots(found) if found.has_timed_out else [],
         "may_get_time": may_get_time_back(found),
         "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
@@ -163,6 +164,14 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
     if not page["waits"]:
         page |= describe_result(found, hides_rows=embargo is not None and embargo.hides)
     return render(request, "quizzes/over.html", page)
+
+
+def must_wait_for_results(found: Attempt) -> bool:
+    """Results cost several times as much as a receipt. Once a class's receipts had waited for
+    longer than its marking takes, they would all come with results, and wait longer still.
+    """
+    is_marked = found.state in (State.GRADED, State.NEEDS_REVIEW)
+    return presentation.waits(found) or (is_marked and page_queue.has_backlog())
 
 
 def may_get_time_back(found: Attempt) -> bool:
@@ -204,10 +213,9 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     if "reopened" in request.GET:  # the page of the result waits for time that is given back
         refresh = {} if may_get_time_back(found) else {"HX-Refresh": "true"}
         return HttpResponse(status=204, headers=refresh)
-    response = render(
-        request, "quizzes/parts/status.html", {"attempt": found, "waits": presentation.waits(found)}
-    )
-    if not presentation.waits(found):
+    waits = must_wait_for_results(found)
+    response = render(request, "quizzes/parts/status.html", {"attempt": found, "waits": waits})
+    if not waits:
         response["HX-Refresh"] = "true"
     return response
 

@@ -9,6 +9,7 @@ from django.db.models import F
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt
+from academy.web import page_queue
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import WORD, quiz_of
@@ -32,6 +33,17 @@ def test_practice_waits_for_its_marks_without_a_receipt(handed_in, alice, as_use
     assert client.get(f"{path}status/")["HX-Refresh"] == "true"
     marked = client.get(path).text
     assert "Receipt" not in marked and "100 %" in marked
+
+
+def test_results_wait_until_the_backlog_is_gone(handed_in, alice, as_user, monkeypatch):
+    path, client = f"/attempts/{handed_in.pk}/", as_user(alice)
+    marks.grade_answers(handed_in.pk, one_replay=False)
+    with monkeypatch.context() as patch:
+        patch.setattr(page_queue, "has_backlog", lambda: True)
+        for reply in (client.get(path), client.get(f"{path}status/")):
+            assert "Submitted. The site is busy" in reply.text and f"{path}status/" in reply.text
+            assert "100 %" not in reply.text and "HX-Refresh" not in reply
+    assert client.get(f"{path}status/")["HX-Refresh"] == "true"
 
 
 @pytest.mark.parametrize(("waited_s", "delay_ms"), [(-60, 700), (60, 5000)])

@@ -5,6 +5,8 @@ interpreter from the others. Answers go first.
 import asyncio
 import threading
 import uuid
+from contextvars import Context
+from itertools import chain, repeat
 
 import pytest
 from django.urls import resolve
@@ -43,7 +45,7 @@ class Site:
         await until(lambda: path in self.begun)
 
     async def wait_until_queued(self, count):
-        await until(lambda: sum(map(len, self.turns.slots.waiting.values())) == count)
+        await until(lambda: sum(map(len, self.turns.slots.waiting)) == count)
 
     async def close(self):
         for path in self.begun:
@@ -183,17 +185,32 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
     await site.close()
 
 
-async def test_lessons_get_every_fourth_slot_from_exam_pages_and_none_from_answers():
+@pytest.mark.parametrize(("now_s", "expected"), [(11, "AAAAAEEELEEELEL"), (13, "AAAAAEEEEEEELLL")])
+async def test_starving_lessons_get_every_fourth_slot_from_exam_pages_and_none_from_answers(
+    monkeypatch, now_s, expected
+):
     slots, served = page_queue.Slots(1), ""
     held = [slots.request(ANSWER, 0), slots.request(ANSWER, 0)]
     kinds = {"L": ORDINARY, "E": EXAM, "A": ANSWER}
+    clock = chain([0] * 3, [10] * 12, repeat(now_s))  # the lessons have waited 10 s longer
+    monkeypatch.setattr(page_queue, "monotonic", clock.__next__)
     waiting = {slots.request(kinds[kind], n): kind for n, kind in enumerate("LLLEEEEEEEAAAAA")}
     while waiting:
         slots.release(held.pop(0))
         for slot in slots.granted.intersection(waiting):
             served += waiting.pop(slot)
             held.append(slot)
-    assert served == "AAAAAEEELEEELEL"
+    assert served == expected
+
+
+@pytest.mark.parametrize(("priority", "expected"), [(ANSWER, True), (EXAM, True), (POLL, False)])
+async def test_only_many_answers_and_exam_pages_are_a_backlog(priority, expected):
+    slots, context = page_queue.Slots(1), Context()
+    context.run(page_queue.current_turn.set, page_queue.Turn(slots, EXAM))
+    assert not context.run(page_queue.has_backlog)
+    for _ in range(page_queue.BACKLOG_MIN + 1):
+        page_queue.Turn(slots, priority)
+    assert context.run(page_queue.has_backlog) == expected
 
 
 async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
