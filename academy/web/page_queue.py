@@ -22,9 +22,9 @@ from academy.web.priorities import ANSWER, EXAM, ORDINARY, Priority
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
-# A class that begins a quiz would starve all readers. So an ordinary request that has waited so
-# many times as long as the next exam page is starving, and is overtaken only so often in a row.
-WAIT_RATIO_MAX, OVERTAKES_MAX = 5, 3
+# A class that begins a quiz would starve all readers. So ordinary requests take turns with exam
+# pages once they have waited so long, or so many times as long as those.
+STARVING_S, STARVING_RATIO = 15, 5
 BACKLOG_MIN = 10  # waiting answers and exam pages, which is about a second of work
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
@@ -109,7 +109,7 @@ class Slots:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
         self.waiting: list[list[Waiter]] = [[] for _ in range(ORDINARY.rank + 1)]  # heaps, by rank
-        self.overtakes = 0
+        self.last_rank = ORDINARY.rank  # that was granted, apart from answers
         self.order = itertools.count()
 
     def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
@@ -130,9 +130,10 @@ class Slots:
             spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
             if len(self.granted) >= self.pages_max + spare:
                 return
-            if rank == EXAM.rank and ORDINARY.rank in ranks and self.is_starving():
-                self.overtakes = (self.overtakes + 1) % (OVERTAKES_MAX + 1)
-                rank = EXAM.rank if self.overtakes else ORDINARY.rank
+            if rank == self.last_rank == EXAM.rank and self.is_starving():
+                rank = ORDINARY.rank
+            if rank != ANSWER.rank:
+                self.last_rank = rank
             slot = heapq.heappop(self.waiting[rank]).slot
             self.granted.add(slot)
             slot.set_result(None)
@@ -145,7 +146,8 @@ class Slots:
 
     def is_starving(self) -> bool:
         now_s, exam, ordinary = monotonic(), self.waiting[EXAM.rank], self.waiting[ORDINARY.rank]
-        return now_s - ordinary[0].since_s > WAIT_RATIO_MAX * (now_s - exam[0].since_s)
+        limit_s = min(STARVING_S, STARVING_RATIO * (now_s - exam[0].since_s))
+        return bool(ordinary) and now_s - ordinary[0].since_s > limit_s
 
 
 class Turn:

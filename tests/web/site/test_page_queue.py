@@ -185,8 +185,11 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
     await site.close()
 
 
-@pytest.mark.parametrize(("now_s", "expected"), [(11, "AAAAAEEELEEELEL"), (13, "AAAAAEEEEEEELLL")])
-async def test_starving_lessons_get_every_fourth_slot_from_exam_pages_and_none_from_answers(
+@pytest.mark.parametrize(
+    ("now_s", "expected"),
+    [(11, "AAAAAELELELEEEE"), (13, "AAAAAEEEEEEELLL"), (16, "AAAAAELELELEEEE")],
+)
+async def test_starving_lessons_take_turns_with_exam_pages_but_not_with_answers(
     monkeypatch, now_s, expected
 ):
     slots, served = page_queue.Slots(1), ""
