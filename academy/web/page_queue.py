@@ -109,7 +109,7 @@ class Slots:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
         self.waiting: list[list[Waiter]] = [[] for _ in range(ORDINARY.rank + 1)]  # heaps, by rank
-        self.last_rank = ORDINARY.rank  # that was granted, apart from answers
+        self.last_rank = ORDINARY.rank  # of the two that take turns
         self.order = itertools.count()
 
     def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
@@ -132,7 +132,7 @@ class Slots:
                 return
             if rank == self.last_rank == EXAM.rank and self.is_starving():
                 rank = ORDINARY.rank
-            if rank != ANSWER.rank:
+            if rank >= EXAM.rank:
                 self.last_rank = rank
             slot = heapq.heappop(self.waiting[rank]).slot
             self.granted.add(slot)

@@ -17,9 +17,10 @@ class Priority:
 
 
 ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
-EXAM = Priority(1, 50)  # many proxies give up after 60 s, and their error page does not retry
-ORDINARY = Priority(2, 50)  # as long, since a refused request would return to the end of the queue
-POLL = Priority(2, 3)  # the next one follows anyway
+ATTEMPT_PAGE = Priority(1, 50)  # the questions, whose clock is already running, or the receipt
+EXAM = Priority(2, 50)  # many proxies give up after 60 s, and their error page does not retry
+ORDINARY = Priority(3, 50)  # as long, since a refused request would return to the end of the queue
+POLL = Priority(3, 3)  # the next one follows anyway
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
 REPLY_S_MAX = ANSWER.wait_s_max + 30
 
@@ -39,6 +40,8 @@ EXAM_PAGES = re.compile(
 def classify(scope: Any) -> Priority:
     if find_line(scope):
         return ANSWER
+    if re.fullmatch(ATTEMPT, scope["path"]):
+        return ATTEMPT_PAGE
     if POLLS.fullmatch(scope["path"]):
         return POLL
     return EXAM if EXAM_PAGES.match(scope["path"]) else ORDINARY

@@ -12,7 +12,7 @@ import pytest
 from django.urls import resolve
 
 from academy.web import arrivals, page_queue, priorities
-from academy.web.priorities import ANSWER, EXAM, ORDINARY, POLL
+from academy.web.priorities import ANSWER, ATTEMPT_PAGE, EXAM, ORDINARY, POLL
 
 ATTEMPT = uuid.UUID(int=7)
 
@@ -242,7 +242,7 @@ async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_pro
         ("POST", "{attempt}1/design/save/", ANSWER),
         ("POST", "{attempt}1/lab/choose/", ANSWER),
         ("GET", "{attempt}1/upload/", EXAM),
-        ("GET", "{attempt}", EXAM),
+        ("GET", "{attempt}", ATTEMPT_PAGE),
         ("POST", "{attempt}1/lab/runs/", EXAM),
         ("POST", "/quizzes/check-8-5/begin/", EXAM),
         ("POST", "/accounts/login/", EXAM),
