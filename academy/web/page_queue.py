@@ -25,6 +25,7 @@ SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
 # A class that begins a quiz would starve all readers. So ordinary requests take turns with exam
 # pages once they have waited so long, or so many times as long as those.
 STARVING_S, STARVING_RATIO = 15, 5
+OVERTAKES_MAX = 4  # in one turn, which then costs about as much as beginning one quiz
 BACKLOG_MIN = 10  # waiting answers and exam pages, which is about a second of work
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
@@ -109,7 +110,7 @@ class Slots:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
         self.waiting: list[list[Waiter]] = [[] for _ in range(ORDINARY.rank + 1)]  # heaps, by rank
-        self.last_rank = ORDINARY.rank  # of the two that take turns
+        self.overtakes = 0  # of the next exam page
         self.order = itertools.count()
 
     def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
@@ -130,10 +131,10 @@ class Slots:
             spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
             if len(self.granted) >= self.pages_max + spare:
                 return
-            if rank == self.last_rank == EXAM.rank and self.is_starving():
-                rank = ORDINARY.rank
-            if rank >= EXAM.rank:
-                self.last_rank = rank
+            if rank == EXAM.rank:
+                may_overtake = self.overtakes < OVERTAKES_MAX and self.is_starving()
+                rank = ORDINARY.rank if may_overtake else rank
+                self.overtakes = self.overtakes + 1 if may_overtake else 0
             slot = heapq.heappop(self.waiting[rank]).slot
             self.granted.add(slot)
             slot.set_result(None)

@@ -187,7 +187,7 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
 
 @pytest.mark.parametrize(
     ("now_s", "expected"),
-    [(11, "AAAAAELELELEEEE"), (13, "AAAAAEEEEEEELLL"), (16, "AAAAAELELELEEEE")],
+    [(11, "AAAAALLLLELLEEE"), (13, "AAAAAEEEELLLLLL"), (16, "AAAAALLLLELLEEE")],
 )
 async def test_starving_lessons_take_turns_with_exam_pages_but_not_with_answers(
     monkeypatch, now_s, expected
@@ -195,9 +195,9 @@ async def test_starving_lessons_take_turns_with_exam_pages_but_not_with_answers(
     slots, served = page_queue.Slots(1), ""
     held = [slots.request(ANSWER, 0), slots.request(ANSWER, 0)]
     kinds = {"L": ORDINARY, "E": EXAM, "A": ANSWER}
-    clock = chain([0] * 3, [10] * 12, repeat(now_s))  # the lessons have waited 10 s longer
+    clock = chain([0] * 6, [10] * 9, repeat(now_s))  # the lessons have waited 10 s longer
     monkeypatch.setattr(page_queue, "monotonic", clock.__next__)
-    waiting = {slots.request(kinds[kind], n): kind for n, kind in enumerate("LLLEEEEEEEAAAAA")}
+    waiting = {slots.request(kinds[kind], n): kind for n, kind in enumerate("LLLLLLEEEEAAAAA")}
     while waiting:
         slots.release(held.pop(0))
         for slot in slots.granted.intersection(waiting):
