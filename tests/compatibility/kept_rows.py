@@ -27,5 +27,5 @@ def count_kept_rows(backup, database_url):
         for name, table in tables.items():
             kept = sorted(archive.read(f"tables/{name}.copy").splitlines())
             found = [] if name == REPLACED else rows(server, name, table["columns"])
-            assert [row for row in found if row in kept or name not in GROWS] == kept, name
+            assert [row for row in found if name not in GROWS or row in kept] == kept, name
     return sum(table["rows"] for table in tables.values())

@@ -137,3 +137,12 @@ def plan(tmp_path_factory):
 def test_a_site_of_ece786c4_keeps_its(subject, plan):
     assert not isinstance(plan[subject], str), plan[subject]  # a traceback
     assert plan[subject] == PLAN[subject]
+
+
+@pytest.mark.soak
+def test_a_site_of_0_4_0_keeps_its_exam_and_its_final_grades(site, empty_database):
+    made = HERE / "made_with_0.4.0"
+    site(ROOT, "restore", made / "site.backup")
+    count_kept_rows(made / "site.backup", empty_database)
+    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
+    assert ask(site, ROOT, "upgraded_exam", found="survey()")["found"] == expected
