@@ -21,7 +21,7 @@ class Argon2PasswordHasher(hashers.Argon2PasswordHasher):
 
     def verify(self, password: str, encoded: str) -> bool:
         """libsodium computes the same hash a third faster, with the CPU's widest vectors."""
-        stored = encoded.removeprefix(self.algorithm).encode()
+        stored = encoded.removeprefix("argon2").encode()
         if not stored.startswith(argon2id.STRPREFIX) or len(stored) > argon2id.PWHASH_SIZE:
             return super().verify(password, encoded)
         try:

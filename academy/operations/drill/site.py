@@ -82,18 +82,20 @@ class Site:
         finally:
             asked.close()
 
-    def process(self, kind: str) -> psutil.Process:
+    def process(self, kind: str, words: Iterable[str] = ()) -> psutil.Process:
         assert self.launcher
         for child in psutil.Process(self.launcher.pid).children():
             with contextlib.suppress(psutil.NoSuchProcess):
                 command = " ".join(child.cmdline())
-                if any(word in command for word in KINDS[kind]):
+                if any(word in command for word in words or KINDS[kind]):
                     return child
         raise LaunchError(f"The site under drill has no process of the kind {kind}.")
 
     def kill(self, kind: str) -> None:
         """With all that it started, and without a word."""
         os.killpg(self.process(kind).pid, signal.SIGKILL)
+        if kind == "worker-live":  # both, or the other would simply take over
+            os.killpg(self.process(kind, ["live-2@"]).pid, signal.SIGKILL)
 
     async def kill_launcher(self) -> None:
         """Killed, and started again at once, as a service manager does it."""

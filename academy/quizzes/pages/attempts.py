@@ -12,6 +12,7 @@ from functools import wraps
 from typing import Any
 
 from django.contrib import messages
+from django.core.cache import cache
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -36,6 +37,7 @@ from lessons.item_bank import quiz_places
 NOT_YOURS = "This attempt does not exist, or it is not yours."
 SAVED = "Your answers are saved. You can continue the attempt."
 REOPENING_AWAITED_FOR = timedelta(hours=1)
+DEFERRAL_MAX = timedelta(minutes=10)  # of results, after the hand-in
 CONFIRM = "confirm"  # in the attempt's address: ask whether to submit in spite of doubts
 EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 
@@ -156,7 +158,7 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
         "rows": [],
         "receipt": receipt,
         "embargo": embargo,
-        "waits": must_wait_for_results(found),
+        "waits": presentation.waits(found) or defer_results_once(found),
         "late": find_late_slots(found) if found.has_timed_out else [],
         "may_get_time": may_get_time_back(found),
         "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
@@ -166,12 +168,20 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
     return render(request, "quizzes/over.html", page)
 
 
-def must_wait_for_results(found: Attempt) -> bool:
+def should_defer_results(found: Attempt) -> bool:
     """Results cost several times as much as a receipt. Once a class's receipts had waited for
     longer than its marking takes, they would all come with results, and wait longer still.
     """
     is_marked = found.state in (State.GRADED, State.NEEDS_REVIEW)
-    return presentation.waits(found) or (is_marked and page_queue.has_backlog())
+    if not (is_marked and found.submitted_at and page_queue.has_backlog()):
+        return False
+    return policy.now() - found.submitted_at < DEFERRAL_MAX
+
+
+def defer_results_once(found: Attempt) -> bool:
+    """Only once, or a poll of an idle process could keep reloading the page from a busy one."""
+    key = f"deferred-results:{found.pk}"
+    return should_defer_results(found) and cache.add(key, True, DEFERRAL_MAX.seconds)
 
 
 def may_get_time_back(found: Attempt) -> bool:
@@ -213,7 +223,7 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     if "reopened" in request.GET:  # the page of the result waits for time that is given back
         refresh = {} if may_get_time_back(found) else {"HX-Refresh": "true"}
         return HttpResponse(status=204, headers=refresh)
-    waits = must_wait_for_results(found)
+    waits = presentation.waits(found) or should_defer_results(found)
     response = render(request, "quizzes/parts/status.html", {"attempt": found, "waits": waits})
     if not waits:
         response["HX-Refresh"] = "true"
