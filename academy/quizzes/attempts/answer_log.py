@@ -37,12 +37,12 @@ def store_draft(item: AttemptItem, seq: int) -> None:
         "event": item.draft_event,
         "seq": seq,
         "waited": arrivals.measure_wait(),
-        "is_logged": item.draft_rev <= logged_max(item.typed or item.draft),
+        "is_logged": item.draft_rev <= compute_log_limit(item.typed or item.draft),
     }
     fetch_rows(sql, given=given)
 
 
-def logged_max(answer: Any) -> int:
+def compute_log_limit(answer: Any) -> int:
     return min(LOGGED_DRAFTS_MAX, LOGGED_CHARACTERS_MAX // len(repr(answer)))
 
 
@@ -59,7 +59,7 @@ def log(
     """One more line of an item's log. The caller holds the attempt, and may know `last_seq`."""
     return ResponseEvent.objects.create(
         item=item,
-        seq=(logged(item)[0] if last_seq is None else last_seq) + 1,
+        seq=(inspect_log(item)[0] if last_seq is None else last_seq) + 1,
         kind=kind,
         answer=answer,
         typed=typed,
@@ -69,7 +69,7 @@ def log(
     )
 
 
-def logged(item: AttemptItem, client_event_id: uuid.UUID | None = None) -> tuple[int, bool]:
+def inspect_log(item: AttemptItem, client_event_id: uuid.UUID | None = None) -> tuple[int, bool]:
     """The number of the last line of an item's log, 0 where there is none, and whether it has this
     answer of a browser's. Asked with every answer, so Django does not write the statement.
     """

@@ -23,9 +23,9 @@ from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import question_selection, tries
 from academy.quizzes.attempts.answer_log import (
     LOGGED_DRAFTS_MAX,
+    compute_log_limit,
+    inspect_log,
     log,
-    logged,
-    logged_max,
     store_draft,
 )
 from academy.quizzes.attempts.endings import end, end_if_due, finalize, handed_in
@@ -330,7 +330,7 @@ def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
             item.draft_rev, item.draft_event = item.draft_rev + 1, sent.client_event_id
             item.save(update_fields=["draft_rev", "draft_event"])
         return item
-    last_seq, is_logged = logged(item, sent.client_event_id)
+    last_seq, is_logged = inspect_log(item, sent.client_event_id)
     if is_logged:
         return item
     if sent.is_stale(item):
@@ -442,7 +442,7 @@ def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
     browser's id is left out, because it marks an answer that has counted.
     """
     is_blank = sent.means(None, None)
-    if is_blank or sent.means(item.draft, item.typed) or logged(item, sent.client_event_id)[1]:
+    if is_blank or sent.means(item.draft, item.typed) or inspect_log(item, sent.client_event_id)[1]:
         return
     drafts = item.responses.filter(kind=Kind.DRAFT).values_list("answer", "typed")
     if sent.is_stale(item) and any(sent.means(*draft) for draft in drafts):
@@ -450,7 +450,7 @@ def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
     late = item.responses.filter(kind=Kind.LATE)
     newest = late.order_by("received_at").last()
     is_new = newest is None or not sent.means(newest.answer, newest.typed)
-    if is_new and late.count() < logged_max(sent.typed or sent.answer):
+    if is_new and late.count() < compute_log_limit(sent.typed or sent.answer):
         log(item, Kind.LATE, sent.answer, at, typed=sent.typed)
 
 
