@@ -1,11 +1,13 @@
 """Every way of not returning is stopped and located. Each case has a process, which it may end."""
 
+import faulthandler
 import multiprocessing
 import os
 import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -23,6 +25,7 @@ LEAK = f"globals().setdefault('kept', []).append(bytes(10 << 20)){MARK}"
 HUGE = f"b'x' * (200 << 20){MARK}"
 SMALL = f"self.kept = ()\nfor n in range(10**7): self.kept = (self.kept, 'x' * 200 + str(n)){MARK}"
 SPIN = "import time\nend = time.thread_time() + {}\nwhile time.thread_time() < end: pass" + MARK
+HANG_S = 60
 needs_limit = pytest.mark.skipif(not memory.CAN_LIMIT, reason="needs Linux")
 
 
@@ -36,7 +39,10 @@ def play_patiently():
     play_lab()
 
 
-def run_child(work, tmp_path):
+def run_child(work, load, tmp_path):
+    faulthandler.dump_traceback_later(HANG_S, exit=True)
+    if load:  # first, because a real lab's import would not fit into the small budget
+        work = partial(work, load())
     guard.guard_installed_labs()
     overruns.STALL_S_MAX, overruns.STEP_S_MAX, overruns.GRACE_S = 0.15, 0.6, 0.2
     overruns.MEMORY_BYTES_MAX, steps.TICK_S, steps.IDLE_TICKS_MAX = 64 << 20, 0.01, 50
@@ -51,14 +57,19 @@ def run_child(work, tmp_path):
 
 @pytest.fixture
 def try_apart(tmp_path):
-    """Gives a function that returns the report, and whether the process survived."""
+    """Gives a function that returns the report, and whether the process survived.
 
-    def run(work=play_lab, meanwhile=lambda child: None, method="fork"):
-        child = multiprocessing.get_context(method).Process(target=run_child, args=(work, tmp_path))
+    The process is a new interpreter. A fork would inherit the locks, connections and free heap
+    that earlier tests and their threads have left.
+    """
+
+    def run(work=play_lab, meanwhile=lambda child: None, load=None):
+        context = multiprocessing.get_context("spawn")
+        child = context.Process(target=run_child, args=(work, load, tmp_path))
         child.start()
         try:
             meanwhile(child)
-            child.join(30)
+            child.join(2 * HANG_S)
         finally:
             child.kill()
         has_crashed = crash_notes.has_crash(tmp_path, "faulty")
@@ -94,10 +105,9 @@ def test_each_kind_of_fault_is_stopped(try_apart, tmp_path, fault, reason, survi
 @needs_limit
 @pytest.mark.parametrize("fault", [HUGE, LEAK, SMALL], ids=["huge", "slow leak", "small objects"])
 def test_too_much_memory_is_refused_and_enough_is_left_for_the_report(try_apart, tmp_path, fault):
-    """In a new interpreter, since a fork would first fill the heap that earlier tests freed."""
     line = write_lab(tmp_path / "faulty", "later", fault)
     report = f"The code of the lab faulty {MEMORY} in {line}"
-    assert try_apart(play_patiently, method="spawn") == (report, True)
+    assert try_apart(play_patiently) == (report, True)
 
 
 def loop(*arguments):
@@ -105,28 +115,47 @@ def loop(*arguments):
         pass
 
 
+def load_raft():
+    return catalog._load("raft")
+
+
+def loop_in_measure(lab):
+    measures.replay(lab, {}, 1, [], {1000: loop})
+
+
 def test_a_loop_in_a_measure_is_interrupted(try_apart):
-    raft = catalog.find("raft")
-    report, _ = try_apart(lambda: measures.replay(raft, {}, 1, [], {1000: loop}))
-    assert f"raft {TIME}" in report
+    assert f"raft {TIME}" in try_apart(loop_in_measure, load=load_raft)[0]
+
+
+def load_first_raft():
+    return releases.shipped()[0].lab("raft")
+
+
+def loop_in_invariant(lab):
+    faulty = replace(lab, invariants=(type("Loops", lab.invariants[:1], {"summary": loop}),))
+    releases.begin(faulty, {}, 1).next_chunk([])
 
 
 def test_the_engine_of_the_first_release_is_guarded_too(try_apart):
-    raft = releases.shipped()[0].lab("raft")
+    raft = load_first_raft()
     with guard.forbid_simulation(), pytest.raises(guard.SimulationForbidden):
         releases.begin(raft, {}, 1)
-    faulty = replace(raft, invariants=(type("Loops", raft.invariants[:1], {"summary": loop}),))
-    assert f"raft {TIME}" in try_apart(lambda: releases.begin(faulty, {}, 1).next_chunk([]))[0]
+    assert f"raft {TIME}" in try_apart(loop_in_invariant, load=load_first_raft)[0]
 
 
-def test_a_step_that_waits_for_a_processor_is_not_stopped(try_apart, tmp_path):
+def play_briefly():
+    play(catalog._load("faulty"), 8_000_000)
+
+
+def test_a_step_that_waits_for_a_processor_is_not_stopped(try_apart, tmp_path, eventually):
     write_lab(tmp_path / "faulty", "later", SPIN.format(0.1))
 
     def starve(child):
+        eventually("the child's note", lambda: list(tmp_path.glob("*.note")), HANG_S)
         for _ in range(8):
             time.sleep(0.04)
             os.kill(child.pid, signal.SIGSTOP)
             time.sleep(0.2)
             os.kill(child.pid, signal.SIGCONT)
 
-    assert try_apart(lambda: play(catalog._load("faulty"), 8_000_000), starve) == ("", True)
+    assert try_apart(play_briefly, starve) == ("", True)

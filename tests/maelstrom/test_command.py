@@ -132,16 +132,15 @@ def test_a_long_log_keeps_its_beginning_and_its_end(run, monkeypatch):
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
-def test_a_signal_ends_the_nodes_and_their_children(tmp_path, number):
+def test_a_signal_ends_the_nodes_and_their_children(tmp_path, number, request):
     os.mkfifo(alive := tmp_path / "alive")
     script = 'trap "" INT TERM; exec 3>"$0"; (echo up >&3; sleep 120; echo survived >&3) & wait'
     command = [sys.executable, "-m", "labs.sandbox", "maelstrom", *f"{FLAGS} {PATIENCE}".split()]
     command += ["--store", tmp_path, "--bin", "sh", "--", "-c", script, alive]
-
-    def obey():  # a job in the background inherits an ignored SIGINT
-        signal.signal(number, signal.SIG_DFL)
-
-    with subprocess.Popen(command, cwd=ROOT, preexec_fn=obey) as test, alive.open() as pipe:
+    # A job in the background would pass on an ignored SIGINT. A handler is not inherited.
+    previous = signal.signal(number, signal.default_int_handler)
+    request.addfinalizer(lambda: signal.signal(number, previous))
+    with subprocess.Popen(command, cwd=ROOT) as test, alive.open() as pipe:
         assert pipe.readline() == "up\n"
         test.send_signal(number)
         assert pipe.read() == ""

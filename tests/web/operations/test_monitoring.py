@@ -1,7 +1,8 @@
 """Metrics, charts and traces, from what processes put into a real Redis."""
 
 import json
-import os
+import subprocess
+import sys
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -17,6 +18,24 @@ from labs.live import stream, telemetry
 from labs.live.telemetry import flush
 
 BEARER = {"Authorization": "Bearer sesame"}
+FORKING_WORKER = """
+import os, sys
+from labs.live import telemetry
+
+telemetry.TOTALS, telemetry.GAUGES = sys.argv[1:]
+telemetry.FLUSH_SECONDS = 3600
+telemetry.observe("slice", 100)  # the children must not report it again
+telemetry.stream.connection().ping()
+for labs, slice_s in (["a", "b"], 0.01), (["b", "c"], 0.02):
+    if not os.fork():
+        telemetry.gauge("live_labs", lambda: labs)
+        telemetry.gauge("players", lambda: 5)
+        telemetry.observe("slice", slice_s)
+        break
+    os.wait()
+telemetry.flush()
+os._exit(0)
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -36,24 +55,9 @@ def scraped(client):
     return {(one.name, *one.labels.values()): one.value for f in families for one in f.samples}
 
 
-def in_another_process(labs, slice_s):
-    if child := os.fork():
-        os.waitpid(child, 0)
-        return
-    try:
-        telemetry.gauge("live_labs", lambda: labs)
-        telemetry.gauge("players", lambda: 5)
-        telemetry.observe("slice", slice_s)
-        flush()
-    finally:
-        os._exit(0)
-
-
-def test_processes_add_up_and_a_dead_one_leaves_only_its_counts(client, monkeypatch):
-    telemetry.observe("slice", 100)  # the children must not tell it again
-    in_another_process(["a", "b"], 0.01)
-    in_another_process(["b", "c"], 0.02)
-    flush()
+def test_processes_add_up_and_a_dead_one_leaves_only_its_counts(client, monkeypatch, checkout):
+    command = [sys.executable, "-c", FORKING_WORKER, telemetry.TOTALS, telemetry.GAUGES]
+    subprocess.run(command, cwd=checkout, check=True, timeout=60)
     found = scraped(client)
     assert (found["academy_live_labs",], found["academy_players",]) == (3, 10)
     buckets = [found["academy_slice_seconds_bucket", le] for le in ("0.01", "0.025", "+Inf")]
