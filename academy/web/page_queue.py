@@ -180,7 +180,8 @@ current_turn: ContextVar[Turn | None] = ContextVar("page_turn", default=None)
 def has_backlog() -> bool:
     """Whether many answers and exam pages wait behind this view. False outside a request."""
     turn = current_turn.get()
-    return turn is not None and sum(map(len, turn.slots.waiting[: ORDINARY.rank])) >= BACKLOG_MIN
+    heaps = turn.slots.waiting[: ORDINARY.rank] if turn else []
+    return sum(not waiter.slot.cancelled() for heap in heaps for waiter in heap) >= BACKLOG_MIN
 
 
 def give_up_slot() -> None:

@@ -211,9 +211,11 @@ async def test_only_many_answers_and_exam_pages_are_a_backlog(priority, expected
     slots, context = page_queue.Slots(1), Context()
     context.run(page_queue.current_turn.set, page_queue.Turn(slots, EXAM))
     assert not context.run(page_queue.has_backlog)
-    for _ in range(page_queue.BACKLOG_MIN + 1):
-        page_queue.Turn(slots, priority)
+    turns = [page_queue.Turn(slots, priority) for _ in range(page_queue.BACKLOG_MIN + 1)]
     assert context.run(page_queue.has_backlog) == expected
+    for turn in turns[2:]:  # their clients have left
+        turn.end()
+    assert not context.run(page_queue.has_backlog)
 
 
 async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
