@@ -51,6 +51,12 @@ def test_a_finger_moves_an_item_and_a_move_that_fails_is_taken_back(live_site, n
     expect(page.get_by_role("dialog")).to_contain_text("Optional", timeout=30_000)
     assert violations(page, "item") == []
 
+    page.keyboard.press("Escape")
+    unfold = page.locator("#plan-unfold")
+    unfold.evaluate("(button) => (button.innerHTML = '<font><font>Alle öffnen</font></font>')")
+    unfold.click()  # as translated by the browser
+    expect(page.locator("#week-2 .plan-item").first).to_be_visible()
+
 
 def test_a_running_term_on_a_phone(live_site, new_context):
     ines, bob = User.objects.create_superuser("ines"), User.objects.create_user("bob")
