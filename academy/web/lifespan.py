@@ -2,29 +2,32 @@
 
 After SIGTERM, uvicorn accepts no new request, cancels those that are left after
 `--timeout-graceful-shutdown`, and exits when the lifespan has ended. Answers ignore that
-cancellation, and the lifespan waits for them. So a process stops at once if it is idle, soon if it
-has only pages, and otherwise when its last answer is stored.
+cancellation, pages that have begun get a grace period, and the lifespan waits for both. So a
+process stops at once if it is idle, soon if it has only pages, and otherwise when its last answer
+is stored.
 """
 
 import asyncio
 import signal
 import threading
 from collections.abc import Callable, Coroutine
-from contextlib import suppress
 from typing import Any
 
 _unfinished: set[asyncio.Task[Any]] = set()
 
 
-async def finish_before_exit(work: Coroutine[Any, Any, None]) -> None:
-    """Runs `work` to its end, even if the server cancels the request."""
+async def finish_before_exit(work: Coroutine[Any, Any, None], grace_s: float | None = None) -> None:
+    """Runs `work` even after the server cancels the request: for `grace_s`, or else to its end."""
     task, request = asyncio.ensure_future(work), asyncio.current_task()
     assert request
     _unfinished.add(request)
     try:
         while not task.done():
-            with suppress(asyncio.CancelledError):
+            try:
                 await asyncio.wait({task})
+            except asyncio.CancelledError:
+                if grace_s is not None:
+                    task.get_loop().call_later(grace_s, task.cancel)
     finally:
         _unfinished.discard(request)
     task.result()

@@ -27,6 +27,7 @@ SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
 STARVING_S, STARVING_RATIO = 15, 5
 OVERTAKES_MAX = 4  # in one turn, which then costs about as much as beginning one quiz
 BACKLOG_MIN = 10  # waiting answers and exam pages, which is about a second of work
+STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a bare 500
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
 
@@ -88,7 +89,7 @@ class PageQueue:
                 await busy.refuse(scope, reply)
                 raise
             if turn.slot.done():
-                await self.app(scope, replay, reply)
+                await lifespan.finish_before_exit(self.app(scope, replay, reply), STOP_GRACE_S)
             elif not gone.done():
                 await busy.refuse(scope, reply)
         finally:

@@ -112,6 +112,27 @@ async def test_a_page_that_still_waits_when_the_process_stops_tries_again_by_its
     assert waiting.task.cancelled()
 
 
+async def test_a_page_that_has_begun_when_the_process_stops_is_finished():
+    site = Site()
+    visitor = site.ask("login", "POST")
+    await site.wait_until_begun("login")
+    visitor.task.cancel()
+    await settle()
+    assert not visitor.task.done()
+    await site.close()
+    start, _ = visitor.messages
+    assert start["status"] == 200
+
+
+async def test_a_page_that_hangs_does_not_keep_the_process_from_stopping(monkeypatch):
+    monkeypatch.setattr(page_queue, "STOP_GRACE_S", 0)
+    site = Site()
+    visitor = site.ask("hanging")
+    await site.wait_until_begun("hanging")
+    visitor.task.cancel()
+    await until(visitor.task.cancelled)
+
+
 async def test_who_sends_slowly_holds_up_nobody():
     site = Site(pages_max=1)
     slow = site.ask("slow", "POST", body=())
