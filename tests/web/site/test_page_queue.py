@@ -130,7 +130,8 @@ async def test_a_page_that_hangs_does_not_keep_the_process_from_stopping(monkeyp
     visitor = site.ask("hanging")
     await site.wait_until_begun("hanging")
     visitor.task.cancel()
-    await until(visitor.task.cancelled)
+    await until(visitor.task.done)
+    assert visitor.task.cancelled() and not site.turns.slots.granted
 
 
 async def test_who_sends_slowly_holds_up_nobody():
