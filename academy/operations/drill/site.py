@@ -24,15 +24,15 @@ from academy.operations.launch.servers.executables import REDIS_NAMES
 from academy.runtime.paths import ROOT, command_line
 
 LAUNCHER = "launcher"
-# how each kind of process is recognised in its command line
-KINDS = {
-    "worker-background": ("background@",),
-    "worker-sandbox": ("sandbox@",),
-    "worker-live": ("live@",),
-    "worker-acts": ("acts@",),
-    "web": ("uvicorn",),
-    "redis": REDIS_NAMES,
-    "postgresql": ("postgresql/",),
+# The processes to kill for each kind. Any one of its words identifies a process's command line.
+KINDS: dict[str, list[Iterable[str]]] = {
+    "worker-background": [("background@",)],
+    "worker-sandbox": [("sandbox@",)],
+    "worker-live": [("live@",), ("live-2@",)],  # both, or the other would simply take over
+    "worker-acts": [("acts@",)],
+    "web": [("uvicorn",)],
+    "redis": [REDIS_NAMES],
+    "postgresql": [("postgresql/",)],
 }
 READY_S = 180
 DISK_MB = 700
@@ -82,20 +82,19 @@ class Site:
         finally:
             asked.close()
 
-    def process(self, kind: str, words: Iterable[str] = ()) -> psutil.Process:
+    def process(self, kind: str, words: Iterable[str]) -> psutil.Process:
         assert self.launcher
         for child in psutil.Process(self.launcher.pid).children():
             with contextlib.suppress(psutil.NoSuchProcess):
                 command = " ".join(child.cmdline())
-                if any(word in command for word in words or KINDS[kind]):
+                if any(word in command for word in words):
                     return child
         raise LaunchError(f"The site under drill has no process of the kind {kind}.")
 
     def kill(self, kind: str) -> None:
         """With all that it started, and without a word."""
-        os.killpg(self.process(kind).pid, signal.SIGKILL)
-        if kind == "worker-live":  # both, or the other would simply take over
-            os.killpg(self.process(kind, ["live-2@"]).pid, signal.SIGKILL)
+        for words in KINDS[kind]:
+            os.killpg(self.process(kind, words).pid, signal.SIGKILL)
 
     async def kill_launcher(self) -> None:
         """Killed, and started again at once, as a service manager does it."""
