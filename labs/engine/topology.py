@@ -10,7 +10,8 @@ from typing import Any
 from labs.engine import regions
 from labs.engine.node import Node
 
-SHAPES = ("circle", "hexagon", "octagon", "diamond", "square")  # static/player/graphics/shapes.js
+# static/player/graphics/shapes.js
+SHAPES = ("circle", "hexagon", "octagon", "diamond", "square", "crowned")
 TONES = ("leader", "follower", "candidate", "client")  # static/css/tokens.css
 LOOK = ("tone", "shape", "word")
 KEYS = (
@@ -28,7 +29,7 @@ KEYS = (
     "palette",
 )
 LOAD = ("queue", "room", "busy", "of")
-EXAMPLE = "{'tone': 'leader', 'shape': 'hexagon', 'word': 'leader'}"
+EXAMPLE = "{'tone': 'leader', 'shape': 'crowned', 'word': 'leader'}"
 
 
 def wrong_topology(topology: Any, nodes: Iterable[Node]) -> Iterator[str]:

@@ -39,7 +39,7 @@ TOPOLOGY = {
         "node": {"tone": "follower", "shape": "circle", "word": "node"},
         "follower": {"tone": "follower", "shape": "circle", "word": "follower"},
         "candidate": {"tone": "candidate", "shape": "diamond", "word": "candidate"},
-        "leader": {"tone": "leader", "shape": "hexagon", "word": "leader"},
+        "leader": {"tone": "leader", "shape": "crowned", "word": "leader"},
         "service": {"tone": "client", "shape": "square", "word": "service"},
     },
 }

@@ -15,6 +15,7 @@ export { drawButton, drawSwitch, offerTap } from "./figure/input/taps.js";
 export { dragOnto } from "./figure/input/zones.js";
 export { definePicture } from "./figure/picture.js";
 export { commandsSoFar, lastArgs } from "./figure/pieces/commands.js";
+export { drawCrown } from "./figure/pieces/crown.js";
 export { chooseFont, drawIcon, drawTag } from "./figure/pieces/icons.js";
 export { inFlight } from "./figure/pieces/in-flight.js";
 export { ladder, secondsAxis, timeAxis } from "./figure/pieces/ladder.js";

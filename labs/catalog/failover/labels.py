@@ -36,7 +36,7 @@ NOTES = {
 ROLES = {
     role: {"tone": tone, "shape": shape, "word": role}
     for role, tone, shape in (
-        (m.PRIMARY, "leader", "hexagon"),
+        (m.PRIMARY, "leader", "crowned"),
         (m.STANDBY, "follower", "circle"),
         (m.PROMOTING, "candidate", "diamond"),
         (m.FENCED, "candidate", "octagon"),

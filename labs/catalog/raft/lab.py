@@ -213,7 +213,7 @@ LAB = Lab(
         "role": "role",
         "badge": "term {term}",
         "roles": {
-            "leader": {"tone": "leader", "shape": "hexagon", "word": "leader"},
+            "leader": {"tone": "leader", "shape": "crowned", "word": "leader"},
             "candidate": {"tone": "candidate", "shape": "diamond", "word": "candidate"},
             "pre-candidate": {"tone": "candidate", "shape": "diamond", "word": "pre-vote"},
             "follower": {"tone": "follower", "shape": "circle", "word": "follower"},

@@ -55,7 +55,7 @@ NOTES = style_notes(
 )
 NOTES["lost_patience"] |= {"tone": "candidate"}
 NOTES["election_started"] |= {"shape": "diamond", "tone": "candidate"}
-NOTES["became_leader"] |= {"shape": "hexagon", "tone": "leader"}
+NOTES["became_leader"] |= {"shape": "crowned", "tone": "leader"}
 NOTES["committed"] |= {"shape": "square", "tone": "leader"}
 LABELS = {
     "voted_for": "vote",

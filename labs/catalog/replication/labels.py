@@ -74,7 +74,7 @@ TOPOLOGY = {
     "badge": "has {holds}",
     "client": "{says}",
     "roles": style_roles(
-        ("leader", "leader", "hexagon", "leader"),
+        ("leader", "leader", "crowned", "leader"),
         ("follower", "follower", "circle", "follower"),
         ("candidate", "candidate", "diamond", "candidate"),
         ("replica", "follower", "circle", "replica"),

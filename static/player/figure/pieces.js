@@ -1,6 +1,7 @@
 // @ts-check
 // The pieces that pictures share: servers, links with their messages, queues, gauges and logs.
 import { messagesIn } from "./history.js";
+import { drawCrown } from "./pieces/crown.js";
 
 /** @import { Area, DrawingView, Look, Message, Node, Point, Scene, Style, TextStyle, Tone } from "./types.js" */
 import {
@@ -19,7 +20,7 @@ import {
 } from "./shapes.js";
 
 /** @typedef {TextStyle & {text: string}} Line */
-/** @typedef {{square?: true | string, cross?: boolean, line?: boolean, gauge?: boolean}} LegendMark */
+/** @typedef {{square?: true | string, cross?: boolean, line?: boolean, gauge?: boolean, crown?: boolean}} LegendMark */
 
 /** @type {Record<string, {text: string, tone: Tone}>} */
 const STATUS = {
@@ -197,6 +198,7 @@ export function traffic(scene, view, way, src, dst, look) {
 /**
  * Explains marks in one line that begins at `x`. An entry is {text, ...style}. Its mark is a dot,
  * unless it says `square` (true, or a letter to put in it), `cross`, `line` or `gauge`.
+ * With `crown`, the dot is a leader.
  * @param {Scene} scene
  * @param {number} x
  * @param {number} y
@@ -214,6 +216,7 @@ export function legend(scene, x, y, entries) {
       const letter = style.square === true ? "" : style.square;
       cells(scene, around(point, width + 2, width), [{ fill: "solid", ...style, text: letter }]);
     } else circle(scene, point, 5, { fill: "solid", ...style });
+    if (style.crown) drawCrown(scene, around(point, 10, 10), { isRound: true });
     text(scene, at + width + 5, y, words, { anchor: "start", size: "small", tone: "muted" });
     at += width + 19 + widthOf(words, { size: "small" });
   }

@@ -14,12 +14,31 @@ export function messageMark(shape) {
   return MESSAGES[shape] ?? MESSAGES.dot;
 }
 
+const CROWN_TILT = -0.6; // which leaves the place above a node to its labels and links
+const CROWN_XS = [-0.38, -0.5, -0.2, 0, 0.2, 0.5, 0.38];
+const CROWN_YS = [0, -0.56, -0.32, -0.68, -0.32, -0.56, 0];
+
+/** The crown of a leader, standing on a point. */
+export function crownPath({ x, y }, width) {
+  const [cos, sin] = [width * Math.cos(CROWN_TILT), width * Math.sin(CROWN_TILT)];
+  const corners = CROWN_XS.map((dx, i) =>
+    [x + dx * cos - CROWN_YS[i] * sin, y + dx * sin + CROWN_YS[i] * cos].map((n) => n.toFixed(2)),
+  );
+  return `M${corners.join("L")}z`;
+}
+
+/** The point of a circle on which its crown stands. */
+export function locateCrown({ x, y }, r) {
+  return { x: x + r * Math.sin(CROWN_TILT), y: y - r * Math.cos(CROWN_TILT) };
+}
+
 const NODES = {
   circle: (r) => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`,
   hexagon: (r) => polygon(6, r * 1.16, -90),
   octagon: (r) => polygon(8, r * 1.06, -67.5),
   diamond: (r) => polygon(4, r * 1.3, -90),
   square: (r) => polygon(4, r * 1.25, -45),
+  crowned: (r) => NODES.circle(r) + crownPath(locateCrown({ x: 0, y: 0 }, r), Math.min(r, 26)),
 };
 
 const MESSAGES = {

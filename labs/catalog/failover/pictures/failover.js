@@ -5,6 +5,7 @@ import {
   CAPTION,
   cells,
   definePicture,
+  drawCrown,
   legend,
   link,
   NOTE,
@@ -91,6 +92,7 @@ function database(scene, view, box, { id, status, state }) {
   const tone = isUp ? ROLES[state.role] : "muted";
   const { x } = side(box, "top");
   rect(scene, box, { radius: 8, tone, dashed: !isUp });
+  if (tone === "leader") drawCrown(scene, box);
   text(scene, x, box.y + 14, titleOf(id), { strong: true });
   const [from, to] = twice(view);
   const ahead = to > from ? `, at order ${state.orders.at(-1).number}` : "";

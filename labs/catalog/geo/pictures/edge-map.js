@@ -23,7 +23,7 @@ const MARKS = { Request: { tone: "plain", fill: "soft", r: 4 }, Query: { tone: 2
 const BOX = { fill: "soft", square: true };
 const VOTERS = [
   { text: "voter: has the data, a write needs 3", tone: "info" },
-  { text: "leader", tone: "leader", square: "L" },
+  { text: "leader", tone: "leader", fill: "soft", crown: true },
 ];
 const PURPOSES = [
   [

@@ -30,7 +30,7 @@ function draw(scene, view) {
   const tone = running < needed ? "bad" : "ok";
   text(scene, view.width / 2, 248, words, { ...SMALL, strong: true, tone });
   legend(scene, view.width / 2 - 175, 270, [
-    { text: "leading voter", tone: "leader", square: "L" },
+    { text: "leading voter", tone: "leader", fill: "soft", crown: true },
     { text: "other voter", tone: "info" },
     { text: "moving voter", tone: "info", fill: "soft" },
   ]);

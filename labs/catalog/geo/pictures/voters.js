@@ -1,5 +1,5 @@
 // Raft's voters on a map. A region has a column for each of its zones.
-import { around, circle, cross, rect, SMALL, side, text } from "/static/player/drawing.js";
+import { around, circle, cross, drawCrown, rect, side } from "/static/player/drawing.js";
 
 const ROW = 26;
 export const ZONES_HEIGHT = 2 * ROW + 2;
@@ -38,8 +38,8 @@ export function voters(scene, view, places, top, { drawsZones = true } = {}) {
     const point = { x: side(zone, "top").x, y: zone.y + 14 + ROW * Math.floor(number / zones) };
     if (status === "down") cross(scene, point);
     else if (id === leader?.id) {
-      rect(scene, around(point, 19, 19), { tone: "leader", fill: "solid", radius: 3 });
-      text(scene, point.x, point.y, "L", { ...SMALL, tone: "inverse" });
+      circle(scene, point, 9, { tone: "leader", thick: true });
+      drawCrown(scene, around(point, 18, 18), { isRound: true });
     } else
       circle(scene, point, 9, { fill: state.slot && isMember ? "solid" : "soft", tone: "info" });
     if (state.slot)

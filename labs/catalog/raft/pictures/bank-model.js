@@ -18,11 +18,11 @@ export const isLeader = ({ status, state }) => status === "up" && state.role ===
 export const nameCommand = (command) => command.replace("=", " €") || "no-op";
 
 /**
- * The log without the no-op of the first term, which is the same everywhere.
+ * The log from an index on. Entry 1 is the no-op of the first term, and is the same everywhere.
  * @param {Node} server
  * @returns {Fields[]}
  */
-export function readLog({ state }) {
+export function readLog({ state }, first = 2) {
   /** @type {Fields[]} */
   const log = state.log;
   return log
@@ -31,7 +31,19 @@ export function readLog({ state }) {
       const isCommitted = index <= state.commit_index;
       return { index, term, client, label: nameCommand(command), isCommitted };
     })
-    .filter(({ index }) => index > 1);
+    .filter(({ index }) => index >= first);
+}
+
+/**
+ * The servers whose logs have this server's last entry, whether it knows that or not.
+ * @param {View} view
+ * @param {Node} server
+ */
+export function listHolders(view, server) {
+  const last = readLog(server, 1).at(-1);
+  return listServers(view).filter((other) =>
+    readLog(other, 1).some(({ index, term }) => index === last?.index && term === last?.term),
+  );
 }
 
 /**
@@ -68,8 +80,9 @@ export function readCustomer(view, name) {
 
 /** @param {Node} server */
 export function describeLog(server) {
-  const entries = readLog(server).map(({ label, isCommitted }) =>
-    isCommitted ? label : `${label} (not known to be committed)`,
+  const entries = readLog(server, 1).map(
+    ({ index, term, label, isCommitted }) =>
+      `${label} (index ${index}, term ${term}${isCommitted ? "" : ", not known to be committed"})`,
   );
   const { overwritten } = server.state;
   return entries.join(", ") + (overwritten && `; ${nameCommand(overwritten)} was overwritten`);

@@ -4,22 +4,26 @@ import {
   around,
   between,
   centre,
+  chooseFont,
   circle,
   clamp,
   cross,
+  drawCrown,
   drawIcon,
   messagesIn,
   offerTap,
   path,
   rect,
+  SMALL,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
 import { countQuorum, isLeader, listPayments } from "./bank-model.js";
 
 /** @import { Area, DrawingView, Fields, Node, Point, Scene, Tone } from "/static/player/figure/types.js" */
 
 /** @type {Tone[]} */
-const TERM_TONES = ["highlight", "info", "accent"];
+const TERM_TONES = ["plain", "info", "accent"];
 
 /** @param {number} term */
 export function chooseTermTone(term) {
@@ -27,31 +31,7 @@ export function chooseTermTone(term) {
 }
 
 /**
- * The crown stands on the point.
- * @param {Scene} scene
- * @param {Point} point
- * @param {number} size
- * @param {Tone} tone
- */
-export function drawCrown(scene, point, size, tone) {
-  const corners = [
-    [-4, 0],
-    [-5, -6],
-    [-2.2, -3.6],
-    [0, -7.4],
-    [2.2, -3.6],
-    [5, -6],
-    [4, 0],
-  ];
-  const outline = corners.map(([dx, dy]) => ({
-    x: point.x + (dx * size) / 10,
-    y: point.y + (dy * size) / 10,
-  }));
-  path(scene, outline, { tone, fill: "solid", layer: "shapes" });
-}
-
-/**
- * A server has the colour of its term, and is filled if it leads.
+ * A server has the colour of its term, unless it leads.
  * @param {Scene} scene
  * @param {Node} server
  * @param {Point} point
@@ -62,19 +42,15 @@ export function drawServer(scene, server, point, radius) {
   const tone = isUp ? chooseTermTone(server.state.term) : "muted";
   const leads = isLeader(server);
   circle(scene, point, radius, isUp ? {} : { tone, fill: "tint" });
-  circle(scene, point, radius, {
-    tone,
-    fill: leads ? "solid" : "none",
-    thick: isUp,
-    dashed: !isUp,
-  });
-  if (leads) drawCrown(scene, { x: point.x, y: point.y - radius - 2 }, radius * 1.1, tone);
+  if (leads) {
+    circle(scene, point, radius, { tone: "leader", thick: true });
+    drawCrown(scene, around(point, 2 * radius, 2 * radius), { isRound: true });
+  } else circle(scene, point, radius, { tone, fill: "none", thick: isUp, dashed: !isUp });
   const size = radius > 24 ? "big" : "normal";
   text(scene, point.x, point.y, server.id, {
     size,
     strong: true,
     struck: !isUp,
-    tone: leads ? "inverse" : undefined,
   });
 }
 
@@ -103,25 +79,28 @@ export function offerPower(scene, view, server, point, radius) {
 }
 
 /**
- * An entry has the colour of its term, and is filled once it is committed.
+ * An entry shows its index and term above its command, each as fully as there is room. It has the
+ * colour of its term, and is filled once it is committed.
  * @param {Scene} scene
  * @param {Area} area
  * @param {Fields} entry
  */
 export function drawEntry(scene, area, entry) {
-  const { label, isCommitted } = entry;
+  const { index, term, label, isCommitted } = entry;
   const tone = entry.tone ?? chooseTermTone(entry.term);
   if (!isCommitted) rect(scene, area, { fill: "tint" });
   rect(scene, area, { tone, fill: isCommitted ? "solid" : "none", dashed: !isCommitted });
   const { x, y } = centre(area);
-  const lines = area.width < 52 ? label.split(" ") : [label];
-  const size = area.width < 70 ? "small" : "normal";
-  for (const [row, line] of lines.entries())
-    text(scene, x, y + 13 * (row - (lines.length - 1) / 2), line, {
-      size,
-      strong: area.width >= 40,
-      tone: isCommitted ? "inverse" : tone,
-    });
+  const lines = [
+    [`#${index} · term ${term}`, `#${index} · t${term}`, `t${term}`],
+    [label, label.replace(/(?<=^.).*€/, ""), label.includes("€") ? label[0] : "–"],
+  ].slice(term && area.height >= 28 ? 0 : 1);
+  for (const [row, forms] of lines.entries()) {
+    const style = { ...SMALL, strong: isCommitted || forms[0] === label };
+    const words = forms.find((form) => widthOf(form, style) <= area.width - 3) ?? forms[2];
+    const offset = 13 * (row - (lines.length - 1) / 2);
+    text(scene, x, y + offset, words, { ...style, tone: isCommitted ? "inverse" : tone });
+  }
 }
 
 /**
@@ -202,4 +181,19 @@ export function offerPayment(scene, view, name, area) {
   rect(scene, area, { tone: "ink", fill: "solid", radius: area.height / 2 });
   text(scene, x, y, area.width < 94 ? "Pay" : label, { tone: "inverse", strong: true });
   offerTap(scene, view, `pay ${name}`, { area, label, action: "pay", args: { customer: name } });
+}
+
+/**
+ * A button that lets the server's election timeout expire.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Node} server
+ * @param {Area} area
+ */
+export function offerCampaign(scene, view, { id }, area) {
+  const label = `Elect ${id}`;
+  const { x, y } = centre(area);
+  rect(scene, area, { tone: "ink", fill: "solid", radius: area.height / 2 });
+  text(scene, x, y, label, { ...chooseFont(view), tone: "inverse", strong: true });
+  offerTap(scene, view, `elect ${id}`, { area, label, action: "campaign", args: { node: id } });
 }

@@ -4,6 +4,7 @@ import {
   between,
   circle,
   definePicture,
+  drawCrown,
   electionMark,
   HEARTBEAT,
   LINE,
@@ -54,6 +55,7 @@ function drawServer(scene, view, node, at) {
   const { word, ...style } = roleOf(node);
   const { role, term, votes, voted_for, leader } = node.state;
   circle(scene, at, RADIUS, { ...style, thick: word === "leader" });
+  if (word === "leader") drawCrown(scene, around(at, 2 * RADIUS, 2 * RADIUS), { isRound: true });
   countdown(scene, at, RADIUS + 5, timeoutLeft(view, node));
   text(scene, at.x, at.y - LINE, node.id, { strong: true });
   text(scene, at.x, at.y, word, { ...SMALL, tone: style.tone, strong: word === "leader" });

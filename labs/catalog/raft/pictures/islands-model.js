@@ -64,7 +64,10 @@ function findRivals(view) {
 
 /** @param {View} view */
 export function countLedIslands(view) {
-  return findRivals(view) ? CUSTOMERS.length : null;
+  if (findRivals(view)) return CUSTOMERS.length;
+  // While the majority is electing a leader, the count has not settled.
+  const islands = CUSTOMERS.map((name) => readIsland(view, name));
+  return islands.every(({ hasQuorum, leader }) => hasQuorum === Boolean(leader)) ? 1 : null;
 }
 
 /** @param {View} view */

@@ -3,6 +3,7 @@
 import {
   around,
   between,
+  CAPTION,
   centre,
   circle,
   clamp,
@@ -33,7 +34,7 @@ import {
 import {
   countQuorum,
   isLeader,
-  listAcknowledgers,
+  listHolders,
   listServers,
   nameCommand,
   readLog,
@@ -50,8 +51,8 @@ import {
 
 /** @import { Area, DrawingView, Node, Point, Scene, TextStyle } from "/static/player/figure/types.js" */
 
-const WIDE = { sea: 60, pad: 30, radius: 19, top: 88, row: 60, cell: 76, land: 432 };
-const NARROW = { sea: 16, pad: 4, radius: 15, top: 60, row: 51, cell: 36, land: 404 };
+const WIDE = { sea: 60, pad: 30, radius: 19, top: 102, row: 60, cell: 38, land: 446 };
+const NARROW = { sea: 16, pad: 4, radius: 15, top: 76, row: 51, cell: 23, land: 420 };
 const DRIFT_US = 80_000; // in which the islands meet or part
 
 /** @param {DrawingView} view */
@@ -70,7 +71,36 @@ function layOut(view) {
     y: sizes.top + ((Number(id.slice(1)) - 1) * 4 * sizes.row) / (view.settings.nodes - 1),
   });
   const rowWidth = width - sizes.pad - (isTight ? 2 : 14);
-  return { ...sizes, isTight, rowWidth, locateIsland, locateSeat };
+  const indent = sizes.radius + (isTight ? 4 : 10);
+  const logWidth = rowWidth - sizes.radius - indent;
+  return { ...sizes, isTight, rowWidth, indent, logWidth, locateIsland, locateSeat };
+}
+
+/**
+ * The logs of an island show the same indexes, which are the latest that fit.
+ * @param {DrawingView} view
+ * @param {string} name
+ */
+function chooseIndexes(view, name) {
+  const { logWidth, cell } = layOut(view);
+  const longest = Math.max(...listServers(view).map(lastIndex));
+  const last = Math.max(...readIsland(view, name).servers.map(lastIndex));
+  const count = clamp(longest - 1, 4, Math.floor(logWidth / cell));
+  return { first: Math.max(2, last - count + 1), count, step: logWidth / count };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {string} name
+ */
+function drawIndexes(scene, view, name) {
+  const { locateIsland, pad, radius, indent, isTight } = layOut(view);
+  const { first, count, step } = chooseIndexes(view, name);
+  const [x, y] = [locateIsland(name).x + pad + radius, isTight ? 34 : 53];
+  text(scene, x, y, "index", CAPTION);
+  for (let column = 0; column < count; column++)
+    text(scene, x + indent + (column + 0.5) * step - 1, y, first + column, CAPTION);
 }
 
 /**
@@ -80,6 +110,7 @@ function layOut(view) {
 function draw(scene, view) {
   const { land } = layOut(view);
   drawLand(scene, view);
+  for (const name of CUSTOMERS) drawIndexes(scene, view, name);
   for (const leader of listServers(view).filter(isLeader)) drawMessages(scene, view, leader);
   for (const server of listServers(view)) drawRow(scene, view, server);
   for (const name of CUSTOMERS) drawCustomer(scene, view, name);
@@ -175,7 +206,7 @@ function drawMessages(scene, view, leader) {
  * @param {Node} server
  */
 function drawRow(scene, view, server) {
-  const { locateIsland, locateSeat, radius, rowWidth, isTight } = layOut(view);
+  const { locateIsland, locateSeat, radius, rowWidth, indent, logWidth, isTight } = layOut(view);
   const other = CUSTOMERS[1 - CUSTOMERS.indexOf(server.state.island)];
   const [seat, vacancy] = [locateSeat(server), locateSeat(server, other)];
   const move = {
@@ -207,12 +238,11 @@ function drawRow(scene, view, server) {
     if (isHeld) circle(scene, point, radius + 7, { tone: "wire", fill: "solid", faint: true });
     drawServer(scene, server, point, radius);
     drawGrip(scene, { x: point.x - radius + 7, y: point.y + radius - 2 });
-    const indent = radius + (isTight ? 4 : 10);
     const height = isTight ? 30 : 34;
     const log = {
       x: point.x + indent,
       y: point.y - height / 2,
-      width: rowWidth - radius - indent,
+      width: logWidth,
       height,
     };
     drawLog(scene, view, server, log);
@@ -233,23 +263,19 @@ function drawGrip(scene, { x, y }) {
 }
 
 /**
- * The logs of an island show the same indexes, which are the latest that fit.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Node} server
  * @param {Area} area
  */
 function drawLog(scene, view, server, area) {
-  const { cell: narrowest, isTight } = layOut(view);
+  const { isTight } = layOut(view);
   const { island, role, overwritten, overwritten_index } = server.state;
-  const last = Math.max(...readIsland(view, island).servers.map(lastIndex));
-  const count = Math.min(last > 4 ? 4 : 3, Math.floor(area.width / narrowest));
-  const step = area.width / count;
-  const first = Math.min(lastIndex(server), Math.max(2, last - count + 1));
-  const hasRoom = role === "follower" && ![first, first + 1].includes(overwritten_index);
-  if (first > 2 && hasRoom) text(scene, area.x, area.y - 9, `← ${first - 2} older`, NOTE);
+  const { first, step } = chooseIndexes(view, island);
+  if (first > 2 && lastIndex(server) < first)
+    text(scene, area.x, centre(area).y, `← ends at ${lastIndex(server)}`, NOTE);
   for (const entry of readLog(server).filter(({ index }) => index >= first)) {
-    const cell = { ...area, x: area.x + (entry.index - first) * step, width: step - 3 };
+    const cell = { ...area, x: area.x + (entry.index - first) * step, width: step - 2 };
     drawEntry(scene, cell, entry);
     if (entry.index !== overwritten_index || role !== "follower") continue;
     const ghost = {
@@ -283,7 +309,7 @@ function drawClaim(scene, view, server, area) {
   /** @type {TextStyle} */
   const style = { ...HEADING, size: isTight ? "small" : "normal" };
   const leads = isLeader(server);
-  const count = leads ? listAcknowledgers(server).length : votes.length;
+  const count = leads ? listHolders(view, server).length : votes.length;
   const [claim, plea] = isTight
     ? [`term ${term}`, "asking"]
     : [`“I lead term ${term}”`, "“Vote for me?”"];

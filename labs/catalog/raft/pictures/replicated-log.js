@@ -4,6 +4,7 @@ import {
   centre,
   cross,
   definePicture,
+  drawCrown,
   electionMark,
   gauge,
   lastIndex,
@@ -85,6 +86,7 @@ function drawServer(scene, view, node, box) {
   const isMember = node.status === "down" || (leader ?? node).state.members.includes(node.id);
   const tone = isMember ? style.tone : "muted";
   rect(scene, box, { ...style, tone, thick: word === "leader" });
+  if (word === "leader") drawCrown(scene, box);
   const title = `${node.id}, term ${node.state.term}`;
   drawLines(scene, box, title, isMember ? word : "non-member", [undefined, tone]);
   const left = isMember ? timeoutLeft(view, node) : 0;

@@ -60,8 +60,11 @@ export function countVotes(view) {
 
 /** @param {View} view */
 export function countErased(view) {
-  return listServers(view).filter(({ state }) => state.overwritten).length;
+  return listServers(view).filter(hasLostAna).length;
 }
+
+/** @param {Node} server */
+export const hasLostAna = ({ state }) => state.overwritten.startsWith("Ana");
 
 /**
  * @param {View} view

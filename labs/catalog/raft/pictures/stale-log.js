@@ -3,11 +3,9 @@
 import {
   CAPTION,
   centre,
-  chooseFont,
   definePicture,
   drawPerson,
   drawSwitch,
-  offerTap,
   path,
   rect,
   roleOf,
@@ -15,12 +13,13 @@ import {
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import { drawArcs, drawEntry, drawQuorum, drawServer, offerPower } from "./bank.js";
-import { isLeader, listServers, nameCommand, readCustomer, readLog } from "./bank-model.js";
+import { drawArcs, drawEntry, drawQuorum, drawServer, offerCampaign, offerPower } from "./bank.js";
+import { isLeader, listServers, readLog } from "./bank-model.js";
 import {
   countErased,
   countVotes,
   describe,
+  hasLostAna,
   listCampaigns,
   readAna,
   readAnswer,
@@ -29,9 +28,10 @@ import {
 
 /** @import { Area, DrawingView, Node, Scene, TextStyle } from "/static/player/figure/types.js" */
 
-const WIDE = { bubbles: 92, row: 204, radius: 26, logs: 256, cell: 32, height: 458 };
-const NARROW = { bubbles: 72, row: 172, radius: 20, logs: 218, cell: 28, height: 432 };
+const WIDE = { bubbles: 92, row: 192, radius: 26, logs: 244, cell: 35, height: 508 };
+const NARROW = { bubbles: 72, row: 164, radius: 20, logs: 208, cell: 33, height: 496 };
 const BUBBLE_HEIGHT = 54;
+const ROWS = 5;
 
 /**
  * @param {Scene} scene
@@ -56,9 +56,9 @@ function draw(scene, view) {
     drawServer(scene, server, { x, y: row }, radius);
     text(scene, x, row + radius + 13, roleOf(server).word, CAPTION);
     offerPower(scene, view, server, { x, y: row }, radius);
-    drawLog(scene, view, server, { ...lane, y: logs, height: cell - 3 });
+    drawLog(scene, server, { ...lane, y: logs, height: cell - 3 });
     if (server.status === "up" && !isLeader(server))
-      offerCampaign(scene, view, server, { ...lane, y: logs + 3 * cell + 6, height: 32 });
+      offerCampaign(scene, view, server, { ...lane, y: logs + ROWS * cell + 4, height: 32 });
   }
   const room = view.narrow ? view.width - 2 : Math.min(400, view.width - 220);
   drawPerson(
@@ -125,56 +125,23 @@ function drawAnswer(scene, view, server, area) {
 }
 
 /**
- * The area is that of the first entry. The no-ops of later leaders share one cell.
+ * The area is that of the first entry. The last row always has the last entry, which voters compare.
  * @param {Scene} scene
- * @param {DrawingView} view
  * @param {Node} server
  * @param {Area} area
  */
-function drawLog(scene, view, server, area) {
-  const log = readLog(server);
-  const locateCell = (/** @type {number} */ row) => ({
-    ...area,
-    y: area.y + row * (area.height + 3),
-  });
-  const shown =
-    log.length > 3 ? [log[0], log[1], { ...log.at(-1), label: `${log.length - 2} no-ops` }] : log;
-  for (const [row, entry] of shown.entries()) {
-    const tone = entry.client === "Ana" ? "ok" : undefined;
-    drawEntry(scene, locateCell(row), { ...entry, tone, isCommitted: true });
+function drawLog(scene, server, area) {
+  const log = readLog(server, 1);
+  const shown = [...log.slice(0, ROWS - 1), ...log.slice(ROWS - 1).slice(-1)];
+  for (let row = 0; row < ROWS; row++) {
+    const [entry, cell] = [shown[row], { ...area, y: area.y + row * (area.height + 3) }];
+    if (!entry) rect(scene, cell, { tone: "track", fill: "tint", faint: true });
+    else {
+      const isReplacement = hasLostAna(server) && entry.index === server.state.overwritten_index;
+      const tone = entry.client === "Ana" ? "ok" : isReplacement ? "bad" : undefined;
+      drawEntry(scene, cell, { ...entry, tone });
+    }
   }
-  const { overwritten } = server.state;
-  const hasPaid = readCustomer(view, "Ana").tone === "ok";
-  if (!hasPaid || log.length > (overwritten ? 2 : 1)) return;
-  const gap = locateCell(log.length);
-  rect(scene, gap, { tone: "bad", dashed: true });
-  text(scene, centre(gap).x, centre(gap).y, overwritten ? nameCommand(overwritten) : "missing", {
-    ...SMALL,
-    tone: "bad",
-    struck: Boolean(overwritten),
-  });
-}
-
-/**
- * @param {Scene} scene
- * @param {DrawingView} view
- * @param {Node} server
- * @param {Area} area
- */
-function offerCampaign(scene, view, server, area) {
-  const label = `Elect ${server.id}`;
-  rect(scene, area, { tone: "ink", fill: "solid", radius: 16 });
-  text(scene, centre(area).x, centre(area).y, label, {
-    ...chooseFont(view),
-    tone: "inverse",
-    strong: true,
-  });
-  offerTap(scene, view, `elect ${server.id}`, {
-    area,
-    label,
-    action: "campaign",
-    args: { node: server.id },
-  });
 }
 
 export default definePicture(draw, { votes: countVotes, erased: countErased }, describe);

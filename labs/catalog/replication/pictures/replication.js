@@ -6,6 +6,7 @@ import {
   circle,
   cross,
   definePicture,
+  drawCrown,
   eventsIn,
   HEADING,
   inFlight,
@@ -113,7 +114,9 @@ function replica(scene, view, area, node, notes) {
   const { settings } = view;
   const isDown = node.status === "down";
   const leads = role === "leader";
-  rect(scene, area, { radius: 8, tone: isDown ? "muted" : "plain", dashed: isDown, thick: leads });
+  const frame = isDown ? "muted" : leads ? "leader" : "plain";
+  rect(scene, area, { radius: 8, tone: frame, dashed: isDown, thick: leads });
+  if (frame === "leader") drawCrown(scene, area);
   const job = isDown ? "stopped" : role === "candidate" ? "follower" : role;
   text(scene, x + 9, y + 14, `${node.id} ${job}`, HEADING);
   if (view.show.places) {

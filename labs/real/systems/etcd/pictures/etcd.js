@@ -4,6 +4,7 @@ import {
   between,
   centre,
   definePicture,
+  drawCrown,
   edge,
   LINE,
   leaders,
@@ -71,6 +72,7 @@ function drawMember(scene, view, member, area) {
       ...more,
     });
   rect(scene, area, { radius: 10, ...style, thick: word === "leader" });
+  if (word === "leader") drawCrown(scene, area);
   line(0, isolated ? `${member.id} (cut off)` : member.id, { size: "normal", strong: true });
   line(1, said, { tone: style.tone, strong: true });
   line(2, `term ${term}, revision ${revision}`);

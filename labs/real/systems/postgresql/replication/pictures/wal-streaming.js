@@ -4,6 +4,7 @@ import {
   cells,
   centre,
   definePicture,
+  drawCrown,
   edge,
   LINE,
   legend,
@@ -102,6 +103,7 @@ function drawBox(scene, view, { id, status, state }, area, role) {
   const stopped = !AT_WORK.includes(state.role) && STOPPED[status];
   const tone = stopped ? "muted" : (TONES[state.role] ?? "plain");
   rect(scene, area, { radius: 10, tone, dashed: Boolean(stopped), thick: tone === "leader" });
+  if (tone === "leader") drawCrown(scene, area);
   line(scene, area, 12, `${id}: ${stopped || (view.t_us ? role : "off")}`, {
     size: "normal",
     strong: true,

@@ -5,6 +5,7 @@ import {
   centre,
   cross,
   definePicture,
+  drawCrown,
   LINE,
   legend,
   messagesIn,
@@ -82,6 +83,7 @@ function drawServer(scene, view, { id, status, state }, area) {
   const tone = stopped ? "muted" : state.role === "primary" ? "leader" : "info";
   const { x } = centre(area);
   rect(scene, area, { radius: 8, tone, dashed: Boolean(stopped), thick: tone === "leader" });
+  if (tone === "leader") drawCrown(scene, area);
   text(scene, x, area.y + 13, id, { strong: true });
   text(scene, x, area.y + 29, stopped ?? (view.t_us ? state.role : "off"), { size: "small", tone });
   view.clickable({ type: "node", id }, area, id);

@@ -5,6 +5,7 @@ import {
   cells,
   cross,
   definePicture,
+  drawCrown,
   legend,
   path,
   rect,
@@ -109,6 +110,7 @@ function drawServer(scene, view, { id, status, state }, area) {
   const progress = isDiverged ? "not in sync yet" : `offset ${state.offset?.toLocaleString("en")}`;
   const words = state.offset || isDiverged ? `${role}, ${progress}` : role;
   rect(scene, area, { radius: 8, tone, dashed: Boolean(stopped), thick: tone === "leader" });
+  if (tone === "leader") drawCrown(scene, area);
   heading(scene, area, id, stopped ?? (view.t_us ? words : "off"), { tone, strong: true });
   view.clickable({ type: "node", id }, area, id);
   if (stopped) return;
