@@ -24,7 +24,11 @@ def march(day, hour=12):
 
 def migrate(*rows, keeps_ids=True):
     """Without `keeps_ids`, the first step is as release 0.3.0 made it."""
-    old = MigrationLoader(None).project_state(("planning", "0001_initial")).apps
+    old = (
+        MigrationLoader(None, replace_migrations=False)
+        .project_state(("planning", "0001_initial"))
+        .apps
+    )
     model = old.get_model("classes", "ClassDate")
     connection.check_constraints()  # PostgreSQL alters no table that has deferred checks
     with connection.schema_editor() as editor:

@@ -8,6 +8,7 @@ from pathlib import Path
 from django.core.management import call_command
 from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 from psycopg import sql
 
 from academy.operations.archive import file
@@ -63,20 +64,28 @@ def load(path: Path) -> list[str]:
     return sorted(skipped)
 
 
+class BackupLoader(MigrationLoader):
+    """Knows only the migrations that a backup was made with. For an empty database, Django's own
+    loader always takes a squashed migration, which may go further than the backup does.
+    """
+
+    def __init__(self, applied: set[tuple[str, str]]) -> None:
+        self.in_backup = applied
+        super().__init__(None)
+
+    def load_disk(self) -> None:
+        super().load_disk()
+        self.disk_migrations = {
+            key: migration
+            for key, migration in self.disk_migrations.items()
+            if self.in_backup.issuperset(migration.replaces or [key])
+        }
+
+
 def migrate_to(manifest: Manifest) -> None:
     executor = MigrationExecutor(connection)
-    applied = {(app, name) for app, name in manifest.migrations} & set(executor.loader.graph.nodes)
-    followed = {
-        (parent.key, child.key)
-        for child in map(executor.loader.graph.node_map.get, applied)
-        for parent in child.parents
-    }
-    last = [
-        node
-        for node in applied
-        if not any(parent == node and child[0] == node[0] for parent, child in followed)
-    ]
-    executor.migrate(sorted(last))
+    executor.loader = BackupLoader({(app, name) for app, name in manifest.migrations})
+    executor.migrate(executor.loader.graph.leaf_nodes())
 
 
 def fill(archive: zipfile.ZipFile, manifest: Manifest) -> None:

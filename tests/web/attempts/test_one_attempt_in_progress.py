@@ -48,7 +48,7 @@ def test_the_database_refuses_a_second_attempt_in_progress(quiz, school, alice):
 
 
 def test_the_tables_for_an_old_backup_accept_several():
-    state = MigrationLoader(None).project_state(BEFORE)
+    state = MigrationLoader(None, replace_migrations=False).project_state(BEFORE)
     names = {one.name for one in state.models["quizzes", "attempt"].options["constraints"]}
     assert names == {"one_attempt_per_number", "an_attempt_that_is_over_says_when"}
 
@@ -61,7 +61,7 @@ def test_an_upgrade_keeps_the_answers_of_attempts_that_were_begun_twice(
         made.append(lifecycle.begin(alice, quiz, school))
         lifecycle.save(made[-1].pk, alice, 1, Sent(answer=answer, base_rev=0))
         Attempt.objects.update(state=State.ABANDONED)
-    loader = MigrationLoader(None)
+    loader = MigrationLoader(None, replace_migrations=False)
     migration = loader.get_migration(*AFTER)
     connection.check_constraints()
     with connection.schema_editor() as editor:

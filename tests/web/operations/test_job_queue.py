@@ -278,7 +278,7 @@ def test_work_that_was_pending_before_the_upgrade_is_done(lesson_source, taught,
     Judgement.objects.create(user=bob, kind="exhibit", **judgements.columns(STRONG, brief))
     Job.objects.all().delete()
 
-    loader = MigrationLoader(None)
+    loader = MigrationLoader(None, replace_migrations=False)
     for name in (("quizzes", "0008"), ("exercises", "0002"), ("studio", "0002")):
         migration = loader.get_migration_by_prefix(*name)
         before = loader.project_state((migration.app_label, migration.name), at_end=False)
