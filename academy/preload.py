@@ -1,8 +1,9 @@
 """What `manage.py up` imports once for all web processes and workers (`runtime.preloader`).
 
 Importing any of it must not open a connection, start a thread or choose a process's identity,
-because every process inherits the result. A module that is missing here still works, but each
-process that needs it then pays for its own copy.
+because every process inherits the result. Nor may it read the manifest of the static files, which
+`prepare` writes at the same time. A module that is missing here still works, but each process that
+needs it then pays for its own copy.
 """
 
 from importlib import import_module

@@ -1,13 +1,15 @@
 """Starts several Python programs from one process that has imported their code (Linux only).
 
-    python -m academy.runtime.preloader MODULE COMMAND ... < PLAN
+    python -m academy.runtime.preloader MODULE PLAN COMMAND ...
 
-It calls `load()` of MODULE, forks once for each entry of the plan, prints `forked PID` for each,
-and exits. The imports then cost their time once, and the programs share their memory. The launcher
+It calls `load()` of MODULE and waits for a line on its input, so the launcher can prepare the site
+meanwhile. It then forks once for each entry of the plan, prints `forked PID` for each, and exits.
+The imports then cost their time once, and the programs share their memory. The launcher
 adopts the orphans (`adopt_orphans`), and from then on each is like a program that `child_process`
 has started: it has its own session, log and environment, and ends with the launcher.
 
-COMMAND is the longest command of the plan. It only reserves the space that `ps` shows.
+PLAN is the descriptor of a JSON file. COMMAND is the longest command of the plan, and only reserves
+the space that `ps` shows.
 """
 
 import ctypes
@@ -52,13 +54,16 @@ def adopt_orphans() -> Iterator[bool]:
 
 
 def main() -> None:
-    plan: list[Entry] = json.load(sys.stdin)
+    with os.fdopen(int(sys.argv[2])) as file:
+        plan: list[Entry] = json.load(file)
     launcher, preloader = os.getppid(), os.getpid()
     # The collector writes to every object that it visits, which would copy the shared pages.
     gc.disable()
     import_module(sys.argv[1]).load()
     gc.freeze()
     gc.enable()
+    if not sys.stdin.readline():  # the launcher has given up
+        return
     for entry in plan:
         if pid := fork_session():
             print(f"\n{FORKED}{pid}", flush=True)

@@ -46,6 +46,7 @@ def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():
 def test_the_preloaded_code_holds_no_thread_and_no_connection_that_a_fork_would_share():
     said, modules = run_and_list_modules(
         "import psutil, academy.preload; academy.preload.load(); "
+        "from django.contrib.staticfiles.storage import storages; assert not storages._storages; "
         "print(psutil.Process().num_threads(), psutil.Process().net_connections('all'))"
     )
     assert said == "1 []"

@@ -33,7 +33,7 @@ from academy.operations.launch.processes import Processes
 from tests.launch.test_preloader import make_programs
 
 ours = Processes()
-children = ours.start_together(make_programs(pathlib.Path(sys.argv[1])), "shared")
+children = ours.preload(make_programs(pathlib.Path(sys.argv[1])), "shared")()
 print(ours.watchdog.pid, *(child.pid for child in children), flush=True)
 signal.pause()
 """
@@ -63,7 +63,7 @@ def test_they_share_one_import_and_nothing_else(children, tmp_path, eventually):
     first, second = make_programs(tmp_path)
     with socket.socket(socket.AF_UNIX) as listener:
         programs = [replace(first, descriptors=(listener.fileno(),)), second]
-        started = children.start_together(programs, "shared")
+        started = children.preload(programs, "shared")()
     for program, child in zip(programs, started, strict=True):
         wait_until_running(eventually, tmp_path, program.name)
         process = psutil.Process(child.pid)
@@ -76,9 +76,20 @@ def test_they_share_one_import_and_nothing_else(children, tmp_path, eventually):
     assert [child.poll() for child in started] == [-signal.SIGTERM] * 2
 
 
+def test_the_code_loads_early_and_nothing_runs_if_the_launcher_gives_up(
+    children, tmp_path, eventually
+):
+    children.preload(make_programs(tmp_path), "shared")
+    (loader,) = children.children
+    eventually("the import", (tmp_path / "imports").exists)
+    assert loader.communicate(timeout=60)[0] == b"a warning\n"
+    assert list(tmp_path.glob("*.log")) == []
+
+
 def test_one_that_dies_is_started_again(children, tmp_path, eventually, capsys):
     supervisor = Supervisor(children)
-    supervisor.start_together(make_programs(tmp_path), "shared")
+    with supervisor.preload(make_programs(tmp_path), "shared"):
+        assert supervisor.watched == []
     wait_until_running(eventually, tmp_path, "second")
     first, second = supervisor.watched
     killed = second.child
@@ -104,4 +115,4 @@ def test_they_end_when_the_launcher_and_its_watchdog_are_killed(tmp_path, eventu
 
 def test_code_that_cannot_be_loaded_stops_the_start_with_its_error(children, tmp_path):
     with pytest.raises(LaunchError, match="ModuleNotFoundError: No module named 'absent'"):
-        children.start_together(make_programs(tmp_path), "absent")
+        children.preload(make_programs(tmp_path), "absent")()

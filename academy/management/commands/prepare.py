@@ -3,10 +3,10 @@ containers run it before they serve.
 """
 
 import hashlib
-import io
-from collections.abc import Iterable
-from contextlib import suppress
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
+from subprocess import PIPE, STDOUT, Popen
 from typing import Any
 
 from django.conf import settings
@@ -21,7 +21,8 @@ from academy.operations.archive.backup import backup, stamped
 from academy.operations.archive.file import ArchiveError
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
-from academy.runtime.paths import COMMAND, HERE
+from academy.operations.launch.processes import error_message
+from academy.runtime.paths import COMMAND, HERE, command_line
 from academy.site.database.roles import grant_jail_rights
 from labs.runs.versions import archive_own_labs
 from lessons.models import FileFault
@@ -57,9 +58,8 @@ class Command(BaseCommand):
             self.migrate()
             grant_jail_rights()
             archive_own_labs()
-            self.import_course(options["quick"])
-        if not options["without_static"]:
-            self.collect()
+            with nullcontext() if options["without_static"] else self.collect_meanwhile():
+                self.import_course(options["quick"])
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)
 
@@ -100,23 +100,23 @@ class Command(BaseCommand):
             with suppress(OSError):  # a container may have no data directory
                 stamp.write_text(files + fingerprints.hash_database())
 
-    def collect(self) -> None:
-        """Only when a source changed: hashing and compressing everything takes longer than the rest
-        of a start.
+    @contextmanager
+    def collect_meanwhile(self) -> Iterator[None]:
+        """Collects the static files in another process, and only when a source changed, because
+        hashing and compressing them takes longer than the rest of a restart.
         """
         stamp = Path(settings.STATIC_ROOT).with_suffix(".collected")
         wanted = fingerprint()
         if stamp.exists() and stamp.read_text() == wanted:
+            yield
             return
-        try:
-            call_command(
-                "collectstatic", interactive=False, verbosity=0, clear=True, stderr=io.StringIO()
-            )
-        # a file that names one that is not there; a disk that is full
-        except (ValueError, OSError) as error:
-            raise CommandError(
-                f"Static files could not be collected: {' '.join(str(error).split())}"
-            ) from error
+        stamp.unlink(missing_ok=True)
+        command = command_line("collectstatic", "--no-input", "--clear", "--verbosity", "0")
+        with Popen(command, stdout=PIPE, stderr=STDOUT, errors="replace") as collector:  # noqa: S603
+            yield
+            output, _ = collector.communicate()
+        if collector.returncode:  # a file names one that is not there, or the disk is full
+            raise CommandError(f"Static files could not be collected: {error_message(output)}")
         stamp.write_text(wanted)
         self.stdout.write("Static files collected.")
 

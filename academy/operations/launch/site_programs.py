@@ -1,7 +1,8 @@
 """The site's own processes: two web servers and six Celery workers."""
 
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import replace
 
 from academy.operations.launch.data_directory import DataDirectory
@@ -82,13 +83,19 @@ def withhold_secrets(environment: Mapping[str, str]) -> dict[str, str]:
     return {**environment, **WITHHELD, **({"DATABASE_URL": url} if url else {})}
 
 
-def start_programs(supervisor: Supervisor, programs: Sequence[Program]) -> None:
-    """Forked programs share their settings, so those with different secrets start separately."""
+def start_programs(
+    supervisor: Supervisor, programs: Sequence[Program], after: Callable[[], None] = lambda: None
+) -> None:
+    """Their code loads while `after` runs. Forked programs share their settings, so those with
+    different secrets are loaded separately.
+    """
     groups: dict[str | None, list[Program]] = {}
     for member in programs:
         groups.setdefault(member.environment.get("SECRET_KEY"), []).append(member)
-    for group in groups.values():
-        supervisor.start_together(group, PRELOAD)
+    with ExitStack() as loading:
+        for group in reversed(groups.values()):  # so they start in their order
+            loading.enter_context(supervisor.preload(group, PRELOAD))
+        after()
 
 
 def real_clusters(environment: Mapping[str, str]) -> int | None:

@@ -128,9 +128,8 @@ def site(
         )
         shared = {name: environment[name] for name in services.SHARED if environment.get(name)}
         write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.address}))
-        prepare(running, quick)
         programs = site_programs.all_programs(data, environment, listener.fileno(), application)
-        site_programs.start_programs(supervisor, programs)
+        site_programs.start_programs(supervisor, programs, after=lambda: prepare(running, quick))
         readiness.wait_until(
             supervisor,
             "The web process",

@@ -2,7 +2,7 @@
 
 `start` returns while a program keeps running, `run` waits for a command and captures its output,
 and `foreground` waits for a command that has the terminal. All three go through `_spawn`.
-`start_together` starts several Python programs that share their imports.
+`preload` starts several Python programs that share their imports.
 
 Signal handlers only set a flag. `pause` turns it into the exception `Stopped`, so the launcher is
 never interrupted between starting a child and registering it.
@@ -84,16 +84,34 @@ class Processes:
         with open_log(program.log) as log:
             return self._spawn(program, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
-    def start_together(self, programs: Sequence[Program], preload: str) -> list[Child]:
-        """Fork programs of the form `python -m` from one process that has called `load()` of the
-        module `preload`. It has the directory and environment of the first program, to which the
-        others may add variables. Without Linux, each program is started by itself.
+    def preload(self, programs: Sequence[Program], module: str) -> Callable[[], list[Child]]:
+        """Starts a process that calls `load()` of the module, and returns a function that forks the
+        programs from it. They must have the form `python -m`. The process has the directory and
+        environment of the first one, to which the others may add variables. Without Linux, the
+        function starts each program by itself.
         """
-        children: list[Child] = []
-        first = programs[0]
+        with preloader.adopt_orphans() as able:
+            if not able:
+                return lambda: [self.start(program) for program in programs]
         longest = max(
             (program.command for program in programs), key=lambda words: len(" ".join(words))
         )
+        inherited = {number for program in programs for number in program.descriptors}
+        with tempfile.TemporaryFile("w+") as plan:
+            json.dump([describe(program) for program in programs], plan)
+            plan.seek(0)
+            loader = self.begin(
+                [sys.executable, "-m", preloader.__name__, module, str(plan.fileno()), *longest],
+                programs[0].environment,
+                programs[0].directory,
+                stdin=subprocess.PIPE,
+                descriptors=(plan.fileno(), *inherited),
+            )
+        return lambda: self._fork(loader, programs)
+
+    def _fork(self, loader: Spawned, programs: Sequence[Program]) -> list[Child]:
+        children: list[Child] = []
+        first = programs[0]
 
         def note(line: str) -> None:
             if line.startswith(preloader.FORKED):
@@ -104,19 +122,11 @@ class Processes:
                 with open_log(first.log) as log:
                     log.write(f"{line}\n".encode())
 
-        with preloader.adopt_orphans() as able, tempfile.TemporaryFile("w+") as plan:
-            if not able:
-                return [self.start(program) for program in programs]
-            json.dump([describe(program) for program in programs], plan)
-            plan.seek(0)
-            code, output = self.run(
-                [sys.executable, "-m", preloader.__name__, preload, *longest],
-                first.environment,
-                first.directory,
-                stdin=plan.fileno(),
-                descriptors=tuple({one for program in programs for one in program.descriptors}),
-                on_line=note,
-            )
+        assert loader.stdin
+        with preloader.adopt_orphans():
+            with suppress(BrokenPipeError), loader.stdin:  # its output says why it has ended
+                loader.stdin.write(b"\n")
+            code, output = self.finish(loader, note)
         if code:
             why = error_message(output) or f"exit code {code}"
             raise LaunchError(f"The site's code could not be loaded: {why}. See {first.log}.")
@@ -130,11 +140,24 @@ class Processes:
         *,
         account: Account | None = None,
         stdin: int = subprocess.DEVNULL,
-        descriptors: tuple[int, ...] = (),
         on_line: Callable[[str], None] = lambda line: None,
     ) -> tuple[int, str]:
         """The command's exit code and output. `on_line` gets each line as it is printed."""
-        child = self._spawn(
+        child = self.begin(command, environment, directory, account=account, stdin=stdin)
+        return self.finish(child, on_line)
+
+    def begin(
+        self,
+        command: Sequence[str],
+        environment: Mapping[str, str],
+        directory: Path,
+        *,
+        account: Account | None = None,
+        stdin: int = subprocess.DEVNULL,
+        descriptors: tuple[int, ...] = (),
+    ) -> Spawned:
+        """The first half of `run`, for a caller that has other work before it calls `finish`."""
+        return self._spawn(
             Command(
                 command=command,
                 environment=environment,
@@ -146,6 +169,10 @@ class Processes:
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
         )
+
+    def finish(
+        self, child: Spawned, on_line: Callable[[str], None] = lambda line: None
+    ) -> tuple[int, str]:
         assert child.stdout
         os.set_blocking(child.stdout.fileno(), False)
         output = b""

@@ -3,7 +3,8 @@ it dies again. One that keeps dying stops the whole site.
 """
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from academy.operations.launch.errors import LaunchError
@@ -36,10 +37,14 @@ class Supervisor:
     def start(self, program: Program) -> None:
         self._watch(program, self.processes.start(program))
 
-    def start_together(self, programs: Sequence[Program], preload: str) -> None:
-        """See `Processes.start_together`. One that dies is restarted by itself."""
-        children = self.processes.start_together(programs, preload)
-        for program, child in zip(programs, children, strict=True):
+    @contextmanager
+    def preload(self, programs: Sequence[Program], module: str) -> Iterator[None]:
+        """Loads their code during the block, and starts them after it (`Processes.preload`). One
+        that dies is restarted by itself.
+        """
+        fork = self.processes.preload(programs, module)
+        yield
+        for program, child in zip(programs, fork(), strict=True):
             self._watch(program, child)
 
     def start_server(self, title: str, program: Program, answers: Callable[[], bool]) -> None:
