@@ -6,7 +6,6 @@ import io
 from functools import cache
 
 from django.core.management import call_command
-from django.core.management.color import no_style
 from django.db import OperationalError, connection, transaction
 from psycopg.errors import DeadlockDetected
 
@@ -14,6 +13,7 @@ from lessons.content.course_files import FOLDER
 from lessons.content.text import parse
 from lessons.course import outlines
 
+NEVER_DELETED = ("audit_entry", "gradebook_gradebookevent")  # their triggers refuse it
 rows: dict[str, bytes] = {}  # by table; those that had some before, such as the audit's, are left
 
 
@@ -34,11 +34,17 @@ def as_it_is():
     """Gives a function that brings the tables back to what they hold now."""
     tables = connection.introspection.django_table_names(only_existing=True, include_views=False)
     kept = {name: taken(name) for name, n in counts().items() if n and name in tables}
+    # TRUNCATE makes new files for every table and index, and takes ten times as long as DELETE.
+    emptying = [
+        f"LOCK {', '.join(tables)}",
+        f"TRUNCATE {', '.join(NEVER_DELETED)}",
+        *(f"DELETE FROM {table}" for table in tables),
+    ]
 
     def restore(tries=5):
         try:
             with transaction.atomic():
-                connection.ops.execute_sql_flush(connection.ops.sql_flush(no_style(), tables))
+                connection.ops.execute_sql_flush(["; ".join(emptying)])
                 put(kept)
         except OperationalError as error:  # the site may still be answering a closed page
             if tries == 1 or not isinstance(error.__cause__, DeadlockDetected):

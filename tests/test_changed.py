@@ -10,6 +10,8 @@ from academy.operations.testing import areas, changed, checks
 from academy.operations.testing.pytest_cases import is_case_of
 from academy.runtime.paths import ROOT
 
+pytestmark = pytest.mark.quick
+
 
 def select(*files):
     return areas.select_tests(reason for file in files for reason in areas.find_reasons(file))
@@ -50,6 +52,16 @@ def test_a_lab_selects_its_own_tests_and_its_cases_of_the_shared_ones():
     assert tests["labs/catalog/tickets/tests/test_tickets.py"] == set()
     assert tests["tests/engine/test_every_lab.py"] == {"tickets", "locks"}
     assert not any(file.startswith(("labs/catalog/raft", "tests/browser")) for file in tests)
+
+
+def test_only_a_changed_lab_or_lesson_brings_its_cases_of_the_full_tier():
+    def list_cases(file):
+        return changed.list_full_cases(areas.find_reasons(file))
+
+    guides = "--full-cases=tests/player/test_lesson_guides.py"
+    assert f"{guides}=raft" in list_cases("labs/catalog/raft/node.py")
+    assert f"{guides}=8.5" in list_cases("lessons/text/8.5.md")
+    assert list_cases("static/player/player.js") == []
 
 
 def test_a_file_that_one_area_needs_whole_is_not_narrowed_by_another():

@@ -5,6 +5,8 @@ import pytest
 from academy.operations.testing.formatting import UNFORMATTED, format_files
 from academy.runtime.paths import ROOT
 
+pytestmark = pytest.mark.quick
+
 OLD_FILES_MAX = 488  # lower it as the list shrinks
 TEMPLATE = "{% if ready %}\n<p>Ready.</p>\n{% endif %}\n"
 SHEET = "a{color:red}\n"

@@ -1,4 +1,4 @@
-"""What CI runs of a test that the soak tier runs with more seeds, rounds or cases."""
+"""Divides a sweep: CI runs a sample, the full tier every case, and soak more seeds and rounds."""
 
 import os
 
@@ -6,13 +6,18 @@ import pytest
 
 
 def repeats(usually, in_soak):
-    """`manage.py test --soak` gives the larger number."""
+    """A number of seeds or rounds, never of distinct cases. `--soak` gives the larger one."""
     return in_soak if os.environ.get("ACADEMY_TEST_TIERS", "").endswith("soak") else usually
+
+
+def choose_breadth(in_ci, in_full):
+    """For a sweep inside one test, whose cases cannot be parameters."""
+    return in_full if "full" in os.environ.get("ACADEMY_TEST_TIERS", "") else in_ci
 
 
 def covering(cases, features_of):
     """Leaves in CI a few of these `pytest.param`s that together have all their features, and moves
-    the others to the soak tier. `features_of` takes the values of a case and returns a set.
+    the others to the full tier. `features_of` takes the values of a case and returns a set.
     """
     features = [features_of(*case.values) for case in cases]
     missing, kept = set().union(*features), set()
@@ -20,18 +25,18 @@ def covering(cases, features_of):
         best = max(range(len(cases)), key=lambda at: len(features[at] & missing))
         kept.add(best)
         missing -= features[best]
-    return [case if at in kept else move_to_soak(case) for at, case in enumerate(cases)]
+    return [case if at in kept else move_to_full(case) for at, case in enumerate(cases)]
 
 
 def sample(cases, count=1):
-    """Leaves the first cases in CI, and moves the others to the soak tier. A case is a value, a
+    """Leaves the first cases in CI, and moves the others to the full tier. A case is a value, a
     tuple of values or a `pytest.param`.
     """
     cases = list(cases)
-    return [*cases[:count], *map(move_to_soak, cases[count:])]
+    return [*cases[:count], *map(move_to_full, cases[count:])]
 
 
-def move_to_soak(case):
+def move_to_full(case):
     if hasattr(case, "marks"):
-        return pytest.param(*case.values, id=case.id, marks=[*case.marks, pytest.mark.soak])
-    return pytest.param(*(case if isinstance(case, tuple) else [case]), marks=pytest.mark.soak)
+        return pytest.param(*case.values, id=case.id, marks=[*case.marks, pytest.mark.full])
+    return pytest.param(*(case if isinstance(case, tuple) else [case]), marks=pytest.mark.full)

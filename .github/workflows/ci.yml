@@ -1,4 +1,5 @@
-# Runs the stages of .ci/run side by side. Untried: it has never run on GitHub.
+# Runs the stages of .ci/run side by side, and the full tier every night.
+# Untried: it has never run on GitHub.
 name: CI
 
 on:
@@ -6,7 +7,8 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: "17 5 * * 1" # only the audit
+    - cron: "17 2 * * *" # the full tier and the audit
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -42,6 +44,33 @@ jobs:
         run: |
           chmod o+x "$HOME"
           sudo env "PATH=$PATH" CHROMIUM=/usr/bin/google-chrome .ci/run "$STAGE"
+
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    name: full ${{ matrix.part }}
+    runs-on: ubuntu-24.04
+    # Debian, because Ubuntu's browsers are snaps. The jails need the privileges.
+    container:
+      image: python:3.11-bookworm
+      options: --init --privileged --shm-size 2g
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1/4, 2/4, 3/4, 4/4]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Run a part of the full tier
+        env:
+          PART: ${{ matrix.part }}
+          ACADEMY_TEST_REQUIRE_ALL: "1"
+        run: |
+          echo 0 > /proc/sys/kernel/apparmor_restrict_unprivileged_userns
+          chown -R root: .
+          "$(python3 manage.py environment)" -m academy.operations.testing.needs
+          python3 manage.py test --full --part "$PART"
 
   # Not a stage of .ci/run, because a new advisory can fail it without any change to the code.
   # Untried: only a dry run, which reads the pins and looks up no advisories.

@@ -15,7 +15,7 @@ from labs import runs
 from labs.runs import copies
 from lessons.models import Lesson
 from tests.lab_page import log_in
-from tests.tiers import repeats
+from tests.tiers import choose_breadth
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.searches]
 
@@ -23,7 +23,7 @@ AXE = (files("axe_playwright_python") / "axe.min.js").read_text()
 GRAVE = ["serious", "critical"]
 # Measuring contrast takes most of the time, and a lesson has hundreds of texts that look alike.
 # Two are alike if they and all their ancestors have the same tags, classes, colours and type.
-ALIKE_MAX = repeats(2, 10**6)
+ALIKE_MAX = choose_breadth(2, 10**6)
 CONFIGURE = """([grave, alikeMax]) => {
   const STYLES = ["color", "fill", "backgroundColor", "backgroundImage", "opacity", "font"];
   const [kinds, numbers, measured] = [new Map([[null, -1]]), new Map(), []];
@@ -233,7 +233,7 @@ def test_a_students_pages_have_no_grave_violation(page, site):
     assert look_in_both_themes(page, site, paths) == []
 
 
-@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.soak)])
+@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_the_instructors_pages_have_no_grave_violation(page, site, theme):
     log_in(page, site["address"], site["ines"])
     lesson = f"/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/"

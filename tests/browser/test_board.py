@@ -250,7 +250,6 @@ def test_a_number_out_of_range_is_refused_and_changes_nothing(board: Any) -> Non
     expect(button(board, "Undo")).to_be_disabled()
 
 
-@pytest.mark.quick
 def test_a_wide_drawing_can_be_read_on_a_phone(board: Any, live_site: str) -> None:
     board.set_viewport_size({"width": 390, "height": 844})
     expect(board.locator(".board-note")).to_contain_text("“Tidy” makes the drawing larger")

@@ -20,7 +20,7 @@ from lessons.models import Lesson, Quiz
 from lessons.publishing import revisions
 from tests.lab_page import log_in, player, stop_the_leader, until
 from tests.quiz_source import QUIZ, keyed
-from tests.tiers import repeats
+from tests.tiers import choose_breadth
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = (
@@ -49,7 +49,7 @@ BELIEFS = {
     "bob": ("Two", "9 %"),
     "carol": ("Four", "0 %"),
 }  # what they answer, and what the wrong key makes of it
-PLAYERS = sorted(BELIEFS)[: repeats(1, 3)]
+PLAYERS = sorted(BELIEFS)[: choose_breadth(1, 3)]
 ACE = "ace.edit(document.querySelector('.ace_editor'))"
 
 

@@ -24,7 +24,6 @@ from tests.editor_page import confirm, go_to_end, insert, press, ready, select, 
 from tests.lab_page import log_in
 from tests.question_forms import fill
 from tests.quiz_source import ESSAY, quiz_of
-from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = '---\nid: "9.1"\ntitle: Votes\n---\n# Votes\n\n## One\n\nText.\n' + quiz_of(ESSAY)
@@ -137,7 +136,7 @@ class EssayComment(QuestionForm):
         return page.locator(".draft-status")
 
 
-@pytest.fixture(params=sample([LessonText, QuestionForm, EssayComment]))
+@pytest.fixture(params=[LessonText, QuestionForm, EssayComment])
 def place(request, ines, served):
     return request.param(served, ines)
 
@@ -235,7 +234,6 @@ def test_two_tabs_never_overwrite_each_other_unasked(place, page):
     assert "second tab" not in place.shown(other)
 
 
-@pytest.mark.quick
 def test_text_survives_check_and_a_refused_publish(lesson, page):
     lesson.begin(page)
     for action, words in (("Check", "\nA paragraph.\n"), ("Publish", "\n[No](lesson:9.8)\n")):

@@ -1,6 +1,6 @@
 """Every figure of every real lab draws its shipped recording tidily at three widths.
 
-CI draws one figure for each picture, and the soak tier draws all.
+CI draws one figure for each picture, and the full tier draws all.
 With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 """
 

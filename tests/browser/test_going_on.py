@@ -101,7 +101,6 @@ def test_a_lesson_without_pages_ticks_its_sections(page, lesson):
     expect(page.locator("[data-stop] a")).to_have_text("Drift")
 
 
-@pytest.mark.quick
 def test_an_old_address_arrives_and_back_returns(page, lesson, served):
     page.goto(f"{served}/accounts/login/")
     page.goto(f"{lesson}#vectors", wait_until="commit")

@@ -48,7 +48,6 @@ def focused(page):
     )
 
 
-@pytest.mark.quick
 def test_arrow_keys_walk_through_the_cells_and_enter_explains_one(page, school):
     log_in(page, school["address"], school["ines"])
     page.goto(school["address"] + school["path"])

@@ -22,7 +22,7 @@ from tests.login_cases import INSIDE, OUTSIDE, PASSWORD
 from tests.lti_platform import running_lms
 from tests.lti_profiles import Moodle
 
-pytestmark = [pytest.mark.slow, pytest.mark.soak, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.slow, pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 
 class Person:

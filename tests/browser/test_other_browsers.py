@@ -20,7 +20,7 @@ from lessons.publishing import revisions
 from tests.browser.test_quizzes import LESSON, scheduled  # noqa: F401
 from tests.quiz_source import VOTES, write_inline
 
-pytestmark = [pytest.mark.soak, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 WAIT_S = 90
 FIGURE = ":::{lab} sharding\n:name: names\n:figure: boundary\n:caption: Logins.\nShards.\n:::\n\n"
 

@@ -160,7 +160,7 @@ def picture(lab):
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(one, marks=[pytest.mark.soak] * (one != "pg-failover")) for one in GUIDES]
+    "name", [pytest.param(one, marks=[pytest.mark.full] * (one != "pg-failover")) for one in GUIDES]
 )
 @pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide(page, live_site, django_user_model, name):

@@ -155,7 +155,6 @@ def test_a_run_is_named_duplicated_exported_deleted_and_imported_again(lab, live
     assert Run.objects.get().origin == "import"
 
 
-@pytest.mark.quick
 def test_a_way_to_start_that_is_asked_for_begins_though_a_run_was_left_here(lab, live_site):
     left = lab.url
     lab.get_by_role("link", name="The leader stops").click()

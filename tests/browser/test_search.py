@@ -47,7 +47,6 @@ def test_on_a_narrow_screen_a_slash_leads_to_the_page(at):
     expect(page.locator("#q")).to_be_focused()
 
 
-@pytest.mark.quick
 def test_results_come_while_typing_and_are_walked_with_arrows(at):
     page = at("/search/")
     page.evaluate("() => { window.same = true; }")

@@ -85,6 +85,7 @@ def to_the_workbench(page):
     until(page, "p.view.cluster?.plan")
 
 
+@pytest.mark.quick
 def test_a_visitor_stops_the_leader_and_watches_the_next_election(lesson):
     stopped, term = stop_the_leader(lesson)
     until(lesson, f"{LEADER}?.state.term > {term}")

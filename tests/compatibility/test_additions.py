@@ -22,13 +22,13 @@ def test_the_lab_passes_its_own_tests_and_those_of_every_lab(extended):
 @pytest.mark.slow
 def test_the_labs_of_parts_and_the_exercise_pass_the_tests_of_their_kinds(extended):
     every = ("tests/engine/test_every_lab.py", "tests/exercises/test_every_exercise.py")
-    assert extended(*every, "-k", "bakery or ferry or shout", "-m", "not soak") >= 25
+    assert extended(*every, "-k", "bakery or ferry or shout") >= 25
 
 
 @pytest.mark.slow
 @pytest.mark.needs("chromium")
 def test_the_figure_draws_its_own_picture_and_its_settings_are_accepted(extended):
-    assert extended("tests/player/test_every_figure.py", "-k", "ferry", "-m", "not soak") >= 1
+    assert extended("tests/player/test_every_figure.py", "-k", "ferry") >= 1
 
 
 def test_the_brief_is_read_and_a_design_for_it_is_judged():

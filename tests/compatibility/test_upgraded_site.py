@@ -139,7 +139,6 @@ def test_a_site_of_ece786c4_keeps_its(subject, plan):
     assert plan[subject] == PLAN[subject]
 
 
-@pytest.mark.soak
 def test_a_site_of_0_4_0_keeps_its_exam_and_its_final_grades(site, empty_database):
     made = HERE / "made_with_0.4.0"
     site(ROOT, "restore", made / "site.backup")

@@ -12,6 +12,8 @@ import pytest
 
 from labs.engine.check import main
 
+pytestmark = pytest.mark.quick
+
 WRITE = {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}
 WRITTEN = {"process": 0, "type": "ok", "f": "write", "key": "x", "value": 1}
 READ = {"process": 1, "type": "invoke", "f": "read", "key": "x", "value": None}

@@ -22,6 +22,8 @@ from labs.engine.histories import (
     read_history,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def history(text: str, key: str | None = "x") -> list[Operation]:
     lines, invoked = [], {}

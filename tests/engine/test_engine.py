@@ -25,6 +25,8 @@ from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.simulation import Simulation
 
+pytestmark = pytest.mark.quick
+
 
 class Token(msgspec.Struct, frozen=True, array_like=True, tag="Token"):
     count: int

@@ -55,9 +55,15 @@ CONTRACTS = {
 }
 
 
-def each(name, cases_of, labs=LABS):
-    """Parametrizes a test with a slug, and as `name` with each of `cases_of(slug)`."""
-    cases = [(slug, case) for slug in labs for case in cases_of(slug)]
+def each(name, cases_of, labs=LABS, sampled=False):
+    """Parametrizes a test with a slug, and as `name` with each of `cases_of(slug)`. If it is
+    `sampled`, CI runs the first case of each lab, and the full tier the others.
+    """
+    cases = [
+        pytest.param(slug, case, marks=[pytest.mark.full] if sampled and at else [])
+        for slug in labs
+        for at, case in enumerate(cases_of(slug))
+    ]
     return pytest.mark.parametrize(("slug", name), cases, ids=lambda one: getattr(one, "name", one))
 
 
@@ -370,11 +376,6 @@ def solve(slug, name, seed=None):
 solved = cache(solve)
 
 
-def sampled(challenges):
-    """For checks that repeat another one with a variation. CI makes them once for each lab."""
-    return challenges if SOAK else challenges[:1]
-
-
 def met_us(slug, name):
     """What must not meet a goal gets at least the time that the solution needs."""
     return solved(slug, name)[1]
@@ -386,14 +387,15 @@ def test_a_challenge_has_a_solution_that_meets_it_under_more_seeds_than_its_own(
     moments = [at_us for at_us, _, _ in challenge.solution]
     assert moments == sorted(moments)
     solved(slug, challenge.name)
-    if challenge in sampled(find(slug).challenges):
+    if SOAK or challenge == find(slug).challenges[0]:
         for seed in (5, 6) if SOAK else (5,):
             solve(slug, challenge.name, seed)
 
 
 @each(
     "challenge",
-    lambda slug: sampled([c for c in find(slug).challenges if issubclass(c.goal, WindowGoal)]),
+    lambda slug: [c for c in find(slug).challenges if issubclass(c.goal, WindowGoal)],
+    sampled=True,
 )
 def test_progress_does_not_depend_on_the_order_of_metric_names(slug, challenge, monkeypatch):
     expected, close_window = solved(slug, challenge.name), Metrics.close_window
@@ -411,8 +413,6 @@ def test_a_challenge_is_not_met_by_nothing_or_by_half_of_its_solution(slug, chal
     lab, until_us = find(slug), max(SECONDS * S, met_us(slug, challenge.name))
     idle = left_alone(slug, lab.scenario(challenge.scenario), until_us, challenge.parameters)
     assert idle.goal(challenge.name) < 1, "It is met by doing nothing."
-    if challenge.near_miss and challenge not in sampled(lab.challenges):
-        return  # the near miss, which has a test of its own, comes closer than half a solution
     half = challenge.solution[: len(challenge.solution) // 2]
     # votes that nearly split can do so at the first crash
     if half and challenge.name != "three-split-votes":
@@ -426,7 +426,7 @@ def test_a_challenge_is_not_met_by_its_near_miss(slug, challenge):
     assert reached < 1, "The near miss meets the goal."
 
 
-@each("tried", lambda slug: sampled(CONTRACTS[slug].attempts), CONTRACTS)
+@each("tried", lambda slug: CONTRACTS[slug].attempts, CONTRACTS, sampled=True)
 def test_an_attempt_at_a_challenge_gets_as_far_as_it_should(slug, tried):
     challenge = challenge_of(slug, tried.challenge)
     reached = attempt(find(slug), challenge, tried.script, tried.seconds * S)

@@ -34,6 +34,8 @@ from labs.engine.regions import NAMES, ROUND_TRIP_MS, link
 from labs.engine.simulation import Simulation
 from labs.engine.workload import OpenLoopClient, OpenLoopConfig, Popularity
 
+pytestmark = pytest.mark.quick
+
 
 class Ask(msgspec.Struct, frozen=True, array_like=True, tag="Ask"):
     trace: int

@@ -8,6 +8,8 @@ import pytest
 from labs.engine.events import MetricEvent
 from labs.engine.goals import WindowGoal
 
+pytestmark = pytest.mark.quick
+
 
 class Fast(WindowGoal):
     """No errors and a mean latency of at most 10, for two seconds."""

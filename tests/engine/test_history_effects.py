@@ -21,6 +21,8 @@ from labs.engine.histories.key_order import check as order
 from labs.engine.histories.mutual_exclusion import check as mutual_exclusion
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 KINDS = {">": "invoke", ".": "ok", "!": "fail", "?": "info", "*": "effect", "+": "acquire"}
 CALL = re.compile(r"(.)(\d+)(?:@(\w+))?(?:/(\w+))?(?:#(\w+))?")
 LOCK = re.compile(r"(.)(\w+)(?: (\d+))?(?:/(\w+))?")

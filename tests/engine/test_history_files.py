@@ -17,6 +17,8 @@ from labs.engine.errors import DefinitionError
 from labs.engine.events import NoteEvent, OperationEvent
 from labs.engine.histories import CHECKERS, check_run
 
+pytestmark = pytest.mark.quick
+
 OF_OPERATIONS = [
     name for name, checker in CHECKERS.items() if checker.wants is None and not checker.transactions
 ]

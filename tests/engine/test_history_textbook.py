@@ -14,6 +14,8 @@ import pytest
 
 from labs.engine.histories import CHECKERS, Budget, HistoryError, Operation
 
+pytestmark = pytest.mark.quick
+
 STEP = re.compile(r"(\w+)([:!~]) (\w+)(=|\?|:|\+)(\S+)")
 OUTCOMES = {":": "ok", "!": "fail", "~": "info"}
 OF_OPERATIONS = [

@@ -13,6 +13,8 @@ from labs.engine.check import main
 from labs.engine.histories import Budget, Operation
 from labs.engine.histories.serializability import check
 
+pytestmark = pytest.mark.quick
+
 FUNCTIONS = {"?": "r", "=": "w", "+": "append", "*": "scan"}
 
 

@@ -8,6 +8,8 @@ import pytest
 from labs.engine.histories import Budget, Operation
 from labs.engine.histories.isolation import LEVELS, check
 
+pytestmark = pytest.mark.quick
+
 
 def transaction(process, steps, invoked, completed):
     span = {"invoked": invoked, "completed": completed}

@@ -10,6 +10,8 @@ from hypothesis import strategies as st
 from labs.engine.check import main
 from labs.engine.histories import HistoryError, edn
 
+pytestmark = pytest.mark.quick
+
 SKEW = """\
 {:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
 {:process 1, :type :invoke, :f :txn, :value [[:r :y nil] [:append :x 1]]}

@@ -12,6 +12,8 @@ from labs.engine.events import FlowEvent, MessageEvent, NoteEvent, StateEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 AT_US, TRIES = 200_000, 12
 OF_NODES = (MessageEvent, FlowEvent, NoteEvent, StateEvent)

@@ -11,6 +11,9 @@ from labs.engine.errors import ParameterError
 from labs.engine.events import LimitEvent, NoteEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import play
+from tests.tiers import repeats
+
+pytestmark = pytest.mark.quick
 
 S = 1_000_000
 SIZES = ("servers", "nodes", "shards", "consumers", "services", "replicas", "rate_per_s")
@@ -69,9 +72,7 @@ def test_each_extreme_of_each_parameter_is_refused_or_starts(slug):
                 assert not accidents(simulation.events), (parameter.name, value)
 
 
-@pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(n, marks=pytest.mark.soak) for n in range(1, 12))]
-)
+@pytest.mark.parametrize("seed", range(repeats(1, 12)))
 @pytest.mark.parametrize("slug", slugs())
 def test_extreme_parameters_run_together_under_the_most_load(slug, seed):
     lab = find(slug)

@@ -2,7 +2,11 @@
 what it must.
 """
 
+import pytest
+
 from labs.engine.placement import preference, ring
+
+pytestmark = pytest.mark.quick
 
 KEYS = [f"k{i}" for i in range(3_000)]
 FIVE = ("n1", "n2", "n3", "n4", "n5")

@@ -1,8 +1,12 @@
 """Faults treat the hidden messages of a sampled run like any others, but record nothing of them."""
 
+import pytest
+
 from labs.engine.events import MessageDroppedEvent
 from labs.engine.simulation import Simulation
 from labs.parts import bench
+
+pytestmark = pytest.mark.quick
 
 
 def with_a_hidden_request():

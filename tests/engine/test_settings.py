@@ -19,6 +19,8 @@ from labs.engine.tunable import Tunable, setting
 from labs.parts import settings as former
 from labs.parts.tunable import setter
 
+pytestmark = pytest.mark.quick
+
 LOSS = Setting("loss_percent", "Loss", 3, 0, 50, "%", live=True)
 RETRY = Setting("retry", "Retries", True, live=True, without=Counterexample("served", 1_000_000))
 POLICY = Setting("policy", "Policy", "lru", choices={"lru": "LRU", "lfu": "LFU"})

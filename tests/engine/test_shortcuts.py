@@ -9,6 +9,8 @@ from labs.engine import flows, rng
 from labs.engine.dump import dump, load
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("state", [0, 1234567, rng.MASK])
 def test_a_batch_has_the_numbers_that_are_made_one_by_one(state):

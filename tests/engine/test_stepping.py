@@ -31,6 +31,8 @@ from labs.engine.node import Node
 from labs.engine.simulation import Simulation
 from labs.engine.stepping import STEPPING
 
+pytestmark = pytest.mark.quick
+
 
 class Ping(msgspec.Struct, frozen=True, array_like=True, tag="Ping"):
     trace: int

@@ -10,6 +10,8 @@ from labs.catalog import find
 from labs.engine.errors import DefinitionError
 from labs.engine.topology import SHAPES, TONES
 
+pytestmark = pytest.mark.quick
+
 STATIC = Path(__file__).parents[2] / "static"
 ROLES = find("raft").topology["roles"]
 LEADER = {"tone": "leader", "shape": "hexagon", "word": "leader"}

@@ -17,6 +17,7 @@ from labs.exercises import registry
 from labs.exercises.case_run import CaseRun, chunks
 from labs.exercises.judge import judge
 from labs.releases import shipped
+from tests.tiers import repeats
 
 pytestmark = pytest.mark.slow
 
@@ -59,9 +60,9 @@ def test_the_reference_holds_and_reaches_the_best_tier(exercise):
     assert verdict.tier == exercise.tiers[-1].name, verdict.figures
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @every_exercise
-@pytest.mark.parametrize("first_seed", range(10**9, 10**9 + 1000, 200))
+@pytest.mark.parametrize("first_seed", range(10**9, 10**9 + repeats(200, 1000), 200))
 def test_the_reference_gets_the_same_mark_on_other_seeds(exercise, first_seed):
     verdict = judge(exercise, exercise.reference, first_seed=first_seed)
     assert verdict.tier == exercise.tiers[-1].name, (verdict.text, verdict.figures)
@@ -110,7 +111,7 @@ def test_a_wrong_solution_is_caught_by_its_test(exercise, wrong):
     assert violation and violation.rule.name == wrong.breaks, violation and violation.finding.text
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @every_wrong
 def test_a_wrong_solution_is_caught_on_other_seeds_too(exercise, wrong):
     caught = [first_violation(exercise, wrong, seed) for seed in range(1000, 2000, 100)]
@@ -134,7 +135,7 @@ def test_a_counterexample_is_small(exercise):
     assert len(case.faults) <= FAULTS_MAX
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @every_wrong
 def test_every_counterexample_is_fair(exercise, wrong):
     shrinks_fairly(exercise, wrong)

@@ -154,7 +154,7 @@ def test_a_reference_holds_in_one_run_of_each_test(program, slug):
     assert verdict.outcome == "holds", verdict.text
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.parametrize("slug", WRONG)
 def test_a_reference_holds_and_reaches_the_best_tier(program, slug):
     verdict = judge(EXERCISES[slug], program(slug), timed=False)
@@ -233,7 +233,7 @@ def judge_until_decided(exercise, data):
     return verdict
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.parametrize(("mistake", "outcome"), [("none", "holds"), ("never-saves", "violated")])
 def test_busy_cores_do_not_change_a_verdict(tmp_path, mistake, outcome):
     broadcast = EXERCISES["broadcast"]

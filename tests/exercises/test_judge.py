@@ -27,6 +27,8 @@ from labs.exercises.verdicts import ExerciseVerdict, Figures
 from labs.sandbox.jail import Unavailable
 from labs.sandbox.student import programs
 
+pytestmark = pytest.mark.quick
+
 ECHO, BROADCAST = registry.find("echo"), registry.find("broadcast")
 SENDS_ONCE = BROADCAST.reference.replaced(BROADCAST.wrong[0].replacements)
 

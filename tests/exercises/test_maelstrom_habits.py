@@ -10,6 +10,8 @@ from labs.exercises.cases import Call, Case
 from labs.exercises.judge import judge
 from labs.exercises.mistakes import explain_go_failure
 
+pytestmark = pytest.mark.quick
+
 BROADCAST, COUNTER, ECHO = map(registry.find, ("broadcast", "counter", "echo"))
 FLOOD = """
 known = set()

@@ -6,6 +6,8 @@ from labs.exercises import registry, report, solutions
 from labs.exercises.judge import judge
 from labs.exercises.mistakes import find_mistake
 
+pytestmark = pytest.mark.quick
+
 EVERY = [registry.find(slug) for slug in (*registry.exercises(), *registry.bugs())]
 REPLY = "msg.reply(echo=msg.echo)"
 # Each of these takes the place of Echo's reply, in line 6.

@@ -10,6 +10,8 @@ from labs.exercises.case_run import CaseRun
 from labs.exercises.cases import Call, Case
 from labs.exercises.judge import judge
 
+pytestmark = pytest.mark.quick
+
 DESIGNS = Path(__file__).with_name("designs")
 
 

@@ -5,6 +5,8 @@ import pytest
 from labs.exercises.track.rows import READ_BYTES_MAX, STORED_BYTES_MAX, Rows
 from labs.sandbox.student.library.messages import Error
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_write_that_does_not_fit_changes_nothing():
     rows = Rows()

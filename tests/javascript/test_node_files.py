@@ -7,6 +7,8 @@ import pytest
 
 from tests.javascript.node import run_node
 
+pytestmark = pytest.mark.quick
+
 FILES = sorted(Path(__file__).parent.glob("*.test.js"))
 
 

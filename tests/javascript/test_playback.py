@@ -16,6 +16,8 @@ from labs.engine.simulation import Simulation
 from tests.javascript.node import evaluate
 from tests.player.conftest import chunks as chunks  # the fixture
 
+pytestmark = pytest.mark.quick
+
 PLAYED = """async (chunks) => {
   const { Store } = await import("/static/player/run/store.js");
   const { Playback } = await import("/static/player/run/playback.js");

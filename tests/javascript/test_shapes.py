@@ -11,6 +11,8 @@ from labs.engine.errors import DefinitionError
 from labs.engine.shapes import describe_type
 from tests.javascript.node import evaluate
 
+pytestmark = pytest.mark.quick
+
 APPLY = """async (cases) => {
   const { applyShape } = await import("/static/player/figure/named.js");
   return cases.map(([shape, value]) => applyShape(shape, value));

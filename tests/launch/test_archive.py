@@ -118,7 +118,6 @@ def test_a_restored_site_is_the_one_that_was_backed_up(site, database, data, bac
         assert server.execute(similar, [f"{name}%"]).fetchall() == [(name,)]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("is_damaged", [False, True])
 def test_a_database_that_no_backup_can_bring_back_is_kept(site, database, tmp_path, is_damaged):
     before, backup = everything(database), tmp_path / "with-notes.academy"

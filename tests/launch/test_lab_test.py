@@ -39,7 +39,6 @@ def test_it_says_what_does_not_hold_and_ends_with_1(manage, lab):
     assert code == 1
 
 
-@pytest.mark.quick
 def test_a_lab_that_cannot_be_imported_is_told_by_file_and_line(manage, lab):
     (lab / "node.py").write_text("import msgspec\n1 / 0\n")
     code, said = manage("test-lab", lab)

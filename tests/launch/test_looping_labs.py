@@ -25,7 +25,7 @@ from labs.runs import faults
 from tests.course import address_of
 from tests.faulty_lab import C_LOOP, LOOP, MARK, write_lab
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.full
 
 LABS = {
     "clicked": ("click", LOOP),

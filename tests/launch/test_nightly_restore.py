@@ -7,7 +7,6 @@ from datetime import UTC, datetime, timedelta
 
 import msgspec
 import psycopg
-import pytest
 import redis
 
 from academy.backups.status import KEY, Status
@@ -16,8 +15,6 @@ from academy.runtime.paths import command_line
 from academy.runtime.redis_addresses import in_database
 from tests.launch.test_archive import everything
 from tests.launch.test_up import environment, manage, query, up
-
-pytestmark = pytest.mark.soak
 
 WORK = """
 from academy.accounts.models import User

@@ -51,7 +51,7 @@ def as_on_macos():
         yield copy
 
 
-@pytest.mark.soak
+@pytest.mark.full
 def test_up_check_plays_a_lab_where_processes_are_spawned_and_linux_is_missing(as_on_macos):
     ended = subprocess.run(
         [sys.executable, as_on_macos / "manage.py", "up", "--check", "--data", "untouched"],

@@ -97,7 +97,6 @@ def count_locks():
         return cursor.fetchone()[0]
 
 
-@pytest.mark.quick
 def test_the_job_queues_lock_admits_one_worker_and_is_released(pooler):
     def try_lock():
         with try_advisory_lock("marking 1") as locked:

@@ -104,7 +104,6 @@ def test_nobody_gets_in_without_the_password_and_the_site_is_not_the_servers_own
             ).fetchone() == (False, True)
 
 
-@pytest.mark.quick
 def test_redis_asks_for_the_password_and_never_evicts_a_queue(data, children, monkeypatch):
     monkeypatch.setattr(executables, "redis_servers", list)  # a machine without: it is fetched
     account = server_account()
@@ -145,13 +144,11 @@ def machine(monkeypatch, tmp_path):
     return build
 
 
-@pytest.mark.quick
 def test_without_data_the_best_program_chooses(machine):
     server, data = choose(machine([17, 18], []), Offline())
     assert (server.major, data.name) == (17, "17")
 
 
-@pytest.mark.quick
 def test_data_chooses_the_program(machine):
     server, data = choose(machine([18, 16, 15], [15]), Offline())
     assert (server.major, data.name) == (15, "15")

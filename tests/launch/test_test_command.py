@@ -5,26 +5,32 @@ import re
 import shutil
 import subprocess
 import sys
-from argparse import Namespace
+from argparse import ArgumentTypeError, Namespace
 from types import SimpleNamespace
 
 import pytest
 import yaml
 
 from academy.operations.testing.pytest_durations import recorded_seconds
+from academy.operations.testing.pytest_parts import parse_part
 from academy.operations.testing.pytest_site import list_needs
-from academy.operations.testing.pytest_tiers import choose_tiers
+from academy.operations.testing.pytest_tiers import FLAGS, choose_tiers
 from tests.conftest import pytest_collection_modifyitems
 
 SAMPLE = """
 import pytest
-pytestmark = pytest.mark.slow
-def test_slow(): pass
+def test_unmarked(): pass
 @pytest.mark.quick
-def test_quick(): pass
-@pytest.mark.quick
-@pytest.mark.parametrize("n", [pytest.param(1, marks=pytest.mark.soak)])
-def test_soak(n): pass
+class TestQuick:
+    def test_quick(self): pass
+    @pytest.mark.slow
+    def test_slow(self): pass
+    @pytest.mark.parametrize(
+        "lab", [pytest.param(lab, marks=pytest.mark.full) for lab in ("raft", "geo")]
+    )
+    def test_full(self, lab): pass
+@pytest.mark.soak
+def test_soak(): pass
 """
 
 
@@ -115,7 +121,7 @@ def test_the_workflow_runs_every_stage_of_ci(checkout):
     ("file", "fixtures", "needs"),
     [
         ("labs/catalog/raft/tests/test_raft.py", [], set()),
-        ("labs/catalog/raft/tests/test_raft.py", ["django_db_setup"], {"servers"}),
+        ("labs/catalog/raft/tests/test_raft.py", ["django_db_setup"], {"servers", "database"}),
         ("tests/engine/test_engine.py", [], set()),
         ("tests/web/site/test_pages.py", [], {"servers"}),
         ("tests/new/test_new.py", ["playwright"], {"servers", "chromium"}),
@@ -151,30 +157,64 @@ def test_engine_tests_run_without_servers_or_a_browser(manage):
     assert code == 0 and " passed" in said, said
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("tier", ["quick", "slow", "soak"])
-def test_each_test_is_in_one_tier(tier, tmp_path, checkout):
+@pytest.fixture
+def run_tiers(tmp_path, checkout):
+    """Runs the sample with only the plug-ins that choose tests. Returns those, and the output."""
     (tmp_path / "test_sample.py").write_text(SAMPLE)
-    done = subprocess.run(
-        [
-            sys.executable,
-            "-m",
-            "pytest",
-            "-p",
-            "academy.operations.testing.pytest_tiers",
-            "--co",
-            "-q",
-        ],
-        cwd=tmp_path,
-        env={
-            "ACADEMY_TEST_TIERS": tier,
-            "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
-            "PYTHONPATH": str(checkout),
-        },
-        capture_output=True,
-        text=True,
-    )
-    assert re.findall(r"::test_([a-z]+)", done.stdout) == [tier], done.stdout + done.stderr
+    plug_ins = [f"-pacademy.operations.testing.pytest_{one}" for one in ("tiers", "parts", "cases")]
+
+    def run(tiers, *arguments):
+        output = subprocess.check_output(
+            [sys.executable, "-m", "pytest", *plug_ins, "-q", "-rp", *arguments],
+            cwd=tmp_path,
+            env={
+                "ACADEMY_TEST_TIERS": tiers,
+                "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
+                "PYTHONPATH": str(checkout),
+            },
+            text=True,
+        )
+        return re.findall(r"PASSED .*::test_(\S+)", output), output
+
+    return run
+
+
+def test_a_test_is_in_ci_unless_it_asks_for_another_tier(run_tiers):
+    assert run_tiers("slow")[0] == ["unmarked", "slow"]
+    assert len(run_tiers(FLAGS["--full"][0])[0]) == 6
+
+
+@pytest.mark.parametrize("arguments", [(), ("-pxdist.plugin", "-n2")])
+def test_a_run_says_what_the_other_tiers_hold(run_tiers, arguments):
+    passed, output = run_tiers("quick", *arguments)
+    assert passed == ["quick"]
+    assert " 2 more tests in CI: python3 manage.py test --slow\n" in output
+    assert " 3 more cases in the full tier: python3 manage.py test --full\n" in output
+
+
+def test_the_full_cases_of_one_lab_can_join_a_run(run_tiers):
+    assert run_tiers("quick", "--full-cases=test_sample.py=raft")[0] == ["quick", "full[raft]"]
+
+
+def test_parts_share_out_the_files_by_their_durations(run_tiers, tmp_path):
+    for name in "ab":
+        (tmp_path / f"test_{name}.py").write_text(f"def test_{name}(): pass")
+    (tmp_path / "tests/durations").mkdir(parents=True)
+    (tmp_path / "tests/durations/slow.txt").write_text("90 s test_b.py\n40 s test_a.py\n")
+    assert run_tiers("slow", "--part=1/2")[0] == ["b"]
+    assert run_tiers("slow", "--part=2/2")[0] == ["a", "unmarked", "slow"]
+
+
+@pytest.mark.parametrize("text", ["0/2", "3/2", "2", "a/b"])
+def test_a_part_that_does_not_exist_is_refused(text):
+    with pytest.raises(ArgumentTypeError, match="write 2/6"):
+        parse_part(text)
+
+
+def test_the_workflow_runs_every_part_of_the_full_tier(checkout):
+    job = yaml.safe_load((checkout / ".github/workflows/ci.yml").read_text())["jobs"]["full"]
+    parts = job["strategy"]["matrix"]["part"]
+    assert parts == [f"{number + 1}/{len(parts)}" for number in range(len(parts))]
 
 
 # Makes each phase of a test last as many seconds as the number in its name.
@@ -185,6 +225,15 @@ def pytest_runtest_makereport(item):
     report = yield
     report.duration = int(item.name.removeprefix("test_"))
     return report
+
+from academy.operations.testing import pytest_durations
+seconds = []
+pytest_durations.perf_counter = lambda: sum(seconds)
+@pytest.fixture(autouse=True)
+def costly():
+    seconds.append(2)
+    yield
+    seconds.append(5)
 """
 
 
@@ -205,6 +254,7 @@ def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, chec
         text=True,
     )
     assert "21 s  test_b.py\n   15 s  test_a.py\n   36 s  in all" in done.stdout, done.stderr
+    assert (tmp_path / ".durations/fixtures.txt").read_text() == "   21 s  costly in conftest\n"
 
     shutil.copytree(tmp_path / ".durations", tmp_path / "tests/durations")
     monkeypatch.setenv("ACADEMY_TEST_TIERS", "quick slow")

@@ -7,6 +7,8 @@ from labs.sandbox.maelstrom.history import Call
 from labs.sandbox.maelstrom.workloads import WORKLOADS
 from tests.maelstrom.virtual import options
 
+pytestmark = pytest.mark.quick
+
 REFUSED, DOUBTFUL = {"code": 11}, {"code": 13}
 
 

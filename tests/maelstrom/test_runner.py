@@ -8,6 +8,8 @@ from labs.sandbox.maelstrom.workloads.topologies import neighbours
 from tests.maelstrom import nodes
 from tests.maelstrom.virtual import judged
 
+pytestmark = pytest.mark.quick
+
 FAULTS = "--latency 20 --latency-dist exponential --nemesis partition --concurrency 2n"
 CASES = {
     "echo": (nodes.Echo, nodes.LoudEcho, "differs"),

@@ -3,9 +3,12 @@
 from random import Random
 
 import msgspec
+import pytest
 
 from labs.engine.histories import CHECKERS, Budget, Operation, check_history
 from labs.sandbox.services import services
+
+pytestmark = pytest.mark.quick
 
 
 def asking(name):

@@ -11,6 +11,8 @@ from labs.parts.autoscaling.desired_state import (
     plan_next_step,
 )
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

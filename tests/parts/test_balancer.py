@@ -11,6 +11,8 @@ from labs.engine.testing import RecordingContext
 from labs.parts.balancing import algorithms
 from labs.parts.balancing.algorithms import Backend, pick
 
+pytestmark = pytest.mark.quick
+
 SERVERS = tuple(f"s{number}" for number in range(100))
 
 

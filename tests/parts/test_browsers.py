@@ -18,6 +18,8 @@ from labs.parts.clients.browsers import (
 from labs.parts.messages import OK, Probe, ProbeReply, Reply, Request
 from labs.parts.servers.regional import CONNECT, Regional, RegionalConfig
 
+pytestmark = pytest.mark.quick
+
 DOORS = ("near", "far")
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from labs.parts.storage.cache_entries import CacheEntries
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("lru", "kept"), [(False, ["b", "c"]), (True, ["a", "c"])])
 def test_a_hit_postpones_eviction_only_under_lru(lru, kept):

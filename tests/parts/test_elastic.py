@@ -9,6 +9,8 @@ from labs.parts.servers.elastic import Elastic, ElasticConfig
 from labs.parts.servers.service_time import FIXED
 from tests.parts_lab import Alone
 
+pytestmark = pytest.mark.quick
+
 
 class Bench(Alone):
     """Work takes 10 ms."""

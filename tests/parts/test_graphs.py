@@ -9,6 +9,8 @@ from labs.parts.clients.users import UsersConfig
 from labs.parts.graph import Arrow, Component, Graph, build
 from tests.parts_lab import memory, simulate, times_us
 
+pytestmark = pytest.mark.quick
+
 PEOPLE = {"people": (UsersConfig(calls=(), rate_per_s=10), Arrow(to="shop"))}
 
 

@@ -21,6 +21,8 @@ from labs.parts.rate_limits.limiter import (
     release,
 )
 
+pytestmark = pytest.mark.quick
+
 MS, S = 1_000, 1_000_000
 RATES = [rule for rule in RULES if rule != CONCURRENCY]
 

@@ -4,6 +4,8 @@ import pytest
 
 from labs.parts import pricing
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("price", "requests", "size_bytes", "dollars"),

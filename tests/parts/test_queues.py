@@ -17,6 +17,8 @@ from labs.parts.servers.server import Server, ServerConfig
 from labs.parts.servers.service_time import EXPONENTIAL, FIXED, LONG_TAIL
 from tests.parts_lab import Alone, memory, simulate, times_us
 
+pytestmark = pytest.mark.quick
+
 ARRIVALS = 100_000
 BATCHES = 20
 SEED = 5  # one of those under which the long tail's mean is known to within a tenth

@@ -13,6 +13,8 @@ from labs.parts.graph import Arrow, Component, Graph
 from labs.parts.servers.service_time import FIXED
 from tests.parts_lab import memory, simulate, times_us
 
+pytestmark = pytest.mark.quick
+
 MS = 1000
 
 

@@ -10,6 +10,8 @@ from labs.parts.servers.scalability_law import Scaling, fit
 from labs.parts.servers.service_time import FIXED
 from tests.parts_lab import memory, simulate
 
+pytestmark = pytest.mark.quick
+
 LAW = Scaling(contention_ppm=30_000, coherence_ppm=2_000)
 
 

@@ -13,6 +13,8 @@ from labs.parts.servers.server import Server, ServerConfig
 from labs.parts.servers.service_time import FIXED
 from tests.parts_lab import memory, simulate
 
+pytestmark = pytest.mark.quick
+
 
 def started(**settings):
     box = Server(ServerConfig(role="service", workers=("w1",), shape=FIXED, **settings))

@@ -1,10 +1,14 @@
 """A cache whose keys expire, and replicas that are behind by the way to them."""
 
+import pytest
+
 from labs.engine.testing import RecordingContext, receive
 from labs.parts.calls.rpc_client import Call
 from labs.parts.messages import OK, Reply, Request
 from labs.parts.storage.cache import Cache, CacheConfig
 from labs.parts.storage.store import Change, Store, StoreConfig
+
+pytestmark = pytest.mark.quick
 
 TTL_US = 1_000_000
 

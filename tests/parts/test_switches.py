@@ -6,6 +6,8 @@ from labs.catalog import find
 from labs.catalog.autoscale.documents import service
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 
 def rules_off(lab, parameters, script=()):
     processes = play(lab, 20_000, script, parameters).simulation.processes.values()

@@ -8,6 +8,8 @@ from labs.parts.clients.users import UsersConfig, interpolate_percent
 from labs.parts.graph import Arrow, Component, Graph
 from tests.parts_lab import FOREVER_US, memory, simulate
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

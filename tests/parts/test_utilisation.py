@@ -18,6 +18,8 @@ from labs.parts.servers.server import LOOK_US, Server
 from labs.parts.servers.service_time import FIXED
 from tests.parts_lab import memory, simulate
 
+pytestmark = pytest.mark.quick
+
 S, MS = 1_000_000, 1_000
 PATIENT = Policy(timeout_us=600 * S)
 KINDS = {

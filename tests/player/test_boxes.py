@@ -87,7 +87,6 @@ def test_a_request_that_is_selected_shows_its_way_and_its_waterfall(stage):
     expect(page.get_by_role("button", name="Newest")).to_have_attribute("aria-pressed", "true")
 
 
-@pytest.mark.quick
 def test_a_lab_can_leave_out_the_links_that_nobody_uses(stage):
     stage.lab = "streams"
     stage.open()

@@ -31,7 +31,6 @@ def test_a_queue_shows_only_what_is_not_done(stage: Any) -> None:
     expect(stage.page.get_by_role("group", name="mail queue")).to_contain_text("empty")
 
 
-@pytest.mark.quick
 def test_a_trace_has_its_own_log_lines_and_grows_long_after_the_answer(stage: Any) -> None:
     a_run(stage, "pipeline", "steady", 6, orders_per_minute=6, work_ms=2000)
     tab(stage.page, "One order")

@@ -407,7 +407,6 @@ def test_a_window_that_told_nothing_is_a_gap_or_a_count_of_zero_and_a_missing_ch
     assert field == {"t": [0, 1.2e6, 4e6, 6e6, 7e6], "v": [0, 5, None, 9, 9]}
 
 
-@pytest.mark.quick
 def test_an_axis_is_a_round_number_that_holds_every_value(stage: Any) -> None:
     stage.open(around="<p>Nothing here.</p>")
     values = [0.003, 0.97, 1, 9.6, 9.7, 9.99, 98, 99.9, 312, 985, 1000, 12_345]
@@ -623,7 +622,7 @@ def play(page: Any, from_s: float, to_s: float) -> list[float]:
         ("caching", ["Cache content", "Hit ratio", "One request"]),
     ],
 )
-@pytest.mark.soak
+@pytest.mark.full
 def test_a_run_of_2000_requests_a_second_plays_smoothly(
     stage: Any, lab: str, tabs: list[str]
 ) -> None:

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from tests.lab_page import player, show_panel, until
 from tests.player.figure_page import advance
-from tests.tiers import covering, repeats, sample
+from tests.tiers import covering, sample
 
 S = 1_000_000
 WAIT_S = 60  # for the verdict, after the last command
@@ -85,19 +85,20 @@ def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
     assert stage.created[-1]["challenge"] == challenge.name
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("slug", sample(LABS, 2))
-def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug):
+SCENARIOS = sorted({(slug, one.scenario) for slug in LABS for one in find(slug).challenges})
+
+
+@pytest.mark.parametrize(("slug", "scenario"), sample(SCENARIOS, 2))
+def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenario):
     stage.lab, panel = slug, stage.page.locator(".figure-panel")
-    for scenario in sorted({one.scenario for one in find(slug).challenges})[: repeats(1, None)]:
-        stage.open(scenario)
-        until(stage.page, "true")
-        show_panel(stage.page, "Figure")
-        expect(panel.locator(".figure-picture > svg")).to_be_visible()
-        for title in panel.locator("select:visible option").all_text_contents():
-            panel.get_by_label("Figure", exact=True).select_option(label=title)
-            figure = next(one for one in find(slug).figures if one.title == title)
-            expect(panel.get_by_role("img", name=figure.alt)).to_be_visible()
+    stage.open(scenario)
+    until(stage.page, "true")
+    show_panel(stage.page, "Figure")
+    expect(panel.locator(".figure-picture > svg")).to_be_visible()
+    for title in panel.locator("select:visible option").all_text_contents():
+        panel.get_by_label("Figure", exact=True).select_option(label=title)
+        figure = next(one for one in find(slug).figures if one.title == title)
+        expect(panel.get_by_role("img", name=figure.alt)).to_be_visible()
 
 
 def test_the_buttons_on_the_picture_are_those_of_the_runs_topic(stage):

@@ -118,7 +118,6 @@ def test_two_runs_part_where_what_they_are_made_of_differs(
     assert (told["t_us"], told["why"]) == (t_us, why)
 
 
-@pytest.mark.quick
 def test_the_commands_apart_are_those_behind_the_shared_beginning(blank: Any) -> None:
     a, b = run((5, "heal"), (9, "crash")), run((5, "heal"), (7, "crash"), (9, "crash"))
     told = compare(blank, "c.differentCommands(values[0], values[1])", a, b)
@@ -144,7 +143,6 @@ def test_of_two_values_what_is_not_the_same_is_told(
     assert compare(blank, "v.describeDifference(values[0], values[1])", a, b) == words
 
 
-@pytest.mark.quick
 def test_states_differ_in_fields_statuses_links_and_promises(blank: Any) -> None:
     up = {"status": "up", "state": {"term": 4, "log": [[1, "x"]]}}
     a = {
@@ -195,7 +193,6 @@ def test_the_first_event_that_differs_is_found_and_never_guessed(
     assert compare(blank, script, chunks) == [True, "n9", None, None]
 
 
-@pytest.mark.quick
 def test_what_is_true_of_both_is_said_once(blank: Any) -> None:
     said = [
         ["A", "n1 leads."],

@@ -1,6 +1,6 @@
 """Every challenge's figure draws its solution, fits a phone, and ends with the verdict.
 
-CI plays a few, and the soak tier plays all. With FIGURE_SHOTS=folder, they leave screenshots there.
+CI plays a few, and the full tier plays all. With FIGURE_SHOTS=folder, they leave screenshots there.
 """
 
 import os

@@ -1,6 +1,6 @@
 """Every figure of every lab fits three widths, at the start and with each control at its end.
 
-CI draws one figure for each picture, and uses the mouse on one control of each kind. The soak tier
+CI draws one figure for each picture, and uses the mouse on one control of each kind. The full tier
 does both for all figures. With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 """
 

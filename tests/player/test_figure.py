@@ -29,7 +29,6 @@ def log(stage: Any) -> list[tuple[str, dict[str, Any]]]:
     return [(one.action, one.args) for one in list(stage.runs.values())[-1].log]
 
 
-@pytest.mark.quick
 def test_the_keyboard_moves_a_slider_and_the_run_logs_the_command(stage: Any, page: Any) -> None:
     page.get_by_role("slider", name="Server 1").press("End")
     settle(page)

@@ -2,7 +2,7 @@
 
 Guides are played against the engine, without animation, by readers who pause for up to a minute
 before they act and who drag sliders. A few guides that together have every kind of step are also
-played with the mouse on a page of their own, and the soak tier does that with all.
+played with the mouse on a page of their own, and the full tier does that with all.
 
 READERS=5 plays each guide with the first five readers. With `-s`, the tests print each step's
 sentence and the figure's numbers. With FIGURE_SHOTS=folder, they leave a screenshot of every step.
@@ -29,7 +29,7 @@ from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.readers import BrowserReader
 from tests.player.solver import Solver, find_solutions
-from tests.tiers import covering, repeats, sample
+from tests.tiers import covering, repeats
 
 pytestmark = pytest.mark.slow
 
@@ -168,14 +168,22 @@ class SteadyPace:
 
 
 def list_paces():
-    """CI plays one guide of each lab with a quick reader, because long pauses cost time."""
+    """A reader is a seed for pauses. Long ones cost time, so without READERS each guide gets one
+    quick reader and each lab the slowest one. CI plays one guide of each lab with a quick reader.
+    """
     cases = [
         pytest.param(*case.values, number, id=f"{case.id}-reader{number}")
         for case in GUIDES
         for number in range(READERS) or [Random(case.id).choice([0, 2, 3])]
         if READERS or case not in WITH_GOALS  # which have a test of their own
     ]
-    return cases if READERS else covering(cases, lambda guide, block, number: {block.lab})
+    if READERS:
+        return cases
+    slowest = [
+        pytest.param(*case.values, 1, id=f"{case.id}-reader1", marks=pytest.mark.full)
+        for case in {case.values[1].lab: case for case in GUIDES}.values()
+    ]
+    return [*covering(cases, lambda guide, block, number: {block.lab}), *slowest]
 
 
 def read_phase(page):
@@ -295,7 +303,7 @@ def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
 
 
 @pytest.mark.parametrize(
-    "pause_us", [pytest.param(FAST_US, marks=pytest.mark.soak), SLOW_US], ids=["fast", "slow"]
+    "pause_us", [pytest.param(FAST_US, marks=pytest.mark.full), SLOW_US], ids=["fast", "slow"]
 )
 @pytest.mark.parametrize("offset", range(SEEDS))
 @pytest.mark.parametrize(("guide", "block"), WITH_GOALS)
@@ -320,7 +328,7 @@ def list_guides_with_former_controls():
                     yield pytest.param(guide, block, id=f"{baseline.name}-{block.name}-{key[:3]}")
 
 
-@pytest.mark.parametrize(("guide", "block"), sample(list_guides_with_former_controls(), 3))
+@pytest.mark.parametrize(("guide", "block"), list(list_guides_with_former_controls()))
 def test_a_stored_guide_is_played_with_its_former_controls(engine_reader, guide, block):
     REPLAYS.clear()
     play_guide(engine_reader, guide, block, Pace(3, guide))

@@ -100,7 +100,6 @@ def test_every_customer_is_drawn_with_what_became_of_them(page, stage):
     expect(people.first).to_contain_text("got no ticket", timeout=WAIT_MS)
 
 
-@pytest.mark.quick
 def test_a_hasty_reader_who_taps_twice_gets_on(page, stage):
     hurry(page)
     page.get_by_role("button", name="Stop s1").dblclick()

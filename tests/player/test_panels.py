@@ -92,7 +92,6 @@ def test_what_the_diagram_does_not_allow_is_said(stage: Any) -> None:
     )
 
 
-@pytest.mark.quick
 def test_on_a_phone_the_arrows_carry_numbers_and_the_words_stand_below(stage: Any) -> None:
     stage.page.set_viewport_size({"width": 360, "height": 900})
     page = shown(stage, "Roles", 0.45)

@@ -129,7 +129,6 @@ def test_playing_past_the_poster_makes_a_run_that_goes_on_from_it(stage: Any) ->
     assert stage.said[0] == {"kind": "hello", "have": {"revision": 0, "index": 1}}
 
 
-@pytest.mark.quick
 def test_without_scripts_the_lessons_own_words_stand_there(stage: Any) -> None:
     html = stage.partial("steady", fallback="<p>Five servers would be here.</p>")
     assert "<p>Five servers would be here.</p>" in html
@@ -666,7 +665,7 @@ def test_what_happens_is_told_to_ears(stage: Any) -> None:
 
 
 @pytest.mark.parametrize("width", sample([360, 768, 1440]))
-@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.soak)])
+@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_nothing_is_wider_than_the_screen(stage: Any, width: int, theme: str) -> None:
     stage.page.set_viewport_size({"width": width, "height": 900})
     stage.open(theme=theme)

@@ -136,7 +136,6 @@ def placed(*ids: str) -> dict[str, str]:
     return {f"q1-place-{one}": str(n) for n, one in enumerate(ids, 1)}
 
 
-@pytest.mark.quick
 def test_until_something_is_moved_there_is_no_answer(quiz: Quiz) -> None:
     quiz.open()
     assert quiz.order == DEALT["order"]
@@ -145,7 +144,6 @@ def test_until_something_is_moved_there_is_no_answer(quiz: Quiz) -> None:
     expect(quiz.page.locator("select").first).to_be_hidden()
 
 
-@pytest.mark.quick
 def test_the_order_as_it_stands_can_be_the_answer(quiz: Quiz) -> None:
     quiz.open()
     quiz.page.get_by_role("button", name="Keep this order").press("Enter")
@@ -172,7 +170,6 @@ def test_a_step_goes_up_and_down_by_the_keyboard_alone_and_keeps_the_focus(quiz:
     assert quiz.sent == placed("reply", "append", "commit", "send")
 
 
-@pytest.mark.quick
 def test_a_step_can_be_dragged_and_is_written_once_when_it_is_let_go(quiz: Quiz) -> None:
     quiz.open()
     handles = quiz.page.locator("[data-order-handle]")

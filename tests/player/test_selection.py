@@ -13,7 +13,7 @@ from tests.tiers import covering
 
 
 def in_ci(cases):
-    return [one.values for one in cases if "soak" not in {mark.name for mark in one.marks}]
+    return [one.values for one in cases if "full" not in {mark.name for mark in one.marks}]
 
 
 def test_a_case_with_a_feature_of_its_own_stays_in_ci():

@@ -92,7 +92,6 @@ def course(
     )
 
 
-@pytest.mark.quick
 def test_a_message_is_drawn_as_far_as_it_has_come(blank: Any) -> None:
     assert course(blank, "delivered", 150)["points"] == [[100, 0], [150, 0.5]]
     assert course(blank, "delivered", 150)["arrived"] is False

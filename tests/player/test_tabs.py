@@ -23,7 +23,7 @@ def opened(stage: Any, lab: str, width: int, height: int = 900) -> Any:
 
 
 @pytest.mark.parametrize(
-    ("lab", "width"), [("raft", 1440), pytest.param("caching", 360, marks=pytest.mark.soak)]
+    ("lab", "width"), [("raft", 1440), pytest.param("caching", 360, marks=pytest.mark.full)]
 )
 def test_every_panel_is_in_a_group_of_few(stage: Any, lab: str, width: int) -> None:
     page = opened(stage, lab, width)

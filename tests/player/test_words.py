@@ -35,7 +35,6 @@ def said(stage: Any, slug: str, module: str, script: str, argument: Any = None) 
 # Broken promises
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("slug", catalog.slugs())
 def test_every_promise_has_a_name_for_its_failure(slug: str) -> None:
     lab = find(slug).info()
@@ -56,7 +55,6 @@ def test_a_broken_promise_is_named_by_its_failure(stage: Any) -> None:
     )
 
 
-@pytest.mark.quick
 def test_words_that_name_the_failure_better_go_before_the_labs(stage: Any) -> None:
     script = "return words.failureOf(lab, ...argument);"
     two = ["election-safety", "Term 4 has two leaders: n1 and n3."]
@@ -201,7 +199,6 @@ def test_a_new_shard_is_no_fault(stage: Any) -> None:
 # Two runs side by side
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("slug", catalog.slugs())
 def test_runs_are_compared_by_numbers_that_the_lab_has(slug: str) -> None:
     lab = find(slug)

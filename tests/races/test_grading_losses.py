@@ -212,7 +212,6 @@ def test_a_whole_worker_is_killed_and_its_job_stays(course, asked, doomed, event
     assert audit(made) == {attempt.pk: (2, 3, 0)}
 
 
-@pytest.mark.quick
 def test_a_slow_worker_is_heard_after_another_gave_up(course, asked, eventually):
     """Its marks are written while somebody is already asked to look: then there is nothing left to
     look at, and the cell says so.
@@ -226,7 +225,6 @@ def test_a_slow_worker_is_heard_after_another_gave_up(course, asked, eventually)
     assert audit(made) == {attempt.pk: (2, 3, 0)}
 
 
-@pytest.mark.quick
 def test_an_attempt_that_kills_its_workers_ends_with_a_person(course, asked):
     made = course(1)
     attempt = enqueued(made)
@@ -237,7 +235,6 @@ def test_an_attempt_that_kills_its_workers_ends_with_a_person(course, asked):
     assert not Job.objects.exists()
 
 
-@pytest.mark.quick
 def test_one_attempt_that_cannot_be_ended_keeps_no_other(course, asked, monkeypatch, caplog):
     made = course(3, time_limit_s=60)
     rows = made.begun(made.users)

@@ -12,6 +12,7 @@ import sys
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 from urllib.parse import urlencode, urlsplit
 
@@ -30,7 +31,7 @@ from academy.quizzes.attempts import deadlines, endings, heartbeat, lifecycle
 from academy.quizzes.models import Attempt, Heartbeat, Outage, QuizSchedule, ResponseEvent, State
 from academy.quizzes.schedules import policy
 from academy.runtime.paths import ROOT
-from academy.web import arrivals, page_queue
+from academy.web import arrivals, page_queue, priorities
 from labs.exercises import site_client
 from labs.live import redis_client
 from lessons.content.route_lines import Line
@@ -41,6 +42,11 @@ pytestmark = pytest.mark.django_db(transaction=True)
 STUDENTS = 24
 SLOTS = page_queue.PAGES_MAX + page_queue.SPARE_FOR_ANSWERS
 TOKEN = "t" * 32
+
+
+@pytest.fixture(autouse=True)
+def refuse_pages_after_three_seconds(monkeypatch):
+    monkeypatch.setattr(priorities, "ORDINARY", replace(priorities.ORDINARY, wait_s_max=3))
 
 
 class Student:

@@ -20,6 +20,8 @@ from labs.real.systems.etcd.system import ETCD
 from labs.sandbox.server.jail import ServerLimits
 from tests.real.loops import in_a_loop, run, until
 
+pytestmark = pytest.mark.quick
+
 LONG = {
     "text": Text("x" * 10**6),
     "table": Table(["a"], [["x"]] * 10**5),

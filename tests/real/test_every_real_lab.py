@@ -12,6 +12,8 @@ from labs.real import demonstrations, registry
 from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 
+pytestmark = pytest.mark.quick
+
 LABS = registry.labs()
 GUIDES = [
     pytest.param(LABS[block.lab], block.view.name, guide, id=guide.key)

@@ -6,12 +6,16 @@ import time
 from contextlib import asynccontextmanager
 from types import SimpleNamespace
 
+import pytest
+
 from labs.real import limits
 from labs.real.journal import Journal
 from labs.real.proxy import Decoder, Proxy
 from labs.real.systems.etcd.lab import LAB
 from labs.real.systems.etcd.wire import MESSAGES
 from tests.real.loops import in_a_loop, until
+
+pytestmark = pytest.mark.quick
 
 A, B = "etcd-1", "etcd-2"
 BOTH_WAYS = [(A, B), (B, A)]

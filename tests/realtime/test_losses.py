@@ -184,7 +184,6 @@ def test_players_whose_chunks_were_evicted_play_on(live_site, alice, run, eventu
             assert first.events() == newcomer.events() == alone(run, 26 * SECOND)
 
 
-@pytest.mark.quick
 def test_only_queues_have_no_expiry(live_site, alice, run, eventually):
     """Else they would stay for ever, and Redis could not let them go to make room."""
     with Watcher(live_site, alice, run) as watcher:
@@ -201,7 +200,6 @@ def test_only_queues_have_no_expiry(live_site, alice, run, eventually):
             assert [key for key in server.keys("*") if server.ttl(key) == -1] == []
 
 
-@pytest.mark.quick
 def test_a_command_while_redis_is_emptied(live_site, alice, run, eventually):
     with Watcher(live_site, alice, run) as watcher:
         watcher.play_until(10 * SECOND, eventually)

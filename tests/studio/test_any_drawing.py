@@ -15,12 +15,14 @@ from labs.engine.testing import commands_of, play
 from labs.studio.library import briefs, reference
 from labs.studio.problems import problems
 from labs.studio.scenario_run import play as play_scenario
+from tests.tiers import repeats
+
+pytestmark = pytest.mark.quick
 
 
 def cases(count):
-    """One for each brief, and the others in the soak tier."""
-    soak = (pytest.param(n, marks=pytest.mark.soak) for n in range(len(briefs()), count))
-    return pytest.mark.parametrize("case", [*range(len(briefs())), *soak])
+    """One for each brief, and `count` with `--soak`."""
+    return pytest.mark.parametrize("case", range(repeats(len(briefs()), count)))
 
 
 def any_settings(rng, known):

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 GOOD_PERCENT = 70
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.parametrize("slug", list(briefs())[:-1])
 def test_no_blind_recipe_earns_a_good_mark(slug):
     assert list(find_recipes(briefs()[slug], GOOD_PERCENT)) == []

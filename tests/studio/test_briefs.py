@@ -16,7 +16,7 @@ from labs.studio.library import briefs, reference
 from labs.studio.problems import problems
 from labs.studio.scenario_run import play
 from tests.studio_cases import drawing, lacking
-from tests.tiers import sample
+from tests.tiers import repeats, sample
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ WITH_STORY = list(briefs())[:-1]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [FEW, pytest.param(MANY, marks=pytest.mark.soak)], ids=len)
+@pytest.mark.parametrize("seeds", [repeats(FEW, MANY)], ids=len)
 @pytest.mark.parametrize("slug", briefs())
 def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
     brief, runs = briefs()[slug], {}

@@ -13,6 +13,8 @@ from labs.studio.judge import judge
 from labs.studio.library import starter
 from labs.studio.problems import problems
 
+pytestmark = pytest.mark.quick
+
 MANUAL = (Path(__file__).parents[2] / "docs/extending/briefs.md").read_text(encoding="utf-8")
 DESIGN, BRIEF = re.findall(r"```(?:json|yaml)\n(.*?)```", MANUAL, re.S)
 

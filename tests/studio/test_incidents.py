@@ -14,7 +14,7 @@ from labs.engine.errors import ParameterError
 from labs.studio.incidents import alerts, files, judge, telemetry
 from labs.studio.incidents.actions import ARRIVAL, Action, write_script
 from labs.studio.incidents.files import Setting
-from tests.tiers import sample
+from tests.tiers import repeats, sample
 
 pytestmark = pytest.mark.slow
 LIBRARY = files.load_library()
@@ -32,8 +32,8 @@ def test_a_variant_passes_its_check_and_its_fix_restores_the_service(slug):
     assert judge.mark_restoration(variant, (fix,))["mark"] >= 80
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("seed", range(2, 12))
+@pytest.mark.full
+@pytest.mark.parametrize("seed", range(2, 2 + repeats(1, 10)))
 @pytest.mark.parametrize("slug", LIBRARY)
 def test_other_variants_pass_too(slug, seed):
     variant = files.pick_variant(LIBRARY[slug], seed)
@@ -164,7 +164,7 @@ def guess_setting(variant, dice):
     return Setting(wire.id, about.name, dice.choice(values))
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.parametrize("slug", LIBRARY)
 def test_guessing_without_the_evidence_scores_badly(slug):
     """Tries every trigger and amplifier, and samples fixes and nights. `-s` prints the means."""

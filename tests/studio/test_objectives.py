@@ -10,6 +10,8 @@ from labs.studio.library import briefs, reference
 from labs.studio.scenario_run import play as play_scenario
 from tests.studio_cases import SIMPLE_BRIEF, SIMPLE_DESIGN
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SHOP, DESIGN = replace(SIMPLE_BRIEF, days=SIMPLE_BRIEF.days[:1]), SIMPLE_DESIGN
 SMALL = changed(DESIGN, Change(boxes=(DESIGN.boxes[1].having(size="small"),)))

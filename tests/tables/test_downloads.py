@@ -11,6 +11,8 @@ from python_calamine import load_workbook
 
 from academy.tables.downloads import Share, download
 
+pytestmark = pytest.mark.quick
+
 HEAD = ["username", "Essay:12.5", "total %"]
 ROWS = [["ada", Decimal("1234.50"), Share("0.6667")], ["bob", "", ""]]
 FORMULAS = ['=HYPERLINK("http://x")', "+1", "-1", "@SUM(A1)", "\t=1", "{=1}", "http://example.org/"]

@@ -6,6 +6,8 @@ import pytest
 
 from academy.tables import numbers
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "value"),

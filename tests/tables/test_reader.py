@@ -13,6 +13,8 @@ from hypothesis import strategies as st
 from academy import tables
 from academy.tables import export, limits
 
+pytestmark = pytest.mark.quick
+
 KNOWN = ("username", "email", "name", "benutzername")
 HEADINGS = tables.Headings(
     known=lambda cells: sum(cell.lower() in KNOWN for cell in cells),

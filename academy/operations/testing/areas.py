@@ -21,6 +21,7 @@ class Area:
     paths: list[str]
     tests: list[str]
     additional: bool = False
+    full: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +30,7 @@ class Reason:
 
     area: str
     tests: tuple[str, ...]
+    full: bool = False  # with their cases in the full tier
 
 
 UNKNOWN = Reason(f"everything, because {TABLE} does not know these files", EVERYTHING)
@@ -60,7 +62,7 @@ def find_reasons(file: str) -> list[Reason]:
         matches = (compile_pattern(pattern).fullmatch(file) for pattern in area.paths)
         if match := next(filter(None, matches), None):
             tests = (test.format_map(match.groupdict()) for test in area.tests)
-            reasons.append(Reason(area.name, tuple(tests)))
+            reasons.append(Reason(area.name, tuple(tests), area.full))
             is_known |= not area.additional
     if is_known:
         return reasons

@@ -3,6 +3,7 @@
 import subprocess
 import textwrap
 import time
+from collections.abc import Iterable
 from pathlib import Path
 
 from academy.operations.launch.errors import LaunchError
@@ -33,7 +34,7 @@ def run_changed(ref: str, pytest_command: list[str], dry_run: bool) -> int:
     failed = checks.run_checks(chosen_checks)
     if tests := areas.select_tests(reasons):
         say("== tests")
-        command = [*pytest_command, *build_pytest_arguments(tests)]
+        command = [*pytest_command, *list_full_cases(reasons), *build_pytest_arguments(tests)]
         if subprocess.run(command, cwd=ROOT).returncode not in (0, NO_TESTS):
             failed.append("tests")
     verdict = f"FAILED: {', '.join(failed)}" if failed else "Passed"
@@ -65,7 +66,7 @@ def list_changed_files(ref: str, checkout: Path = ROOT) -> list[str]:
 def explain_choice(reasons: dict[Reason, list[str]], chosen_checks: list[checks.Check]) -> None:
     for reason, files in reasons.items():
         more = len(files) - PRINTED_FILES_MAX
-        say(f"Area: {reason.area}")
+        say(f"Area: {reason.area}{', with the full tier' if reason.full else ''}")
         say_list("changed", files[:PRINTED_FILES_MAX] + [f"and {more} more"] * (more > 0))
         say_list("tests", list(reason.tests))
     say("Checks that read these files:")
@@ -74,6 +75,11 @@ def explain_choice(reasons: dict[Reason, list[str]], chosen_checks: list[checks.
 
 def say_list(label: str, entries: list[str]) -> None:
     say(f"  {label:9}" + textwrap.indent("\n".join(entries), " " * 11).lstrip())
+
+
+def list_full_cases(reasons: Iterable[Reason]) -> list[str]:
+    tests = areas.select_tests(reason for reason in reasons if reason.full)
+    return [f"--full-cases={file}={name}" for file in tests for name in sorted(tests[file]) or [""]]
 
 
 def build_pytest_arguments(tests: dict[str, set[str]]) -> list[str]:

@@ -1,4 +1,4 @@
-"""Finds and installs Firefox, WebKit and their drivers, which only the soak tests use."""
+"""Finds and installs Firefox, WebKit and their drivers, which only the full tier uses."""
 
 import shutil
 import subprocess

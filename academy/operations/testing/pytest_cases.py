@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from academy.operations.testing.pytest_tiers import IN_ANY_TIER
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
@@ -12,6 +14,13 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default=[],
         metavar="FILE=NAME",
         help="of this file, run only the cases whose id contains the name",
+    )
+    parser.addoption(
+        "--full-cases",
+        action="append",
+        default=[],
+        metavar="FILE=NAME",
+        help="run these cases even if they are in the full tier; without a name, all of the file",
     )
 
 
@@ -30,3 +39,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
     config.hook.pytest_deselected(items=[item for item in items if not is_wanted(item)])
     items[:] = filter(is_wanted, items)
+    for file, name in (option.split("=", 1) for option in config.option.full_cases):
+        for item in items:
+            if item.nodeid.startswith(f"{file}::") and (not name or is_case_of(item.nodeid, name)):
+                item.stash[IN_ANY_TIER] = True

@@ -1,21 +1,24 @@
-"""A pytest plug-in that reports how long each file of tests took.
+"""A pytest plug-in that reports how long each file of tests and each fixture took.
 
-A run prints its longest files and leaves the list in `.durations/`. The copies of such lists in
-`tests/durations/` decide which files start first.
+A run prints the longest of both, and leaves a list for each tier and one of the fixtures in
+`.durations/`. The copies of the tiers' lists in `tests/durations/` decide which files start first.
 """
 
 import os
-from collections import Counter
+from collections import Counter, defaultdict
+from collections.abc import Generator, Mapping
 from contextlib import suppress
 from pathlib import Path
+from time import perf_counter
+from typing import Any
 
 import pytest
 
-from academy.operations.testing.pytest_tiers import VARIABLE
+from academy.operations.testing.pytest_tiers import VARIABLE, tier_of
 
 LEFT = Path(".durations")
 RECORDED = Path("tests/durations")
-PRINTED_MAX = 30
+PRINTED_MAX = 10
 
 
 def recorded_seconds(root: Path) -> Counter[str]:
@@ -29,32 +32,70 @@ def recorded_seconds(root: Path) -> Counter[str]:
     return seconds
 
 
-class Durations:
-    """Adds up the time of each file. A shared fixture counts for the first file that uses it."""
+class Stopwatch:
+    """Adds the tier and the fixtures' times to each report, which xdist sends to its controller."""
 
     def __init__(self) -> None:
-        self.seconds: dict[str, float] = {}
+        self.fixture_seconds: list[tuple[str, float]] = []
+        self.teardown_began: dict[pytest.FixtureDef[Any], float] = {}
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef[Any]) -> Generator[None, Any, Any]:
+        began = perf_counter()
+        value = yield
+        self.record(fixturedef, began)
+        # The last finalizer runs first.
+        fixturedef.addfinalizer(lambda: self.teardown_began.setdefault(fixturedef, perf_counter()))
+        return value
+
+    def pytest_fixture_post_finalizer(self, fixturedef: pytest.FixtureDef[Any]) -> None:
+        if fixturedef in self.teardown_began:
+            self.record(fixturedef, self.teardown_began.pop(fixturedef))
+
+    def record(self, fixture: pytest.FixtureDef[Any], began: float) -> None:
+        name = f"{fixture.argname} in {fixture.func.__module__}"
+        self.fixture_seconds.append((name, perf_counter() - began))
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, Any, Any]:
+        report = yield
+        report.tier = tier_of(item)
+        report.fixture_seconds, self.fixture_seconds = self.fixture_seconds, []
+        return report
+
+
+class Durations:
+    """Adds up the reports. A shared fixture also counts for the first file that uses it."""
+
+    def __init__(self) -> None:
+        self.lists: dict[str, dict[str, float]] = defaultdict(lambda: defaultdict(float))
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        file = report.nodeid.partition("::")[0]
-        self.seconds[file] = self.seconds.get(file, 0) + report.duration
+        if hasattr(report, "tier"):  # the report of a crashed worker has none
+            self.lists[report.tier][report.nodeid.partition("::")[0]] += report.duration
+            for fixture, seconds in report.fixture_seconds:
+                self.lists["fixtures"][fixture] += seconds
 
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
-        if not self.seconds:
-            return
-        longest_first = sorted(self.seconds.items(), key=lambda entry: -entry[1])
-        lines = [f"{seconds:5.0f} s  {file}" for file, seconds in longest_first]
-        name = LEFT / f"{'-'.join(os.environ[VARIABLE].split())}.txt"
-        path = terminalreporter.config.rootpath / name
-        with suppress(PermissionError):  # a run as root may have left it
-            path.parent.mkdir(exist_ok=True)
-            path.write_text("".join(f"{line}\n" for line in lines))
-        terminalreporter.section("longest files")
-        for line in lines[:PRINTED_MAX]:
-            terminalreporter.line(line)
-        terminalreporter.line(f"{sum(self.seconds.values()):5.0f} s  in all, listed in {name}")
+        for name, seconds in sorted(self.lists.items()):
+            report_list(terminalreporter, name, seconds)
+
+
+def report_list(terminal: pytest.TerminalReporter, name: str, seconds: Mapping[str, float]) -> None:
+    longest_first = sorted(seconds, key=lambda entry: -seconds[entry])
+    lines = [f"{seconds[entry]:5.0f} s  {entry}" for entry in longest_first]
+    file = LEFT / f"{name}.txt"
+    with suppress(PermissionError):  # a run as root may have left it
+        (terminal.config.rootpath / LEFT).mkdir(exist_ok=True)
+        (terminal.config.rootpath / file).write_text("".join(f"{line}\n" for line in lines))
+    if long_count := sum(duration >= 1 for duration in seconds.values()):
+        terminal.section(f"durations: {name}")
+        for line in lines[: min(long_count, PRINTED_MAX)]:
+            terminal.line(line)
+        terminal.line(f"{sum(seconds.values()):5.0f} s  in all, listed in {file}")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if not hasattr(config, "workerinput"):  # xdist's workers send their reports to the controller
+    config.pluginmanager.register(Stopwatch())
+    if not hasattr(config, "workerinput"):
         config.pluginmanager.register(Durations())

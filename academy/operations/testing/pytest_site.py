@@ -8,18 +8,20 @@ therefore leaves its needs in a file, which the controller reads before it hands
 """
 
 import os
+import sys
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 import pytest
+from django.db import connection
 
 from academy.operations.launch.errors import LaunchError
 from academy.operations.testing import pytest_databases, pytest_tiers
 from academy.operations.testing.needs import NEEDS, install_if_missing, locate_own_bubblewrap
 from academy.operations.testing.pytest_left_out import list_machine_needs
 from academy.operations.testing.real_programs import get_real_programs
-from academy.operations.testing.throwaway_servers import ThrowawayServers
+from academy.operations.testing.throwaway_servers import TEMPLATE, ThrowawayServers
 from academy.runtime import open_files
 from academy.runtime.paths import ROOT
 
@@ -53,6 +55,9 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
             "PYTHONUNBUFFERED": "1",
         }
         os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:{locate_own_bubblewrap()}"
+        # Tests start hundreds of programs, and each would compile the whole site again.
+        os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+        sys.dont_write_bytecode = False
         open_files.raise_limit()
     pytest_databases.choose(os.environ)
 
@@ -69,6 +74,8 @@ def pytest_collection() -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_finish(session: pytest.Session) -> None:
     needs = {need for item in session.items for need in list_needs(item)}
+    if "database" in needs:
+        connection.settings_dict["TEST"]["TEMPLATE"] = TEMPLATE
     if is_worker():
         locate_needs(os.environ["PYTEST_XDIST_WORKER"]).write_text("\n".join(needs))
     elif not session.config.option.collectonly:
@@ -90,6 +97,8 @@ def list_needs(item: pytest.Item) -> set[str]:
     uses_database = "django_db_setup" in fixtures or item.get_closest_marker("django_db")
     if uses_database or tests_the_site(item.path):
         needs.add("servers")
+    if uses_database:
+        needs.add("database")
     return needs
 
 
@@ -101,6 +110,7 @@ def provide(config: pytest.Config, needs: set[str]) -> None:
     if config.stash.get(PROVIDED, False):  # every worker collects the same tests
         return
     config.stash[PROVIDED] = True
+    with_template, needs = "database" in needs, needs - {"database"}
     if unknown := needs - {"servers", *NEEDS}:
         pytest.exit(f"A test needs {', '.join(unknown)}, which needs.py does not know.", 4)
     # Any test of the site may run student code, which is jailed with bubblewrap where possible.
@@ -110,6 +120,6 @@ def provide(config: pytest.Config, needs: set[str]) -> None:
         get_real_programs()
     try:
         if "servers" in needs:
-            config.stash[SERVERS].start()
+            config.stash[SERVERS].start(with_template)
     except LaunchError as error:
         pytest.exit(str(error), returncode=1)

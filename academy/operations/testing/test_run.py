@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 from academy.operations.launch.errors import LaunchError
+from academy.operations.testing import pytest_parts
 from academy.operations.testing.changed import run_changed
 from academy.operations.testing.pytest_tiers import FLAGS
 from academy.runtime.paths import COMMAND, INSTALLED, ROOT
@@ -26,6 +27,8 @@ def main(arguments: list[str]) -> int:
         )
     end = arguments.index("--") if "--" in arguments else len(arguments)
     options, for_pytest = parse(arguments[:end]), arguments[end + 1 :]
+    if options.part:
+        for_pytest.append("--part={}/{}".format(*options.part))
     if options.changed is not None:
         command = [*PYTEST, *options.tier, *ALL_CORES, *for_pytest]
         return run_changed(options.changed, command, options.dry_run)
@@ -47,6 +50,9 @@ def parse(arguments: list[str]) -> argparse.Namespace:
         tier.add_argument(
             flag, dest="tier", action="store_const", const=[flag], default=[], help=meaning
         )
+    parser.add_argument(
+        "--part", type=pytest_parts.parse_part, metavar="K/N", help=pytest_parts.HELP
+    )
     parser.add_argument(
         "--changed",
         nargs="?",

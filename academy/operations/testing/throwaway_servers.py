@@ -13,12 +13,16 @@ import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
+import psycopg
+
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes import Processes, Supervisor, error_message
 from academy.operations.launch.processes.account import server_account
 from academy.operations.launch.servers import private_postgresql, private_redis
 from academy.runtime.paths import ROOT, command_line
+
+TEMPLATE = "migrated"
 
 
 class ThrowawayServers:
@@ -40,8 +44,10 @@ class ThrowawayServers:
             "SECRET_KEY": secrets.token_urlsafe(50),
         }
 
-    def start(self) -> None:
-        """Also collects the static files. Raises LaunchError."""
+    def start(self, with_template: bool) -> None:
+        """Also collects the static files, and meanwhile migrates the database that each test
+        process clones. Raises LaunchError.
+        """
         account, supervisor = server_account(), Supervisor(self.children)
         self.data.require_space()
         self.data.create(account)
@@ -55,9 +61,22 @@ class ThrowawayServers:
             self.data, account, supervisor, self.redis_port, self.password
         ).start()
         collect = command_line("collectstatic", "--no-input", "--verbosity", "0")
-        code, output = self.children.run(collect, os.environ, ROOT)
+        collector = self.children.begin(collect, os.environ, ROOT)
+        if with_template:
+            self.make_template()
+        code, output = self.children.finish(collector)
         if code:
             raise LaunchError(f"Static files could not be collected: {error_message(output)}")
+
+    def make_template(self) -> None:
+        url = os.environ["DATABASE_URL"]
+        with psycopg.connect(url, autocommit=True) as server:
+            server.execute(f"CREATE DATABASE {TEMPLATE}")
+        environment = os.environ | {"DATABASE_URL": f"{url.rpartition('/')[0]}/{TEMPLATE}"}
+        migrate = command_line("migrate", "--no-input", "--skip-checks", "--verbosity", "0")
+        code, output = self.children.run(migrate, environment, ROOT)
+        if code:
+            raise LaunchError(f"The migrations failed:\n{output}")
 
 
 def reserve_port() -> socket.socket:

@@ -24,6 +24,7 @@ def guest(client):
     return User.objects.get(is_guest=True)
 
 
+@pytest.mark.quick
 def test_a_visitor_tries_it_without_an_account(client, lesson):
     response = client.post("/accounts/guest/", {"next": "/lessons/9.1/"})
     assert response["Location"] == "/lessons/9.1/"
@@ -126,6 +127,7 @@ def test_asking_twice_makes_one_guest(client, guest):
     assert User.objects.count() == 1
 
 
+@pytest.mark.quick
 def test_a_link_alone_makes_no_guest(client):
     assert client.get("/accounts/guest/").status_code == 405
     assert not User.objects.exists()

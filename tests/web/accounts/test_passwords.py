@@ -42,7 +42,6 @@ def is_in(client):
     return client.get("/accounts/password/forgot/").context["user"].is_authenticated
 
 
-@pytest.mark.quick
 def test_a_log_in_renews_an_old_hash_and_logs_nobody_out(alice, as_user):
     assert OLD in alice.password
     before, entries = as_user(alice), Entry.objects.count()
@@ -107,7 +106,6 @@ def test_only_wrong_passwords_count_against_an_address(alice, bob, settings):
     assert "came from your network" in log_in().said
 
 
-@pytest.mark.quick
 def test_a_refused_request_counts_for_no_other_limit(client, settings):
     settings.ACCOUNT_RATE_LIMITS = {"guest": "3/m/ip,1/h/ip"}
     assert [Client().post("/accounts/guest/").status_code for _ in range(5)] == [
@@ -121,7 +119,6 @@ def test_a_refused_request_counts_for_no_other_limit(client, settings):
     assert [Client().post("/accounts/guest/").status_code for _ in range(3)] == [302, 302, 429]
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("salt", ["a-salt-of-sixteen", "too long for libsodium" * 3])
 def test_a_hash_accepts_only_its_own_password(salt):
     hasher = Argon2PasswordHasher()

@@ -27,6 +27,7 @@ def log_in_with(user, code):
     return find_ending(client)
 
 
+@pytest.mark.quick
 def test_staff_set_it_up_with_an_unverified_address(
     settings, as_user, instructor, django_capture_on_commit_callbacks
 ):
@@ -65,6 +66,7 @@ def test_a_set_up_that_comes_second_counts_only_with_the_same_key(
     assert find_ending(client) == (INSIDE if is_double_click else OUTSIDE)
 
 
+@pytest.mark.quick
 def test_each_code_works_once(settings, instructor):
     settings.REQUIRE_STAFF_MFA = True
     for code in (cases.add_second_factor(instructor)[0], " ".join(cases.compute_code())):

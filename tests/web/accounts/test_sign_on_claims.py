@@ -43,12 +43,14 @@ def test_name_and_address_come_from_wherever_they_are(sign_on, claims, user_info
     assert describe_accounts() == [("jdoe", "Jane Doe", JANE["email"])]
 
 
+@pytest.mark.quick
 def test_only_an_account_without_name_and_address_is_completed_later(sign_on):
     for claims in ({}, JANE, JANE | {"given_name": "Joan"}):
         assert sign_on(claims, (200, {"sub": "s-1"})) == 302
     assert describe_accounts() == [("student", "Jane Doe", JANE["email"])]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("user_info", "without"),
     [((200, {"sub": "s-2"}), ""), ((200, ["s-1"]), ""), ((503, {}), ""), (None, "token_endpoint")],

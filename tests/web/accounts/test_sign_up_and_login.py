@@ -8,6 +8,7 @@ PASSWORD = "correct-horse-9"
 FORM = {"username": "carol", "email": "", "password1": PASSWORD, "password2": PASSWORD}
 
 
+@pytest.mark.quick
 def test_a_student_signs_up_logs_out_and_logs_in_again(client):
     assert client.post("/accounts/signup/", FORM).status_code == 302
     carol = User.objects.get(username="carol")
@@ -80,6 +81,7 @@ def test_an_address_does_not_tell_who_is_here(client, person):
     assert User.objects.filter(username="carol").exists()
 
 
+@pytest.mark.quick
 def test_wrong_passwords_are_slowed_down(client, alice):
     for _ in range(5):
         assert (

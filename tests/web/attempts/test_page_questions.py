@@ -91,6 +91,7 @@ def test_without_guests_a_check_a_final_and_a_lab_lead_to_the_login(publish, cli
     assert not User.objects.exists()
 
 
+@pytest.mark.quick
 def test_a_mistake_leads_to_a_hint_the_solution_and_a_fresh_variant(publish, client):
     publish(write_inline(HINTED))
     form = Form(client)
@@ -220,6 +221,7 @@ def test_embargoes_and_graded_attempts_hide_a_question(publish, as_user, alice, 
     assert Attempt.objects.count() == 1
 
 
+@pytest.mark.quick
 def test_a_stranger_gets_no_private_or_limited_question(publish, client):
     publish(quiz_of(VOTES), number="9.2")
     publish(write_inline(":ask: q-votes"))

@@ -131,7 +131,6 @@ def test_the_run_of_a_graded_prediction_shows_only_what_is_released(
     assert ("Outcome:" in page) is ("Measured in your run" in page) is ("key" in released)
 
 
-@pytest.mark.quick
 def test_a_prediction_is_checked_and_tried_again_with_another_run(practice, as_user, alice):
     client, item = as_user(alice), item_of(practice, "q-predict")
     told = check(client, item, {"value": wrong_of(item)}, headers=HTMX)
@@ -150,7 +149,6 @@ def test_a_prediction_is_checked_and_tried_again_with_another_run(practice, as_u
     assert "2 of 2" in check(client, other, {"value": right_of(other)}, headers=HTMX)
 
 
-@pytest.mark.quick
 def test_a_challenge_tells_what_a_replay_says(practice, as_user, alice, monkeypatch):
     client, item = as_user(alice), item_of(practice, "q-elect")
     assert "Try the challenge before you check your answer." in check(

@@ -90,6 +90,7 @@ class Tab:
         return marks.graded([self.attempt])[self.attempt.pk][0]
 
 
+@pytest.mark.quick
 def test_a_student_is_marked_and_answered_with_their_own_numbers(publish, alice):
     publish(TRIPS)
     tab = Tab(alice)
@@ -175,6 +176,7 @@ def test_a_new_scoring_rule_does_not_reach_a_quiz_that_is_set(publish, school, a
     assert question_changes.changes(kept, current) == []
 
 
+@pytest.mark.quick
 def test_an_old_tab_is_judged_by_its_own_variant_and_earns_nothing(publish, alice):
     publish(TRIPS)
     old = Tab(alice)

@@ -52,7 +52,6 @@ def withdrawn(lesson, ines):
     return lesson
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     "title", ["Clocks", 'A "title": *with* [marks](x) # and $signs$ `here`', "漢字 — Zoë’s"]
 )
@@ -71,7 +70,6 @@ def test_a_lesson_begins_with_a_text_that_could_be_published(ines, client, title
     assert client.get("/lessons/9.1/").status_code == 200
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("number", "said"),
     [
@@ -85,7 +83,6 @@ def test_a_number_that_is_taken_or_none_is_refused(ines, lesson, number, said):
     assert Lesson.objects.count() == 1
 
 
-@pytest.mark.quick
 def test_a_lesson_that_was_never_published_can_be_thrown_away(ines):
     ines.post(ADD, {"number": "9.1", "title": "Clocks"})
     ines.post(page(Lesson.objects.get()), {"action": "discard", "source": "x", "base": 0})

@@ -114,6 +114,7 @@ MOODLE = """
 """
 
 
+@pytest.mark.quick
 def test_moodle_xml():
     bank = reading.read(MOODLE.encode("cp1251"), lambda data, name: f"{len(data)}.png")
     choice, number, other = map(reading.summary, bank.entries)
@@ -181,6 +182,7 @@ def test_a_course_of_canvas():
     assert "on another site" in found[3]["problems"][0]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("make", "said"),
     [

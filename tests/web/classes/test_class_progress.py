@@ -325,7 +325,6 @@ def test_predictions_count_once_after_the_guide_waits_for_something_else(
     assert list_topics(staff, school) == [("Who leads after a crash?", 3, 5, "Nobody")]
 
 
-@pytest.mark.quick
 def test_staff_see_what_the_class_got_wrong_and_present_it(
     school, staff, as_user, alice, bob, person, lesson
 ):

@@ -47,13 +47,11 @@ def apply(client, school, text):
 # --- opening ---
 
 
-@pytest.mark.quick
 def test_who_is_in_no_class_reads_how_to_come_into_one(ines, as_user, alice):
     assert "To teach a class, choose “Create a class”" in page(ines.get("/classes/"))
     assert "ask your instructor for a code or a link" in page(as_user(alice).get("/classes/"))
 
 
-@pytest.mark.quick
 def test_a_teacher_who_is_called_by_the_role_has_it_said_once(
     ines, as_user, alice, instructor, school
 ):

@@ -71,6 +71,7 @@ def ask(client, url=ABOUT_PAGE, text="Why <b>so</b>?", **fields):
     return f"/classes/{asked.school_class_id}/inbox/{asked.pk}/"
 
 
+@pytest.mark.quick
 def test_a_reply_returns_to_the_place_and_is_announced_until_it_is_read(hers, ines, school):
     link, overview = find_link(hers, PAGE, "page"), f"/classes/{school.pk}/"
     assert "Write your question" in hers.post(link, {"text": " "}).text
@@ -98,6 +99,7 @@ def test_a_reply_is_announced_by_mail_unless_that_is_off(hers, ines, school, ali
     assert f"/classes/{school.pk}/asked/" in body and "Because" not in body
 
 
+@pytest.mark.quick
 def test_nobody_else_reads_or_answers(hers, ines, school, as_user, bob, person, taught, client):
     url, stranger = ask(hers), as_user(person("charlie"))
     for other, code in ((as_user(bob), 403), (stranger, 404), (client, 302)):

@@ -22,6 +22,7 @@ def lecture(school, instructor):
     return presenting.begin(instructor, school, ("raft", "steady"))
 
 
+@pytest.mark.quick
 def test_an_instructor_presents_a_copy_and_the_class_finds_it(school, instructor, alice, as_user):
     own = runs.create(instructor, "raft", seed=77)
     as_user(instructor).post(f"/classes/{school.pk}/lecture/begin/", {"what": own.pk})
@@ -35,6 +36,7 @@ def test_an_instructor_presents_a_copy_and_the_class_finds_it(school, instructor
     assert "Where the class is" not in page
 
 
+@pytest.mark.quick
 def test_only_staff_begin_and_end(school, lecture, alice, bob, as_user, client):
     base = f"/classes/{school.pk}/lecture/"
     for asker, status in ((as_user(alice), 403), (as_user(bob), 404), (client, 302)):

@@ -98,7 +98,6 @@ def workbook(rows):
     return out.getvalue()
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     "data",
     [

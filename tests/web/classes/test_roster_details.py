@@ -165,7 +165,6 @@ def test_people_sort_by_last_name_with_letters_where_a_reader_looks_for_them():
     assert [one.name for one in names.by_last_name(people)] == order
 
 
-@pytest.mark.quick
 def test_the_details_reach_the_gradebook_and_every_export(ines, school, essay):
     expected = [
         ["0012345", "Zoë", "Adler", "A", "zoe@example.org"],

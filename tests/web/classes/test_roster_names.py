@@ -78,7 +78,6 @@ def pair(line, enrolment):
 # --- joining by code and standing on the roster ---
 
 
-@pytest.mark.quick
 def test_who_joins_by_code_gets_the_name_of_the_roster_and_the_invitation_closes(
     ines, school, person, as_user
 ):
@@ -96,7 +95,6 @@ def test_who_joins_by_code_gets_the_name_of_the_roster_and_the_invitation_closes
     assert "Invited" not in page(ines.get(f"/classes/{school.pk}/people/"))
 
 
-@pytest.mark.quick
 def test_who_is_asked_by_name_is_recognised_when_they_agree_and_not_before(
     ines, school, person, as_user
 ):
@@ -111,7 +109,6 @@ def test_who_is_asked_by_name_is_recognised_when_they_agree_and_not_before(
     )
 
 
-@pytest.mark.quick
 def test_an_address_takes_nobodys_place_and_is_shown_to_the_instructors(
     ines, school, person, as_user, helper
 ):

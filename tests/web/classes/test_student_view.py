@@ -43,6 +43,7 @@ def dump_database():
     return {one: list(one._base_manager.order_by("pk").values()) for one in models}
 
 
+@pytest.mark.quick
 def test_the_instructor_has_a_students_pages_until_leaving(viewer, school):
     gradebook = f"/classes/{school.pk}/gradebook/"
     quiz = viewer.get("/quizzes/check-9-1/").text
@@ -107,6 +108,7 @@ def test_the_editor_and_logging_out_keep_working(viewer):
     assert BANNER not in viewer.get("/").text
 
 
+@pytest.mark.quick
 def test_only_the_staff_of_the_class_may_use_it(school, alice, bob, as_user):
     start = f"/classes/{school.pk}/student-view/"
     assert Client().post(start)["Location"].startswith("/accounts/login/")

@@ -86,7 +86,7 @@ def test_the_key_follows_from_the_picture(predictions, uid):
         assert TYPE.view(question, dealt, None)["options"] == []  # all are in the picture
 
 
-@pytest.mark.soak
+@pytest.mark.full
 def test_many_pictures_have_twenty_variants_and_no_dominant_key(predictions):
     varied = 0
     for question in predictions.values():

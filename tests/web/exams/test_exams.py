@@ -177,6 +177,7 @@ def test_draws_neither_repeat_a_question_nor_run_short(taught, instructor, ines)
     )
 
 
+@pytest.mark.quick
 def test_a_set_exam_is_a_quiz_of_the_class(exam, school, ines, as_user, alice):
     for wrong in ({"closes_at": "2025-01-02T09:00"}, {"opens_at": ""}, {"category_name": ""}):
         assert ines.post(locate(exam, "set"), SET | wrong).status_code == 422
@@ -233,6 +234,7 @@ def test_public_questions_leave_practice_only_by_choice(exam, instructor, ines, 
     assert set(embargoes.embargoed(timezone.now())) == {"q-own", *hidden}
 
 
+@pytest.mark.quick
 def test_only_the_instructors_of_its_class_see_it(exam, instructor, as_user, person, alice, bob):
     schedule = setting.set_exam(exam, instructor, rules={})
     charlie = person("charlie", is_staff=True)

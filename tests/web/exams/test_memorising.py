@@ -105,7 +105,7 @@ def simulate_runs(draft):
 
 
 @pytest.mark.parametrize(
-    "route", ["essentials", pytest.param("whole-module", marks=pytest.mark.soak)]
+    "route", ["essentials", pytest.param("whole-module", marks=pytest.mark.full)]
 )
 def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatch):
     put_course(searchable=False)

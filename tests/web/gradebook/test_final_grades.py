@@ -275,6 +275,7 @@ def test_the_student_and_every_export_have_the_same_number(
     assert csv_files.plan_import(school, ines.get(locate(school, "grades.csv")).content).notes == []
 
 
+@pytest.mark.quick
 def test_grades_that_the_instructor_has_not_seen_are_not_finalised(ines, school, skipped, bob):
     url = find_confirmation(ines, school)
     mark(skipped, bob, 10)

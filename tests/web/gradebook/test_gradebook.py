@@ -163,7 +163,6 @@ def test_the_table_shows_points_totals_by_weight_and_means(
     assert foot.strip() == "Mean of the class 45.83 % 62.5 25"
 
 
-@pytest.mark.quick
 def test_each_state_has_a_word(as_user, instructor, school, quiz, essay, take, alice, bob, person):
     carol = person("carol")
     members.enrol(school, carol, JoinMethod.CODE)
@@ -179,7 +178,6 @@ def test_each_state_has_a_word(as_user, instructor, school, quiz, essay, take, a
     assert "<td class=empty>–" in shown
 
 
-@pytest.mark.quick
 def test_what_waits_for_its_mark_says_so(school, quiz, alice):
     schedule = quiz.schedule
     attempt = lifecycle.begin(alice, schedule.quiz, school)

@@ -380,7 +380,6 @@ def test_the_example_on_the_page_names_this_class_columns(ines, school, essay):
     assert "username,Essay:50" in page(ines.get(address(school)))
 
 
-@pytest.mark.quick
 def test_a_plan_of_many_cells_takes_one_reading_of_the_table(
     school, essay, django_assert_max_num_queries
 ):

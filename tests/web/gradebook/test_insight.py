@@ -436,7 +436,6 @@ def test_first_attempts_count_and_those_of_students_who_are_in_the_class(publish
     assert sorted(own) == ["a", "b"]
 
 
-@pytest.mark.quick
 def test_attempts_that_wait_for_a_mark_are_told_apart(publish, taught, alice, bob):
     quiz = publish(single(1, "b"))
     schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice, bob))

@@ -318,6 +318,7 @@ def test_what_is_dropped_leaves_a_mark_and_a_remark(content, kind):
     assert [f"(Missing {kind})" in remark for remark in made.remarks] == [True]
 
 
+@pytest.mark.quick
 def test_fields_text_boxes_and_tracked_changes_keep_their_text():
     field = f'<w:fldSimple w:instr="REF a">{run("Table 2")}</w:fldSimple>'
     box = f"<w:txbxContent>{paragraph('Boxed')}</w:txbxContent>"
@@ -328,6 +329,7 @@ def test_fields_text_boxes_and_tracked_changes_keep_their_text():
     assert ["text box" in made.remarks[0], "Tracked" in made.remarks[1]] == [True, True]
 
 
+@pytest.mark.quick
 def test_a_main_part_under_another_name_is_read_under_the_same_limits():
     def renamed(body):
         with zipfile.ZipFile(io.BytesIO(docx(body))) as archive:

@@ -89,6 +89,7 @@ def test_every_lost_mark_is_explained(hers, shift, monkeypatch):
     assert "four attempts for one request" in text
 
 
+@pytest.mark.quick
 def test_the_map_colours_only_the_users(hers, shift):
     boxes = hers.get(shift.get_absolute_url()).context["map"]["boxes"]
     assert {box["id"] for box in boxes if box["state"] != "neutral"} == {"users"}
@@ -140,6 +141,7 @@ def test_nothing_tells_the_trigger_from_a_decoy_before_the_debrief(hers, alice, 
     assert hers.post(f"{url}watch/").status_code == 404
 
 
+@pytest.mark.quick
 def test_strangers_and_bad_forms_change_nothing(hers, shift, as_user, bob, client):
     url = shift.get_absolute_url()
     for stranger in (as_user(bob), client):

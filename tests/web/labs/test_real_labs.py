@@ -62,6 +62,7 @@ def heal(user, run):
     return runs.append(user, run.pk, client_id=uuid.uuid4(), **given)
 
 
+@pytest.mark.quick
 def test_guests_get_a_cluster_only_where_the_site_allows_it(client, settings, django_user_model):
     settings.REAL_LABS_FOR_GUESTS = False
     assert start(client).json()["text"] == real_queue.NOT_FOR_GUESTS
@@ -73,6 +74,7 @@ def test_guests_get_a_cluster_only_where_the_site_allows_it(client, settings, dj
     assert start(client).status_code == 201
 
 
+@pytest.mark.quick
 def test_without_a_jail_nothing_starts_and_the_page_has_the_reason(alice, as_user, monkeypatch):
     monkeypatch.setattr(real_queue, "status", lambda: Availability(None, "No namespaces."))
     assert start(as_user(alice)).json()["text"] == "No namespaces."

@@ -67,6 +67,7 @@ def test_the_table_of_rights(alice, bob, run, shared):
     assert rights(alice, run) == Rights()
 
 
+@pytest.mark.quick
 def test_a_link_shows_what_was_shared_whatever_its_maker_does_afterwards(
     alice, run, client, as_user
 ):
@@ -103,6 +104,7 @@ def test_a_deleted_copy_ends_the_link(alice, shared, client, as_user):
     assert client.get(url).status_code == 404
 
 
+@pytest.mark.quick
 def test_a_made_up_key_finds_nothing(client, shared):
     assert client.get("/shared/none/").status_code == 404
     assert client.get(f"/shared/{shared.share_key}x/").status_code == 404

@@ -47,6 +47,7 @@ def refusal(user, run, **changes):
     return caught.value
 
 
+@pytest.mark.quick
 def test_a_command_is_stored_and_makes_the_next_revision(alice, run):
     done = append(alice, run)
     assert (done.run, done.seq, done.revision, done.at_us) == (run.pk, 1, 1, 2_000_000)
@@ -138,6 +139,7 @@ def test_a_run_of_an_older_version_of_the_lab_takes_no_commands(alice, run):
     assert runs.latest(alice, "8.5#raft-first", "raft") is None
 
 
+@pytest.mark.quick
 def test_a_stranger_can_neither_act_nor_learn_whether_a_run_exists(charlie, run):
     assert refusal(charlie, run).code == "denied"
     with pytest.raises(runs.RunRequestRefused) as caught:

@@ -106,6 +106,7 @@ def accept_design(user, **fields):
     )
 
 
+@pytest.mark.quick
 def test_a_visitor_takes_a_final_of_practice_variants_from_the_routes_pages(course, client):
     Question.objects.filter(uid="q-one-0").update(is_private=True)
     assert "It asks 9 questions" in client.get(END).text
@@ -125,6 +126,7 @@ def test_next_and_the_home_page_lead_to_the_final_and_then_to_the_results(hers):
     assert "Next: Your results" in hers.get("/quizzes/two/").text
 
 
+@pytest.mark.quick
 def test_a_final_cannot_be_checked_redealt_or_discarded(hers):
     attempt = begin(hers)
     address, dealt = f"/attempts/{attempt.pk}/", attempt.items.first().dealt

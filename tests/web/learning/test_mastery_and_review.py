@@ -142,6 +142,7 @@ def test_a_site_without_lessons_has_an_empty_path(client, db):
 # --- mastery ---
 
 
+@pytest.mark.quick
 def test_mastery_comes_from_the_newest_answers_and_not_from_reading(alice, bob, quiz):
     tracking.mark_lesson_read(alice, quiz.lesson)
     assert levels(alice) == {}
@@ -205,6 +206,7 @@ def test_a_challenge_and_an_exercise_count_for_mastery(alice, lesson_source):
     assert levels(alice)[asked.concepts[0]] == "mastered"
 
 
+@pytest.mark.quick
 def test_a_mark_that_is_not_released_does_not_show_in_mastery(alice, quiz, taught):
     rules = {"score_when": "never", "practice_open": True}
     schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), **rules)

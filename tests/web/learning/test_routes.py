@@ -80,6 +80,7 @@ def test_next_leads_a_visitor_through_every_kind_of_step_and_previous_back(clien
     assert not User.objects.exists()
 
 
+@pytest.mark.quick
 def test_next_names_the_step_and_its_minutes(client, lessons):
     assert "Next: Check yourself, 1 min" in client.get(FIRST[0]).text
     assert re.search(r"Next: Echo.* \(exercise\), 10 min", client.get("/labs/tickets/").text)
@@ -93,6 +94,7 @@ def test_next_is_at_the_top_of_a_result(as_user, alice, lessons):
     assert next_on(as_user(alice), address) == FIRST[2]
 
 
+@pytest.mark.quick
 def test_next_passes_over_a_quiz_under_embargo(client, bob, taught, lessons):
     QuizSchedule.objects.create(quiz=Quiz.objects.get(name="check-9-1"), school_class=taught(bob))
     assert next_on(client, FIRST[0]) == FIRST[2]

@@ -148,7 +148,6 @@ def test_no_word_is_in_two_groups_of_synonyms():
     assert len(queries.load_synonyms()) == len(words)
 
 
-@pytest.mark.quick
 def test_a_heading_weighs_more_than_a_mention(lesson_source):
     revisions.take_file(
         lesson_source(

@@ -108,6 +108,7 @@ def test_a_file_has_a_limit(upload, monkeypatch):
     assert "up to 20 MB" in upload(picture())["text"]
 
 
+@pytest.mark.quick
 def test_only_those_who_write_lessons_upload_or_see_the_names(client, as_user, alice, person):
     for visitor in (client, as_user(alice), as_user(person("sam", is_staff=True))):
         for address in (UPLOAD, "/lessons/document/upload/"):
@@ -117,6 +118,7 @@ def test_only_those_who_write_lessons_upload_or_see_the_names(client, as_user, a
     assert not MediaFile.objects.exists()
 
 
+@pytest.mark.quick
 def test_a_lesson_shows_pictures_attachments_and_videos(client, lesson_source):
     board, slides = store.picture(picture()), store.attachment(b"%PDF-1.7", "slides.pdf")
     extra = (

@@ -300,7 +300,6 @@ def test_grades_wait_until_the_lms_allows_them(lms, course, essay, committed, in
 
 
 @only_moodle
-@pytest.mark.quick
 @pytest.mark.parametrize("delay_s", [0.05, 45])  # the second one is a clock that runs ahead
 def test_the_later_of_two_quick_changes_stays(lms, essay, committed, delay_s):
     lms.delay = datetime.timedelta(seconds=delay_s)

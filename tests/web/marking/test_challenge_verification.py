@@ -89,7 +89,6 @@ def test_an_honest_run_passes_with_its_evidence(honest):
     assert (verdict.lab_version, verdict.engine_version) == (honest.lab_version, ENGINE_VERSION)
 
 
-@pytest.mark.quick
 def test_the_digest_is_that_of_the_same_run_without_a_site(honest, tmp_path):
     script = tmp_path / "acts.json"
     script.write_text('[{"at": "2s", "action": "crash", "args": {"node": "leader"}}]')

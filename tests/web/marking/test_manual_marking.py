@@ -176,7 +176,6 @@ def test_the_list_says_of_each_attempt_what_came_of_it(
     assert "alice" not in page(ines.get(path(held) + "?show=running"))
 
 
-@pytest.mark.quick
 def test_what_waits_for_review_comes_first(ines, held, stuck, handed_in, bob):
     handed_in(bob)
     shown = page(ines.get(path(held)))
@@ -185,7 +184,6 @@ def test_what_waits_for_review_comes_first(ines, held, stuck, handed_in, bob):
     assert "bob" not in page(ines.get(path(held) + "?show=review"))
 
 
-@pytest.mark.quick
 def test_late_work_says_what_of_it_counts(ines, held, handed_in, alice):
     rules = {"due_at": timezone.now() - datetime.timedelta(hours=1), "late": [[24, 50]]}
     scheduling.change(held, rules=rules, points=Decimal(100), weight=Decimal(1))

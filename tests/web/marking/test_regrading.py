@@ -177,7 +177,6 @@ def test_another_wording_offers_nothing(publish, school, old, new):
     assert requests.offered(school) == []
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("old", "new", "what"),
     [(":points: 1", ":points: 3", "points"), ("- [ ] {c} Four | More than needed.\n", "", "parts")],

@@ -72,6 +72,7 @@ def hand_in(client, attempt, essay="A <b>split</b> vote.\r\nThen a new term."):
     return attempt
 
 
+@pytest.mark.quick
 def test_an_essay_is_marked_across_the_class(schedule, questions, as_user, alice, bob, instructor):
     attempts = [hand_in(as_user(one), begin(schedule, one)) for one in (alice, bob)]
     assert [one.state for one in attempts] == ["needs_review"] * 2
@@ -206,6 +207,7 @@ def test_a_second_marker_is_told_of_the_first(schedule, questions, as_user, alic
     assert (Attempt.objects.get().state, Job.objects.count()) == ("needs_review", 0)
 
 
+@pytest.mark.quick
 def test_only_the_staff_of_the_class_mark(schedule, questions, as_user, alice, bob, person):
     attempt = hand_in(as_user(alice), begin(schedule, alice))
     answer = f"{questions}q-essay/{attempt.items.get(slot=2).pk}/"

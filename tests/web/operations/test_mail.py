@@ -113,6 +113,7 @@ def test_a_forgotten_password_is_reset_by_mail(inbox, alice, client, caplog):
     assert client.login(username="alice", password="another-horse-7")
 
 
+@pytest.mark.quick
 def test_resets_are_limited_and_never_give_a_password_to_an_account_without(inbox, alice, person):
     external = person("jane", email="jane@example.org")
     external.set_unusable_password()

@@ -78,6 +78,7 @@ def test_the_length_of_a_queue_is_what_celery_has_put_there(client, monkeypatch,
     assert scraped(client)["academy_queue_length", "unserved"] == 2
 
 
+@pytest.mark.quick
 def test_only_administrators_and_the_token_get_in(client, as_user, instructor, settings):
     for path in ("/monitoring/", "/monitoring/series/"):
         assert client.get(path, headers=BEARER).status_code == 302
@@ -88,6 +89,7 @@ def test_only_administrators_and_the_token_get_in(client, as_user, instructor, s
         assert client.get("/metrics", headers={"Authorization": sent}).status_code == 401
 
 
+@pytest.mark.quick
 def test_the_page_shows_the_version(as_user, administrator):
     assert f"Academy {VERSION}" in as_user(administrator).get("/monitoring/").text
 

@@ -68,6 +68,7 @@ def begin_attempt(user, school_class, deadline_at):
     )
 
 
+@pytest.mark.quick
 def test_one_is_made_each_night_and_a_laptop_catches_up_but_not_at_once(machine):
     assert stay_awake(machine, 10) == []
     assert stay_awake(machine, 90) == ["05 04:00", "05 03:20"]
@@ -166,6 +167,7 @@ def test_a_site_that_never_stays_up_long_enough_is_warned(machine, alice):
     assert "no checked backup" in status.read_status().list_warnings()[0]
 
 
+@pytest.mark.quick
 def test_the_command_fails_with_the_backup(machine):
     stay_awake(machine, 10)
     machine.free, machine.now = 0, machine.now + 10 * MINUTE

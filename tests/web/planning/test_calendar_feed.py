@@ -37,6 +37,7 @@ def events(address):
     return {str(one["uid"]): (str(one["summary"]), one["dtstart"].dt) for one in found}
 
 
+@pytest.mark.quick
 def test_each_student_gets_their_own_deadlines(alice, bob, person, taught, as_user, lesson_source):
     revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
     name = "Systèmes; a, b\nEND:VEVENT " + "é" * 60
@@ -62,6 +63,7 @@ def test_each_student_gets_their_own_deadlines(alice, bob, person, taught, as_us
     assert events(hers) == {}
 
 
+@pytest.mark.quick
 def test_an_address_ends_when_it_is_replaced_or_switched_off(alice, as_user, client):
     assert client.post("/calendar/")["Location"].startswith("/accounts/login/")
     own = as_user(alice)

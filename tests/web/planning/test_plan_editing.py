@@ -110,6 +110,7 @@ def find_due(user, key):
     return term.find(key).due_at
 
 
+@pytest.mark.quick
 def test_a_plan_starts_from_a_route_and_an_item_is_due_with_its_week(as_user, instructor, school):
     ines = Planner(as_user(instructor), school)
     assert ines.client.get(ines.url).url == f"{ines.url}start/"
@@ -180,6 +181,7 @@ def test_items_are_moved_added_and_removed_and_a_quiz_follows_its_page(ines):
     assert [step.name for step in ines.term.steps].count("9.1/b") == 1
 
 
+@pytest.mark.quick
 def test_what_cannot_be_done_is_refused_with_the_reason(ines, taught):
     before, week = ines.list_weeks(), ines.week(0)
     foreign = editing.start(taught(name="Other"), None, FIRST_DAY, 1).weeks[0].pk

@@ -302,7 +302,6 @@ def test_a_closing_that_cuts_an_accommodation_short_is_pointed_out(scheduled, al
 # --- next term ---
 
 
-@pytest.mark.quick
 def test_a_copy_has_the_rules_and_no_people(school, evening, scheduled, instructor, bob):
     rules = {"late": [[1, 80]], "late_zone": "Europe/Berlin", "time_limit_s": 600}
     schedule = scheduled(due_at=berlin(2025, 1, 13, 18), **rules)

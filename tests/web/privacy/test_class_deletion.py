@@ -95,7 +95,7 @@ def test_every_table_below_a_class_cascades_or_is_deleted_in_order():
     assert {model for model, _ in others} <= set(reached)
 
 
-@pytest.mark.slow
+@pytest.mark.quick
 def test_a_class_goes_whole_with_one_entry_and_others_keep_theirs(zebra, as_user, instructor):
     first, second = (SchoolClass.objects.get(name=name) for name in ("First", "Second"))
     Course.objects.update(school_class=first)
@@ -160,6 +160,7 @@ def test_it_needs_a_current_export_the_name_and_a_recent_login(school, as_user, 
     assert list_stored([school])
 
 
+@pytest.mark.quick
 def test_students_assistants_and_strangers_are_refused(school, client, as_user, alice, bob, person):
     school.memberships.filter(user=bob).update(role=Role.ASSISTANT)
     export.export_records(school)

@@ -102,6 +102,7 @@ def test_filters_find_questions_with_a_fixed_number_of_queries(ines, lesson_sour
     assert counts[0] == counts[1]
 
 
+@pytest.mark.quick
 def test_a_tryout_checks_a_practice_variant_without_an_attempt(ines):
     question = write_question(ines)
     ids = {tryouts.deal_tryout(question.current, n).variant_id for n in range(20)}
@@ -164,6 +165,7 @@ def test_colleagues_see_a_question_and_its_picture_only_while_it_is_shared(ines,
     assert search(carl, source="shared") == [question.uid]
 
 
+@pytest.mark.quick
 def test_students_are_refused(ines, as_user, alice):
     question, student = write_question(ines), as_user(alice)
     assert student.get("/bank/").status_code == student.get(locate(question)).status_code == 403

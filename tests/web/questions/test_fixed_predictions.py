@@ -39,6 +39,6 @@ def test_the_listed_predictions_are_stored_with_a_fixed_key():
     assert {question.uid for question in fixed} == set(DIGESTS)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 def test_the_list_has_every_prediction_that_can_be_memorised():
     assert survey_course().items() <= DIGESTS.items()

@@ -28,7 +28,6 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.search import indexing, queries
 from tests.quiz_source import CAUSE, ELECT, LONG, ORDER, PAIRS, RIGHT, VOTES, WHICH, WORD, quiz_of
-from tests.tiers import sample
 from tests.web.site.addresses import list_url_patterns
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -212,7 +211,7 @@ def responses(user, own):
                 pass
 
 
-@pytest.mark.parametrize("who", sample(["stranger", "alice", "guest-1", "dora"], 2))
+@pytest.mark.parametrize("who", ["stranger", "alice", "guest-1", "dora"])
 def test_no_page_tells_a_question_that_a_class_takes_for_marks(people, who):
     user = next((one for one in people if one.username == who), AnonymousUser())
     known, own = texts(), people.get(user) or next(iter(people.values()))

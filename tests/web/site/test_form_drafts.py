@@ -21,6 +21,7 @@ def save(as_user):
     return post
 
 
+@pytest.mark.quick
 def test_a_draft_is_replaced_or_deleted_only_by_a_page_that_has_seen_it(save, instructor):
     first = save(instructor, "One").json()["version"]
     second = save(instructor, "Two", first).json()["version"]
@@ -55,6 +56,7 @@ def test_each_author_gets_only_their_own_drafts_of_a_page(
     assert "Secret" not in as_user(administrator).get(editor).text
 
 
+@pytest.mark.quick
 def test_only_staff_save_drafts_and_only_their_own(save, client, taught, instructor, alice, bob):
     taught(alice, bob)
     Membership.objects.filter(user=bob).update(role=Role.ASSISTANT)

@@ -95,7 +95,7 @@ def first_visits(client, paths):
 
 
 @pytest.mark.parametrize("who", ["administrator", "charlie"])
-@pytest.mark.soak
+@pytest.mark.full
 def test_a_list_is_asked_for_a_page_that_is_none(who, request, parts, as_user, person):
     """Every page of the site that has an address of its own; each parameter that some list reads,
     at its worst.

@@ -29,6 +29,7 @@ def test_an_instructor_reaches_every_page_and_image_from_the_index(as_user, inst
     assert len(found) == len(list(pages.FOLDER.rglob("*.*")))
 
 
+@pytest.mark.quick
 def test_the_pages_of_a_class_link_to_their_help(as_user, instructor, taught, alice):
     client, base = as_user(instructor), f"/classes/{taught(alice).pk}/"
     for path in (
@@ -55,6 +56,7 @@ def test_an_assistant_reads_it_after_joining_the_class(as_user, taught, bob):
     assert statuses(as_user(bob)) == {403}
 
 
+@pytest.mark.quick
 def test_students_and_strangers_are_refused(client, as_user, taught, alice, person):
     taught(alice)
     assert statuses(client) == {302}

@@ -50,7 +50,6 @@ def connections_in_use():
     return statistics["pool_size"] - statistics["pool_available"]
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("prepare", [prepare_launch, prepare_registration, prepare_sign_on])
 def test_pages_go_on_while_others_wait(served, transactional_db, slow, eventually, prepare):
     browsers, waiting = [requests.Session() for _ in range(PAGES_MAX + 1)], []

@@ -14,6 +14,8 @@ from labs.engine.errors import ParameterError
 from labs.engine.events import MessageEvent
 from labs.engine.testing import agree, play
 
+pytestmark = pytest.mark.quick
+
 SAFE = {"sessions": "store"}
 
 

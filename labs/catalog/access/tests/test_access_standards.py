@@ -13,6 +13,8 @@ from labs.catalog.access.identity import IdentityProvider
 from labs.catalog.access.shop import ORDER_TABLE
 from labs.engine.testing import RecordingContext, receive
 
+pytestmark = pytest.mark.quick
+
 RABBIT = "https://rabbit.invalid"
 VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"
 CHALLENGE = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"

@@ -11,6 +11,8 @@ from labs.engine.measures import Unclear
 from labs.engine.testing import look
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 FEW = {"rate_per_s": 20, "work_ms": 200}  # as busy as with 100 requests of 40 ms
 agree = partial(testing.agree, LAB, runs=repeats(3, 6), least=1)

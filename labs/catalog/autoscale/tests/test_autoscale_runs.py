@@ -9,6 +9,8 @@ from labs.catalog.autoscale.documents import scaler, service
 from labs.catalog.autoscale.service import controller
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 FEW = {"rate_per_s": 20, "work_ms": 100, "busy_percent": 0}
 

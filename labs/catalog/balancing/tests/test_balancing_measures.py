@@ -8,6 +8,8 @@ from labs.catalog.balancing import LAB
 from labs.engine import testing
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SMALL = {"rows": "one-rule", "servers": 4, "spread": "fixed", "clients": 12}
 agree = partial(testing.agree, LAB, runs=repeats(5, 12))

@@ -12,6 +12,8 @@ from labs.engine.measures import Unclear
 from labs.engine.testing import look
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SMALL = {
     "nodes": 1,

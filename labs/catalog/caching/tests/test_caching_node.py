@@ -1,6 +1,7 @@
 """One node by hand: one test for a sentence of the papers."""
 
 import msgspec
+import pytest
 
 from labs.catalog.caching import LAB
 from labs.catalog.caching.messages import (
@@ -19,6 +20,8 @@ from labs.catalog.caching.messages import (
     WriteReply,
 )
 from labs.engine.testing import RecordingContext, receive
+
+pytestmark = pytest.mark.quick
 
 
 def server(id="n1", **parameters):

@@ -10,9 +10,12 @@ from labs.catalog.caching.shop.shelf import SLOTS, replay_optimum
 from labs.engine.actions import at
 from labs.engine.dump import dump, load
 from labs.engine.testing import play
+from tests.tiers import repeats
+
+pytestmark = pytest.mark.quick
 
 
-@pytest.fixture(params=[0, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(1, 20))])
+@pytest.fixture(params=range(repeats(1, 20)))
 def run(request):
     """Play a scenario, with its moves delayed a little by the seed. Return the client's state."""
 

@@ -5,6 +5,8 @@ import pytest
 from labs.catalog.caching import LAB
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 SWITCHES = {switch.name: switch for switch in LAB.switches}
 
 

@@ -6,6 +6,8 @@ from labs.catalog.capacity import LAB
 from labs.engine.events import OperationEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

@@ -8,6 +8,8 @@ from labs.catalog.clocks import LAB
 from labs.engine.testing import agree
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 
 def numbers(text):
     """Seconds become milliseconds."""

@@ -5,6 +5,8 @@ import pytest
 from labs.catalog.clocks.account import UNCONFIRMED_MAX
 from labs.catalog.clocks.tests.setups import Cluster
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("checked", "title"), [(False, "Nap"), (True, "Tiger")])
 def test_a_write_replaces_what_its_server_knows_unless_its_version_is_checked(checked, title):

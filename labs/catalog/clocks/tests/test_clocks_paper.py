@@ -8,6 +8,8 @@ from labs.catalog.clocks.messages import Update
 from labs.catalog.clocks.stamps import Stamps, next_hybrid
 from labs.catalog.clocks.tests.setups import Cluster
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_clock_rises_with_each_event():
     """Lamport, "Logical Clocks", IR1: it increments "between any two successive events"."""

@@ -14,6 +14,8 @@ from labs.catalog.crypto.passwords import password_hash
 from labs.catalog.crypto.shop import S
 from labs.engine.testing import agree, play, play_challenge
 
+pytestmark = pytest.mark.quick
+
 DAY_0 = datetime(2026, 1, 1, tzinfo=UTC)
 
 

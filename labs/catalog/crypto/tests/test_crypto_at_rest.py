@@ -8,6 +8,8 @@ from labs.catalog.crypto.shop import S
 from labs.engine.events import FaultEvent
 from labs.engine.testing import Played, play
 
+pytestmark = pytest.mark.quick
+
 REST = {"topic": "rest"}
 
 

@@ -9,6 +9,8 @@ from labs.engine.actions import at
 from labs.engine.simulation import Simulation
 from labs.engine.testing import agree, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

@@ -15,6 +15,8 @@ from labs.engine.events import MessageEvent, OperationEvent
 from labs.engine.regions import NAMES, PLACES, one_way_us
 from labs.engine.testing import look, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 EARTH_KM = 6371
 FIBRE_KM_PER_MS = 299.792458 / 1.468  # light in a vacuum, by the group index of single-mode fibre

@@ -1,10 +1,14 @@
 """The table of the time to converge for each fan-out."""
 
+import pytest
+
 from labs.catalog.gossip import LAB
 from labs.catalog.gossip.config import S
 from labs.catalog.gossip.spread import NeverForgets
 from labs.engine.events import MessageEvent
 from labs.engine.testing import play
+
+pytestmark = pytest.mark.quick
 
 LIKE, WIDER = ("like", {"node": "n2"}), ("set_fan_out", {"fan_out": 4})
 TRIALS = [(S // 2, *LIKE), (8 * S, *WIDER), (8_100_000, *LIKE), (12_500_000, *LIKE)]

@@ -8,6 +8,8 @@ from labs.catalog.gossip.steps import script
 from labs.engine.measures import Unclear
 from labs.engine.testing import agree, look
 
+pytestmark = pytest.mark.quick
+
 
 def informed(rows):
     return len({node for row in rows for node in row} - {"nobody"})

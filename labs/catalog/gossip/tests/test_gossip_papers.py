@@ -25,6 +25,8 @@ from labs.catalog.gossip.messages import (
 )
 from labs.engine.testing import RecordingContext, receive
 
+pytestmark = pytest.mark.quick
+
 LIKE = Edit("like", "photo")
 
 

@@ -2,6 +2,8 @@
 
 from statistics import mean
 
+import pytest
+
 from labs.catalog.gossip import LAB, cluster
 from labs.catalog.gossip.challenges import FIRST_PAUSE
 from labs.catalog.gossip.config import S
@@ -10,6 +12,8 @@ from labs.catalog.gossip.scenarios import HOME, MEMBERS
 from labs.catalog.gossip.steps import script
 from labs.engine.dump import dump
 from labs.engine.testing import play
+
+pytestmark = pytest.mark.quick
 
 
 def scenario_run(name, seed=None, **parameters):

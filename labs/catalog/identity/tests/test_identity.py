@@ -14,6 +14,8 @@ from labs.catalog.identity.iam import ALLOWED, EXPLICIT, IMPLICIT, Statement
 from labs.catalog.identity.names import S
 from labs.engine.testing import agree, look, play, play_challenge
 
+pytestmark = pytest.mark.quick
+
 
 def test_one_time_passwords_are_those_of_rfc_6238_appendix_b():
     vectors = {

@@ -6,6 +6,8 @@ from labs.catalog.locks import LAB
 from labs.engine.actions import at
 from labs.engine.testing import agree
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 ROUND_TRIP_MS = 300
 

@@ -4,9 +4,13 @@ Gray and Cheriton, "Leases" (1989); Burrows, "The Chubby lock service" (2006); K
 distributed locking" (2016); Coffman, Elphick and Shoshani, "System deadlocks" (1971).
 """
 
+import pytest
+
 from labs.catalog.locks import LAB
 from labs.catalog.locks import messages as m
 from labs.engine.testing import RecordingContext, receive
+
+pytestmark = pytest.mark.quick
 
 KEY, TIMER, LEASE_US = "jacket", "lease of jacket", 3_000_000
 

@@ -7,6 +7,8 @@ from labs.engine.actions import at
 from labs.engine.measures import Unclear
 from labs.engine.testing import agree, look
 
+pytestmark = pytest.mark.quick
+
 END_US = 22_000_000
 SHOWS = [(given.name, END_US) for given in LAB.givens]
 

@@ -2,9 +2,13 @@
 NetDB 2011, by section; and where a work queue differs.
 """
 
+import pytest
+
 from labs.catalog.pipeline import LAB
 from labs.catalog.pipeline.messages import Ack, Deliver, Event, Heartbeat, Leave, Nack, Publish
 from labs.engine.testing import RecordingContext, receive
+
+pytestmark = pytest.mark.quick
 
 
 class Bench:

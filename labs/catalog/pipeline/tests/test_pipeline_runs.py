@@ -8,6 +8,8 @@ from labs.engine.actions import at
 from labs.engine.dump import dump, load
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

@@ -6,6 +6,8 @@ from labs.catalog.pipeline import LAB
 from labs.engine.actions import at
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 QUIET = {"services": 1, "orders_per_minute": 0}
 AT_MOST_ONCE = QUIET | {"ack_after_work": False, "idempotent": False}

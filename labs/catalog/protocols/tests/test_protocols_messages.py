@@ -12,6 +12,8 @@ from labs.catalog.protocols import messages as m
 from labs.engine.events import GoalEvent, MessageEvent
 from labs.engine.testing import Played, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 FIELD = descriptor_pb2.FieldDescriptorProto
 TYPES = {int: FIELD.TYPE_INT64, bool: FIELD.TYPE_BOOL, str: FIELD.TYPE_STRING}

@@ -8,6 +8,8 @@ from labs.catalog.protocols.transport import Sender
 from labs.engine.events import MessageEvent, StateEvent
 from labs.engine.testing import look, play
 
+pytestmark = pytest.mark.quick
+
 S, RTT_US = 1_000_000, 400_000
 
 

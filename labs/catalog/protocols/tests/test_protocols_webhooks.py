@@ -9,6 +9,8 @@ from labs.catalog.protocols import messages as m
 from labs.engine.events import MessageEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

@@ -10,6 +10,8 @@ from labs.catalog.raft.lab import LAB
 from labs.engine.actions import at
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 SEEDS = range(1, 21)
 
 

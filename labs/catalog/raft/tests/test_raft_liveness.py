@@ -10,6 +10,8 @@ from labs.catalog.raft.liveness import LIVENESS as LIVENESS_RULES
 from labs.engine.process import UP
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SEEDS = range(3)
 LIVENESS = {invariant.name for invariant in LIVENESS_RULES}

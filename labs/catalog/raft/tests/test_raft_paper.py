@@ -16,6 +16,8 @@ from labs.catalog.raft.node import RaftNode
 from labs.catalog.raft.state import CANDIDATE, FOLLOWER, LEADER
 from labs.engine.testing import RecordingContext, receive
 
+pytestmark = pytest.mark.quick
+
 SERVERS = ("n1", "n2", "n3", "n4", "n5")
 CONFIG = RaftConfig(
     servers=SERVERS,

@@ -12,6 +12,8 @@ from labs.engine.errors import DefinitionError
 from labs.engine.events import Event, NodeEvent, StateEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 DECLARED = {(one["from"], one["to"]) for one in ROLES["transitions"]}
 STORM = [(1_000_000, "chaos", {"per_minute": 200, "kind": "everything"})]
 SEEDS = range(3)

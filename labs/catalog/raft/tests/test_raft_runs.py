@@ -9,6 +9,8 @@ from labs.engine.events import FaultEvent, OperationEvent
 from labs.engine.testing import play
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_steady_scenario_shows_one_candidate_and_one_clean_election():
     scenario = LAB.scenario("steady")

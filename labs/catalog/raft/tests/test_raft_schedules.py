@@ -4,9 +4,13 @@ played with `python -m labs.catalog raft --script`.
 
 from pathlib import Path
 
+import pytest
+
 from labs.catalog.__main__ import script_of
 from labs.catalog.raft import LAB
 from labs.engine.testing import play
+
+pytestmark = pytest.mark.quick
 
 S = 1_000_000
 FOLDER = Path(__file__).parent / "schedules"

@@ -21,6 +21,8 @@ from labs.engine.rng import Rng, seed_of
 from labs.engine.testing import play
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 SEEDS = repeats(50, 300)
 CHUNK = 25
 HEALED_US = 6_000_000

@@ -11,6 +11,8 @@ from labs.engine.measures import Unclear
 from labs.engine.testing import agree, look
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SMALL = {
     "gateways": 1,

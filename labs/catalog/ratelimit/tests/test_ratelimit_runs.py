@@ -6,6 +6,8 @@ from labs.catalog.ratelimit import LAB
 from labs.catalog.ratelimit.graph import METRICS_US
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

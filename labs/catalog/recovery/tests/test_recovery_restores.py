@@ -8,6 +8,8 @@ from labs.catalog.recovery.actions import active
 from labs.engine.actions import at
 from labs.engine.testing import look, play, play_challenge
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

@@ -8,6 +8,8 @@ from labs.catalog.replication.scripts import cut_off, read, stop
 from labs.engine.actions import at
 from labs.engine.testing import agree
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 REST = at(5, "set_workload", workload="by hand")
 

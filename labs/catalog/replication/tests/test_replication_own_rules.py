@@ -8,6 +8,8 @@ from labs.catalog.replication.scripts import cut_off, read, write
 from labs.catalog.replication.tests.setups import run, seen, server
 from labs.engine.testing import receive
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("reads", "values"), [("own copy", ["poster", "cat"]), ("leader", ["cat"])]

@@ -19,6 +19,8 @@ from labs.catalog.replication.tests.setups import run, seen, server
 from labs.engine.actions import at
 from labs.engine.testing import receive
 
+pytestmark = pytest.mark.quick
+
 ROW = Row("post", "cat", Version(0, 5, "s1"))
 
 

@@ -10,6 +10,8 @@ from labs.engine.measures import Unclear
 from labs.engine.testing import look
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 agree = partial(testing.agree, LAB, runs=repeats(4, 10), least=2, rate_per_s=1)
 

@@ -8,6 +8,8 @@ from labs.catalog.request_path.site import CONTINENTS, LAYERS, REGIONS
 from labs.engine.regions import one_way_us
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

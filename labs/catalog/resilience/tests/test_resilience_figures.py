@@ -6,6 +6,8 @@ from labs.catalog.resilience import LAB
 from labs.engine.events import NoteEvent, OperationEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 SEEDS = range(1, 9)
 

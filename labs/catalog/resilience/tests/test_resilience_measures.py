@@ -10,6 +10,8 @@ from labs.catalog.resilience import LAB
 from labs.engine import testing
 from tests.tiers import repeats
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 QUIET = {
     "breaker": False,

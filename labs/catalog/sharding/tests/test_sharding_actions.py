@@ -9,6 +9,8 @@ from labs.catalog.sharding.layout import table
 from labs.engine.events import FaultEvent
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

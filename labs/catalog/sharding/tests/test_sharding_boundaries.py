@@ -6,6 +6,8 @@ from labs.catalog.sharding import LAB
 from labs.engine.actions import at
 from labs.engine.testing import play
 
+pytestmark = pytest.mark.quick
+
 PARAMETERS = LAB.scenario("boundaries").parameters
 
 

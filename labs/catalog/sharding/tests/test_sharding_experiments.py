@@ -7,9 +7,12 @@ from labs.catalog.sharding.lab import LAB
 from labs.engine.actions import at
 from labs.engine.dump import dump, load
 from labs.engine.testing import play
+from tests.tiers import repeats
+
+pytestmark = pytest.mark.quick
 
 S = 1_000_000
-SEEDS = [7, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(8, 27))]
+SEEDS = range(7, 7 + repeats(1, 20))
 each_seed = pytest.mark.parametrize("seed", SEEDS)
 
 

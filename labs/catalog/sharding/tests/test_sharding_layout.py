@@ -11,6 +11,8 @@ from labs.catalog.sharding.keys import INITIALS, REGIONS, home, names, names_of,
 from labs.catalog.sharding.layout import SCHEMES, Refusal, first, servers, table
 from labs.catalog.sharding.picture import CELLS, DIGITS, band, would_move
 
+pytestmark = pytest.mark.quick
+
 KEYS = names(600)
 FOUR = ("s1", "s2", "s3", "s4")
 

@@ -1,5 +1,7 @@
 """One shard, router or coordinator by hand: a sentence of their rules each."""
 
+import pytest
+
 from labs.catalog.sharding.changes import join
 from labs.catalog.sharding.coordinator import IDLE, MOVING, PREPARING, SETTLING, Coordinator
 from labs.catalog.sharding.keys import names
@@ -26,6 +28,8 @@ from labs.catalog.sharding.messages import (
 from labs.catalog.sharding.router import ASK_US, RETRY_US, Router
 from labs.catalog.sharding.shard import Shard
 from labs.engine.testing import RecordingContext, receive
+
+pytestmark = pytest.mark.quick
 
 MEMBERS = ("s1", "s2", "s3", "s4")
 PARAMETERS = LAB.check_parameters({"keys": 200})

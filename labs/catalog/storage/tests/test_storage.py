@@ -8,6 +8,8 @@ from labs.catalog.storage.settings import BALANCER, GLACIER, QUERY, RACK_AWARE, 
 from labs.engine.events import GoalEvent, MessageEvent
 from labs.engine.testing import Played, agree, look, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 RACK = {f"d{n}": (n + 2) // 3 for n in range(1, 10)}
 UNAWARE = LAB.scenario("unaware")

@@ -10,6 +10,8 @@ from labs.catalog.streams import LAB
 from labs.catalog.streams.messages import Events, Payment
 from labs.engine.testing import RecordingContext, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

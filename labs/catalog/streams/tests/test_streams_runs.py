@@ -8,6 +8,8 @@ from labs.catalog.streams import LAB, log, phone
 from labs.engine.events import FaultEvent
 from labs.engine.testing import clear, play
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 
 

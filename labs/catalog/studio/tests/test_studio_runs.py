@@ -16,6 +16,8 @@ from labs.engine.events import FaultEvent, MetricEvent, NodeEvent
 from labs.engine.testing import play
 from labs.parts.rate_limits import limiter
 
+pytestmark = pytest.mark.quick
+
 S = 1_000_000
 PEOPLE, BALANCER, SHOP, DATABASE = FIRST_DESIGN.boxes
 

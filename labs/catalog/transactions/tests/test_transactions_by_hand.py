@@ -5,6 +5,8 @@ import pytest
 from labs.catalog.transactions.tests.setups import one_round
 from labs.engine.actions import at
 
+pytestmark = pytest.mark.quick
+
 
 def interleaved(turns, **parameters):
     script = [at(n, "next_statement", who=who) for n, who in enumerate(turns.split(), 1)]

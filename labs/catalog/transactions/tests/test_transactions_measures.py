@@ -13,6 +13,8 @@ from labs.engine.actions import at
 from labs.engine.measures import Unclear
 from labs.engine.testing import look
 
+pytestmark = pytest.mark.quick
+
 agree = partial(testing.agree, LAB, runs=12, least=1, random_rounds=True, pause_ms=60_000)
 
 

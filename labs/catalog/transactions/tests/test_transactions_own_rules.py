@@ -7,6 +7,8 @@ from labs.catalog.transactions import stories
 from labs.catalog.transactions.tests.setups import isolated_node, one_round
 from labs.engine.testing import receive
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_late_copy_of_a_first_query_does_not_revive_a_transaction_after_a_crash():
     database, ctx = isolated_node("lost sale", "database")

@@ -16,6 +16,8 @@ from labs.engine.actions import at
 from labs.engine.histories import check_run
 from labs.engine.testing import receive
 
+pytestmark = pytest.mark.quick
+
 
 def balances(played):
     return [played.simulation.processes[id].node.disk.balance for id in ("shard-1", "shard-2")]

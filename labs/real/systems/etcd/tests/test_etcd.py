@@ -11,6 +11,8 @@ from labs.real.systems.etcd import api, scripts, system, wire
 from labs.real.systems.etcd.lab import LAB
 from tests.real.loops import in_a_thread, run
 
+pytestmark = pytest.mark.quick
+
 
 def play(script, **parameters):
     played = run(command.play(LAB, "free", parameters, script=script))
@@ -131,7 +133,7 @@ def test_etcd_refuses_what_is_for_operators_and_a_restarted_member_still_serves_
     assert [secret for secret in secrets if secret in recorded] == []
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_the_lock_waits_for_a_slow_reader_and_expires_once_its_holder_is_killed():
     async def script(user):
@@ -143,7 +145,7 @@ def test_the_lock_waits_for_a_slow_reader_and_expires_once_its_holder_is_killed(
     play(script)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("challenge", LAB.challenges, ids=lambda one: one.name)
 def test_the_solution_of_a_challenge_meets_it(challenge):
@@ -157,7 +159,7 @@ def test_the_solution_of_a_challenge_meets_it(challenge):
     play(script, **challenge.parameters)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("scenario", sorted(set(LAB.scripts) - {"stale-read"}))
 def test_without_serializable_reads_a_history_is_linearizable(scenario):

@@ -17,6 +17,8 @@ from tests.real.consoles import (
     type_without_servers,
 )
 
+pytestmark = pytest.mark.quick
+
 PASTED_TXN = """etcdctl --endpoints=$ENDPOINTS txn --interactive
 
 compares:

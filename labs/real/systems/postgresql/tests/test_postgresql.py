@@ -23,6 +23,8 @@ from labs.real.systems.postgresql.replication import wire
 from labs.real.systems.postgresql.transactions import scripts as transactions
 from tests.real.loops import in_a_loop, in_a_thread, run
 
+pytestmark = pytest.mark.quick
+
 
 def play(lab, scenario, script=None):
     played = run(command.play(lab, scenario, script=script))
@@ -84,7 +86,7 @@ def test_a_dropped_table_comes_back_and_a_synchronous_failover_loses_nothing():
     assert any("Heap INSERT, Btree INSERT_LEAF, COMMIT" in one for one in details)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_standby_that_is_killed_just_after_it_has_confirmed_an_order_shows_that_order():
     async def script(user):
@@ -205,7 +207,7 @@ def test_buffers_tell_indexes_apart_and_a_page_cannot_be_cheated():
     assert not played.cluster.goals["cover-the-query"].met
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize(
     ("lab", "challenge"),

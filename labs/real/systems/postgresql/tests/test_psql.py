@@ -14,6 +14,8 @@ from tests.real.consoles import (
     type_without_servers,
 )
 
+pytestmark = pytest.mark.quick
+
 # PostgreSQL does not look for signals while it matches this pattern, which takes minutes.
 STUBBORN = "SELECT repeat('a', 600000) LIKE '%' || repeat('a', 300000) || 'b'"
 ACTIVE = (

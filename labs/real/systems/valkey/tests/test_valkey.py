@@ -12,6 +12,8 @@ from labs.real.systems.valkey.cluster import slots
 from labs.real.systems.valkey.servers import PORT, SENTINEL_PORT
 from tests.real.loops import in_a_loop, in_a_thread, run
 
+pytestmark = pytest.mark.quick
+
 # If a wall let one of these through, it would do nothing outside the test's own server.
 FORBIDDEN = (
     "CONFIG GET requirepass",
@@ -168,7 +170,7 @@ def test_the_keys_with_a_ttl_are_those_that_the_picture_shows():
     play(CACHE, script)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize(
     ("lab", "challenge"),
@@ -185,7 +187,7 @@ def test_the_solution_of_a_challenge_meets_it(lab, challenge):
     play(lab, script)
 
 
-@pytest.mark.soak
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 @pytest.mark.parametrize("scenario", ["wait", "stopped-replica", "stale-replica"])
 def test_these_scenarios_lose_nothing(scenario):

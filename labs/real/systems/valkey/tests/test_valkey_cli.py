@@ -16,6 +16,8 @@ from tests.real.consoles import (
 )
 from tests.real.loops import in_a_thread
 
+pytestmark = pytest.mark.quick
+
 PRIMARY = "valkey-1"
 
 
