@@ -25,6 +25,7 @@ from lessons.media import folders
 from lessons.models import Lesson
 from lessons.publishing import importing
 from lessons.questions import item_flaws, registry, trials
+from lessons.questions.variants import survey
 
 SHOWN_MAX = 50
 PAGE_MINUTES_MAX = 20
@@ -66,7 +67,9 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     errors = [error for error in errors if not error.is_pending] or errors
     twins = sort_problems(list(check_twins(lesson, text, author)))
     surveyed = () if errors else survey_predictions(text)
-    warnings = sort_problems([*find_warnings(text, source), *surveyed])
+    faults = (fault for question in text.questions for fault in survey.find_problems(question))
+    tolerated = [fault for fault in faults if fault not in errors]  # in published questions
+    warnings = sort_problems([*find_warnings(text, source), *surveyed, *tolerated])
     return Checklist(errors=sort_problems(errors), warnings=twins + warnings, twins=twins)
 
 

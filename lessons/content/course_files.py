@@ -4,7 +4,7 @@ other.
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -135,7 +135,8 @@ def problems(
         names = names.beside(file.number, file.text.concepts)
         asked |= {question.uid: file.number for question in file.text.questions}
         quizzes = {quiz.name: file.number for quiz in file.text.quizzes} | quizzes
-    names = Names(asked_in=asked, types=names.types, quizzes=quizzes, concepts=names.concepts)
+    templates = {uid: stored for uid, stored in names.published.items() if stored.is_template}
+    names = replace(names, asked_in=asked, quizzes=quizzes, published=templates)
     found: dict[str, list[Problem]] = {}
     for file in files:
         is_trusted = quick or (trust_shipped and is_shipped_text(file.source))

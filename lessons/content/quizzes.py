@@ -49,6 +49,10 @@ class Names:
             return False
         return earlier.spec == question.spec
 
+    def is_published(self, question: Question) -> bool:
+        earlier = self.published.get(question.uid)
+        return earlier is not None and earlier.source == question.source
+
     def beside(self, number: str, defined: Iterable[blocks.ConceptBlock]) -> "Names":
         """Once the lesson defines these concepts, and no others."""
         others = {slug: where for slug, where in self.concepts.items() if where != number}
@@ -234,7 +238,8 @@ def wrong(
         found += wrong_concepts(question, names)
         with labs.trial_runs(labs.are_trials_wanted() and not names.has_published_runs(question)):
             found += registry.type_of(question.type).problems(question, lab_info)
-        found += survey.find_problems(question)
+        if not names.is_published(question):  # or a stricter release would stop its lesson
+            found += survey.find_problems(question)
         seen.add(question.uid)
     return found
 

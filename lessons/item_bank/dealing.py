@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from functools import lru_cache
 from typing import Any
 
 from lessons.item_bank import question_store, variant_picks
@@ -14,6 +16,7 @@ from lessons.questions import model, registry, rendering, shuffling, trials, wor
 from lessons.questions.model import VARIANT, Unreadable
 from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.template import SHOWN
+from lessons.questions.variants.variant import ARITHMETIC_VERSION
 from lessons.questions.workers import NotReady as NotReady
 
 
@@ -88,8 +91,41 @@ def deal_question(
 def load_correction(
     version: QuestionVersion, asked: model.Question, dealt: Mapping[str, Any]
 ) -> model.Question:
-    """Another version of the question, with the values that were dealt. Raises Unreadable."""
-    question = question_store.load_question(version)
+    """A version of the question with the values that were dealt, and the key that they give today.
+    Raises Unreadable.
+    """
+    return restore_variant(question_store.load_question(version), asked, dealt)
+
+
+def correct_stored_key(version: QuestionVersion, dealt: Mapping[str, Any]) -> model.Question | None:
+    """The variant with its right key, if an earlier release stored a wrong one. Where no answer
+    could be right, this is the variant as it was asked, and `load_correction` says why.
+    """
+    variant = dealt.get(VARIANT, {})
+    if "source" not in variant or variant.get("arithmetic") == ARITHMETIC_VERSION:
+        return None
+    return _correct_key(version.question.uid, version.source, json.dumps(variant))
+
+
+@lru_cache(maxsize=question_store.CACHED_MAX)
+def _correct_key(uid: str, source: str, encoded_variant: str) -> model.Question | None:
+    question, dealt = (
+        question_store.parse_question(uid, source),
+        {VARIANT: json.loads(encoded_variant)},
+    )
+    if not question.is_template:
+        return None
+    asked = question_store.load_variant(question, dealt)
+    try:
+        corrected = restore_variant(question, asked, dealt)
+    except Unreadable:
+        return asked
+    return None if registry.type_of(asked.type).has_same_key(corrected, asked) else corrected
+
+
+def restore_variant(
+    question: model.Question, asked: model.Question, dealt: Mapping[str, Any]
+) -> model.Question:
     template, values = registry.find_template(question), dealt.get(VARIANT, {}).get("values")
     if template is None:
         if values:
@@ -98,9 +134,8 @@ def load_correction(
     if values is None and template.shown:
         values = {SHOWN: [item.id for item in asked.items]}
     try:
-        corrected = question_store.parse_question(
-            question.uid, template.restore(values or {}).source
-        )
+        variant = template.restore(values or {}, asked.source if values else "")
+        corrected = question_store.parse_question(question.uid, variant.source)
     except FormulaError as error:
         raise Unreadable(str(error)) from error
     if corrected.problems:

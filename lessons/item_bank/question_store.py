@@ -227,8 +227,10 @@ def load_question(
     `dealt`, or else a sample that is only for staff.
     """
     question = parse_question(version.question.uid, version.source)
+    # A template's sample is computed anew, so its key must be too.
+    keyed = question if question.is_template else version
     stored = replace(
-        question, spec=version.spec, key=version.key, rule=version.rule, points=version.points
+        question, spec=keyed.spec, key=keyed.key, rule=version.rule, points=version.points
     )
     return load_variant(stored, dealt or {})
 

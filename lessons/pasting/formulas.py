@@ -43,6 +43,8 @@ SCRIPTS = {
     "sup": dict(zip("0123456789+-−–=()ni ", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾ⁿⁱ ", strict=True)),
     "sub": dict(zip("0123456789+-−–=()aeijkmnx ", "₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎ₐₑᵢⱼₖₘₙₓ ", strict=True)),
 }
+# Its digits stay as they are, because the import of questions writes one in place of a variable.
+LONG_NUMBER = re.compile("[0-9]{10}")
 READS_THE_SAME = re.compile(r"st|nd|rd|th|TM|[®™©°*†‡′″]+|\[.*\]|")  # when it is not raised
 
 
@@ -76,7 +78,7 @@ class Formulas:
         text, small = re.sub(r"\s+", " ", tag.text), SCRIPTS[tag.name]
         if tag.find(["call", "a", "img"]) or READS_THE_SAME.fullmatch(text.strip()):
             return markdown
-        if set(text) <= small.keys() and not tag.find(list(SCRIPTS)):
+        if set(text) <= small.keys() and not (tag.find(list(SCRIPTS)) or LONG_NUMBER.search(text)):
             return "".join(small[one] for one in text)
         formula = Formula(latex=self.latex_of(tag), source=text, is_script=True)
         return self.hold(formula) + " " * text.endswith(" ")

@@ -22,6 +22,7 @@ from lessons.models import FileFault, Lesson, LessonRevision, Origin, Question, 
 from lessons.own_folders import lesson_folders
 from lessons.publishing import page_uses, revisions
 from lessons.questions import registry
+from lessons.questions.variants import survey
 
 logger = logging.getLogger(__name__)
 NAME_LENGTH_MAX = 300  # of a fault in the database
@@ -62,6 +63,17 @@ def find_faults(
         *(make_lab_fault(slug, *fault) for slug, fault in catalog.faults().items()),
         *(make_folder_fault(folder) for folder in lesson_folders() if not folder.is_dir()),
         *(make_type_fault(path, what) for path, what in registry.faults().items()),
+    ]
+
+
+def describe_doubtful_keys(files: Sequence[course_files.File]) -> list[str]:
+    """Warnings about files that can be imported. The faults are those of published questions."""
+    return [
+        f"Warning: {file.path.name}, {problem}"
+        for file in files
+        if not course_files.is_shipped_text(file.source)
+        for question in file.text.questions
+        for problem in (*survey.find_problems(question), *survey.find_doubts(question))
     ]
 
 

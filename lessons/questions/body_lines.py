@@ -61,7 +61,7 @@ def feedback(text: str) -> tuple[str, str]:
 
 def number(written: str) -> Decimal | None:
     """A finite decimal number, or None. `1_000`, `0x1` and `NaN` are none."""
-    if not re.fullmatch(r"[+-]?(\d{1,20}(\.\d{0,20})?|\.\d{1,20})([eE][+-]?\d{1,2})?", written):
+    if not re.fullmatch(r"[+-]?(\d{1,60}(\.\d{0,60})?|\.\d{1,60})([eE][+-]?\d{1,2})?", written):
         return None
     try:
         return Decimal(written)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any, ClassVar
 
 from lessons.content.problems import Problem
@@ -11,6 +12,7 @@ from lessons.questions import (
     answer_statistics,
     body_lines,
     compatibility,
+    numbers,
     rendering,
     shuffling,
 )
@@ -29,7 +31,10 @@ CONDITIONAL_CHOICE = re.compile(
 )
 EXAMPLE = "- [ ] {a} 2 | Not a majority: two candidates could both have two."
 CHOICES_MIN = 2
-NUMBER = re.compile(r"[-\u2212]?\d+")
+NUMBER = re.compile(
+    r"(?P<digits>-?\d+(?:(?:,|\{,\})\d{3}(?!\d))*(?:\.\d+)?)"
+    r"(?:(?: \u00d7 10\^| \\times 10\^\{)(?P<power>-?\d{1,4}))?"
+)
 CATCH_ALL = re.compile(
     r"\b(all|none|both|neither|any) of (the|these|those) "
     r"(above|below|others?|answers|choices|options)\b"
@@ -172,10 +177,12 @@ class Choices(QuestionType):
     def align_variant(self, question: Question, asked: Question) -> Question:
         """A student chose a value, so a corrected value is right under whichever id it had."""
         shown = {item.text: item.id for item in asked.items}
-        numbers = {item.id: NUMBER.findall(item.text) for item in asked.items}
+        texts = {item.id: item.text for item in asked.items}
         items: dict[str, Item] = {}
         for item in sorted(question.items, key=lambda item: item.right):
-            if item.text in shown or numbers.get(item.id) == NUMBER.findall(item.text):
+            if item.text in shown or (
+                item.id in texts and has_same_numbers(item.text, texts[item.id])
+            ):
                 id = shown.get(item.text, item.id)
                 items[id] = replace(item, id=id)
             elif item.right:
@@ -184,6 +191,9 @@ class Choices(QuestionType):
                 )
         key = {**question.key, "right": [id for id, item in items.items() if item.right]}
         return replace(question, items=tuple(items.values()), spec=asked.spec, key=key)
+
+    def has_same_key(self, question: Question, asked: Question) -> bool:
+        return set(question.key["right"]) == set(asked.key["right"])
 
     def describe_key(self, question: Question, dealt: Mapping[str, Any]) -> str:
         return "; ".join(sorted(rendering.words(one.html) for one in question.items if one.right))
@@ -276,6 +286,27 @@ class Choices(QuestionType):
                 f"{question.uid}: expected {expected} {', '.join(ids)}; got {truth[:40]!r}."
             )
         return replace(question, key={**question.key, "right": found})
+
+
+def has_same_numbers(text: str, other: str) -> bool:
+    """Whatever their separators and notation, which may have changed since one was stored."""
+    ours, theirs = list_numbers(text), list_numbers(other)
+    if re.sub("[{,}]", "", text) == re.sub("[{,}]", "", other):
+        return True
+    return len(ours) == len(theirs) and all(map(is_same_number, ours, theirs))
+
+
+def list_numbers(text: str) -> list[Decimal]:
+    return [
+        Decimal(f"{re.sub('[{,}]', '', found['digits'])}e{found['power'] or 0}")
+        for found in NUMBER.finditer(numbers.plain(text))
+    ]
+
+
+def is_same_number(first: Decimal, second: Decimal) -> bool:
+    """Also if one is the other, rounded to two or more decimal places."""
+    place = max(int(number.as_tuple().exponent) for number in (first, second))
+    return first == second or (place <= -2 and 2 * abs(first - second) <= Decimal(10) ** place)
 
 
 def chosen(answer: Any) -> list[str]:

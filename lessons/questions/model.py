@@ -238,6 +238,10 @@ class QuestionType(ABC):
         """A corrected variant, made fit to judge an answer to `asked`. Raises Unreadable."""
         return question
 
+    def has_same_key(self, question: Question, asked: Question) -> bool:
+        """Whether a variant that was computed again, and aligned, confirms the stored key."""
+        return question.key == asked.key
+
     def describe_prompt(self, question: Question, dealt: Mapping[str, Any]) -> str:
         """As plain text, all that a student is told apart from the choices."""
         return rendering.words(question.prompt_html)
@@ -329,6 +333,12 @@ class QuestionType(ABC):
     ) -> list[Feedback]:
         """The feedback to a wrong answer in practice, before another try. Never the key."""
         return [part for part in mark.said if not part.right]
+
+    def explain_score(
+        self, question: Question, view: Mapping[str, Any], said: Mapping[str, Feedback]
+    ) -> str:
+        """How the verdicts on the parts of an answer add up, if some are not right."""
+        return ""
 
     def grader_version_of(self, question: Question) -> int:
         """A type that relies on a judge also counts the versions of that judge. A regrade is

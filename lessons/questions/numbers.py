@@ -28,6 +28,12 @@ RAISED = {
 POWER = re.compile(
     r"(?P<sign>[+-]?)(?:(?P<times>.*\S)\s*[x*\u00d7\u00b7\u22c5]\s*)?10\s*\^\s*(?P<power>[+-]?\d{1,2})"
 )
+EXPONENT = re.compile(
+    r"(?:(?<=10) ?(?:\^|\*\*)|(?<=[\d.]) ?(?P<e>[eE])) ?(?P<open>[({] ?)?"
+    r"(?P<sign>[+-]?) ?0??(?P<digits>\d{1,2})(?!\d)(?(open) ?[)}])"
+)
+TIMES = re.compile(r"(?:X|\\times|\\cdot|[\u2217\u2219\u2022\u2715])(?= ?10\^)")
+BRACKETED_POWER = re.compile(r"(?<=[x*\u00d7\u00b7 ])\((10\^[+-]?\d+)\)")
 EITHER = re.compile(r"(?P<digits>[+-]?[1-9]\d{0,2})\.(?P<part>\d{3})")
 PARTS = re.compile(r"(?P<sign>[+-]?)\s*(?P<digits>[\d.,' ]+)(?P<power>[eE][+-]?\d{1,2})?")
 
@@ -45,8 +51,8 @@ def read(typed: str, unit: str = "") -> str:
     """The number that was typed, alone or before the `unit` that the question names. Raises
     Unreadable.
     """
-    text = plain(typed)
-    for one in (text, without(text, plain(unit))):
+    text = simplify_powers(plain(typed))
+    for one in (text, without(text, simplify_powers(plain(unit)))):
         found = readings(one)
         if is_percent(unit):
             found = found[-1:]
@@ -89,6 +95,12 @@ def plain(text: str) -> str:
     shown = unicodedata.normalize("NFKC", raised.translate(APOSTROPHES)).translate(SIGNS)
     seen = (char for char in shown if unicodedata.category(char) != "Cf")
     return " ".join("".join(str(unicodedata.decimal(char, char)) for char in seen).split())
+
+
+def simplify_powers(text: str) -> str:
+    """10^-5 for 10^(-5), 10**-5 and 10^{-5}, and 4e-05 for 4 e-005."""
+    text = EXPONENT.sub(lambda found: (found["e"] or "^") + found["sign"] + found["digits"], text)
+    return BRACKETED_POWER.sub(r"\1", TIMES.sub("*", text))
 
 
 def without(text: str, unit: str) -> str:

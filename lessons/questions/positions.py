@@ -10,6 +10,7 @@ from lessons.questions import (
     answer_fields,
     answer_statistics,
     compatibility,
+    order_scores,
     partial_credit,
     rendering,
     shuffling,
@@ -144,6 +145,16 @@ class Places(QuestionType):
             fraction=partial_credit.decimal(self.score(question, order)),
             said=tuple(said),
             facts={"in_place": len(in_place), "of": len(ids)},
+        )
+
+    def explain_score(
+        self, question: Question, view: Mapping[str, Any], said: Mapping[str, Feedback]
+    ) -> str:
+        if question.rule != order_scores.PAIR_RULE:
+            return ""
+        return (
+            f"The score counts the pairs of {self.noun}s that are in the wrong order, and reaches "
+            f"0 when a third of them are. One misplaced {self.noun} can reverse several pairs."
         )
 
     def worth(self, question: Question) -> dict[str, Decimal]:

@@ -18,6 +18,7 @@ from typing import NamedTuple
 from lessons.questions import body_lines, numbers, units
 from lessons.questions.model import Unreadable
 from lessons.questions.units import Unit
+from lessons.questions.variants.notation import write_decimal
 
 KEPT = Context(prec=20)  # digits of a fraction or a conversion that does not come out even
 SHOWN = Context(prec=10)
@@ -52,6 +53,7 @@ FRAME = re.compile(
     r"(?P<currency>[$€£]?) ?(?P<rest>.*?)\.?",
     re.IGNORECASE,
 )
+DOUBTFUL = re.compile(rf"{numbers.EITHER.pattern}(?!\d)")
 NEXT_TERM = re.compile(r"(?<=[^\W\d])(?<!\d[eE]|\dx)(?<! x),? ?(?:and )?(?=\d)")
 
 
@@ -89,7 +91,10 @@ def read_quantity(typed: str, unit: str = "", *, prompt: str = "", converts: boo
     number = _spell(total if frame["sign"] in (None, "+") else -total)
     if body_lines.number(number) is None or not all(starmap(_can_follow, pairwise(terms))):
         raise _refuse(typed)
-    return number
+    doubtful = DOUBTFUL.match("-" * number.startswith("-") + frame["rest"])
+    if doubtful and Decimal(doubtful[0]) == Decimal(number):
+        return doubtful[0]  # so that `describe_reading` asks about it
+    return numbers.certain(number, unit)
 
 
 def _can_follow(first: Term, second: Term) -> bool:
@@ -101,11 +106,19 @@ def _can_follow(first: Term, second: Term) -> bool:
 
 
 def describe_reading(number: str, unit: str) -> str:
-    """The sentence that tells a student how their answer was read."""
+    """The sentence that tells a student how their answer was read. It asks about a point that may
+    separate thousands, and must never know the key, which that would give away.
+    """
     exact = Decimal(number)
-    shown = SHOWN.plus(exact) if exact != exact.to_integral_value() else exact
+    shown = SHOWN.plus(exact)
+    if shown == shown.to_integral_value():  # or 0.99999999999 would be read as about 1
+        shown = exact
     about = "" if shown == exact else "about "
-    return f"Read as {about}{_spell(Fraction(shown))} {unit}".rstrip() + "."
+    reading = f"Read as {about}{write_decimal(shown)} {unit}".rstrip() + "."
+    if not DOUBTFUL.fullmatch(number) or numbers.is_percent(unit):
+        return reading
+    grouped, bare = number.replace(".", ","), number.replace(".", "")
+    return f"{reading} Did you mean {grouped}? Then type {bare}."
 
 
 def _swaps_bits_and_bytes(typed: str, unit: str) -> bool:
@@ -122,7 +135,7 @@ def _normalise(typed: str) -> str:
         f" {char}" if unicodedata.decomposition(char).startswith("<fraction>") else char
         for char in typed
     )
-    return numbers.plain(spaced).replace("**", "^").translate(SLASHES)
+    return numbers.simplify_powers(numbers.plain(spaced)).translate(SLASHES)
 
 
 def _split_amount(text: str, is_percent: bool) -> tuple[Fraction | None, str]:
@@ -166,9 +179,7 @@ def _parse_unit(written: str, currency: str, expected: Unit) -> Unit:
 
 
 def _spell(value: Fraction) -> str:
-    number = KEPT.divide(value.numerator, value.denominator).normalize(KEPT)
-    digits = f"{number:f}"
-    return digits if body_lines.number(digits) is not None else f"{number:e}"
+    return write_decimal(KEPT.divide(value.numerator, value.denominator))
 
 
 def _refuse(typed: str) -> Unreadable:

@@ -7,7 +7,7 @@ from itertools import takewhile
 from lessons.content.blocks import OPTION
 from lessons.questions import registry
 from lessons.questions.forms import Field, Options, Row, select
-from lessons.questions.variants.template import COINCIDING, LET, REQUIRE, has_variants
+from lessons.questions.variants.template import COINCIDING, LET, REQUIRE, SEPARATORS, has_variants
 from lessons.questions.variants.variables import NAME
 
 SETTINGS = (
@@ -18,6 +18,7 @@ SETTINGS = (
         help="Values that break one are drawn again.",
     ),
     select(COINCIDING, "If two answers coincide", [("skip", "Skip the variant")], "Report it"),
+    select(SEPARATORS, "Values are written", [("no", "as 1200")], "as 1,200"),
 )
 
 

@@ -29,6 +29,14 @@ def of(found: Mapping[str, Any] | str | None, one: str) -> Any:
 
 
 @register.simple_tag
+def explain_score(question: Question, view: Mapping[str, Any], said: Any) -> str:
+    """Only beside verdicts, so it is released with the feedback."""
+    if not (question and said) or all(part.right for part in said.values()):
+        return ""
+    return registry.type_of(question.type).explain_score(question, view, said)
+
+
+@register.simple_tag
 def question_worth(question: Question) -> str:
     """What students can earn without knowing the answer. Empty if that is nothing, or unknown."""
     if question.problems:

@@ -16,13 +16,15 @@ from lessons.exchange.entries import Entry, NotUnderstood
 from lessons.item_bank import question_store
 from lessons.questions import numbers, written
 from lessons.questions.variants import survey
-from lessons.questions.variants.arithmetic import CONSTANTS, DECIMALS_MAX
+from lessons.questions.variants.arithmetic import CONSTANTS
 from lessons.questions.variants.formulas import LENGTH_MAX
+from lessons.questions.variants.notation import DECIMALS_MAX
 from lessons.questions.variants.template import (
     COINCIDING,
     DISTINCT_MIN,
     FORMULAS_MAX,
     LET,
+    SEPARATORS,
     VARIABLES_MAX,
 )
 
@@ -163,10 +165,13 @@ class Calculation:
         draft = self.entry.written
         variables = {f"{LET}{name}": text for name, text in {**drawn, **self.formulas}.items()}
         options = draft.options | variables | {COINCIDING: "skip" * (len(draft.rows) > 1)}
+        options[SEPARATORS] = "no"  # as in the source, where a value may be a year or a port
         alone = replace(draft, uid="q", options=options | {"pool": ""})
         question, problems = question_store.read_block(written.block(alone))
         if problems := problems or (survey.find_problems(question) if question else []):
             return problems[0].what
+        for doubt in survey.find_doubts(question) if question else ():
+            self.entry.note(doubt.what)
         draft.options = options
         return ""
 

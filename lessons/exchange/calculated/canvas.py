@@ -24,9 +24,11 @@ from lessons.exchange.entries import NotUnderstood
 from lessons.exchange.translation import Answer
 from lessons.exchange.xml_tree import content, rewrite_texts
 from lessons.questions import numbers
-from lessons.questions.variants.arithmetic import Value, require_number
 from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.formulas import Budget, parse_formula
+from lessons.questions.variants.notation import Value
+from lessons.questions.variants.precision import DECIMALS, DIGITS, Rounding
+from lessons.questions.variants.reals import require_number
 from lessons.questions.variants.template import SEARCH_STEPS_MAX
 
 CANVAS = Dialect(
@@ -93,12 +95,22 @@ def add_answer(item: Element, calculation: Calculation, answer: Answer) -> None:
     entry, sets = calculation.entry, item.findall(".//var_set")
     calculation.sets = [read_set(element, calculation) for element in sets]
     keys = [translation.number(element.findtext("answer", "")) for element in sets]
-    used = max((len(f"{key.normalize(RELIABLE):f}".partition(".")[2]) for key in keys), default=0)
+    is_scientific = any(
+        element.get("scientific_notation", "").lower() in ("true", "1")
+        for element in item.iter("formulas")
+    )
+    # In scientific notation, the decimal places are those of the mantissa.
+    written = [key.scaleb(-key.adjusted()) if is_scientific else key for key in keys]
+    used = max(
+        (len(f"{key.normalize(RELIABLE):f}".partition(".")[2]) for key in written), default=0
+    )
     declared = next((element.get("decimal_places") for element in item.iter("formulas")), "")
     decimals = read_decimals(declared) if declared else used
     try:
         name = translate_lines(item, calculation)
-        verify_keys(calculation, name, keys, max(decimals, used))
+        verify_keys(
+            calculation, name, keys, Rounding(max(decimals, used) + is_scientific, is_scientific)
+        )
     except NotUnderstood as error:
         if not keys:
             raise
@@ -106,7 +118,9 @@ def add_answer(item: Element, calculation: Calculation, answer: Answer) -> None:
         name = keep_keys(calculation, keys)
     is_rounded = bool(declared or keys) and used <= decimals < RELIABLE.prec
     row = translation.value_row(entry, answer, calculation.mask_formula(name))
-    options = read_tolerance(item) | {"decimals": str(decimals) * is_rounded}
+    options = read_tolerance(item) | {
+        DIGITS if is_scientific else DECIMALS: str(decimals + is_scientific) * is_rounded
+    }
     translation.become(entry, "numeric", [row], **options)
     calculation.finish(keeps_sets=False)
 
@@ -127,7 +141,7 @@ def translate_lines(item: Element, calculation: Calculation) -> str:
 
 
 def verify_keys(
-    calculation: Calculation, name: str, keys: Sequence[Decimal], decimals: int
+    calculation: Calculation, name: str, keys: Sequence[Decimal], rounding: Rounding
 ) -> None:
     budget = Budget(SEARCH_STEPS_MAX)
     for drawn, key in zip(calculation.sets, keys, strict=True):
@@ -138,7 +152,7 @@ def verify_keys(
             difference = abs(require_number(values[name]) - Fraction(key))
         except FormulaError as error:
             raise NotUnderstood(f"its formula fails where Canvas has the answer {key}.") from error
-        if difference > Fraction(1, 2 * 10**decimals) + abs(Fraction(key)) / 10**12:
+        if difference > rounding.find_margin(Fraction(key)) + abs(Fraction(key)) / 10**12:
             raise NotUnderstood(f"its formula does not give Canvas's answer {key}.")
 
 

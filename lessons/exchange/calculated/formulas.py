@@ -30,7 +30,7 @@ COMMON_FUNCTIONS = {
     ("pi", 0): "pi",
     ("min", ANY): "min({all})",
     ("max", ANY): "max({all})",
-    ("log", 2): "round(ln({0}) / ln({1}), 25)",  # so that log(8, 2) is exactly 3
+    ("log", 2): "ln({0}) / ln({1})",
 }
 
 

@@ -22,7 +22,7 @@ from lessons.exchange.entries import NotUnderstood
 from lessons.exchange.translation import Answer
 from lessons.exchange.xml_tree import plain, rewrite_texts
 from lessons.questions import numbers
-from lessons.questions.variants.arithmetic import DECIMALS_MAX
+from lessons.questions.variants.notation import DECIMALS_MAX
 from lessons.questions.variants.template import DISTINCT_MIN
 
 PHP = Dialect(
@@ -105,14 +105,10 @@ def display_formula(text: str, owner: Element, calculation: Calculation) -> str:
     formula = translate_formula(unescape(text), PHP, calculation.names)
     if not (length := plain(owner, "correctanswerlength")):
         is_exact = not re.search(r"/|\*\*|\w\(|\bpi\b", formula)
-        return formula if is_exact else f"round({formula}, {DECIMALS_MAX - 1})"
+        return formula if is_exact else f"significant({formula}, {DECIMALS_MAX - 1})"
     if plain(owner, "correctanswerformat") == "2":
-        return round_significant(formula, max(read_decimals(length), 1))
+        return f"significant({formula}, {max(read_decimals(length), 1)})"
     return f"fixed({formula}, {read_decimals(length)})"
-
-
-def round_significant(formula: str, figures: int) -> str:
-    return f"round({formula}, {figures - 1} - floor(log10(max(abs({formula}), 1e-15))))"
 
 
 def read_tolerance(answer: Element) -> Tolerance:
@@ -157,7 +153,9 @@ def write_range(name: str, tolerance: Tolerance, calculation: Calculation) -> st
     if not size:
         calculation.entry.note("An answer without a tolerance now has that of the right answer.")
     ends = (end.format(name, numbers.shortest(size)) for end in ENDS[kind])
-    return "..".join(calculation.mask_formula(f"round({end}, {DECIMALS_MAX})") for end in ends)
+    return "..".join(
+        calculation.mask_formula(f"significant({end}, {DECIMALS_MAX})") for end in ends
+    )
 
 
 def choose_values(question: Element, calculation: Calculation) -> None:

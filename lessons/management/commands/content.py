@@ -116,6 +116,8 @@ class Command(BaseCommand):
 
         files = self.read(options["folder"])
         self.require(files, importing.find_faults(files))
+        for warning in importing.describe_doubtful_keys(files):
+            self.stderr.write(warning)
         for number, paragraphs in importing.describe_page_changes(files).items():
             for paragraph in paragraphs:
                 self.stdout.write(f"Importing {number}: {paragraph}")
@@ -157,6 +159,8 @@ class Command(BaseCommand):
             self.require(files, faults)
         left_out = {fault.name for fault in faults}
         valid = [file for file in files if file.path.name not in left_out]
+        for warning in () if quick else importing.describe_doubtful_keys(valid):
+            self.stderr.write(warning)
         pages = importing.describe_page_changes(valid)
         affected = [
             [*pages.get(file.number, ()), *quiz_changes.describe_effects(file.source)]

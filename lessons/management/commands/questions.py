@@ -79,6 +79,8 @@ class Command(BaseCommand):
         questions = [asked[uid] for uid in options["id"] or asked]
         if problems := [problem for one in questions for problem in survey.find_problems(one)]:
             raise CommandError("\n".join(f"{file.name}, {problem}" for problem in problems))
+        for doubt in (doubt for question in questions for doubt in survey.find_doubts(question)):
+            self.stderr.write(f"Warning: {file.name}, {doubt}")
         for question, n in product(questions, range(count)):
             try:
                 variant = dealing.describe_variant(question, f"{seed}/{question.uid}/{n}")

@@ -214,6 +214,14 @@ class Matching(QuestionType):
             facts={"right": len(right), "of": len(pairs)},
         )
 
+    def explain_score(
+        self, question: Question, view: Mapping[str, Any], said: Mapping[str, Feedback]
+    ) -> str:
+        matches = len(self.rights(question))
+        if question.rule == FORMER_RULE or matches == 1:
+            return ""
+        return f"A guess gets 1 in {matches} pairs right, so only what is beyond that earns points."
+
     def weigh_pairs(self, question: Question) -> dict[str, Fraction]:
         """The weights add up to 1."""
         key = question.key

@@ -183,6 +183,20 @@ class Multiple(choices.Choices):
             facts={"right": hits, "wrong": len(marked) - hits},
         )
 
+    def explain_score(
+        self, question: Question, view: Mapping[str, Any], said: Mapping[str, Feedback]
+    ) -> str:
+        if question.rule == "all_or_nothing":
+            return "The points are given only for ticking all right choices and no wrong one."
+        ticked = [choice for choice in view["choices"] if choice["marked"]]
+        if question.rule == "weights":
+            return "Each tick adds or subtracts its choice’s weight, and the score stops at 0."
+        wrong = sum(not said[choice["id"]].right for choice in ticked if choice["id"] in said)
+        right = max(len(said) - wrong, 1)  # by the key that gave the verdicts
+        fewer = max(min(right, len(view["choices"]) - right), 1)
+        gain, loss = (partial_credit.describe_share(Fraction(1, n)) for n in (right, fewer))
+        return f"Each right tick earns {gain}, and each wrong one costs {loss}."
+
     def right(self, question: Question) -> set[str]:
         """Where weights count, what they take for right."""
         if question.rule == "weights":

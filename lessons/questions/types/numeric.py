@@ -29,7 +29,8 @@ from lessons.questions.model import (
     Unreadable,
 )
 from lessons.questions.variants.errors import Coincidence, FormulaError
-from lessons.questions.variants.precision import settle_precision
+from lessons.questions.variants.notation import write_decimal
+from lessons.questions.variants.precision import DECIMALS, DIGITS, settle_precision
 from lessons.questions.variants.template import has_variants
 from lessons.questions.variants.variant import Variant
 
@@ -75,7 +76,8 @@ class Numeric(value_answers.Values):
                 further_mark="",
             ),
             variant_fields=(
-                Field(name="decimals", label="Decimal places", placeholder="as needed"),
+                Field(name=DECIMALS, label="Decimal places", placeholder="as needed"),
+                Field(name=DIGITS, label="Significant digits", placeholder="as needed"),
             ),
         )
 
@@ -101,6 +103,16 @@ class Numeric(value_answers.Values):
                 all(holds(tolerance, key, end) for end in found) for key in keys
             ):
                 raise Coincidence(f"The mistake {answer.text} would count as the right answer.")
+
+    def has_same_key(self, question: Question, asked: Question) -> bool:
+        """Another rounding that hardly moves the accepted answers is no other key."""
+        for new, old in zip(question.key["bands"], asked.key["bands"], strict=True):
+            moved = max(abs(Decimal(new[end]) - Decimal(old[end])) for end in ("from", "to"))
+            now, before = (reach(own.key, Decimal(new["from"])) for own in (question, asked))
+            slack = now if now > 2 * before else before / 10
+            if Decimal(new["share"]) and moved > (slack if new["from"] == new["to"] else 0):
+                return False
+        return True
 
     def accepts_key(self, question: Question, key: str) -> bool:
         found = ends(key, question.spec.get("unit", ""))
@@ -210,8 +222,8 @@ class Numeric(value_answers.Values):
         foreseen = [band for band in bands if Decimal(band["share"]) < 1]
         if student.knows or (foreseen and dice.random() < value_answers.FORESEEN):
             band = right if student.knows else dice.choice(foreseen)
-            return numbers.shortest((Decimal(band["from"]) + Decimal(band["to"])) / 2)
-        return numbers.shortest(Decimal(right["to"]) * dice.choice((2, 3, 10)) + 1)
+            return plain((Decimal(band["from"]) + Decimal(band["to"])) / 2)
+        return plain(Decimal(right["to"]) * dice.choice((2, 3, 10)) + 1)
 
 
 def with_point(text: str) -> str:
@@ -263,8 +275,7 @@ def worded(key: Mapping[str, Any], band: Mapping[str, str]) -> str:
 
 def plain(value: Decimal) -> str:
     """150 and 0.05, not 1.5E+2; what would be long stays short."""
-    text = f"{value.normalize(EXACT):f}"
-    return text if len(text) <= 24 else str(value)
+    return write_decimal(value)
 
 
 TYPE = Numeric()

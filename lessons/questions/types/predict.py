@@ -13,7 +13,7 @@ from decimal import Decimal
 from hashlib import blake2b
 from typing import Any
 
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 
 from labs import runs
 from labs.engine.definition import ENGINE_VERSION
@@ -364,15 +364,16 @@ class Predict(QuestionType):
         return str(self.facts(dealt)["measured"])
 
     def grade(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> Mark:
-        found = self.facts(dealt)
+        found, score = self.facts(dealt), ""
         if dealt["kind"] == "set":
             chosen, options = set(answer or ()), set(dealt["options"])
             share = partial_credit.score_selection(chosen, set(found["rows"]), options)
             fraction = partial_credit.decimal(share)
+            score = partial_credit.explain_selection(chosen, set(found["rows"]), options)
         else:
             fraction = Decimal(is_match(dealt["kind"], question.key, found["measured"], answer))
         right = None if 0 < fraction < 1 else bool(fraction)
-        html = format_html("<p>{}</p>", found["why"]) if found["why"] else ""
+        html = format_html_join("", "<p>{}</p>", ([text] for text in (score, found["why"]) if text))
         return Mark(
             fraction=fraction,
             said=(Feedback(id=VALUE_FIELD, right=right, html=html),),

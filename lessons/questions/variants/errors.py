@@ -1,5 +1,12 @@
+from typing import Any
+
+
 class FormulaError(ValueError):
     """A formula or a variant that cannot be used. The text tells its author why."""
+
+    def __init__(self, text: str, variant: Any = None) -> None:
+        super().__init__(text)
+        self.variant = variant  # if it could be filled, and then failed its check
 
 
 class TooCostly(FormulaError):

@@ -13,9 +13,10 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
-from lessons.questions.variants import arithmetic
-from lessons.questions.variants.arithmetic import CONSTANTS, FUNCTIONS, LIST_MAX, Value
+from lessons.questions.variants import reals
+from lessons.questions.variants.arithmetic import CONSTANTS, FUNCTIONS, LIST_MAX
 from lessons.questions.variants.errors import FormulaError, TooCostly
+from lessons.questions.variants.notation import Value
 
 LENGTH_MAX = 2_000  # characters of a formula, and of a value
 DEPTH_MAX = 40
@@ -25,13 +26,13 @@ SPELLINGS = {"^": "**", "\u00d7": "*", "·": "*", "÷": "/", "\u2212": "-", "≤
 SPELLINGS |= {"≠": "!=", "=": "==", "#": "?"}  # the parser would skip the rest after a #
 SIGN = re.compile(rf"{QUOTED}|[<>!=]=|[{re.escape(''.join(SPELLINGS))}]")
 OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
-    ast.Add: operator.add,
-    ast.Sub: operator.sub,
+    ast.Add: reals.add,
+    ast.Sub: lambda left, right: reals.add(left, -right),
     ast.Mult: operator.mul,
     ast.Div: Fraction,
-    ast.FloorDiv: operator.floordiv,
-    ast.Mod: operator.mod,
-    ast.Pow: arithmetic.raise_to_power,
+    ast.FloorDiv: reals.divide_whole,
+    ast.Mod: reals.take_remainder,
+    ast.Pow: reals.raise_to_power,
 }
 COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
     ast.Eq: operator.eq,
@@ -114,7 +115,7 @@ def check_node(node: Any, source: bytes, depth: int) -> set[str]:
         raise FormulaError("is nested too deeply")
     if type(node) is ast.Constant and isinstance(node.value, float):
         digits = source[node.col_offset : node.end_col_offset].decode()
-        vars(node)["value"] = arithmetic.from_decimal(Decimal(digits))
+        vars(node)["value"] = reals.from_decimal(Decimal(digits))
     match node:
         case ast.Constant(value=value) if type(value) in (int, bool, Fraction, str):
             return set()
@@ -155,21 +156,21 @@ class Evaluation:
             self.budget.spend(size)
             return value
         self.budget.spend(1)
-        return value if isinstance(value, bool) else arithmetic.limit_number(value)
+        return value if isinstance(value, bool) else reals.limit_number(value)
 
     def read_name(self, node: ast.Name) -> Value:
-        return self.values[node.id] if node.id in self.values else CONSTANTS[node.id]
+        return self.values[node.id] if node.id in self.values else CONSTANTS[node.id]()
 
     def apply_operator(self, node: ast.BinOp) -> Any:
         left, right = self.visit(node.left), self.visit(node.right)
         if isinstance(node.op, ast.Pow):
             self.budget.spend(CALL_STEPS)
         if not isinstance(node.op, ast.Add):  # which also joins texts and lists
-            left, right = arithmetic.require_number(left), arithmetic.require_number(right)
+            left, right = reals.require_number(left), reals.require_number(right)
         return OPERATORS[type(node.op)](left, right)
 
     def compare(self, node: ast.Compare) -> bool:
-        sides = [self.visit(side) for side in (node.left, *node.comparators)]
+        sides = [reals.drop_residue(self.visit(side)) for side in (node.left, *node.comparators)]
         return all(COMPARISONS[type(op)](*sides[n : n + 2]) for n, op in enumerate(node.ops))
 
     def combine(self, node: ast.BoolOp) -> bool:

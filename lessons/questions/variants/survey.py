@@ -7,11 +7,13 @@ from functools import lru_cache
 from itertools import islice
 
 from lessons.content.problems import Problem
-from lessons.questions import registry
+from lessons.questions import numbers, registry
 from lessons.questions.labs import are_trials_wanted
 from lessons.questions.model import Question
 from lessons.questions.variants.errors import Coincidence, FormulaError, TooCostly
+from lessons.questions.variants.substitution import Placeholder
 from lessons.questions.variants.template import DISTINCT_MIN, Template
+from lessons.questions.variants.unseen import describe_unseen
 from lessons.questions.variants.variant import Variant
 
 TRIALS = 200
@@ -26,6 +28,8 @@ class Survey:
     best_guess: str = ""  # the answer that is right most often
     best_share: float = 0
     has_lookalikes: bool = False  # variants with different ids that look the same
+    lost_key: str = ""  # describes a key that rounding turns into 0 or 1
+    unseen: str = ""  # describes what the key needs and students do not see
 
 
 @lru_cache(maxsize=1024)
@@ -49,7 +53,20 @@ def survey_template(template: Template) -> Survey:
         best_guess=guess,
         best_share=hits / len(variants),
         has_lookalikes=len({(one.visible_text, one.id) for one in variants}) > len(set(texts)),
+        lost_key=next(filter(None, map(describe_lost_key, variants)), ""),
+        unseen=describe_unseen(template),
     )
+
+
+def describe_lost_key(variant: Variant) -> str:
+    for answer in variant.answers:
+        if not (answer.is_right and answer.number):
+            continue
+        is_percent = answer.text == "100" and numbers.is_percent(variant.options.get("unit", ""))
+        is_whole = answer.text == "1" or is_percent
+        if answer.text == "0" or (is_whole and 0.99 < answer.number / int(answer.text) < 1):
+            return f"A key that is not exactly {answer.text} is rounded to {answer.text}."
+    return ""
 
 
 def has_hidden_source(template: Template) -> bool:
@@ -81,7 +98,39 @@ def find_problems(question: Question) -> list[Problem]:
     return [Problem(line=question.line, what=str(fault), expected=expected, example=example)]
 
 
+def find_doubts(question: Question) -> list[Problem]:
+    """Signs of a wrong key. They never stop a lesson, because stored questions may have them."""
+    template = registry.find_template(question)
+    if template is None or not are_trials_wanted():
+        return []
+    survey = survey_template(template)
+    doubts = [
+        *((variable.hint, "two dots in a range.", "0.1..0.9") for variable in template.variables),
+        (template.describe_excess(), "fewer conditions.", CONDITION),
+        (survey.unseen, "a question that shows all that its key uses.", "{{ copies }} copies"),
+        (survey.lost_key, "enough digits to tell them apart.", ":decimals: 6"),
+        (describe_joined_digits(template), "a sign between factors.", r"$2 \cdot {{ n }}$"),
+    ]
+    return [
+        Problem(line=question.line, what=what, expected=expected, example=example)
+        for what, expected, example in doubts
+        if what
+    ]
+
+
+def describe_joined_digits(template: Template) -> str:
+    for pattern in (template.prompt, *(answer.text for answer in template.answers)):
+        for part in pattern.parts:
+            if isinstance(part, Placeholder) and part.follows_digit:
+                return f"{part.formula.text[:60]!r} follows a number, so their digits run together."
+    return ""
+
+
 def find_warnings(question: Question) -> list[Problem]:
+    return [*find_doubts(question), *find_guessable_keys(question)]
+
+
+def find_guessable_keys(question: Question) -> list[Problem]:
     template = registry.find_template(question)
     if template is None or template.shown or not are_trials_wanted():
         return []

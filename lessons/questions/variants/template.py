@@ -17,9 +17,12 @@ from typing import Any
 from lessons.content.blocks import options_of
 from lessons.questions import body_lines, shuffling
 from lessons.questions.model import Answers, QuestionType, Raw
-from lessons.questions.variants.arithmetic import CONSTANTS, Value, write_value
+from lessons.questions.variants.arithmetic import CONSTANTS
 from lessons.questions.variants.errors import Coincidence, FormulaError, TooCostly
 from lessons.questions.variants.formulas import Budget, Formula, Values, parse_formula
+from lessons.questions.variants.notation import Value, write_value
+from lessons.questions.variants.precision import DECIMALS, DIGITS
+from lessons.questions.variants.reals import Number
 from lessons.questions.variants.substitution import PLACEHOLDER, Pattern, parse_pattern
 from lessons.questions.variants.variables import (
     decode_value,
@@ -30,6 +33,7 @@ from lessons.questions.variants.variables import (
 from lessons.questions.variants.variant import AnswerLine, Variant
 
 LET, REQUIRE, COINCIDING, SHOWN = "let-", "require", "coinciding", "show-choices"
+SEPARATORS = "thousands-separators"
 ANSWER = re.compile(
     r"- \[(?:(?P<mark>[ xX]|[1-9]\d?%)|if (?P<condition>.+?)(?=\]\s+\{))\]\s+"
     rf"(?:\{{(?P<id>{body_lines.ID})\}}\s+)?(?P<text>.+)"
@@ -43,10 +47,10 @@ FILLED = {
     "answer": False,
     "atol": False,
 }
-MARKING = ("answer", "atol", "rtol", "decimals", "weights")  # the options that decide a mark
-ROUNDED = re.compile(r"(?:round|fixed)\(\s*(\w+)\s*(?:,\s*-?\d+\s*)?\)")
+MARKING = ("answer", "atol", "rtol", DECIMALS, DIGITS, "weights")  # the options that decide a mark
+ROUNDED = re.compile(r"(?:round|fixed|significant)\(\s*(\w+)\s*(?:,\s*-?\d+\s*)?\)")
 DISTINCT_MIN = 20  # a student can memorise fewer variants than this
-VARIABLES_MAX, FORMULAS_MAX = 60, 300
+VARIABLES_MAX, FORMULAS_MAX, CONDITIONS_MAX = 60, 300, 60
 DEAL_DRAWS_MAX, SEARCH_DRAWS_MAX = 200, 2_000
 DEAL_STEPS_MAX, SEARCH_STEPS_MAX = 100_000, 500_000
 
@@ -64,6 +68,7 @@ class AnswerPattern:
     written: str
     text: Pattern
     feedback: Pattern
+    ends: tuple[Formula, ...]  # of a typed answer: its one formula, or the two of its range
 
     def is_right(self, values: Values, budget: Budget) -> bool:
         return bool(self.condition.evaluate(values, budget)) if self.condition else self.mark == "x"
@@ -77,18 +82,34 @@ class AnswerPattern:
         return self.written if self.mark == "x" else f"{self.written} for {self.mark}"
 
     def fill(self, values: Values, budget: Budget) -> AnswerLine:
-        is_formula = not self.id and PLACEHOLDER.fullmatch(self.written)
-        value = self.text.formulas[0].evaluate(values, budget) if is_formula else None
+        ends = [end.evaluate(values, budget) for end in self.ends]
+        numbers: list[Number] = [end for end in ends if isinstance(end, int | Fraction)]
+        is_formula = ends and PLACEHOLDER.fullmatch(self.written)
         return AnswerLine(
             mark="x" if self.is_right(values, budget) else self.mark,
             id=self.id,
-            text=self.text.fill(values, budget) if value is None else write_value(value),
+            text=write_value(ends[0]) if is_formula else self.text.fill(values, budget),
             feedback=self.feedback.fill(values, budget),
-            number=value if isinstance(value, int | Fraction) else None,
+            number=numbers[0] if len(numbers) == len(ends) == 1 else None,
+            ends=(numbers[0], numbers[1]) if len(numbers) == len(ends) == 2 else None,
         )
 
 
-def parse_answer(line: str) -> AnswerPattern:
+def parse_ends(text: str, unit: str) -> tuple[Formula, ...]:
+    """Nothing unless the text is a formula, or a range with one. The unit may follow."""
+    formulas = []
+    for end in text.split("..") if PLACEHOLDER.search(text) else ():
+        written = end.strip().removesuffix(unit).strip()
+        if found := PLACEHOLDER.fullmatch(written):
+            formulas.append(found[1])
+        elif (number := body_lines.number(written)) is not None:
+            formulas.append(str(number))
+        else:
+            return ()
+    return tuple(map(parse_formula, formulas))
+
+
+def parse_answer(line: str, unit: str, parse_text: Callable[..., Pattern]) -> AnswerPattern:
     found = ANSWER.fullmatch(line)
     if not found:
         raise FormulaError(f"The answer {line[:40]!r} cannot be read.")
@@ -98,8 +119,9 @@ def parse_answer(line: str) -> AnswerPattern:
         condition=parse_formula(found["condition"]) if found["condition"] else None,
         id=found["id"] or "",
         written=text,
-        text=parse_pattern(text, is_markdown=bool(found["id"])),
-        feedback=parse_pattern(feedback),
+        text=parse_text(text, is_markdown=bool(found["id"])),
+        feedback=parse_text(feedback),
+        ends=() if found["id"] else parse_ends(text, unit),
     )
 
 
@@ -127,15 +149,18 @@ class Template:
         conditions = split_unquoted(options.pop(REQUIRE, ""), ";")
         self.conditions = [parse_formula(text) for text in conditions if text.strip()]
         self.coinciding, self.shown = options.pop(COINCIDING, "reject"), options.pop(SHOWN, "")
+        self.separators = options.pop(SEPARATORS, "yes").lower()
         self.options = options
         self.filled = {
-            name: parse_pattern(options[name], is_markdown=is_markdown)
+            name: self.parse_text(options[name], is_markdown=is_markdown)
             for name, is_markdown in FILLED.items()
             if name in options
         }
         self.written_prompt, lines = split_body(body)
-        self.prompt = parse_pattern(self.written_prompt)
-        self.answers = [parse_answer(line) for line in lines]
+        self.prompt = self.parse_text(self.written_prompt)
+        self.answers = [
+            parse_answer(line, options.get("unit", ""), self.parse_text) for line in lines
+        ]
         # `{{ round(t, 1) }}` in the prompt rounds the variable, so the key uses what students see.
         self.roundings = {
             found[1]: parse_formula(formula.text.replace("fixed", "round", 1))
@@ -145,7 +170,18 @@ class Template:
         self.sources = self.trace_sources()
         self.check_options()
 
+    def parse_text(self, text: str, *, is_markdown: bool = True) -> Pattern:
+        return parse_pattern(text, is_markdown=is_markdown, has_separators=self.separators == "yes")
+
+    def describe_excess(self) -> str:
+        """Only a warning while the question has variants, because stored ones had no limit."""
+        if len(self.conditions) <= CONDITIONS_MAX:
+            return ""
+        return f"The question has {len(self.conditions)} conditions; the limit is {CONDITIONS_MAX}."
+
     def check_options(self) -> None:
+        if self.separators not in ("yes", "no"):
+            raise FormulaError(f"`{SEPARATORS}` must be yes or no.")
         if self.coinciding not in ("reject", "skip"):
             raise FormulaError(f"`{COINCIDING}` must be reject or skip.")
         choices = sum(bool(answer.id) for answer in self.answers)
@@ -216,20 +252,28 @@ class Template:
 
     # Drawing
 
-    def draw_values(self, seed: str, budget: Budget, values: dict[str, Value]) -> bool:
-        """Fills `values`, and says whether they meet the conditions. Each condition is checked as
-        early as possible, so it protects the variables further down.
-        """
-        waiting, undrawn = self.conditions, {variable.name for variable in self.variables}
+    @cached_property
+    def conditions_after(self) -> dict[str, list[Formula]]:
+        """Each condition is checked as early as possible, so it protects the variables below."""
+        due: dict[str, list[Formula]] = {variable.name: [] for variable in self.variables}
+        for condition in self.conditions if due else ():
+            needed = [name for name in due if name in condition.names]
+            due[needed[-1] if needed else self.variables[0].name].append(condition)
+        return due
+
+    def draw_values(
+        self, seed: str, budget: Budget, values: dict[str, Value], given: Values | None = None
+    ) -> bool:
+        """Fills `values` with `given` and drawn ones, and says whether they meet the conditions."""
         for variable in self.variables:
-            values[variable.name] = variable.draw(seed, values, budget)
-            if rounding := self.roundings.get(variable.name):
-                values[variable.name] = rounding.evaluate(values, budget)
-            undrawn.remove(variable.name)
-            due = [condition for condition in waiting if undrawn.isdisjoint(condition.names)]
-            if not all(condition.evaluate(values, budget) for condition in due):
+            name = variable.name
+            values[name] = (
+                given[name] if given and name in given else variable.draw(seed, values, budget)
+            )
+            if rounding := self.roundings.get(name):
+                values[name] = rounding.evaluate(values, budget)
+            if not all(due.evaluate(values, budget) for due in self.conditions_after[name]):
                 return False
-            waiting = [condition for condition in waiting if condition not in due]
         return True
 
     def draw_choices(self, seed: str, values: Values, budget: Budget) -> list[str]:
@@ -242,7 +286,9 @@ class Template:
         rest = order if self.kind.has_several_keys else wrong
         return sorted(list(dict.fromkeys([*right[:1], *wrong[:1], *rest]))[: int(self.shown)])
 
-    def fill(self, values: Values, choices: list[str] | None, budget: Budget) -> Variant:
+    def fill(
+        self, values: Values, choices: list[str] | None, budget: Budget, asked_prompt: str = ""
+    ) -> Variant:
         stored = {name: encode_value(values[name]) for name in values if name in self.stored_names}
         filled = {name: pattern.fill(values, budget) for name, pattern in self.filled.items()}
         answers = [answer for answer in self.answers if not choices or answer.id in choices]
@@ -252,6 +298,7 @@ class Template:
             options=self.options | filled,
             prompt=self.prompt.fill(values, budget, exactly=True),
             answers=[answer.fill(values, budget) for answer in answers],
+            asked_prompt=asked_prompt,
         )
         self.kind.finish_variant(variant)
         return variant
@@ -265,6 +312,7 @@ class Template:
         budget = Budget(steps)
         for own_seed in (f"{seed}/{n}" for n in range(draws)):
             values: dict[str, Value] = {}
+            variant = None
             try:
                 if not self.draw_values(own_seed, budget, values):
                     continue
@@ -279,7 +327,7 @@ class Template:
                 return
             except FormulaError as error:
                 if not (isinstance(error, Coincidence) and self.coinciding == "skip"):
-                    yield type(error)(f"{error}{self.describe_values(values)}")
+                    yield type(error)(f"{error}{self.describe_values(values)}", variant)
 
     def describe_values(self, values: Values) -> str:
         drawn = [one.name for one in self.variables if one.is_random and one.name in values]
@@ -298,6 +346,10 @@ class Template:
             if isinstance(found, Variant):
                 return found
             fault = fault or found
+        if excess := self.describe_excess():
+            raise FormulaError(excess)
+        if isinstance(fault, Coincidence) and isinstance(fault.variant, Variant):
+            return fault.variant  # a stored question still opens, and the survey refuses a new one
         raise fault or FormulaError("No values meet the conditions and give distinct answers.")
 
     @cached_property
@@ -329,15 +381,17 @@ class Template:
     def reword(self, prompt: str) -> "Template":
         """With another prompt, which must show the same values."""
         other = copy(self)
-        other.prompt = parse_pattern(prompt.rstrip())
+        other.prompt = self.parse_text(prompt.rstrip())
         old, new = ({formula.text for formula in one.prompt.formulas} for one in (self, other))
         if old != new:
             formulas = ", ".join(f"{{{{ {text} }}}}" for text in sorted(old)) or "none"
             raise FormulaError(f"Keep exactly the question's formulas: {formulas}.")
         return other
 
-    def restore(self, stored: Mapping[str, Any]) -> Variant:
-        """The variant with the values that another version of the question dealt."""
+    def restore(self, stored: Mapping[str, Any], asked_source: str = "") -> Variant:
+        """The variant with the values that another version of the question dealt. It honours the
+        rounding that the student was asked for in `asked_source`.
+        """
         values: dict[str, Value] = {}
         budget = Budget(DEAL_STEPS_MAX)
         for variable in self.variables:
@@ -350,7 +404,8 @@ class Template:
                 )
             else:
                 values[variable.name] = variable.draw("", values, budget)
-        return self.fill(values, stored.get(SHOWN), budget)
+        asked_prompt, _ = split_body(options_of(asked_source)[1])
+        return self.fill(values, stored.get(SHOWN), budget, asked_prompt)
 
 
 @lru_cache(maxsize=1024)

@@ -10,13 +10,7 @@ from fractions import Fraction
 from hashlib import blake2b
 from typing import Any
 
-from lessons.questions.variants.arithmetic import (
-    LIST_MAX,
-    Value,
-    limit_number,
-    require_number,
-    require_whole,
-)
+from lessons.questions.variants.arithmetic import LIST_MAX, require_whole
 from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.formulas import (
     LENGTH_MAX,
@@ -26,10 +20,15 @@ from lessons.questions.variants.formulas import (
     Values,
     parse_formula,
 )
+from lessons.questions.variants.notation import Value
+from lessons.questions.variants.reals import divide_whole, limit_number, require_number
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,29}")
 SEVERAL = re.compile(r"(?P<count>\w+) (?P<different>different )?(?P<sorted>sorted )?of ")
-DASHED_RANGE = re.compile(r"(\d+)(?:-|\u2013| to )(\d+)")
+END = r"-?(?:\d{1,20}(?:\.\d{1,20})?|\.\d{1,20})(?:e-?\d{1,2})?"
+DASHED_RANGE = re.compile(
+    rf"(?P<first>{END}) ?(?P<dash>[-\u2013\u2014…]|\.\.\.|to) ?(?P<last>{END})(?P<by> by .+)?"
+)
 DRAW_STEPS = 3
 
 
@@ -41,6 +40,7 @@ class Variable:
     count: Formula | None = None  # of the values, if the variable is a list
     is_different: bool = False
     is_sorted: bool = False
+    hint: str = ""  # for its author, if a range seems to be meant
 
     @property
     def is_random(self) -> bool:
@@ -52,11 +52,13 @@ class Variable:
         formulas = (*self.formulas, self.count)
         return {name for formula in formulas if formula for name in formula.names}
 
-    def draw(self, seed: str, values: Values, budget: Budget) -> Value:
-        """Uses hashes, so that a seed gives the same value in every version of Python."""
+    def draw(self, seed: str, values: Values, budget: Budget, shift: int = 0) -> Value:
+        """Uses hashes, so that a seed gives the same value in every version of Python. `shift`
+        moves on from that value, or from one value of a list, by so many candidates.
+        """
         size, get_value = self.list_candidates(values, budget)
         if self.count is None:
-            return get_value(hash_number(f"{seed}/{self.name}") % size if size > 1 else 0)
+            return get_value((hash_number(f"{seed}/{self.name}") + shift) % size if size > 1 else 0)
         count = require_whole(self.count.evaluate(values, budget), LIST_MAX)
         if self.is_different and count > size:
             raise FormulaError(f"{self.name} needs {count} different values, but has only {size}.")
@@ -64,7 +66,8 @@ class Variable:
         tries = 0
         while len(positions) < count:
             budget.spend(DRAW_STEPS)
-            position = hash_number(f"{seed}/{self.name}/{tries}") % size
+            position = hash_number(f"{seed}/{self.name}/{tries}")
+            position = (position + shift * (tries == shift % count)) % size
             tries += 1
             if not (self.is_different and position in positions):
                 positions.append(position)
@@ -77,7 +80,7 @@ class Variable:
         first, last, step = (require_number(end.evaluate(values, budget)) for end in self.formulas)
         if step <= 0 or last < first:
             raise FormulaError(f"The range of {self.name} is empty.")
-        return (last - first) // step + 1, lambda n: limit_number(first + n * step)
+        return divide_whole(last - first, step) + 1, lambda n: limit_number(first + n * step)
 
 
 def hash_number(text: str) -> int:
@@ -101,8 +104,7 @@ def parse_variable(name: str, text: str) -> Variable:
         raise FormulaError(f"The values of {name} have more than {2 * LENGTH_MAX} characters.")
     several = SEVERAL.match(text)
     text = text[several.end() :] if several else text
-    if ends := DASHED_RANGE.fullmatch(text):
-        raise FormulaError(f"Write the range of {name} as {ends[1]}..{ends[2]}.")
+    hint = check_dashes(name, text)
     first, *rest = split_unquoted(text, "..")
     parts = [first, *split_unquoted(rest[0], " by ")] if rest else split_unquoted(text, "|")
     if rest and (len(rest) > 1 or len(parts) > 3):
@@ -116,7 +118,24 @@ def parse_variable(name: str, text: str) -> Variable:
         count=parse_formula(several["count"]) if several else None,
         is_different=bool(several and several["different"]),
         is_sorted=bool(several and several["sorted"]),
+        hint=hint,
     )
+
+
+def check_dashes(name: str, text: str) -> str:
+    """Refuses a range with the wrong sign. One that is also a formula only gets a hint, because
+    `0.1-0.9` may be in a stored question.
+    """
+    if not (ends := DASHED_RANGE.fullmatch(text.replace("\u2212", "-"))):
+        return ""
+    dotted = f"{ends['first']}..{ends['last']}{ends['by'] or ''}"
+    is_formula = ends["dash"] == "..." or (ends["dash"] == "-" and not ends["by"])
+    if not is_formula or re.fullmatch(r"\d+-\d+", text):
+        raise FormulaError(f"Write the range of {name} as {dotted}.")
+    if Fraction(ends["first"]) >= Fraction(ends["last"]):
+        return ""
+    meaning = "a subtraction" if ends["dash"] == "-" else f"a range up to 0.{ends['last']}"
+    return f"{text} is {meaning}. Write the range of {name} as {dotted}."
 
 
 def choose_step(ends: list[str]) -> str:

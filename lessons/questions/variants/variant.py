@@ -4,8 +4,10 @@ import re
 from dataclasses import dataclass, field
 from typing import Any
 
-from lessons.questions.variants.arithmetic import Number
+from lessons.questions.variants.reals import Number
 
+# Rises with each release that corrects how keys are computed, so that stored ones are checked.
+ARITHMETIC_VERSION = 2
 BAR = re.compile(r"(?<=\s)\|(?=\s|$)")
 FEEDBACK = re.compile(r"^:(?:why|hint-text): .*\n|^(- \[.*?) \| .*", re.MULTILINE)
 
@@ -22,6 +24,7 @@ class AnswerLine:
     text: str
     feedback: str
     number: Number | None = None  # unrounded, if the whole text is one formula
+    ends: tuple[Number, Number] | None = None  # unrounded, if it is a range with formulas
 
     @property
     def is_right(self) -> bool:
@@ -39,6 +42,7 @@ class Variant:
     options: dict[str, str]
     prompt: str
     answers: list[AnswerLine] = field(default_factory=list)
+    asked_prompt: str = ""  # which the student saw, if this variant corrects a stored one
 
     @property
     def body(self) -> str:
@@ -60,4 +64,9 @@ class Variant:
 
     def encode(self) -> dict[str, Any]:
         """JSON for an attempt. With the source, no later release can change what was asked."""
-        return {"id": self.id, "values": self.values, "source": self.source}
+        return {
+            "id": self.id,
+            "values": self.values,
+            "source": self.source,
+            "arithmetic": ARITHMETIC_VERSION,
+        }

@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 from html import escape
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
@@ -15,6 +16,8 @@ from lessons.item_bank import dealing, question_store
 from lessons.questions import registry, rendering, written
 from lessons.questions.variants.formulas import Budget, parse_formula
 from tests.quiz_source import quiz_of
+
+PITFALLS = Path(__file__).parent / "pitfalls"
 
 
 def write_tags(**texts):
@@ -110,7 +113,7 @@ def test_a_formula_keeps_its_meaning(dialect, formula, value):
         ("{a} * 1,5", "cannot be read"),
         ("({a}", "lacks a ')'"),
         ("1 / ({a} - 1000)", "divides by zero"),
-        ("{a} * 1e-25", ""),
+        ("{a} * 1e99", "too large"),
         ("(" * 3000, "too deeply"),
         ("{a}" + " % 7" * 100, "too long"),
     ],
@@ -196,5 +199,51 @@ def test_an_export_has_one_variant_and_says_so(lesson_source, format):
     [quiz] = parse(lesson_source(extra=quiz_of(block))).quizzes
     export = writing.write(quiz, format)
     [back] = reading.read(export.data, lambda data, name: name).entries
-    assert back.words.startswith("Take 1,000.") and mark(back, 2015, 2021) == [1, 0]
+    assert back.words.startswith("Take 1000.") and mark(back, 2015, 2021) == [1, 0]
     assert writing.ONE_VARIANT in export.questions[0].problems
+
+
+def read_pitfall(name):
+    return reading.read((PITFALLS / f"{name}.xml").read_bytes(), lambda data, name: name).entries
+
+
+def test_a_quotient_of_logarithms_is_exact():
+    assert mark(*read_pitfall("log-residue"), 3, 4) == [0, 1]
+
+
+def test_values_keep_their_spelling():
+    assert "[1200,340]" in deal(*read_pitfall("thousands")).prompt_html
+    assert (
+        "In 1000,"
+        in deal(read_entry(write_moodle(write_answer("{a}"), prompt="In {a},"))).prompt_html
+    )
+
+
+def test_a_variable_can_be_a_superscript_or_a_subscript():
+    entries = [*read_pitfall("superscript-moodle"), *read_pitfall("superscript-canvas")]
+    for entry, name in zip(entries, "nnnnx", strict=True):
+        question, _ = question_store.read_block(write_block(entry))
+        variant = registry.find_template(question).sample
+        assert f"{{{{{variant.values[name]}}}}}$" in variant.prompt
+        assert "<msu" in question.prompt_html
+
+
+def test_in_scientific_notation_the_places_are_those_of_the_mantissa():
+    large, small, *_ = read_pitfall("scientific-canvas")
+    assert large.problems == small.problems == []
+    large.written.options["let-x"], small.written.options["let-x"] = "33", "3"
+    assert "Round to 3 significant digits." in deal(large).prompt_html
+    assert mark(large, 33792, "3.38e4", "3.37e4") == [1, 1, 0]
+    assert mark(small, 3 / 7000, "4.29e-4", 0) == [1, 1, 0]
+
+
+def test_tiny_choices_and_keys_keep_their_digits():
+    assert [item.text for item in deal(*read_pitfall("tiny-choice")).items] == ["4 × 10⁻¹⁹", "8"]
+    answers = write_answer("{a} * 1e-25") + write_answer("{a} * 1e-25", 50, 0.5)
+    assert mark(read_entry(write_moodle(answers)), 1.005e-22, 1.4e-22, 0) == [1, 0.5, 0]
+
+
+def test_a_key_that_needs_an_unseen_variable_gets_a_note():
+    datasets = write_dataset("a", 1, 10**7) + write_dataset("b", 2, 5)
+    entry = read_entry(write_moodle(write_answer("{a} * {b}"), datasets))
+    assert entry.problems == ["The key depends on b, whose value students cannot see."]

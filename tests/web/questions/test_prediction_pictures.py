@@ -119,6 +119,18 @@ def test_a_slip_keeps_some_points_and_ticking_everything_earns_none(answer, shar
     assert (float(mark.fraction), mark.said[0].right) == (pytest.approx(share), right)
 
 
+@pytest.mark.parametrize(
+    ("answer", "words"),
+    [
+        (["a", "b", "c", "<i>"], "You ticked the only wrong choice, which costs all the points."),
+        (["a", "b"], "You missed 1 of the 3 right choices, which costs 67 % of the points."),
+        (["a", "b", "c"], "They moved."),
+    ],
+)
+def test_the_feedback_explains_the_score_of_a_selection(answer, words):
+    assert TYPE.grade(QUESTION, make_dealt(), answer).said[0].html.startswith(f"<p>{words}")
+
+
 @pytest.mark.parametrize("count", [5, 6, 8])
 def test_a_random_selection_earns_less_than_a_tenth(count):
     options = "abcdefgh"[:count]

@@ -170,7 +170,7 @@ def test_a_right_answer_is_worth_all_points_and_a_blank_is_no_answer(kind):
             {"value": ["9" * 61]},
             "Shorten your answer to 60 characters. It has 61.",
         ),
-        ("numeric", {"value": ["9" * 21]}, "Enter a number"),
+        ("numeric", {"value": ["9e100"]}, "Enter a number"),
         ("numeric", {"value": ["1", "2"]}, "Give only one answer."),
         (
             "short",
