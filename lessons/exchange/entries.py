@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from decimal import DecimalException
 from functools import cached_property
-from html import escape
+from html import escape, unescape
 from pathlib import PurePosixPath
 from unicodedata import normalize
 from urllib.parse import unquote
@@ -34,6 +34,7 @@ CODE = re.compile(r"(?<!`)(`++)[^`]*+\1")
 BLOCKS = re.compile(r"^(```|\||- |\d+\. |#)", re.MULTILINE)
 NOTHING_TO_CONVERT = re.compile(r"(?!\d+\.$)[^\W_]+(?:[,?!]? [^\W_]+)*[.?!]?")
 DISPLAYED = re.compile(r"^\$(\$[^$\n]+\$)\$$", re.MULTILINE)
+ESCAPED_TAG = re.compile(r"&lt;(?:!--|(?:/?p|/(?:div|span|em|strong|[biu]|su[bp]|li)|br ?/?)&gt;)")
 OWN_LINK = re.compile(r"<a\b[^<>]*href=[\"'](?!https?:|mailto:|#|[\"'])", re.IGNORECASE)
 # Moodle's Markdown may contain HTML and LaTeX, and a lesson's may not.
 BEYOND_MARKDOWN = re.compile(r"</\w+>|<(?:br|img)\b|\\\(|\\\\\[|\$\$")
@@ -164,6 +165,8 @@ class Entry:
             self.note("Its embedded script element was left out.")
         if re.search(r"class=[\"']multilang|\{mlang ", html):
             self.note("Its text is in several languages, and students now see all of them.")
+        if (tag := ESCAPED_TAG.search(html)) and not re.search("<(?:code|pre)", html):
+            self.note(f"Students will see HTML such as {unescape(tag[0])} as text.")
         if OWN_LINK.search(html):
             self.note("A link to a file or a page of the other system became plain text.")
         try:

@@ -88,7 +88,7 @@ def read_sheets(sheets: Sequence[Sheet], bank: Bank) -> None:
         bank.format = "Blackboard text"
         blackboard_text.read(rows, bank)
     elif all(len(row) == 1 for row in rows):
-        read_list([row[0] for row in rows], bank)
+        read_list(list(lines.read_pasted_markdown([row[0] for row in rows])), bank)
     else:
         bank.format = "Table"
         tables.read_sheets(sheets, bank)
@@ -96,7 +96,7 @@ def read_sheets(sheets: Sequence[Sheet], bank: Bank) -> None:
 
 def read_word(data: bytes, bank: Bank) -> None:
     paragraphs, sheets = word_lines.read_document(data, bank)
-    read_list(paragraphs, bank)
+    read_list(list(lines.read_pasted_markdown(paragraphs)), bank)
     if sheets:
         tables.read_sheets(sheets, bank)
     bank.format = "Word"
@@ -107,7 +107,7 @@ def read_list(source: Sequence[Line], bank: Bank) -> None:
     is_aiken = all(draft.keys and draft.choices and not draft.number for draft in reader.drafts)
     bank.format = "Aiken" if is_aiken else "List"
     building.add_drafts(reader.drafts, bank, bank.layout.notation)
-    if reader.drafts and (skipped := reader.skipped):
+    if reader.drafts and (skipped := sorted(reader.skipped, key=lambda line: line.number)):
         quotes = [f"“{line.text[:60]}” (line {line.number})" for line in skipped[:QUOTED_MAX]]
         more = f", and {len(skipped) - QUOTED_MAX:,} more" if skipped[QUOTED_MAX:] else ""
         listed = ", ".join(quotes).replace(lines.EMBEDDED, "[picture, table or code]")

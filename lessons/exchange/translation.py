@@ -9,14 +9,22 @@ from lessons.exchange.entries import BLOCKS, Entry, NotUnderstood
 from lessons.pasting.html import visible
 from lessons.questions import body_lines, choices, numbers, registry
 from lessons.questions.forms import Row
+from lessons.questions.variants.notation import write_decimal
 
 ALL, NOTHING = Decimal(1), Decimal(0)
 ROUNDING = Decimal("0.011")  # of shares, so that 33 % three times is all
 GAP = r"\_\_\_\_\_"
 LETTER = r"\(?[A-Fa-f]\)?"
+LETTERS = rf"{LETTER}(?:(?:,? (?:and|&|n?or|but not) |, ?){LETTER})*"
+OPTIONS = r"(?i:(?:answer|option|choice)s? )"
 BY_POSITION = re.compile(
-    rf"(?i:both |only |either |neither )?(?i:answers |options |choices )?{LETTER}(?:, {LETTER})*,? "
-    rf"(?:and|&|n?or) {LETTER}(?: only| above| are (?:correct|right|true))?\.?"
+    rf"(?:(?i:both |only |either |neither )?{OPTIONS}?{LETTER}(?:, {LETTER})*,? "
+    rf"(?:and|&|n?or|but not) {LETTERS}"
+    r"|(?i:(?:all|any|none|everything)(?: of (?:them|these|the \w+)| the above| \w+s)?,? "
+    rf"(?:except(?: for)?|but|apart from|other than)|(?:the )?same as|(?:all|none) of) "
+    rf"{OPTIONS}?{LETTERS}"
+    rf"|(?i:both |only )?{OPTIONS}{LETTER}, ?{LETTERS})"
+    r"(?: only| above| are (?:correct|right|true))?\.?"
 )
 CASE_IGNORED = "Upper and lower case no longer matter."
 ONLY_EXACT = "Only the listed answers are now accepted, and not longer or similar ones."
@@ -247,8 +255,7 @@ def numeric(entry: Entry, given: Sequence[Answer]) -> None:
 
 
 def spelled(value: Decimal) -> str:
-    text = numbers.shortest(value)
-    return numbers.certain(text) if body_lines.number(text) is not None else str(value.normalize())
+    return numbers.certain(write_decimal(value))
 
 
 def matching(entry: Entry, pairs: Sequence[tuple[Answer, str]]) -> None:

@@ -1,7 +1,7 @@
 """Turns drafts into the entries of a bank."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from lessons.exchange import translation
@@ -10,13 +10,17 @@ from lessons.exchange.informal import keys, marks
 from lessons.exchange.informal.drafts import Choice, Draft, StatedKey
 from lessons.exchange.informal.lines import Line, join_html
 from lessons.exchange.translation import ALL, Answer
+from lessons.questions import numbers
 
 TYPED_WORDS_MAX = 4  # students cannot be expected to type a longer answer exactly
 NUMBER = re.compile(r"[-+−]?\d*+[.,]?\d*+(?<=\d)")
+SCIENTIFIC = re.compile(r"-?\d(?:\.\d+[eE]|[eE](?=[-+])|(?:\.\d+)? ?[x*×·] ?10\^)[-+]?\d\d?")
 LETTERS = re.compile(r"\(?[a-h][.)]?(?:(?:, ?| and | & )[a-h])*|\(?[a-h]\) .+", re.IGNORECASE)
 PLACEHOLDER = re.compile(
     r"[-–—.…? ]+|tb[acd]|todo|n/a|(?:answers )?(?:will |may )?var(?:y|ies)\.?", re.IGNORECASE
 )
+AFTER_POINTS = re.compile(r"\.?$|\s*+[^\W\d](?![\d+-])")  # nothing, or a word such as "marks"
+CELL_ERROR = re.compile(r"#(?:[A-Z/0]{3,8}[!?]|N/A)|Err:\d{3}")
 WRITING_LINE = re.compile("_{3,}")  # on which a student answers
 UNREAD_CHOICE = re.compile(r"(?:option|choice)[ _]?\w?:", re.IGNORECASE)
 # As Respondus and the usual templates name them, in lower case and with letters only.
@@ -57,8 +61,9 @@ def fill_entry(entry: Entry, draft: Draft, convention: keys.Convention) -> None:
     reasons += [choice.remark for choice in draft.choices]
     explanation = [*map(Line, filter(None, reasons)), *draft.explanation]
     translation.explain(entry, entry.from_html(join_html(explanation)))
-    if points := NUMBER.match(draft.settings.get("points", "")):
-        translation.points(entry, points[0])
+    read_points(entry, draft.settings.get("points", ""))
+    for note in (*draft.notes, *describe_cell_errors(draft)):
+        entry.note(note)
     kind = re.sub("[^a-z]", "", entry.original_type.lower())
     texts = [choice.text for choice in draft.choices if choice.text]
     if kind in ESSAYS:
@@ -76,6 +81,26 @@ def fill_entry(entry: Entry, draft: Draft, convention: keys.Convention) -> None:
         add_statement(entry, draft)
     else:
         add_typed_answer(entry, draft)
+
+
+def read_points(entry: Entry, written: str) -> None:
+    if points := NUMBER.match(written):
+        translation.points(entry, points[0])
+    if written and not (points and AFTER_POINTS.match(written, points.end())):
+        kept = entry.written.options["points"]
+        entry.note(f"Its points “{written[:40]}” are not a number, so it is now worth {kept}.")
+
+
+def describe_cell_errors(draft: Draft) -> Iterator[str]:
+    parts: list[Line | Choice | StatedKey] = [
+        *draft.prompt,
+        *draft.choices,
+        *draft.keys,
+        *draft.explanation,
+    ]
+    for part in parts if draft.is_row else ():
+        if CELL_ERROR.fullmatch(part.text):
+            yield f"One of its cells has the spreadsheet's error “{part.text}”."
 
 
 def add_statement(entry: Entry, draft: Draft) -> None:
@@ -124,7 +149,7 @@ def add_typed_answer(entry: Entry, draft: Draft) -> None:
         translation.become(entry, "essay")
         return
     entry.key_source = draft.keys[0].source
-    if NUMBER.fullmatch(text):
+    if NUMBER.fullmatch(text) or SCIENTIFIC.fullmatch(numbers.simplify_powers(numbers.plain(text))):
         value = translation.number(text)
         translation.numeric(entry, [Answer(share=ALL, span=(value, value))])
     elif len(text.split()) <= TYPED_WORDS_MAX:

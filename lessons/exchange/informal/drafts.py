@@ -33,6 +33,7 @@ class Draft:
     keys: list[StatedKey] = field(default_factory=list)
     explanation: list[Line] = field(default_factory=list)
     settings: dict[str, str] = field(default_factory=dict)  # type, title, points and category
+    notes: list[str] = field(default_factory=list)  # what the instructor should check
     is_row: bool = False  # of a table
     doubt: str = ""  # why the instructor has to pick its key
     fault: str = ""  # why it cannot be imported

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from html import escape
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, repeat
 from textwrap import dedent
 
 from lessons.content.text_limits import lines_of
@@ -18,6 +18,7 @@ HEADING = re.compile(r"#{1,6} +")
 MARKUP = re.compile(
     r"`(?P<code>[^`]++)`|(?<![\w*])\*\*(?!\s)(?P<strong>(?:[^*]|\*(?!\*))+)\*\*(?!\d)"
 )
+PASTED = re.compile(r"#{2,6} |(?:\S{1,4} ){0,2}\*\*[^*\s][^*]*+\*\*")
 DECORATION = re.compile(
     r"[-=_*~]{3,}|(?:view|show) answer|(?:</?details>|<summary>.{0,80}</summary>|\s){1,5}", re.I
 )
@@ -55,6 +56,11 @@ class Line:
         pairs = zip(self.text, self.looks, strict=False)
         looks = [look for sign, look in pairs if sign.isalnum()] or self.looks
         return sum(tag in look.tags for look in looks) / max(1, len(looks))
+
+    def list_runs(self) -> list[Run]:
+        pairs = zip(self.text, self.looks or repeat(PLAIN), strict=False)
+        runs = groupby(pairs, lambda pair: pair[1])
+        return [("".join(sign for sign, _ in run), look) for look, run in runs]
 
     def write_html(self) -> str:
         """Drops emphasis that covers the whole line, since it could give away the key."""
@@ -109,6 +115,20 @@ def split_text(text: str) -> Iterator[Line]:
             line = join_runs(list(read_markup(words, PLAIN)), number)
             yield replace(line, follows_gap=follows_gap, is_heading=bool(heading))
             follows_gap = False
+
+
+def read_pasted_markdown(lines: Sequence[Line]) -> Iterator[Line]:
+    """Reads the headings, bold text and code of Markdown that was pasted into a document."""
+    is_markdown = any(PASTED.match(line.text) for line in lines)
+    for line in lines:
+        if not is_markdown or line.measure_share("code"):
+            yield line
+        elif not DECORATION.fullmatch(line.text):
+            heading = HEADING.match(line.text)
+            rest = line.cut(heading.end()) if heading else line
+            read = join_runs([run for part in rest.list_runs() for run in read_markup(*part)], 0)
+            is_heading = line.is_heading or bool(heading)
+            yield replace(line, text=read.text, looks=read.looks, is_heading=is_heading)
 
 
 def read_code(source: Iterator[tuple[int, str]]) -> str:

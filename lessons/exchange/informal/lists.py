@@ -6,23 +6,28 @@ after a choice or a key stays pending until a label shows where it belongs.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from lessons.exchange.informal import key_lists, marks
+from lessons.exchange.informal import asides, key_lists, marks
 from lessons.exchange.informal.drafts import Draft, StatedKey
-from lessons.exchange.informal.labels import Label, read_label, read_labels
+from lessons.exchange.informal.labels import QUESTION, Label, read_label, read_labels
 from lessons.exchange.informal.lines import EMBEDDED, Line
 
 END = Label(kind="end", line=Line(""))
 SETTINGS = {"pts": "points", "marks": "points"}
 ANSWER_LINE = "the answer line"
+INNER_NUMBER = re.compile(
+    rf"(?<=[\s.])(?:{QUESTION} ?(\d{{1,4}})(?: ?[.):]|$)|(?<=\s)(\d{{1,4}})[.)](?= \D))",
+    re.IGNORECASE,
+)
 PROMPT = re.compile(r"\d+ \w.*|[A-Z][^:]*[.:_]")  # of a question whose number is missing or bare
 
 
 class ListReader:
     def __init__(self, lines: Sequence[Line]) -> None:
         self.drafts: list[Draft] = []
-        self.skipped: list[Line] = []  # lines that belong to no question
+        lines, self.skipped = asides.split_comments(lines)  # skipped lines belong to no question
         self.draft: Draft | None = None  # the open one
         self.start = END  # the label that began it
         self.choices: list[Label] = []  # the labels of its choices
@@ -31,7 +36,7 @@ class ListReader:
         self.settings: dict[str, str] = {}  # for the next question
         self.pairs: list[key_lists.Pair] | None = None  # within a list of answers
         self.answered = 0  # how many drafts came before the last such list
-        labels = list(read_labels(lines))
+        labels = list(read_labels(list(split_glued_questions(lines))))
         for label, following in zip(labels, list_following(labels), strict=True):
             if not self.take_listed_key(label, following):
                 self.take_line(label, following)
@@ -100,8 +105,24 @@ class ListReader:
             self.take_setting(label, following)
         elif label.kind == "explanation" and self.draft:
             self.draft.explanation += [*self.take_pending(), label.rest]
+        elif self.is_note(label.line):
+            self.skipped.append(label.line)
+        elif asides.PART.fullmatch(label.line.text) and self.is_between_questions(following):
+            self.take_text(replace(label.line, is_heading=True))
         else:
             self.take_text(label.line)
+
+    def is_note(self, line: Line) -> bool:
+        is_afterword = self.follows_key and asides.AFTERWORD.match(line.text)
+        return bool(asides.NOTE.match(line.text) or (is_afterword and not line.text.endswith("?")))
+
+    def is_between_questions(self, following: Label) -> bool:
+        awaits_text = self.draft and (
+            any(not key.text for key in self.draft.keys)
+            or any(not choice.text for choice in self.draft.choices)
+        )
+        begins_next = following.kind in ("question", "number") or following.value == "a"
+        return begins_next and not (self.is_in_prompt or awaits_text)
 
     @property
     def is_open(self) -> bool:
@@ -280,6 +301,12 @@ class ListReader:
             start = gaps[0]
         self.pending = lines[:start]
         self.open_question(Label(kind="text", line=lines[start]), lines[start:])
+        first, *rest = lines[start:]
+        is_apart = any(line.follows_gap or line.text[:1].isupper() for line in rest)
+        if is_apart and not first.text.endswith(("?", ":")):
+            self.drafts[-1].notes.append(
+                f"It begins with “{first.text[:60]}”. Remove that if it is a note or a heading."
+            )
 
     def open_question(self, label: Label, prompt: list[Line]) -> None:
         is_section = self.start.kind == "number" and self.start.line.is_heading
@@ -305,6 +332,24 @@ class ListReader:
             elif not draft.choices:
                 marks.find_unlabelled_choices(draft)
         self.draft, self.choices = None, []
+
+
+def split_glued_questions(lines: Sequence[Line]) -> Iterator[Line]:
+    """Gives the next question's number a line of its own, as in "B. A learner Question 2:"."""
+    labels, expected = list(map(read_label, lines)), None
+    for label, following in zip(labels, list_following(labels), strict=True):
+        line = label.line
+        if label.kind in ("question", "number") and label.value:
+            expected = int(label.value) + 1
+        elif label.kind != "text" and (
+            following.value == "a" or following.kind == label.kind == "key"
+        ):
+            for found in INNER_NUMBER.finditer(line.text, label.end + 2):
+                if (number := int(found[1] or found[2])) == expected:
+                    yield line.cut(0, found.start())
+                    line, expected = label.line.cut(found.start()), number + 1
+                    break
+        yield line
 
 
 def is_key_heading(label: Label) -> bool:

@@ -127,6 +127,8 @@ def read_rows(sheet: Sheet, layout: Layout, bank: Bank, *, is_named: bool) -> li
         if list_texts(row) == headings or RULED.fullmatch(join_text(row)):
             continue
         draft = read_row(row, layout.roles, headings, separators)
+        if not (draft.prompt or draft.keys or any(choice.text for choice in draft.choices)):
+            continue  # a template's row, which has only its number or its points
         draft.doubt = doubt if any(len(key.text) < 2 for key in draft.keys) else ""
         if sheet.is_text and len(row) < len(headings) and ends_with_key(draft.choices):
             draft.doubt = "its row lacks a cell, so its last choice may be its key"
@@ -137,7 +139,19 @@ def read_rows(sheet: Sheet, layout: Layout, bank: Bank, *, is_named: bool) -> li
         drafts.append(draft)
     if separators[0] == COMMA:
         flag_stray_commas(drafts)
+    if "points" in layout.roles and not sheet.is_text:
+        flag_missing_points(drafts, bank)
     return drafts
+
+
+def flag_missing_points(drafts: Sequence[Draft], bank: Bank) -> None:
+    """A workbook's cell with an error such as #REF! is read as empty."""
+    missing = [draft for draft in drafts if "points" not in draft.settings]
+    if len(missing) < len(drafts):
+        for draft in missing:
+            draft.notes.append("Its cell of points has no number, so it is now worth 1.")
+    elif missing:
+        bank.remark("The column of points has no numbers, so each question is worth 1.")
 
 
 def rank_separators(rows: Sequence[Row], roles: Sequence[str]) -> list[str]:

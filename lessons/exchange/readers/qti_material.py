@@ -18,6 +18,7 @@ MISSING = {
     "matref": "text",
     "material_ref": "text",
 }
+PARAGRAPHS = re.compile(r"<(p|div)\b[^<>]*>.*</\1>", re.DOTALL | re.IGNORECASE)
 BREAK, GAP = "\0", "\1"  # XML can contain neither
 
 
@@ -61,6 +62,9 @@ def text(entry: Entry, element: Element) -> str:
         return entry.mark_missing("text") if element.get("uri") else ""
     kind = element.get("texttype") or element.get("type") or ""
     is_html = len(element) or re.search("html|smart_text", kind, re.IGNORECASE)
+    if not is_html and PARAGRAPHS.fullmatch(written.strip()):
+        entry.note("A text is marked as plain, but was read as the HTML that it seems to be.")
+        is_html = True
     html = written.strip() if is_html else plain_to_html(written)
     html = f"<em>{html}</em>" if element.tag == "matemtext" else html
     return " " * written[0].isspace() + html + " " * written[-1].isspace()
