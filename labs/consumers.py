@@ -245,6 +245,8 @@ class RunConsumer(AsyncWebsocketConsumer):
         self.player = Player(self.run_id, cursor, top)
         self._write_with(self._write(self.player))
         await hub().join(self.player)
+        if self.demand is not None:
+            await self.demand.keep_seat()
 
     def _greeting(self) -> tuple[dict[str, Any], int]:
         run, _ = command_log.head(self.run_id)

@@ -29,6 +29,7 @@ from labs.engine.measures import Given, Measure
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.parameters import Parameter as Parameter
+from labs.engine.requirements import Requirement
 from labs.engine.settings import Setting, check_tunable
 from labs.engine.shapes import describe_type
 from labs.engine.simulation import Simulation
@@ -92,6 +93,9 @@ class Scenario:
     opens_at_us: int = 0  # where the first look begins: shortly before something happens
     objective: Objective | None = None  # in place of the lab's
     panel: str = ""  # the title of the panel that is shown first
+    steps: tuple[
+        str, ...
+    ] = ()  # the workbench's headline buttons; by default the lab's first three
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,6 +177,9 @@ class Lab:
     givens: tuple[Given, ...] = ()  # what it can show, so that the answer can be reasoned out
     # no longer offered, but still carried out for the logs and scripts that have them
     retired_actions: tuple[Action, ...] = ()
+    # the workbench draws it in place of the cluster, in every run that has its `parameters`
+    free_play: Figure | None = None
+    requirements: tuple[Requirement, ...] = ()  # of the controls that do not work in every run
 
     def __post_init__(self) -> None:
         self._expand_settings()
@@ -217,6 +224,7 @@ class Lab:
                 )
         self._check_story()
         self._check_figures()
+        self._check_controls()
         self._check_picture_data()
         for panel in self.panels:
             _check_states(panel)
@@ -275,6 +283,7 @@ class Lab:
             notes=self.notes | {"failed": self.notes.get("failed", defaults.FAILED)},
             challenges=tuple(replace(c, scenario=c.scenario or first) for c in self.challenges),
             figures=tuple(map(self._place_figure, self.figures)),
+            free_play=self.free_play and self._place_figure(self.free_play),
         )
         if self.panels is defaults.PANELS:
             self._assign(panels=defaults.choose_panels(bool(self.figures), nodes.values()))
@@ -298,8 +307,20 @@ class Lab:
                         f"The story names {name!r}; expected one of {', '.join(sorted(known))}."
                     )
 
+    def _check_controls(self) -> None:
+        steps = {step.name for step in self.steps}
+        controls = steps | {action.name for action in self.actions}
+        unknown = {name for scenario in self.scenarios for name in scenario.steps} - steps
+        for requirement in self.requirements:
+            unknown |= set(requirement.controls) - controls
+            for name, values in requirement.parameters.items():
+                for value in values:
+                    self.fill_parameters({name: value})
+        if unknown:
+            raise DefinitionError(f"The lab {self.slug} has no step or action {min(unknown)!r}.")
+
     def _check_figures(self) -> None:
-        for figure in self.figures:
+        for figure in filter(None, (*self.figures, self.free_play)):
             given = self.scenario(figure.scenario).parameters | figure.parameters
             for control in figure.controls:
                 for option in control.options:
@@ -442,6 +463,7 @@ def _info(lab: Lab) -> Mapping[str, Any]:
                 "parameters": s.parameters,
                 "speed": s.speed,
                 "panel": s.panel,
+                "steps": list(s.steps),
                 "opens_at_us": s.opens_at_us,
                 "objective": _objective(s.objective or lab.objective),
             }
@@ -458,6 +480,7 @@ def _info(lab: Lab) -> Mapping[str, Any]:
             for a in lab.actions
         ],
         "steps": [_plain(s) for s in lab.steps],
+        "requirements": [_plain(requirement) for requirement in lab.requirements],
         "story": [_plain(chapter) for chapter in lab.story],
         "figures": [asdict(figure) for figure in lab.figures],
         "selectors": list(lab.selectors),

@@ -38,6 +38,7 @@ from redis.exceptions import RedisError
 from labs.live import capacity, costs, schedule
 from labs.live.redis_client import NOW, Script
 
+RESERVED = "admission:reserved"
 RENEW_SECONDS = 1.0
 GRACE_MS = 15_000  # a reservation and a place in the queue outlast a reload
 AWAY_MS = 3_000  # without a renewal for so long, a reservation takes no measured capacity
@@ -59,7 +60,7 @@ CALLED_MAX = 10  # from the queue at once
 FIXED_UNIT_MS = 3  # LIVE_SEATS counts in units of this much work per second
 
 _CLAIM = Script(f"""{NOW}{costs.READ}
-local SEEN, RESERVED, SINCE = 'admission:seen', 'admission:reserved', 'admission:since'
+local SEEN, RESERVED, SINCE = 'admission:seen', '{RESERVED}', 'admission:since'
 local QUEUE, TOTALS, LATE = 'admission:queue', 'admission:totals', 'admission:late'
 local fixed = tonumber(ARGV[2]) > 0
 local capacity = fixed and ARGV[2] * {FIXED_UNIT_MS} or {capacity.CAPACITY_MS}
@@ -201,6 +202,13 @@ class Admission:
             if self.task is None or self.task.done():
                 self.task = asyncio.create_task(self._keep_renewing())
         return ticket.admitted
+
+    async def keep(self, ticket: Ticket) -> None:
+        """Renew the owner's reservation, if there is one, for a socket that needs no worker yet.
+        Raises RedisError.
+        """
+        if ticket in self.tickets or await self.server.hexists(RESERVED, ticket.owner):
+            await self.admits(ticket)
 
     def leave(self, ticket: Ticket) -> None:
         self.tickets.discard(ticket)

@@ -38,11 +38,15 @@ class Demand:
     ) -> None:
         self.run, self.gone, self.to_sandbox = run, gone, to_sandbox
         self.shared = _shared(asyncio.get_running_loop())
-        self.ticket = Ticket(str(run.owner_id), costs.kind_of(run), run.pk.hex, tell)
+        self.ticket = Ticket(str(run.owner_id), costs.kind_of(run), run.pk.hex, tell, speed=0)
         self.live_until = 0.0  # until when this run is known to be played
 
     async def admitted(self) -> bool:
         return await self.shared.admission.admits(self.ticket)
+
+    async def keep_seat(self) -> None:
+        """A player who comes back to stored chunks may ask for nothing until the next command."""
+        await self.shared.admission.keep(self.ticket)
 
     async def ask(self, request: Request) -> None:
         """Have the run computed, unless its owner waits for admission. Raises RunRequestRefused,

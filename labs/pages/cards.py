@@ -36,6 +36,10 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     difficulty: Literal["easy", "medium", "hard"] = "medium"
     minutes: int
     concepts: tuple[str, ...] = ()  # slugs; only exercises have them
+    # Only labs have the rest.
+    group: str = ""  # a key of `gallery.GROUPS`
+    first_figures: tuple[str, ...] = ()  # which lead its menus; its page opens with the first
+    replaced_figures: tuple[str, ...] = ()  # which no menu offers, although they still work
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,8 +23,9 @@ from labs.engine.errors import LabError
 from labs.models import ChallengePassed, LabTried, Run
 from labs.pages import challenge_figures, hosts
 from labs.pages import source as sources
-from labs.pages.cards import Card, in_course_order
+from labs.pages.cards import Card
 from labs.pages.figures import figure_of
+from labs.pages.gallery import arrange_cards, list_offered_figures
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.runs import known_labs, posters, versions, workers
@@ -39,7 +40,7 @@ def labs(request: HttpRequest) -> HttpResponse:
     passes = ChallengePassed.objects.filter(user=user, taken_on=True)
     passed = set(passes.values_list("lab", "challenge"))
     cards = (_card(one, one.slug in tried, passed) for one in known_labs.listed())
-    return render(request, "labs/labs.html", {"cards": in_course_order(cards)})
+    return render(request, "labs/labs.html", arrange_cards(cards))
 
 
 def _card(lab: Lab, tried: bool, passed: set[tuple[str, str]]) -> Card:
@@ -78,7 +79,8 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
             raise Http404("This lab has no such challenge.")
         is_designed = any(one.type == "document" for one in found.parameters)
         if found.figures and asked is None and ("figure" in request.GET or not is_designed):
-            figure = figure_of(found.info(), request.GET.get("figure", found.figures[0].name))
+            best = (list_offered_figures(found) or found.figures)[0]
+            figure = figure_of(found.info(), request.GET.get("figure", best.name))
         player = player_context(
             request.user,
             slug,
@@ -91,7 +93,17 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
     except LabError as error:
         raise Http404(str(error)) from error
     left = runs.latest(request.user, place, slug) if figure and not challenge else None
-    return render(request, "labs/lab.html", {"player": player, **player, "left": left})
+    return render(request, "labs/lab.html", build_page_context(player) | {"left": left})
+
+
+def build_page_context(player: dict[str, Any]) -> dict[str, Any]:
+    """Adds the ways into an installed lab: its figures, and the scenario for free play."""
+    context, shown = {"player": player, **player}, player["lab"]
+    if player["listed"]:
+        context["figures"] = list_offered_figures(shown)
+        if not known_labs.is_real(shown.slug):
+            context["free_scenario"] = shown.scenario(shown.free_play and shown.free_play.scenario)
+    return context
 
 
 def _lab_to_read(request: HttpRequest, slug: str) -> Lab:
@@ -177,5 +189,5 @@ def run(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
     return render(
         request,
         "labs/lab.html",
-        {"player": player, **player, "watched": None if may.manage else found.owner},
+        build_page_context(player) | {"watched": None if may.manage else found.owner},
     )

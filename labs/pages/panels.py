@@ -15,7 +15,7 @@ from typing import Any
 from django.contrib.staticfiles import finders
 
 from labs.engine.definition import Lab
-from labs.pages.pictures import DRAWING, describe_figures, is_static
+from labs.pages.pictures import DRAWING, describe_figures, describe_free_play, is_static
 from labs.runs import known_labs
 
 PLAYER = "player/player.js"
@@ -60,6 +60,7 @@ def addresses_of(lab: Lab) -> dict[str, str]:
     """The modules that the workbench imports by name: its panels, and their figures' pictures."""
     panels = panels_of(lab)
     figures = [one for panel in panels for one in panel.get("figures", ())]
+    figures += filter(None, [describe_free_play(lab)])
     return {panel["panel"]: module_of(panel["panel"]) for panel in panels} | {
         one["module"]: one["module"] for one in figures
     }

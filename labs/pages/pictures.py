@@ -81,6 +81,11 @@ def describe_figure(lab: Lab, figure: Mapping[str, Any]) -> dict[str, Any]:
     return {**figure, "module": picture.module, **describe_names(lab, picture.lab or lab)}
 
 
+def describe_free_play(lab: Lab) -> dict[str, Any] | None:
+    figure = getattr(lab, "free_play", None)  # which archived versions may lack
+    return describe_figure(lab, asdict(figure)) if figure else None
+
+
 def describe_figures(lab: Lab) -> dict[str, Any]:
     """Returns all of a lab's figures for the workbench, with each owner's names only once."""
     figures, names = [], {}

@@ -2,6 +2,7 @@
 // Everything that a lab's picture imports, as "/static/player/drawing.js". These names are stable,
 // while the modules behind them may move. docs/extending/figures.md explains how to draw with them.
 export { eventsIn, messagesIn, recentNotes, recentOperations } from "./figure/history.js";
+export { drawPowerButton } from "./figure/input/power.js";
 export {
   dragAlong,
   dragRound,

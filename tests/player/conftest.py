@@ -33,7 +33,7 @@ from labs.engine.dump import dump, load
 from labs.engine.simulation import Simulation
 from labs.engine.topology import first_snapshot
 from labs.pages.panels import panels_of
-from labs.pages.pictures import serve_picture
+from labs.pages.pictures import describe_free_play, serve_picture
 from labs.pages.player import view_context
 from labs.pages.source import source
 
@@ -334,9 +334,9 @@ class Stage:
         frame = replay(lab, settings, chosen.seed, log).chunk(1).frame(len(log)).decode()
         context = {
             "lab": lab,
-            "lab_json": json.dumps({**lab.info(), "panels": panels_of(lab)}).replace(
-                "<", "\\u003c"
-            ),
+            "lab_json": json.dumps(
+                {**lab.info(), "panels": panels_of(lab), "free_play": describe_free_play(lab)}
+            ).replace("<", "\\u003c"),
             **view_context(lab, figure),
             "poster_json": "" if run else frame.replace("<", "\\u003c"),
             "scenario": chosen,

@@ -285,6 +285,8 @@ class Player:
         """The chunk that shows what a command did is here."""
         if command["counts"]:
             self.seen.changed.append((at - command["at"]) * 1000)
+            if command.get("was_queued"):
+                self.seen.stalls.append(self.seen.changed[-1])
         self.answered.append((command["at"], at))
         self.say(kind="waited", ms=round((at - command["at"]) * 1000), revision=self.revision)
         self.command = None
@@ -316,6 +318,7 @@ class Player:
 
     def taken(self, command: dict[str, Any], revision: int) -> None:
         self.revision = command["revision"] = revision
+        command["was_queued"] = self.queued
         self.accepted.append(command["id"])
         self.asked_at = self.calm_since = time.monotonic()
         self.asked_us = command["at_us"] + int(LEAD_US_MIN * self.pace)
@@ -331,3 +334,5 @@ class Player:
             self.seen.stalls.append(self.stood_ms)
         if self.command and self.command["counts"]:
             self.seen.changed.append((now - self.command["at"]) * 1000)
+            if self.queued:
+                self.seen.stalls.append(self.seen.changed[-1])

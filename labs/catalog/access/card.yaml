@@ -2,3 +2,4 @@ lesson: "8.8"
 position: 1
 difficulty: medium
 minutes: 70
+group: security

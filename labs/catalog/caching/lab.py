@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec.structs import asdict, replace
 
+from labs.catalog.caching import free_play
 from labs.catalog.caching.actions import ACTIONS, SELECTORS
 from labs.catalog.caching.challenges import CHALLENGES
 from labs.catalog.caching.client import CacheClient, CacheClientConfig
@@ -103,12 +104,13 @@ def setup(p: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Caching",
-    version=5,
+    version=6,
     summary="Clients, a tier of cache nodes and a database that gets slow under load: what a "
     "cache saves, and what it can get wrong.",
     lessons=("8.1", "8.9"),
     settings=SETTINGS,
-    scenarios=SCENARIOS,
+    scenarios=(*SCENARIOS, free_play.SCENARIO),
+    free_play=free_play.FIGURE,
     actions=(*PROCESS_FAULTS, *DISK_FAULTS, *SAMPLED_LINK_FAULTS, *CHAOS, *ACTIONS, *SHOP_ACTIONS),
     retired_actions=DUPLICATION,
     steps=(
@@ -124,6 +126,7 @@ LAB = Lab(
         step("kill-database", "Stop the database", "crash", node="database"),
         step("restart-all", "Start all stopped nodes", "restart_all"),
         step("shift", "Let other keys become popular", "popularity", kind="zipf", shift=300),
+        step("change-price", "Change a price", "write", key="k0"),
         step("expire-hot", "Invalidate the hottest key", "invalidate", key="k0"),
     ),
     figures=(*SHOP_FIGURES, *FIGURES),

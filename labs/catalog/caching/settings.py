@@ -250,6 +250,7 @@ SETTINGS = (
             "race": "A read races a write",
             "shelf": "Eviction by hand",
             "crowd": "A crowd on one key",
+            "free-play": "Free play",
         },
         help="Every topic but random traffic is an experiment with a scenario of its own.",
     ),

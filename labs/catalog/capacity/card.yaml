@@ -2,3 +2,4 @@ lesson: "8.9"
 position: 1
 difficulty: medium
 minutes: 35
+group: traffic

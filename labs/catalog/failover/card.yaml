@@ -2,3 +2,4 @@ lesson: "8.6"
 position: 1
 difficulty: easy
 minutes: 25
+group: failure

@@ -2,3 +2,4 @@ lesson: "8.2"
 position: 3
 difficulty: medium
 minutes: 35
+group: agreement

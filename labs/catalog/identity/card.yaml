@@ -2,3 +2,4 @@ lesson: "8.8"
 position: 2
 difficulty: easy
 minutes: 25
+group: security

@@ -2,3 +2,6 @@ lesson: "8.5"
 position: 1
 difficulty: hard
 minutes: 60
+group: agreement
+first_figures: [islands, timer-race, held-messages, stale-log]
+replaced_figures: [election, commit, partition]

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
+from labs.catalog.raft import free_play
 from labs.catalog.raft import messages as m
 from labs.catalog.raft.actions import ACTIONS, SELECTORS
 from labs.catalog.raft.bank.actions import BANK_ACTIONS
@@ -56,14 +57,17 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         attempts_max=5,
     )
     nodes: dict[str, Node] = {id: RaftNode(config) for id in servers + spares}
-    nodes |= {f"c{i + 1}": RaftClient(asking) for i in range(parameters["clients"])}
+    if parameters["topic"] == free_play.TOPIC:
+        nodes |= free_play.make_customers(asking, parameters["latency_ms"] * 1000)
+    else:
+        nodes |= {f"c{i + 1}": RaftClient(asking) for i in range(parameters["clients"])}
     link = LinkSpec(
         latency_us=parameters["latency_ms"] * 1000,
         jitter_us=parameters["jitter_ms"] * 1000,
         loss_ppm=parameters["loss_percent"] * 10_000,
     )
     sync_us = parameters["sync_ms"] * 1000
-    if parameters["topic"] != "store":
+    if parameters["topic"] not in ("store", free_play.TOPIC):
         return set_up_bank(parameters["topic"], config, link, sync_us)
     return Setup(nodes=nodes, link=link, sync_us=sync_us)
 
@@ -161,13 +165,19 @@ ROLES = {
 
 LAB = Lab(
     title="Raft",
-    version=6,
+    version=7,
     summary="A key-value store on several servers that agree on one log, elect a leader and "
     "survive its loss.",
     lessons=("8.5", "8.3"),
     settings=SETTINGS,
-    scenarios=(*SCENARIOS, *BANK_SCENARIOS),
-    actions=(*without(FAULTS, CLOCK_SKEW), *STEPPING, *ACTIONS, *BANK_ACTIONS),
+    scenarios=(*SCENARIOS, *BANK_SCENARIOS, free_play.SCENARIO),
+    actions=(
+        *without(FAULTS, CLOCK_SKEW),
+        *STEPPING,
+        *ACTIONS,
+        *BANK_ACTIONS,
+        free_play.WRITE_PAYMENT,
+    ),
     retired_actions=CLOCK_SKEW,  # Raft never reads the wall clock
     steps=(
         step("crash-leader", "Stop the leader", "crash", node="leader"),
@@ -182,6 +192,7 @@ LAB = Lab(
             "partition",
             nodes=["leader", "any-follower"],
         ),
+        step("cut-leader", "Cut the leader off", "partition", nodes=["leader"]),
         step("deafen-leader", "Let the leader hear nobody", "deafen", node="leader"),
         step("resume-paused", "Resume the paused server", "resume", node="paused"),
         step("isolate-follower", "Cut a follower off", "partition", nodes=["any-follower"]),
@@ -189,12 +200,15 @@ LAB = Lab(
         step("remove-follower", "Remove a follower", "remove_server", node="any-follower"),
         step("heal", "Repair all links", "heal"),
         step("transfer", "Transfer leadership to a follower", "transfer", node="any-follower"),
+        step("write-payment", "Write a payment", "write_payment"),
     ),
+    free_play=free_play.FIGURE,
     invariants=(*SAFETY, *LIVENESS),
     transient=tuple(invariant.name for invariant in LIVENESS),
     figures=(*FIGURES, *BANK_FIGURES),
     rows={
         "log": list[m.Entry],
+        "receipts": list[free_play.Receipt],
         "payments": list[Payment],
         "failovers": list[Failover],
         "ballot": Ballot,

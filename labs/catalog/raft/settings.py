@@ -32,8 +32,9 @@ SETTINGS = (
             "held-messages": "Bank whose messages wait for you",
             "stale-log": "Bank whose elections you start",
             "islands": "Bank on two islands",
+            "free-play": "Bank for free play",
         },
-        help="A bank has its own customers, and no spare servers.",
+        help="A bank has its own customers, and spare servers only in free play.",
     ),
     *SWITCHES,
 )

@@ -2,3 +2,4 @@ lesson: "8.8"
 position: 4
 difficulty: easy
 minutes: 30
+group: security

@@ -2,3 +2,4 @@ lesson: "8.6"
 position: 3
 difficulty: medium
 minutes: 40
+group: failure

@@ -2,3 +2,6 @@ lesson: "8.3"
 position: 4
 difficulty: medium
 minutes: 35
+group: data
+first_figures: [fame, boundary, growth, handover]
+replaced_figures: [split, hot-key, tenth, ring]

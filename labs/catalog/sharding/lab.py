@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from labs.catalog.sharding import free_play
 from labs.catalog.sharding import messages as m
 from labs.catalog.sharding.actions import ACTIONS, SELECTORS
 from labs.catalog.sharding.boundaries import (
@@ -52,6 +53,7 @@ EXPERIMENTS = {
     "fame": fame.EXPERIMENT,
     "growth": growth.EXPERIMENT,
     "handover": handover.EXPERIMENT,
+    free_play.NAME: free_play.EXPERIMENT,
 }
 
 
@@ -170,12 +172,13 @@ FAULTS = (
 
 LAB = Lab(
     title="Sharding",
-    version=6,
+    version=7,
     summary="A key-value store cut into shards: who holds which key, and how keys move while "
     "traffic runs.",
     lessons=("8.1", "8.3"),
     settings=SETTINGS,
-    scenarios=SCENARIOS,
+    scenarios=(*SCENARIOS, free_play.SCENARIO),
+    free_play=free_play.FIGURE,
     actions=(*ACTIONS, MOVE_BOUNDARY, *fame.ACTIONS, *growth.ACTIONS, *handover.ACTIONS, *FAULTS),
     steps=(
         step("add-shard", "Add a shard", "add_shard", node="spare"),
@@ -184,6 +187,7 @@ LAB = Lab(
         step("remove-s3", "Remove s3", "remove_shard", node="s3"),
         step("split-busiest", "Split the busiest shard", "split", node="busiest", to="spare"),
         step("spread-hot", "Replicate the hot key", "spread", key="hot", holders=4),
+        step("spread-famous", "Replicate the famous cat", "spread", key="hot", holders=3),
         step("to-ring", "Place keys on a ring", "rescheme", scheme="ring"),
         step("to-jump", "Place keys by jump hash", "rescheme", scheme="jump"),
         step("throttle", "Move 50 keys per second", "throttle", keys_per_s=50, batch_keys=5),

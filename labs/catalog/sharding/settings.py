@@ -134,6 +134,7 @@ SETTINGS = (
             "fame": "A famous cat",
             "growth": "Modulo beside a ring",
             "handover": "Moving a shard",
+            "free-play": "Free play",
         },
         help="An experiment brings its own clients and placement. Start from its scenario.",
     ),

@@ -2,3 +2,4 @@ lesson: "8.3"
 position: 10
 difficulty: easy
 minutes: 25
+group: data

@@ -2,3 +2,4 @@ lesson: "8.4"
 position: 2
 difficulty: hard
 minutes: 30
+group: events

@@ -1,3 +1,4 @@
 lesson: "8.10"
 difficulty: easy
 minutes: 15
+group: traffic

@@ -1,3 +1,4 @@
 lesson: "8.0"
 difficulty: easy
 minutes: 10
+group: traffic

@@ -83,6 +83,7 @@
  * @property {LabData} lab
  * @property {object} store The loaded chunks.
  * @property {Fields} settings The parameters with which the run started.
+ * @property {boolean} playing
  * @property {boolean} reduced Whether the reader asks for reduced motion.
  * @property {() => {t_us: number, action?: string, args?: Fields}[]} marks
  */

@@ -20,8 +20,8 @@ export class Head {
       live: button("Go live", () => runs.goLive()),
       keep: button("Keep running", () => commands.act(keepAlive, {}), "primary"),
       // It appears where the start button was, so the second click of a double click is ignored.
-      end: button("End and keep the recording", ({ detail }) => detail < 2 && this.end()),
-      leave: button("Leave the queue", ({ detail }) => detail < 2 && this.leave()),
+      end: button("End and keep the recording", ({ detail }) => detail < 2 && runs.end()),
+      leave: button("Leave the queue", ({ detail }) => detail < 2 && runs.leaveQueue()),
       link: button("Copy link for staff", () => this.copyLink()),
       start: button("Start a real cluster", () => this.start(), "primary"),
     };
@@ -82,19 +82,6 @@ export class Head {
   start() {
     this.viewer.engage();
     this.runs.startAgain({});
-  }
-
-  end() {
-    const { session, page } = this;
-    return session.place
-      .send(`${page.runUrl}${session.run}/end/`)
-      .catch((error) => this.viewer.tell(error.message, "refused"));
-  }
-
-  /** Nothing was recorded, so the shipped recording comes back. */
-  async leave() {
-    await this.end();
-    this.runs.abandon();
   }
 
   async copyLink() {

@@ -119,6 +119,7 @@ export class Commands {
     const release = () => {
       session.removeEventListener("chunks", look);
       clearInterval(timer);
+      clearInterval(redraw);
       this.release();
     };
     const look = () =>
@@ -128,6 +129,8 @@ export class Commands {
       () => (session.queued && session.connection) || release(),
       HOLD_MS_MAX,
     );
+    // A paused player draws no frames, but has to say that the command is waiting.
+    const redraw = setInterval(() => this.viewer.invalidate(), SENDING_MS);
     this.clock.hold();
     session.addEventListener("chunks", look);
     look();

@@ -109,6 +109,19 @@ export class RealRuns extends Runs {
     return this.abandon();
   }
 
+  end() {
+    const { session, page } = this;
+    return session.place
+      .send(`${page.runUrl}${session.run}/end/`)
+      .catch((error) => this.viewer.tell(error.message, "refused"));
+  }
+
+  /** Nothing was recorded, so the shipped recording comes back. */
+  async leaveQueue() {
+    await this.end();
+    this.abandon();
+  }
+
   /** From a run that never had a cluster, back to the shipped recording. */
   abandon() {
     this.session.startAgain();

@@ -65,6 +65,11 @@ export class Session extends EventTarget {
     return ["wall_clock", "real"].includes(this.host) && !this.ending && this.rights.act;
   }
 
+  /** Whether the site has accepted a command, and no chunk shows its effect yet. */
+  get awaitsEffect() {
+    return !this.recorded && this.taken_ms < Infinity && this.revision > this.store.revision;
+  }
+
   /** Why the viewer cannot act in this run; "" if they can. */
   get whyNot() {
     if (this.status === "gone") return "This run is over. Start a new run to act.";

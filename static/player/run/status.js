@@ -5,6 +5,7 @@ import { seconds } from "../text/descriptions.js";
 
 const SLOW_MS = 600; // a wait shorter than this is not worth words
 const RUN_END = "The run has reached its end. Go back to any moment, or start a new run.";
+const ACTION_WAITS = "Your action is saved, and is waiting for the site to compute it.";
 const RECORDING_END = "This is the end of the recording.";
 
 export class Status {
@@ -23,8 +24,10 @@ export class Status {
       };
     if (session.status === "gone") return gone(session, runs);
     if (session.status === "offline") return offline(session, clock);
-    if (session.queued) return queued(session.queued);
+    if (session.queued) return session.host === "real" ? noCluster(session, runs) : queued(session);
     if (session.noSandbox) return noSandbox(session, runs);
+    if (session.awaitsEffect && performance.now() - session.taken_ms > SLOW_MS)
+      return { line: ACTION_WAITS };
     if (session.finished(clock.t_us) && !clock.playing)
       return { line: session.recorded ? RECORDING_END : RUN_END };
     return this.waiting();
@@ -57,14 +60,24 @@ function gone(session, runs) {
   return { banner: { kind: "bad", text, button: ["Start a new run", () => runs.startAgain({})] } };
 }
 
-function queued({ position, eta_ms }) {
+function describePlace({ position, eta_ms }) {
   const place = position === 1 ? "You are next" : `You are number ${position}`;
   const minutes = Math.round(eta_ms / 60_000);
   const time = ["less than a minute", "about a minute"][minutes] ?? `about ${minutes} minutes`;
+  return `${place} in the queue, and the wait is ${time}.`;
+}
+
+function queued(session) {
   const text =
-    `The labs are full. ${place} in the queue, and the wait is ${time}. ` +
+    `The labs are full. ${describePlace(session.queued)} ` +
     "Keep this page open: the lab continues automatically.";
-  return { banner: { kind: "offline", text } };
+  return { banner: { kind: "offline", text }, line: session.awaitsEffect ? ACTION_WAITS : "" };
+}
+
+function noCluster(session, runs) {
+  const text = `No real cluster is free. ${describePlace(session.queued)}`;
+  const button = ["Watch the recording instead", () => runs.leaveQueue()];
+  return { banner: { kind: "offline", text, button } };
 }
 
 function noSandbox(session, runs) {

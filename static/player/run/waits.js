@@ -1,5 +1,6 @@
 // Tells the site how long the student waited, for its operators (docs/operating/monitoring.md): from a click
-// to its chunk, and in stalls. Waiting after a jump, for admission or for the network is no stall.
+// to its chunk, and in stalls. Waiting after a jump or for the network is no stall, and waiting for
+// admission is one only if an accepted command is waiting too.
 
 const STALL_MS_MIN = 1000 / 60;
 const FRAME_MS_MAX = 1000; // after a longer gap, the player was out of sight
@@ -16,7 +17,7 @@ export class Waits {
   }
 
   accepted(answer, began_ms) {
-    this.click = { ...answer, began_ms };
+    this.click = { ...answer, began_ms, wasQueued: Boolean(this.session.queued) };
     this.lookForChunk();
   }
 
@@ -26,6 +27,7 @@ export class Waits {
     if (click?.run !== run || !(store.at(click.at_us)?.revision >= click.revision)) return;
     this.click = null;
     this.report(performance.now() - click.began_ms, click.revision);
+    if (click.wasQueued) this.report(performance.now() - click.began_ms, null);
   }
 
   /** After each frame. */
@@ -33,6 +35,7 @@ export class Waits {
     const { clock, session, playback } = this;
     const passed_ms = now_ms - this.last_ms;
     this.last_ms = now_ms;
+    if (this.click && session.queued) this.click.wasQueued = true;
     const served = session.status === "live" && !session.queued && !session.recorded;
     const plays = served && clock.playing && !clock.held && !jumped && passed_ms < FRAME_MS_MAX;
     const starved = (clock.waiting || !playback.here) && !session.finished(clock.t_us);

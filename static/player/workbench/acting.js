@@ -1,21 +1,60 @@
 // Turns a button or a key into a command, and asks for missing arguments in the popover.
 
-import { el } from "../dom.js";
+import { button, el } from "../dom.js";
 import { look } from "../text/roles.js";
 import { actionForm, argsFrom, complete, fits } from "../widgets/actions.js";
+import { findObstacle } from "./obstacles.js";
 
 export class Acting {
-  constructor({ lab, session, playback, viewer, commands, popover, dialogs }) {
-    Object.assign(this, { lab, session, playback, viewer, commands, popover, dialogs });
+  /** `parts`: those of the run, with `popover`, `dialogs` and `start(request)` for a new run. */
+  constructor(parts) {
+    Object.assign(this, parts);
+  }
+
+  /** Without a state, it finds only the obstacles that last for the whole run. */
+  findObstacle(control, state = this.playback.state) {
+    return findObstacle(this.lab, control, this.runs.settings, state);
+  }
+
+  /** The reason, with the way to a run in which the control works. A quiz allows no other run. */
+  explain({ reason, scenario }) {
+    const start = () =>
+      this.start({ scenario: scenario.name, seed: scenario.seed, parameters: {} });
+    const way =
+      scenario && !this.page.challenge && button(`Switch to “${scenario.title}”`, start, "link");
+    return el("p", { class: "hint obstacle" }, `${reason} `, way || null);
+  }
+
+  /** If the control would do nothing, says why and returns true. */
+  refuse(control, title) {
+    const obstacle = this.findObstacle(control);
+    if (obstacle?.scenario) this.dialogs.open(title, this.explain(obstacle), "form");
+    else if (obstacle) this.viewer.tell(obstacle.reason, "pending");
+    return Boolean(obstacle);
+  }
+
+  async takeStep(step) {
+    if (!this.session.queued) await this.commands.idle();
+    if (!this.refuse(step, step.title)) this.commands.step(step);
+  }
+
+  /** From the picture of free play, which plays on to show the result. */
+  async makeMove({ action, args }) {
+    const { title } = this.lab.actions.find(({ name }) => name === action);
+    if (this.refuse({ action, args }, title)) return;
+    await this.send(action, args);
+    if (!this.clock.playing && !this.viewer.reduced) this.transport.play();
   }
 
   /** From a button in the popover, where the answer appears too. */
   choose(action, args) {
+    if (this.refuse({ action: action.name }, action.title)) return undefined;
     if (!complete(action, args)) return this.ask(action, args);
     return this.commands.act(action, args, (text, kind) => this.popover.say(text, kind));
   }
 
   carryOut(action, args) {
+    if (this.refuse({ action: action.name }, action.title)) return undefined;
     return complete(action, args) ? this.commands.act(action, args) : this.ask(action, args);
   }
 

@@ -8,14 +8,16 @@ import { keyList } from "./keys.js";
 const ALONE = new Set(["message", "timer"]); // these are chosen where they are seen
 const PLACES = { node: "a node", nodes: "a node", link: "a link", none: "everywhere" };
 
-export function actionMenu(all, state, choose, showPending) {
+export function actionMenu(all, state, acting, showPending) {
   const offered = all.filter((one) => isForMenu(one) && (!state || hasTarget(state, one)));
+  const findObstacle = ({ name }) => acting.findObstacle({ action: name });
+  const usable = offered.filter((action) => !findObstacle(action));
   const groups = groupBy(
-    offered.toSorted((a, b) => a.fault - b.fault),
+    usable.toSorted((a, b) => a.fault - b.fault),
     groupOf,
   );
   const lists = [...groups].map(([title, actions]) =>
-    list(title, ...actions.map((action) => item(action, () => choose(action)))),
+    list(title, ...actions.map((action) => item(action, () => acting.choose(action, {})))),
   );
   const pending = {
     title: "Pending messages and timers",
@@ -24,6 +26,13 @@ export function actionMenu(all, state, choose, showPending) {
   };
   if (all.some((action) => ALONE.has(action.target)))
     lists.push(list("One by one", item(pending, showPending)));
+  const disabled = offered
+    .filter(findObstacle)
+    .flatMap((action) => [
+      item({ title: action.title }, null),
+      acting.explain(findObstacle(action)),
+    ]);
+  if (disabled.length) lists.push(list("Not available now", ...disabled));
   return lists;
 }
 
@@ -46,7 +55,7 @@ function list(title, ...items) {
 function item({ title, help, key }, onclick) {
   return el(
     "button",
-    { type: "button", class: "menu-item", onclick },
+    { type: "button", class: "menu-item", onclick, disabled: !onclick },
     el("span", {}, el("b", {}, title), el("small", {}, help)),
     key ? el("kbd", { "aria-hidden": "true" }, key) : null,
   );

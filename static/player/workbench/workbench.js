@@ -12,6 +12,7 @@ import { Banner } from "../widgets/banner.js";
 import { Timeline } from "../widgets/timeline.js";
 import { Acting } from "./acting.js";
 import { Dialogs } from "./dialogs.js";
+import { FreePlay } from "./free_play.js";
 import { Head } from "./head.js";
 import { HostBar } from "./host_bar.js";
 import { inspect } from "./inspector.js";
@@ -20,6 +21,7 @@ import { Lineage } from "./lineage.js";
 import { actionMenu, keyHelp } from "./menus.js";
 import { Narrator } from "./narrator.js";
 import { Popover } from "./popover.js";
+import { QuickSteps } from "./quick_steps.js";
 import { ReturnLink } from "./return_link.js";
 import { makeRunTools } from "./run_tools.js";
 import { SeedSweep } from "./seed_sweep.js";
@@ -27,8 +29,6 @@ import { Selection } from "./selection.js";
 import { setupForm } from "./setup.js";
 import { Sharing } from "./sharing.js";
 import { Tabs } from "./tabs.js";
-
-const QUICK_STEPS = 3;
 
 export class Workbench {
   /** `host`: the element. `run`: the parts of run/assemble.js. `signal` ends the view. */
@@ -49,13 +49,18 @@ export class Workbench {
     const describe = (thing) => inspect(thing, viewer.now, this.inspectorTools());
     const selection = new Selection({ ...run, cluster, tabs, popover, describe });
     const dialogs = new Dialogs({ transport, selection, popover });
-    const acting = new Acting({ ...run, popover, dialogs });
+    const start = (request) => this.startRun(request);
+    const acting = new Acting({ ...run, popover, dialogs, start });
     Object.assign(this, { cluster, tabs, popover, selection, dialogs, acting });
+    if (lab.free_play && !page.letter) {
+      this.freePlay = new FreePlay(run, host.panelAddresses, (move) => acting.makeMove(move));
+      cluster.element.after(this.freePlay.element);
+    }
     this.picture = cluster.element;
     this.seedSweep = new SeedSweep({ ...run, popover, dialogs }, signal);
     this.narrator = new Narrator(lab);
     this.returnLink = new ReturnLink(host, viewer);
-    this.narrator.element.append(this.returnLink.element);
+    this.narrator.element.append(this.returnLink.element, this.freePlay?.switcher ?? "");
     this.timeline = new Timeline(transport);
     this.makePanels();
     this.head = new Head(run, {
@@ -86,34 +91,13 @@ export class Workbench {
     this.listen(signal);
     this.head.showRun();
     this.lineage.show();
-    if (!page.letter && !page.recorded && !page.challenge && !lab.topology.picture)
-      stage.prepend(...this.quickSteps(signal));
+    const isFree = !page.letter && !page.recorded && !page.challenge;
+    if (isFree && lab.steps.length && !lab.topology.picture) {
+      this.quick = new QuickSteps({ ...run, acting, freePlay: this.freePlay });
+      this.quick.showRun();
+      stage.prepend(this.quick.element);
+    }
     if (!page.letter) this.seedSweep.resume();
-  }
-
-  /** The lab's first steps, which are its most useful ones, as buttons on the picture. */
-  quickSteps(signal) {
-    const { lab, commands, runs, viewer } = this.run;
-    const element = el("div", { class: "quick" });
-    const fits = ({ action }) =>
-      isAbout(
-        lab.actions.find(({ name }) => name === action),
-        runs.settings,
-      );
-    let shown = null;
-    const show = () => {
-      if (shown === (runs.settings.topic ?? "")) return;
-      shown = runs.settings.topic ?? "";
-      const steps = lab.steps.filter(fits).slice(0, QUICK_STEPS);
-      element.replaceChildren(
-        ...steps.map((step) =>
-          el("button", { type: "button", onclick: () => commands.step(step) }, step.title),
-        ),
-      );
-    };
-    show();
-    viewer.on("run", show, signal);
-    return lab.steps.length ? [element] : [];
   }
 
   makePanels() {
@@ -169,6 +153,7 @@ export class Workbench {
       store: session.store,
       whyNot: session.whyNot,
       choose: (action, args) => acting.choose(action, args),
+      findObstacle: (action) => acting.findObstacle({ action: action.name }),
       open: (thing) => selection.set(thing, "keyboard"),
       showCode: page.sourceUrl ? (thing) => selection.showCode(thing) : null,
       orderOf: (id) => cluster.plan.servers.indexOf(id),
@@ -184,6 +169,7 @@ export class Workbench {
     on("played", (played) => cluster.flight?.passed(...played));
     on("passed", (passed) => viewer.engaged && narrator.passed(...passed));
     on("run", () => this.head.showRun());
+    on("run", () => this.quick?.showRun());
     on("restart", () => popover.close());
     on("accepted", () => popover.close());
     session.addEventListener("switched", () => selection.prove(null), { signal });
@@ -195,12 +181,14 @@ export class Workbench {
     });
     const size = new ResizeObserver(() => {
       cluster.resize?.(cluster.element.clientWidth, cluster.element.clientHeight);
+      if (this.freePlay) this.freePlay.width = this.freePlay.picture.clientWidth;
       this.timeline.measure();
       tabs.measure();
       viewer.invalidate();
     });
     size.observe(cluster.element);
     size.observe(this.side);
+    if (this.freePlay) size.observe(this.freePlay.picture);
     signal.addEventListener("abort", () => {
       size.disconnect();
       cluster.close?.();
@@ -220,8 +208,12 @@ export class Workbench {
     shown.verdict = this.head.verdict.found?.kind; // a guide may be waiting for it
     this.hostBar.update();
     this.banner.show(moment.status?.banner);
+    const isCovered = this.freePlay?.draw(moment);
     if (!moment.state) return false;
-    const moves = this.cluster.draw(moment);
+    // A covered cluster still needs its plan, by which keys select nodes and links.
+    const isIdle = isCovered && this.cluster.plan && !moment.jumped;
+    const moves = !isIdle && this.cluster.draw(moment);
+    this.quick?.update(moment);
     this.tabs.update(moment);
     this.strip?.update(moment);
     this.selection.refresh();
@@ -251,19 +243,22 @@ export class Workbench {
   showMenu() {
     const { lab, session, playback, viewer, runs } = this.run;
     if (session.whyNot) return viewer.tell(session.whyNot, "refused");
-    const choose = (action) => this.acting.choose(action, {});
     const actions = lab.actions.filter((one) => isAbout(one, runs.settings));
-    const menu = actionMenu(actions, playback.state, choose, () => this.showPending());
+    const menu = actionMenu(actions, playback.state, this.acting, () => this.showPending());
     return this.dialogs.open("What should happen", menu, "menu");
+  }
+
+  startRun(request) {
+    const { runs } = this.run;
+    const before = runs.scenario;
+    runs.startAgain(request);
+    if (runs.scenario !== before) this.tabs.showTitled(runs.scenario.panel);
+    if (!this.element.contains(document.activeElement)) this.element.focus({ preventScroll: true });
   }
 
   showSetup() {
     const { lab, page, session, runs } = this.run;
-    const start = (next) => {
-      const before = runs.scenario;
-      runs.startAgain(next);
-      if (runs.scenario !== before) this.tabs.showTitled(runs.scenario.panel);
-    };
+    const start = (request) => this.startRun(request);
     const chosen = { ...session.place.request, parameters: runs.settings };
     this.dialogs.open("Set up a new run", setupForm(lab, chosen, start, page.hostsUrl), "form");
   }

@@ -30,11 +30,13 @@ export function buttons(offers, tools) {
 
 export function actionButton({ action, args, title = action.title }, tools) {
   const key = action.key ? el("kbd", { "aria-hidden": "true" }, action.key) : null;
+  const obstacle = tools.findObstacle(action);
   return el(
     "button",
     {
       type: "button",
-      title: action.help,
+      title: obstacle?.reason ?? action.help,
+      "aria-disabled": obstacle && "true",
       "data-action": action.name,
       onclick: () => tools.choose(action, args),
     },

@@ -2,3 +2,4 @@ lesson: "8.3"
 position: 9
 difficulty: medium
 minutes: 30
+group: data

@@ -2,3 +2,4 @@ lesson: "8.9"
 position: 3
 difficulty: easy
 minutes: 15
+group: traffic

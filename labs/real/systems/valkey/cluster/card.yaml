@@ -2,3 +2,4 @@ lesson: "8.3"
 position: 5
 difficulty: medium
 minutes: 20
+group: data

@@ -1,0 +1,52 @@
+"""Free play: a shop whose database can serve only a sixth of its shoppers without the cache."""
+
+from __future__ import annotations
+
+from labs.catalog.caching.scenarios import WATCHED
+from labs.catalog.caching.settings import RATE, WRITES
+from labs.catalog.caching.switches import SINGLE_FLIGHT
+from labs.engine.definition import Objective, Scenario
+from labs.engine.figures import Figure
+
+TOPIC = "free-play"
+SCENARIO = Scenario(
+    name=TOPIC,
+    title="Free play",
+    why="Two warm cache nodes shield a small database, while prices change now and then.",
+    opens_at_us=1_000_000,
+    parameters={
+        **WATCHED,
+        "topic": TOPIC,
+        "nodes": 2,
+        "keys": 30,
+        "popularity": "uniform",
+        "rate_per_s": 40,
+        "reads_percent": 99,
+        "writes": "expire",
+        "ttl_ms": 30_000,
+        "jitter_percent": 80,
+        "bound_ms": 600_000,
+        "single_flight": False,
+        "database_ms": 300,
+        "workers": 2,
+        "queue_max": 30,
+        "timeout_ms": 8_000,
+        "overload_ms": 3_000,
+    },
+    objective=Objective(p99_ms=2500, failures_percent=1),
+    panel="Hit ratio",
+    steps=("flush", "change-price", "restart-all"),
+)
+FIGURE = Figure(
+    name=TOPIC,
+    title="Free play",
+    task="Press a product to change its price in the database.",
+    alt="Shoppers read prices from a cache. After a miss, they wait in the database's queue.",
+    scenario=TOPIC,
+    parameters={"topic": TOPIC, "watched": True},
+    controls=(
+        RATE.control("rate", "Traffic", {n: f"{n} requests/s" for n in (5, 20, 40, 80)}),
+        WRITES.control("writes", "Old prices", {"expire": "Expire", "invalidate": "Invalidate"}),
+        SINGLE_FLIGHT.control(),
+    ),
+)

@@ -1,0 +1,101 @@
+// @ts-check
+// The facts that Raft's free play draws and describes.
+import { roleOf } from "/static/player/drawing.js";
+import { isLeader, listServers } from "./bank-model.js";
+
+/** @import { Fields, Node, View } from "/static/player/figure/types.js" */
+
+export const CUSTOMERS = ["Ana", "Ben", "Eve"];
+
+/**
+ * The leader of the newest term, the members, and the servers that have ever taken part.
+ * @param {View} view
+ */
+export function readCluster(view) {
+  const servers = listServers(view);
+  const [leader] = servers.filter(isLeader).sort((a, b) => b.state.term - a.state.term);
+  const [furthest] = [...servers].sort((a, b) => b.state.commit_index - a.state.commit_index);
+  /** @type {string[]} */
+  const members = (leader ?? furthest).state.members ?? [];
+  const active = servers.filter(({ state }, index) => index < view.settings.nodes || state.term);
+  return { servers, leader, members, active };
+}
+
+/** @param {View} view */
+export function summarise(view) {
+  const { leader, members, servers } = readCluster(view);
+  const running = servers.filter(({ id, status }) => members.includes(id) && status === "up");
+  if (2 * running.length <= members.length)
+    return `No majority: ${running.length} of ${members.length} servers are running`;
+  if (leader) return `${leader.id} leads in term ${leader.state.term}`;
+  const isVoting = running.some(({ state }) => state.role !== "follower");
+  return isVoting ? "No leader: the servers are voting" : "No leader: election timers are running";
+}
+
+/** @param {string} command */
+function nameEntry(command) {
+  const [key, value] = command.split("=");
+  if (command.startsWith("members ")) return `${command.split(" ").length - 1} nodes`;
+  return CUSTOMERS.includes(key) ? `${key} €${value}` : command || "no-op";
+}
+
+/**
+ * @param {Node} server
+ * @returns {{index: number, term: number, label: string, isCommitted: boolean}[]}
+ */
+export function listEntries({ state }) {
+  return state.log.map((/** @type {Fields} */ { term, command }, /** @type {number} */ offset) => {
+    const index = state.log_first + offset;
+    return { index, term, label: nameEntry(command), isCommitted: index <= state.commit_index };
+  });
+}
+
+/**
+ * @param {View} view
+ * @param {string} name
+ * @returns {{name: string, outcome: string, detail: string, tone: "plain" | "warn" | "ok" | "bad"}}
+ */
+export function readCustomer(view, name) {
+  const { doing, server, setback, receipts } = view.state.nodes[name].state;
+  const shorten = (/** @type {string} */ command) => command.replace(`${name}=`, "€");
+  const receipt = receipts.at(-1);
+  if (doing) {
+    const detail = setback || `asks ${server}`;
+    return { name, outcome: `${shorten(doing)} waiting`, detail, tone: "warn" };
+  }
+  if (!receipt) {
+    const outcome = name === CUSTOMERS[0] ? "waits for you" : "about to pay";
+    return { name, outcome, detail: "", tone: "plain" };
+  }
+  const what = shorten(`${receipt.key}=${receipt.value ?? "none"}`);
+  if (!receipt.server)
+    return { name, outcome: "timed out", detail: `${what} in doubt`, tone: "bad" };
+  const verb = receipt.is_read ? "read" : receipt.key === name ? "paid" : "saved";
+  const detail = `${receipt.server}, after ${receipt.wait_ms} ms`;
+  return { name, outcome: `${what} ${verb}`, detail, tone: "ok" };
+}
+
+/** @param {View} view */
+export function describe(view) {
+  const rows = readCluster(view).active.map((server) => {
+    const entries = listEntries(server)
+      .slice(-5)
+      .map(({ index, label, term }) => `${index}: ${label} (term ${term})`);
+    const { term, commit_index } = server.state;
+    return [server.id, roleOf(server).word, term, commit_index, entries.join(", ")];
+  });
+  const customers = CUSTOMERS.map((name) => readCustomer(view, name));
+  const cuts = view.state.links.filter(({ how }) => how.cut);
+  return {
+    summary: `${summarise(view)}.`,
+    parts: [
+      { title: "Servers", columns: ["Server", "Role", "Term", "Committed", "Log"], rows },
+      {
+        title: "Customers",
+        columns: ["Customer", "Request", "Answer"],
+        rows: customers.map(({ name, outcome, detail }) => [name, outcome, detail]),
+      },
+      { title: "Cut links", items: cuts.map(({ src, dst }) => `${src} to ${dst}`) },
+    ],
+  };
+}

@@ -1,0 +1,70 @@
+"""Free play: cats' profiles on three busy shards, with three spares."""
+
+from __future__ import annotations
+
+from labs.catalog.sharding.client import ShardingClient
+from labs.catalog.sharding.experiments.base import Experiment
+from labs.catalog.sharding.keys import names
+from labs.catalog.sharding.router import Router
+from labs.catalog.sharding.scenarios import WATCHED
+from labs.catalog.sharding.settings import POPULARITY, RATE, SCHEME
+from labs.catalog.sharding.watched import WatchedCoordinator
+from labs.engine.definition import Objective, Scenario
+from labs.engine.figures import Figure
+from labs.engine.node import Context
+from labs.engine.workload import Operation
+
+NAME = "free-play"
+
+
+class EvenClient(ShardingClient):
+    """Asks at an even pace, and for equally popular keys in turn. A shard's load then changes
+    because keys have moved, and not by chance.
+    """
+
+    def next_arrival(self, ctx: Context) -> None:
+        ctx.set_timer("arrive", 1_000_000 // (self.memory.rate_per_s or self.config.rate_per_s))
+
+    def draw(self, ctx: Context) -> Operation:
+        drawn, popularity = super().draw(ctx), self.config.popularity
+        if (self.memory.popularity or popularity.kind) != "uniform":
+            return drawn
+        key = names(popularity.keys)[self.memory.arrived % popularity.keys]
+        return Operation(drawn.f, key, drawn.value)
+
+
+EXPERIMENT = Experiment(
+    pin_keys=lambda keys: (), client=EvenClient, router=Router, coordinator=WatchedCoordinator
+)
+SCENARIO = Scenario(
+    name=NAME,
+    title="Free play",
+    why="Under any seed, one of three shards gets more than it can serve. Three spares can join.",
+    opens_at_us=1_500_000,
+    parameters={
+        **WATCHED,
+        "experiment": NAME,
+        "shards": 3,
+        "spares": 3,
+        "keys": 36,
+        "rate_per_s": 48,
+        "reads_percent": 90,
+        "service_us": 50_000,
+        "keys_per_s": 1,
+    },
+    objective=Objective(p99_ms=1000, failures_percent=1),
+    steps=("add-shard", "remove-busiest", "spread-famous"),
+)
+FIGURE = Figure(
+    name=NAME,
+    title="Free play",
+    task="Each cat is a key, and each dot is a request. A cat grows with its share of the load.",
+    alt="A router sends requests to shards. Each shard shows its keys as cats, and its load.",
+    scenario=NAME,
+    parameters={"experiment": NAME, "watched": True},
+    controls=(
+        RATE.control("rate", "Traffic", {n: f"{n} requests/s" for n in (24, 48, 72, 96)}),
+        POPULARITY.control("fame", "Popularity", {"uniform": "Even", "hot": "One famous cat"}),
+        SCHEME.control("scheme", "Placement", {"ring": "Ring", "modulo": "Modulo"}),
+    ),
+)

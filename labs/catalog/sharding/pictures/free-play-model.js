@@ -1,0 +1,84 @@
+// @ts-check
+// The facts that sharding's free play draws and describes. Loads are counted from the requests.
+import { lastArgs, messagesIn, recentOperations } from "/static/player/drawing.js";
+import { nameOf, shardsOf } from "./keys.js";
+
+/** @import { Node, View } from "/static/player/figure/types.js" */
+/** @typedef {ReturnType<typeof readShards>[number]} Shard */
+
+const WINDOW_US = 3_000_000;
+const STEP_US = 750_000; // so that a number stands long enough to be read
+const MOVED_US = 8_000_000;
+
+/** @param {View} view */
+export function readShards(view) {
+  const end_us = view.t_us - (view.t_us % STEP_US);
+  const span_us = Math.max(1, Math.min(WINDOW_US, end_us));
+  const requests = messagesIn(view, end_us - span_us, end_us).filter(
+    ({ type }) => type === "Request",
+  );
+  const transfers = messagesIn(view, view.t_us - MOVED_US, view.t_us).filter(
+    ({ type }) => type === "Transfer",
+  );
+  const failed = listFailures(view).map(({ invoke }) => invoke.key);
+  const famous = findFamous(view);
+  return shardsOf(view.state).map((/** @type {Node} */ node) => {
+    const own = requests.filter(({ dst }) => dst === node.id);
+    const arrived = transfers.filter(({ dst }) => dst === node.id).flatMap(listMovedKeys);
+    /** @type {string[]} */
+    const held = node.state.held;
+    const toLoad = (/** @type {number} */ count) =>
+      Math.round((100 * count * view.settings.service_us) / span_us);
+    const cats = held.map((key) => ({
+      key,
+      load: toLoad(own.filter(({ fields }) => fields.key === key).length),
+      isFamous: key === famous,
+      isFailing: node.status !== "up" || failed.includes(key),
+      hasMoved: arrived.includes(key),
+    }));
+    const isSpare = node.state.role === "spare";
+    return { node, name: nameOf(node), isSpare, cats, load: toLoad(own.length) };
+  });
+}
+
+/**
+ * @param {import("/static/player/figure/types.js").Message} transfer
+ * @returns {string[]}
+ */
+export const listMovedKeys = ({ fields }) =>
+  fields.items.map((/** @type {string[]} */ item) => item[0]);
+
+/** @param {View} view */
+export function findFamous(view) {
+  const popularity = lastArgs(view, "popularity")?.kind ?? view.settings.popularity;
+  return popularity === "uniform" ? "" : view.state.nodes.m1.state.catalogue[0].key;
+}
+
+/** @param {View} view */
+export const listFailures = (view) =>
+  recentOperations(view, 1_000_000).filter(
+    ({ type, invoke }) => type !== "ok" && ["read", "write"].includes(invoke.f),
+  );
+
+/** @param {View} view */
+export function summarise({ state, settings }) {
+  const { phase, members, keys_moved, keys_to_move } = state.nodes.m1.state;
+  if (phase === "moving") return `Moving keys under load: ${keys_moved} of ${keys_to_move}`;
+  if (!keys_to_move) return `${members.length} shards hold ${settings.keys} keys`;
+  return `${members.length} shards, after moving ${keys_to_move} of ${settings.keys} keys`;
+}
+
+/** @param {View} view */
+export function describe(view) {
+  const rows = readShards(view).map(({ node, name, cats, load }) => [
+    name,
+    node.status === "up" ? node.state.role : node.status,
+    cats.length,
+    `${load} %`,
+    cats.some(({ isFamous }) => isFamous) ? "yes" : "no",
+  ]);
+  return {
+    summary: `${summarise(view)}. Failed requests in the last second: ${listFailures(view).length}.`,
+    parts: [{ title: "Shards", columns: ["Server", "State", "Keys", "Load", "Famous cat"], rows }],
+  };
+}

@@ -1,0 +1,23 @@
+// @ts-check
+// The button that stops and starts a node.
+import { around, circle, path } from "../shapes.js";
+import { offerTap } from "./taps.js";
+
+/** @import { DrawingView, Node, Point, Scene } from "../types.js" */
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Node} node
+ * @param {Point} point
+ * @param {string} name
+ */
+export function drawPowerButton(scene, view, node, point, name) {
+  const { x, y } = point;
+  const symbol = `M${x - 3.2} ${y - 2.8}a4.6 4.6 0 1 0 6.4 0M${x} ${y - 5.2}v4.6`;
+  const [verb, action] = node.status === "down" ? ["Start", "restart"] : ["Stop", "crash"];
+  circle(scene, point, 9.5, { tone: "ink", fill: "solid" });
+  path(scene, symbol, { tone: "inverse", layer: "shapes" });
+  const tap = { area: around(point, 0, 0), label: `${verb} ${name}`, action };
+  offerTap(scene, view, `node ${node.id}`, { ...tap, args: { node: node.id } });
+}

@@ -1,0 +1,82 @@
+// The picture of `Lab.free_play`, which takes the cluster's place in the runs that it can draw.
+
+import { button, el, setAttribute, setText } from "../dom.js";
+import { Exhibit } from "../figure/exhibit.js";
+import { explainFailure, loadPicture } from "../figure/picture.js";
+
+const CAUGHT_FROM = 0.3; // of a message's way, where it is clear of its sender
+
+export class FreePlay extends Exhibit {
+  /** `send({action, args})` sends a command, or says why it cannot. */
+  constructor({ lab, runs, viewer, transport }, addresses, send) {
+    const figure = lab.free_play;
+    super(lab, figure, lab.scenarios.find(({ name }) => name === figure.scenario).speed);
+    Object.assign(this, { runs, viewer, transport, send });
+    this.isWanted = true;
+    this.isCatching = false;
+    const hint = el("p", { class: "figure-hint" }, figure.task);
+    this.element = el("div", { class: "free-play" }, hint, this.stage, this.controls.element);
+    this.switcher = button("", () => this.switchPicture(), "link switch-picture");
+    const canDrop = lab.actions.some(({ name }) => name === "drop_message");
+    this.buttons = canDrop ? [button("Drop a message", () => this.beginCatching())] : [];
+    this.load(addresses);
+  }
+
+  async load(addresses) {
+    try {
+      await loadPicture(this.figure, addresses);
+      this.isLoaded = true;
+    } catch (error) {
+      this.isWanted = false;
+      this.viewer.tell(explainFailure(this.figure, error), "refused");
+    }
+    this.viewer.invalidate();
+  }
+
+  get fitsRun() {
+    const { settings } = this.runs;
+    return Object.entries(this.figure.parameters).every(
+      ([name, value]) => settings[name] === value,
+    );
+  }
+
+  switchPicture() {
+    this.isWanted = !this.isWanted;
+    this.viewer.cut();
+  }
+
+  /** A message is too quick for a finger, so the run plays up to the next one and pauses there. */
+  beginCatching() {
+    this.isWanted = this.isCatching = true;
+    this.transport.play();
+  }
+
+  catchMessage({ state, t_us }) {
+    const isClear = (message) => {
+      const part = (t_us - message.t_us) / (message.arrives_us - message.t_us);
+      return part >= CAUGHT_FROM && !["lost", "cut"].includes(message.fate);
+    };
+    if (!state.flight.some(isClear)) return;
+    this.isCatching = false;
+    this.transport.pause();
+    this.viewer.tell("Paused. Press a circled message to drop it.", "pending");
+  }
+
+  /** Returns whether it is shown. */
+  draw(moment) {
+    const { fitsRun, isWanted } = this;
+    setAttribute(this.element, "hidden", !(fitsRun && isWanted) && "");
+    setAttribute(this.switcher, "hidden", !fitsRun && "");
+    setText(this.switcher, isWanted ? "Show the network diagram" : "Show the picture");
+    if (!fitsRun || !isWanted) return false;
+    // Until a new run has arrived, the moment still has the state of the one before.
+    const isCurrent = moment.state && moment.store.at(moment.t_us);
+    if (!isCurrent || !this.isLoaded || !this.width) return true;
+    // At time 0, the nodes have yet to publish their state.
+    if (Object.values(moment.state.nodes).some(({ state }) => !Object.keys(state).length))
+      return true;
+    if (this.isCatching) this.catchMessage(moment);
+    this.update(moment);
+    return true;
+  }
+}

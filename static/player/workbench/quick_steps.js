@@ -1,0 +1,48 @@
+// The headline actions, as buttons above the picture: the scenario's steps, or the lab's first ones.
+
+import { button, el, setAttribute } from "../dom.js";
+import { isAbout } from "../widgets/actions.js";
+
+const STEPS_MAX = 3;
+
+export function listHeadlines(lab, scenario, settings) {
+  const findNamed = (items, name) => items.find((item) => item.name === name);
+  const fits = ({ action }) => isAbout(findNamed(lab.actions, action), settings);
+  const own = (scenario.steps ?? []).map((name) => findNamed(lab.steps, name));
+  return own.length ? own.filter(fits) : lab.steps.filter(fits).slice(0, STEPS_MAX);
+}
+
+export class QuickSteps {
+  constructor({ lab, runs, acting, freePlay }) {
+    Object.assign(this, { lab, runs, acting, freePlay });
+    this.element = el("div", { class: "quick" });
+    this.buttons = new Map(); // step -> its button
+  }
+
+  showRun() {
+    const { lab, runs, acting, freePlay } = this;
+    const key = JSON.stringify([runs.scenario.name, runs.settings]);
+    if (key === this.key) return;
+    this.key = key;
+    const steps = listHeadlines(lab, runs.scenario, runs.settings);
+    this.buttons = new Map(
+      steps.map((step) => [step, button(step.title, () => acting.takeStep(step))]),
+    );
+    const obstacles = steps.map((step) => acting.findObstacle(step, null)).filter(Boolean);
+    const distinct = new Map(obstacles.map((obstacle) => [obstacle.reason, obstacle]));
+    this.element.replaceChildren(
+      ...this.buttons.values(),
+      ...(freePlay?.fitsRun ? freePlay.buttons : []),
+      ...[...distinct.values()].map((obstacle) => acting.explain(obstacle)),
+    );
+  }
+
+  /** A disabled button keeps the focus, and says why when it is pressed. */
+  update({ state }) {
+    for (const [step, element] of this.buttons) {
+      const obstacle = this.acting.findObstacle(step, state);
+      setAttribute(element, "aria-disabled", obstacle ? "true" : false);
+      setAttribute(element, "title", obstacle?.reason ?? false);
+    }
+  }
+}
