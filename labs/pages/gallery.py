@@ -42,3 +42,8 @@ def list_offered_figures(lab: Lab) -> list[Figure]:
         return list(lab.figures)
     first = [figures.pop(name) for name in listing.first_figures if name in figures]
     return first + [figures[name] for name in figures if name not in listing.replaced_figures]
+
+
+def is_replaced(slug: str, figure: str) -> bool:
+    listing = listings()["lab"].get(slug)
+    return listing is not None and figure in listing.replaced_figures

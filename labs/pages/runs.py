@@ -24,6 +24,7 @@ from labs.engine import limits
 from labs.exercises import recording_file
 from labs.models import Run
 from labs.pages.json_api import body_of, json_view, seen
+from labs.pages.lab import build_page_context
 from labs.pages.player import player_context
 from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
 from labs.runs.rights import rights, why_embargoed
@@ -199,5 +200,5 @@ def shared(request: HttpRequest, key: str) -> HttpResponse:
         request.user, run.lab, run.scenario, place=f"shared:{key}", name=run.lab, run=run
     )
     return render(
-        request, "labs/lab.html", {"player": player, **player, "share_key": key, "shared": run}
+        request, "labs/lab.html", build_page_context(player) | {"share_key": key, "shared": run}
     )

@@ -19,6 +19,7 @@ from labs import runs
 from labs.engine import measures
 from labs.engine.errors import LabError
 from labs.engine.figures import CONTROLS_MAX, NUMBERS_MAX
+from labs.pages.gallery import is_replaced
 from labs.replay import predictions
 from labs.runs import faults
 from lessons.access import rights
@@ -60,7 +61,14 @@ def show_recorder(request: HttpRequest, number: str) -> HttpResponse:
     # a recording is replayed from its commands, which only a simulation can do
     labs = [info for info in vocabulary.list_labs() if info["figures"] and "real" not in info]
     theme = query.get("theme") if query.get("theme") in ("light", "dark") else "auto"
-    context = {"labs": labs, "number": number, "theme": theme}
+    offered = [
+        {
+            **info,
+            "figures": [f for f in info["figures"] if not is_replaced(info["slug"], f["name"])],
+        }
+        for info in labs
+    ]
+    context = {"labs": offered, "number": number, "theme": theme}
     for info in labs:
         for figure in info["figures"]:
             if (info["slug"], figure["name"]) == (query.get("lab"), query.get("figure")):

@@ -9,6 +9,7 @@ from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_safe
 
 from labs import catalog
+from labs.pages.gallery import is_replaced
 from labs.real import registry as real
 from lessons.access import rights
 from lessons.concepts import own_concepts
@@ -68,7 +69,10 @@ def describe_lab(info: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "name": info["slug"],
         "title": info["title"],
-        "figures": [describe_figure(figure) for figure in figures],
+        "figures": [
+            describe_figure(figure) | {"is_replaced": is_replaced(info["slug"], figure["name"])}
+            for figure in figures
+        ],
         **{
             kind: list_titles(info[kind])
             for kind in ("scenarios", "steps", "challenges", "measures", "givens")

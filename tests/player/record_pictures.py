@@ -1,4 +1,4 @@
-"""Records each lab's card.svg from the lab's first figure:
+"""Records each lab's card.svg from the lab's free play, or else its first figure:
 
     python3 manage.py test -- tests/player/record_pictures.py -n0
 
@@ -8,15 +8,17 @@ The files keep the scene's classes instead of colours, so they follow the page's
 from __future__ import annotations
 
 import re
+from dataclasses import asdict
 from typing import Any
 
 import pytest
 
 from labs import catalog
 from tests.lab_page import player, until
-from tests.player.figure_page import advance, open_figure
+from tests.player.figure_page import advance, open_figure, settle
 
 WIDTH = 530  # just above the width at which a picture is laid out for a phone
+FREE_PLAY_WIDTH = 740
 WATCHED_S = 6
 
 # Crops the picture to what is drawn, and leaves out what only a live figure needs.
@@ -40,11 +42,18 @@ def shorten(svg: str) -> str:
     "slug", [slug for slug in catalog.slugs() if catalog.find(slug).figures and slug != "studio"]
 )
 def test_record_the_first_figure(stage: Any, slug: str) -> None:
-    page = open_figure(stage, slug, catalog.find(slug).info()["figures"][0])
-    player(page, f"void (p.view.picture.style.width = '{WIDTH}px')")
-    until(page, f"p.view.width === {WIDTH}")
+    lab = catalog.find(slug)
+    width = FREE_PLAY_WIDTH if lab.free_play else WIDTH
+    page = open_figure(stage, slug, asdict(lab.free_play or lab.figures[0]))
+    player(page, f"void (p.view.picture.style.width = '{width}px')")
+    until(page, f"p.view.width === {width}")
     player(page, "p.viewer.engage()")
     advance(page, WATCHED_S * 1_000_000)
+    if lab.free_play:
+        first = lab.scenario(lab.free_play.scenario).steps[0]
+        player(page, f"p.commands.step(p.lab.steps.find((step) => step.name === '{first}'))")
+        settle(page)
+        advance(page, 2_400_000)
     player(page, "void p.draw(performance.now(), p.ready_us)")
     svg = shorten(page.evaluate(RECORD))
     assert "<text" in svg, "The figure has drawn nothing."

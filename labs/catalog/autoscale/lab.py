@@ -13,6 +13,7 @@ from labs.catalog.autoscale.service import WORKERS, ZONES, PlaceRow, setup
 from labs.catalog.autoscale.settings import SETTINGS
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS, zone_faults
+from labs.engine.requirements import require
 from labs.parts import messages
 from labs.parts.autoscaling import replica
 from labs.parts.autoscaling.actions import DOCUMENTS, SELECTORS
@@ -30,6 +31,11 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=(*DOCUMENTS, TRAFFIC, RAMP, *FAULTS),
     retired_actions=DUPLICATION,
+    requirements=(
+        require(
+            "slow fail", "Only a replica serves requests.", target_not={"id": ("control", "front")}
+        ),
+    ),
     steps=(
         step("crowd", "Triple the load", "traffic", percent=300),
         step("stop", "Stop a replica", "crash", node="ready-replica"),

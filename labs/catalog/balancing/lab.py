@@ -15,6 +15,7 @@ from labs.catalog.balancing.scenarios import SCENARIOS
 from labs.catalog.balancing.settings import SECOND, SETTINGS
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, SAMPLED_LINK_FAULTS
+from labs.engine.requirements import require
 from labs.parts.messages import MESSAGES
 
 LAB = Lab(
@@ -27,6 +28,10 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=(*ACTIONS, *SAMPLED_LINK_FAULTS),
     retired_actions=DUPLICATION,
+    requirements=(
+        require("put-back", "Drain a server first.", after={"action": "drain"}),
+        require("set_hedging", "A layer 4 balancer does not see single requests.", layer="layer-7"),
+    ),
     steps=(
         step("stop", "Stop the second server", "crash", node=SECOND),
         step("drain", "Drain the second server", "drain", node=SECOND),

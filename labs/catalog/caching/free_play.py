@@ -34,7 +34,7 @@ SCENARIO = Scenario(
         "overload_ms": 3_000,
     },
     objective=Objective(p99_ms=2500, failures_percent=1),
-    panel="Hit ratio",
+    panel="Wait for the database",
     steps=("flush", "change-price", "restart-all"),
 )
 FIGURE = Figure(

@@ -31,6 +31,7 @@ from labs.engine.definition import Lab, Objective, Setup, step
 from labs.engine.faults import CHAOS, DISK_FAULTS, DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.workload import Popularity
 from labs.parts.servers.station import name_workers
 
@@ -113,6 +114,19 @@ LAB = Lab(
     free_play=free_play.FIGURE,
     actions=(*PROCESS_FAULTS, *DISK_FAULTS, *SAMPLED_LINK_FAULTS, *CHAOS, *ACTIONS, *SHOP_ACTIONS),
     retired_actions=DUPLICATION,
+    requirements=(
+        require(
+            "flush scan crash-cache popularity absent",
+            "This experiment has no steady traffic on many keys.",
+            topic=("traffic", free_play.TOPIC),
+        ),
+        require("flush invalidate", "No cache node is running.", node={"role": "cache"}),
+        require(
+            "set_writes",
+            "In this run, writes go through the cache.",
+            writes=("invalidate", "expire"),
+        ),
+    ),
     steps=(
         step("flush", "Empty the caches", "flush"),
         step("scan", "Scan all keys", "scan"),

@@ -18,6 +18,7 @@ from labs.engine.definition import Action, Lab, Objective, Scenario, Setup, step
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.process import UP
+from labs.engine.requirements import require
 from labs.engine.simulation import Simulation
 
 SCENARIOS = (
@@ -131,6 +132,13 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=ACTIONS,
     selectors={"primary": primary},
+    requirements=(
+        require(
+            "stop-primary cut_monitor",
+            "This cluster has no single primary.",
+            cluster="active-passive",
+        ),
+    ),
     steps=(
         step("stop-primary", "Stop the primary", "crash", node="primary"),
         step("cut-monitor", "Cut the monitor's link", "cut_monitor"),

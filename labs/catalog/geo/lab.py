@@ -21,6 +21,7 @@ from labs.catalog.geo.systems import nodes
 from labs.engine import regions
 from labs.engine.defaults import CHECKS, EVENTS, FIGURE, SPACE_TIME
 from labs.engine.definition import Lab, Objective, Scenario, Setup
+from labs.engine.requirements import require
 
 with_users = partial(Scenario, speed=0.5, opens_at_us=950_000)
 SCENARIOS = (
@@ -94,6 +95,18 @@ LAB = Lab(
     settings=SETTINGS,
     scenarios=SCENARIOS,
     actions=ACTIONS,
+    requirements=(
+        require("lose_zone", "This scenario has no zones.", system=("regions", "voters", "shop")),
+        require("place", "This scenario has no voters.", system=("voters", "shop")),
+        require(
+            "deploy move",
+            "The servers of this scenario have fixed places.",
+            system=("cities", "continents", "voters", "shop"),
+        ),
+        require(
+            "move", "Place a server first.", system=("voters", "shop"), after={"action": "deploy"}
+        ),
+    ),
     steps=STEPS,
     invariants=(Residency, EuResidency, Quorum),
     transient=(EuResidency.name, Quorum.name),

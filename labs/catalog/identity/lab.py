@@ -17,6 +17,7 @@ from labs.engine.defaults import CHECKS, EVENTS, FIGURE, SPACE_TIME
 from labs.engine.definition import Lab, Objective, Scenario, Setup
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.settings import Setting, SettingRow
 
 TOPICS: dict[str, dict[str, type[Node]]] = {
@@ -157,6 +158,19 @@ LAB = Lab(
     settings=SETTINGS,
     scenarios=SCENARIOS,
     actions=ACTIONS,
+    requirements=(
+        require(
+            "log_in leak copy_login phish",
+            "Alice does not log in here.",
+            topic=("logins", "everything"),
+        ),
+        require(
+            "disable replay_token edit_token",
+            "This scenario has no staff accounts.",
+            topic=("staff", "everything"),
+        ),
+        require("share run_game", "This scenario has no files.", topic=("files", "everything")),
+    ),
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("least-privilege",),

@@ -25,6 +25,7 @@ from labs.engine.definition import Lab, Setup
 from labs.engine.faults import CHAOS, DISK_FAULTS, LINK_FAULTS, PROCESS_FAULTS
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 
 # No node has a copy of another's data, so nothing survives a wiped disk.
 POWER_LOSS = next(fault for fault in DISK_FAULTS if fault.name == "power_loss")
@@ -56,6 +57,10 @@ LAB = Lab(
     setup=setup,
     scenarios=SCENARIOS,
     comparisons={"A topic and a queue side by side": ("steady", "queue")},
+    requirements=(
+        require("redrive", "This shop has no broker.", transport=("queue", "log")),
+        require("rewind", "Only a topic keeps events that were handled.", transport="log"),
+    ),
     steps=STEPS,
     actions=(*ACTIONS, *PROCESS_FAULTS, POWER_LOSS, *LINK_FAULTS, *CHAOS),
     invariants=INVARIANTS,

@@ -18,6 +18,7 @@ from labs.engine.defaults import CHECKS, EVENTS, FIGURE, SPACE_TIME
 from labs.engine.definition import Action, Lab, Objective, Scenario, Setup, step
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.settings import Setting
 from labs.engine.simulation import Simulation
 from labs.parts.access import act
@@ -164,6 +165,11 @@ LAB = Lab(
         *faults.named(faults.LINK_FAULTS, "cut", "slow_link", "lossy_link", "heal"),
     ),
     selectors={"sender": lambda simulation: [simulation.servers[0]]},
+    requirements=(
+        require(
+            "lose_packet", "This scenario does not simulate single packets.", topic=("page", "call")
+        ),
+    ),
     steps=(
         step("lose-packet", "Lose the next packet", "lose_packet"),
         step("use-http2", "Use HTTP/2", "set_http", value="http2"),

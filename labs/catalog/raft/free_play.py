@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from labs.catalog.raft.bank.customers import FIRST_EUROS
 from labs.catalog.raft.client import RaftClient
 from labs.engine.definition import Action, Objective, Scenario
 from labs.engine.figures import Figure
@@ -15,7 +16,6 @@ from labs.engine.workload import ClientConfig, Operation
 from labs.parts.access import act, find_nodes
 
 TOPIC = "free-play"
-RECEIPTS_KEPT = 3
 ATTEMPTS_MAX = 12
 
 
@@ -34,13 +34,14 @@ class Payer(RaftClient):
         payments: int = 0
         began_us: int = 0
         setback: str = ""  # the latest one of the current request
-        receipts: tuple[Receipt, ...] = ()
+        receipts: tuple[Receipt, ...] = ()  # only the latest
 
     memory: Memory
 
     def draw(self, ctx: Context) -> Operation:
+        euros = FIRST_EUROS[ctx.me] + self.memory.payments % 6 * 10
         self.memory.payments += 1
-        return Operation("write", ctx.me, str(10 + (self.memory.payments + 2) % 9 * 10))
+        return Operation("write", ctx.me, str(euros))
 
     def begin(self, ctx: Context) -> None:
         self.memory.began_us, self.memory.setback = ctx.monotonic_us, ""
@@ -66,7 +67,7 @@ class Payer(RaftClient):
             server=memory.server if outcome == "ok" else "",
             wait_ms=(ctx.monotonic_us - memory.began_us) // 1000,
         )
-        memory.receipts = (*memory.receipts, receipt)[-RECEIPTS_KEPT:]
+        memory.receipts = (receipt,)
         super().finish(outcome, value, ctx)
 
     def snapshot(self) -> dict[str, Any]:

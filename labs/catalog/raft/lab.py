@@ -32,6 +32,7 @@ from labs.engine.definition import Lab, Objective, Scenario, Setup, step
 from labs.engine.faults import CLOCK_SKEW, FAULTS, STEPPING, without
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.workload import ClientConfig
 
 
@@ -179,6 +180,41 @@ LAB = Lab(
         free_play.WRITE_PAYMENT,
     ),
     retired_actions=CLOCK_SKEW,  # Raft never reads the wall clock
+    requirements=(
+        require("transfer remove_server", "This server is not a member.", target_not={"term": 0}),
+        require(
+            "write read",
+            "These customers only make the figure's payments.",
+            topic=("store", free_play.TOPIC),
+        ),
+        require(
+            "write read", "This cluster has no client.", clients=range(1, 6), node={"id": "Ana"}
+        ),
+        require(
+            "crash-leader",
+            "There is no leader, and these servers start no election by themselves.",
+            topic=("store", "timer-race", "islands", free_play.TOPIC),
+            node={"role": "leader"},
+        ),
+        require(
+            "add_server",
+            "This cluster has no spare server.",
+            spares=(1, 2),
+            after={"action": "remove_server"},
+        ),
+        require(
+            "transfer add_server remove_server",
+            "Wait until a leader is elected.",
+            node={"role": "leader"},
+        ),
+        require(
+            "add_server",
+            "Only a spare or a removed server can be added.",
+            target={"term": 0},
+            after={"action": "remove_server"},
+        ),
+        require("transfer", "Only a follower can take over.", target={"role": "follower"}),
+    ),
     steps=(
         step("crash-leader", "Stop the leader", "crash", node="leader"),
         step("write", "Write x=42", "write", key="x", value="42"),

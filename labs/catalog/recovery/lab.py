@@ -22,6 +22,7 @@ from labs.engine.defaults import CHECKS, EVENTS, FIGURE
 from labs.engine.definition import Lab, Scenario, Setup, step
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 
 DROP = (at(0.6, "drop_table"),)
 # A colleague tidies up between 9:03:36 and 9:03:46, and drops one table too many at 9:03:42.
@@ -115,6 +116,20 @@ LAB = Lab(
     settings=SETTINGS,
     scenarios=SCENARIOS,
     actions=ACTIONS,
+    requirements=(
+        require(
+            "back_up drop_table fail_disks wipe tidy_up",
+            "No database is serving. Restore one first.",
+            node={"role": "ok", "active": True},
+        ),
+        require("restore_to_target", "This shop does not archive its log.", archive=True),
+        require("wipe_replica", "The replica is stopped.", node={"id": "replica"}),
+        require(
+            "fire",
+            "The first site has already burned down.",
+            node={"id": "standby", "active": False, "status": ("up", "down", "paused")},
+        ),
+    ),
     steps=(
         step("drop", "Drop the table", "drop_table"),
         step("restore-all", "Restore", "restore"),

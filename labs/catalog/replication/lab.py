@@ -12,6 +12,7 @@ from labs.catalog.replication.measures import GIVENS, MEASURES
 from labs.catalog.replication.scenarios import SCENARIOS, STEPS
 from labs.catalog.replication.settings import SETTINGS
 from labs.engine.definition import Lab
+from labs.engine.requirements import require
 
 LAB = Lab(
     title="Replication",
@@ -23,6 +24,9 @@ LAB = Lab(
     settings=SETTINGS,
     scenarios=SCENARIOS,
     actions=ACTIONS,
+    requirements=(
+        require("stop-leader promote", "This design has no single leader.", design="one leader"),
+    ),
     steps=STEPS,
     selectors={"leader": leader, "last": lambda simulation: [simulation.servers[-1]]},
     invariants=INVARIANTS,

@@ -14,6 +14,7 @@ from labs.catalog.request_path.settings import SETTINGS
 from labs.catalog.request_path.site import COMPRESSED_BYTES, CONTINENTS, TEXT_BYTES, VISIBLE
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS, zone_faults
+from labs.engine.requirements import require
 from labs.parts import panels, pricing
 
 LAB = Lab(
@@ -30,6 +31,14 @@ LAB = Lab(
         *ACTIONS,
     ),
     retired_actions=DUPLICATION,
+    requirements=(
+        require(
+            "set_region set_regions",
+            "One server does everything, so there is only one region.",
+            layers=True,
+            after={"action": "set_rule", "rule": "layers", "state": "on"},
+        ),
+    ),
     steps=(
         step("cdn", "Turn on the CDN", "set_rule", rule="cdn", state="on"),
         step("rent-asia", "Add a region in Asia", "set_region", region="ap"),

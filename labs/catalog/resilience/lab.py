@@ -12,6 +12,7 @@ from labs.catalog.resilience.settings import SETTINGS
 from labs.catalog.resilience.small_shop import BreakerRow, setup
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS
+from labs.engine.requirements import require
 from labs.parts import panels
 from labs.parts.calls.actions import EVERY_BOX, RULES, SELECTORS
 from labs.parts.messages import MESSAGES
@@ -35,6 +36,13 @@ LAB = Lab(
         *SAMPLED_LINK_FAULTS,
     ),
     retired_actions=DUPLICATION,
+    requirements=(
+        require(
+            "set_timeout set_retries set_breaker set_bulkhead set_deadlines",
+            "This component calls no other.",
+            target_not={"id": ("database", "payment", "reviews")},
+        ),
+    ),
     steps=(
         step("slow-reviews", "Slow the reviews down", "slow", node="reviews", times=25),
         step("short-timeout", "Set a 200 ms timeout", "set_timeout", ms=200, node=EVERY_BOX),

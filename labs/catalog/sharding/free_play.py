@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from labs.catalog.sharding.client import ShardingClient
 from labs.catalog.sharding.experiments.base import Experiment
 from labs.catalog.sharding.keys import names
@@ -22,15 +24,22 @@ class EvenClient(ShardingClient):
     because keys have moved, and not by chance.
     """
 
+    @property
+    def popularity(self) -> str:
+        return self.memory.popularity or self.config.popularity.kind
+
     def next_arrival(self, ctx: Context) -> None:
         ctx.set_timer("arrive", 1_000_000 // (self.memory.rate_per_s or self.config.rate_per_s))
 
     def draw(self, ctx: Context) -> Operation:
-        drawn, popularity = super().draw(ctx), self.config.popularity
-        if (self.memory.popularity or popularity.kind) != "uniform":
+        drawn, keys = super().draw(ctx), names(self.config.popularity.keys)
+        if self.popularity != "uniform":
             return drawn
-        key = names(popularity.keys)[self.memory.arrived % popularity.keys]
+        key = keys[self.memory.arrived % len(keys)]
         return Operation(drawn.f, key, drawn.value)
+
+    def snapshot(self) -> dict[str, Any]:
+        return super().snapshot() | {"popularity": self.popularity}
 
 
 EXPERIMENT = Experiment(
@@ -52,7 +61,7 @@ SCENARIO = Scenario(
         "service_us": 50_000,
         "keys_per_s": 1,
     },
-    objective=Objective(p99_ms=1000, failures_percent=1),
+    objective=Objective(p99_ms=2000, failures_percent=1),
     steps=("add-shard", "remove-busiest", "spread-famous"),
 )
 FIGURE = Figure(

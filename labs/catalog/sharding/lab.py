@@ -23,7 +23,7 @@ from labs.catalog.sharding.figures import FIGURES
 from labs.catalog.sharding.invariants import INVARIANTS
 from labs.catalog.sharding.keys import REGIONS, region_of
 from labs.catalog.sharding.labels import LABELS, OUTCOMES
-from labs.catalog.sharding.layout import first
+from labs.catalog.sharding.layout import WEIGHTED, first
 from labs.catalog.sharding.measures import GIVENS, MEASURES
 from labs.catalog.sharding.panels import MESSAGES, METRICS_US, NOTES, PANELS, TOPOLOGY
 from labs.catalog.sharding.router import Router
@@ -44,6 +44,7 @@ from labs.engine.faults import (
 )
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.workload import Popularity
 
 TIMEOUT_US = 1_000_000
@@ -180,6 +181,67 @@ LAB = Lab(
     scenarios=(*SCENARIOS, free_play.SCENARIO),
     free_play=free_play.FIGURE,
     actions=(*ACTIONS, MOVE_BOUNDARY, *fame.ACTIONS, *growth.ACTIONS, *handover.ACTIONS, *FAULTS),
+    requirements=(
+        require(
+            "add_shard remove_shard split weigh rescheme spread popularity",
+            "This experiment places and requests its own keys.",
+            experiment=("none", free_play.NAME),
+            boundaries=False,
+        ),
+        require(
+            "add_shard",
+            "Every server is already a shard, even if it holds no keys.",
+            spares=range(1, 5),
+            node={"role": "spare"},
+        ),
+        require("add-shard", "Every spare server is in use.", node={"role": "spare"}),
+        require("add_shard", "Only a spare server can be added.", target={"role": "spare"}),
+        require(
+            "remove_shard split weigh", "This server is not a shard.", target={"role": "shard"}
+        ),
+        require(
+            "split",
+            "A split needs ranges or a spare server.",
+            scheme="range",
+            node={"role": "spare"},
+        ),
+        require(
+            "add_shard remove_shard split weigh rescheme spread throttle",
+            "The coordinator is not running.",
+            node={"role": "coordinator"},
+        ),
+        require(
+            "add_shard remove_shard split weigh rescheme spread",
+            "Wait until the keys have finished moving.",
+            node={"phase": "idle"},
+        ),
+        require(
+            "weigh",
+            "Change to a placement that has weights, such as the ring.",
+            node={"scheme": WEIGHTED},
+        ),
+        require(
+            "spread-famous",
+            "Choose “One famous cat” below the picture first.",
+            node={"popularity": ("hot", "zipf")},
+        ),
+        require("move_boundary", "This run has no movable boundaries.", boundaries=True),
+        *(
+            require(
+                " ".join(action.name for action in actions),
+                "This belongs to another experiment.",
+                experiment=name,
+            )
+            for name, actions in (
+                ("fame", fame.ACTIONS),
+                ("growth", growth.ACTIONS),
+                ("handover", handover.ACTIONS),
+            )
+        ),
+        require(
+            "move_famous copy_famous", "Make a cat famous first.", after={"action": "make_famous"}
+        ),
+    ),
     steps=(
         step("add-shard", "Add a shard", "add_shard", node="spare"),
         step("celebrity", "Make one key hot", "popularity", kind="hot"),

@@ -32,6 +32,7 @@ from labs.engine.definition import Action, Lab, Scenario, Setup, step
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.process import DOWN, Process
+from labs.engine.requirements import require
 from labs.engine.settings import Setting
 from labs.engine.simulation import Simulation
 
@@ -140,6 +141,7 @@ LAB = Lab(
         *faults.PROCESS_FAULTS,
         *faults.named(faults.LINK_FAULTS, "partition", "cut", "slow_link", "heal"),
     ),
+    requirements=(require("replace", "No machine has been lost.", node={"status": "down"}),),
     steps=(
         step("lose-rack", "Lose rack 1", "lose_rack", rack=1),
         step("replace", "Install new machines", "replace"),

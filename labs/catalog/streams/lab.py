@@ -27,6 +27,7 @@ from labs.engine.actions import at
 from labs.engine.definition import Lab, Scenario, Setup
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 
 
 def accounts(given: Mapping[str, Any]) -> dict[str, Node]:
@@ -131,6 +132,18 @@ LAB = Lab(
     topology=TOPOLOGY,
     panels=PANELS,
     actions=ACTIONS,
+    requirements=(
+        require(
+            "deploy look_back rebuild",
+            "This run has no projection of the accounts.",
+            readers=("accounts", "all"),
+        ),
+        require(
+            "run_batch set_allowance handle_late recount",
+            "This run has no batch job or stream processor.",
+            readers=("counters", "all"),
+        ),
+    ),
     steps=STEPS,
     messages=MESSAGES,
     notes=NOTES,

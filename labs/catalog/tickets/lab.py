@@ -16,6 +16,7 @@ from labs.engine.definition import Lab, Scenario, Setup, step
 from labs.engine.faults import CHAOS, DISK_FAULTS, LINK_FAULTS, PROCESS_FAULTS
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.settings import Counterexample, Setting
 from labs.engine.workload import ClientConfig
 
@@ -91,6 +92,10 @@ LAB = Lab(
         ),
     ),
     actions=FAULTS,
+    requirements=(
+        require("stop-3", "This shop has no third server.", servers=(3, 5)),
+        require("partition", "A single server has no cable to another.", servers=(2, 3, 5)),
+    ),
     steps=(
         step("stop-1", "Stop s1", "crash", node="s1"),
         step("stop-3", "Stop s3", "crash", node="s3"),

@@ -41,6 +41,7 @@ from labs.engine.defaults import CHECKS, EVENTS, SPACE_TIME
 from labs.engine.definition import Lab, Objective, Scenario, Setup
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 
 
 def servers_of(story: str) -> dict[str, type[Server]]:
@@ -190,6 +191,15 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=ACTIONS,
     selectors=SELECTORS,
+    requirements=(
+        require(
+            "set_isolation",
+            "Only the workloads with one database have isolation levels.",
+            story=STORIES,
+            after={"action": "play_story", "story": STORIES},
+        ),
+        require("next_statement", "This run does not go step by step.", by_hand=True),
+    ),
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("short-locks", "rounds-end"),

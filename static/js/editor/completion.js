@@ -76,7 +76,7 @@ function values(editor, names, [, option]) {
   const ofSite = { type: names.types, concepts: names.concepts, lab: names.labs };
   return (
     ofSite[option] ??
-    lab?.[LAB_LISTS[option]] ??
+    lab?.[LAB_LISTS[option]]?.filter((item) => !item.is_replaced) ??
     lab?.parameters.find(({ name }) => name === option)?.values
   );
 }

@@ -111,7 +111,7 @@ async function labDialog(editor, block) {
     taskField.toggleAttribute("hidden", !/^(figure|challenge) /.test(shown.value));
   lab.onchange = () => {
     const isSame = lab.value === block.argument;
-    fillSelect(shown, viewsOf(chosenLab()));
+    fillSelect(shown, viewsOf(chosenLab(), isSame && options.figure));
     if (isSame) shown.value = was;
     shown.onchange();
     const fieldOf = (one) => parameterField(one, isSame ? options[one.name] : "");
@@ -175,9 +175,11 @@ function asWritten({ argument, options }) {
   };
 }
 
-function viewsOf({ figures, challenges, scenarios }) {
+/** A replaced figure is offered only to the block that already shows it. */
+function viewsOf({ figures, challenges, scenarios }, current) {
+  const offered = figures.filter(({ name, is_replaced }) => !is_replaced || name === current);
   return [
-    ...figures.map(({ name, title }) => ({ name: `figure ${name}`, title: `Figure: ${title}` })),
+    ...offered.map(({ name, title }) => ({ name: `figure ${name}`, title: `Figure: ${title}` })),
     ...challenges.map(({ name, title }) => ({
       name: `challenge ${name}`,
       title: `Challenge: ${title}`,

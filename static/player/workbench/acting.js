@@ -11,9 +11,14 @@ export class Acting {
     Object.assign(this, parts);
   }
 
-  /** Without a state, it finds only the obstacles that last for the whole run. */
-  findObstacle(control, state = this.playback.state) {
-    return findObstacle(this.lab, control, this.runs.settings, state);
+  findObstacle(control) {
+    const { state, t_us } = this.playback;
+    const listCommands = () =>
+      this.session.marks().filter((mark) => mark.action && mark.t_us <= t_us);
+    return (
+      state &&
+      findObstacle(this.lab, control, { settings: this.runs.settings, state, listCommands })
+    );
   }
 
   /** The reason, with the way to a run in which the control works. A quiz allows no other run. */
@@ -22,13 +27,14 @@ export class Acting {
       this.start({ scenario: scenario.name, seed: scenario.seed, parameters: {} });
     const way =
       scenario && !this.page.challenge && button(`Switch to “${scenario.title}”`, start, "link");
-    return el("p", { class: "hint obstacle" }, `${reason} `, way || null);
+    return el("p", { class: "hint" }, `${reason} `, way || null);
   }
 
   /** If the control would do nothing, says why and returns true. */
   refuse(control, title) {
     const obstacle = this.findObstacle(control);
     if (obstacle?.scenario) this.dialogs.open(title, this.explain(obstacle), "form");
+    else if (obstacle && this.popover.isOpen) this.popover.say(obstacle.reason, "pending");
     else if (obstacle) this.viewer.tell(obstacle.reason, "pending");
     return Boolean(obstacle);
   }
@@ -48,13 +54,13 @@ export class Acting {
 
   /** From a button in the popover, where the answer appears too. */
   choose(action, args) {
-    if (this.refuse({ action: action.name }, action.title)) return undefined;
+    if (this.refuse({ action: action.name, args }, action.title)) return undefined;
     if (!complete(action, args)) return this.ask(action, args);
     return this.commands.act(action, args, (text, kind) => this.popover.say(text, kind));
   }
 
   carryOut(action, args) {
-    if (this.refuse({ action: action.name }, action.title)) return undefined;
+    if (this.refuse({ action: action.name, args }, action.title)) return undefined;
     return complete(action, args) ? this.commands.act(action, args) : this.ask(action, args);
   }
 
@@ -67,8 +73,7 @@ export class Acting {
 
   ask(action, args) {
     const { state } = this.playback;
-    const send = (filled) =>
-      this.commands.act(action, filled, (text, kind) => this.popover.say(text, kind));
+    const send = (filled) => this.choose(action, filled);
     const message = state?.flight.find(({ seq }) => seq === args.message);
     const target = message
       ? `${message.body[0]} from ${message.src} to ${message.dst}`

@@ -16,6 +16,7 @@ export class QuickSteps {
   constructor({ lab, runs, acting, freePlay }) {
     Object.assign(this, { lab, runs, acting, freePlay });
     this.element = el("div", { class: "quick" });
+    this.reasons = el("div", { class: "reasons" });
     this.buttons = new Map(); // step -> its button
   }
 
@@ -28,21 +29,24 @@ export class QuickSteps {
     this.buttons = new Map(
       steps.map((step) => [step, button(step.title, () => acting.takeStep(step))]),
     );
-    const obstacles = steps.map((step) => acting.findObstacle(step, null)).filter(Boolean);
-    const distinct = new Map(obstacles.map((obstacle) => [obstacle.reason, obstacle]));
-    this.element.replaceChildren(
-      ...this.buttons.values(),
-      ...(freePlay?.fitsRun ? freePlay.buttons : []),
-      ...[...distinct.values()].map((obstacle) => acting.explain(obstacle)),
-    );
+    const extras = freePlay?.fitsRun ? freePlay.buttons : [];
+    this.element.replaceChildren(...this.buttons.values(), ...extras, this.reasons);
   }
 
-  /** A disabled button keeps the focus, and says why when it is pressed. */
-  update({ state }) {
+  /** A disabled button keeps the focus, and says why when it is pressed. Lasting reasons are shown. */
+  update() {
+    const lasting = new Map(); // reason -> obstacle
     for (const [step, element] of this.buttons) {
-      const obstacle = this.acting.findObstacle(step, state);
+      const obstacle = this.acting.findObstacle(step);
       setAttribute(element, "aria-disabled", obstacle ? "true" : false);
       setAttribute(element, "title", obstacle?.reason ?? false);
+      if (obstacle?.scenario) lasting.set(obstacle.reason, obstacle);
     }
+    const told = [...lasting.keys()].join();
+    if (told === this.told) return;
+    this.told = told;
+    this.reasons.replaceChildren(
+      ...[...lasting.values()].map((obstacle) => this.acting.explain(obstacle)),
+    );
   }
 }

@@ -153,7 +153,7 @@ export class Workbench {
       store: session.store,
       whyNot: session.whyNot,
       choose: (action, args) => acting.choose(action, args),
-      findObstacle: (action) => acting.findObstacle({ action: action.name }),
+      findObstacle: ({ name }, args) => acting.findObstacle({ action: name, args }),
       open: (thing) => selection.set(thing, "keyboard"),
       showCode: page.sourceUrl ? (thing) => selection.showCode(thing) : null,
       orderOf: (id) => cluster.plan.servers.indexOf(id),
@@ -213,7 +213,7 @@ export class Workbench {
     // A covered cluster still needs its plan, by which keys select nodes and links.
     const isIdle = isCovered && this.cluster.plan && !moment.jumped;
     const moves = !isIdle && this.cluster.draw(moment);
-    this.quick?.update(moment);
+    if (moment.settled) this.quick?.update();
     this.tabs.update(moment);
     this.strip?.update(moment);
     this.selection.refresh();

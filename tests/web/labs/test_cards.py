@@ -15,6 +15,7 @@ from labs.catalog.studio.design import plain
 from labs.exercises import registry
 from labs.models import ChallengePassed, LabTried
 from labs.pages.cards import Card, find_drawing, in_course_order, listings, read_lab_listing
+from labs.pages.gallery import FEATURED, GROUPS
 from labs.runs import known_labs
 from labs.studio import library
 from labs.studio.incidents.files import load_library
@@ -64,7 +65,12 @@ def test_a_visitor_sees_every_card_in_the_order_of_the_course(client, kind):
     def place(slug):
         return [int(part) for part in listed[slug].lesson.split(".")], listed[slug].position
 
-    assert list(shown) == (sorted(listed, key=place) if kind == "lab" else list(listed))
+    expected = list(listed)
+    if kind == "lab":  # within each group
+        others = sorted(set(listed) - set(FEATURED), key=place)
+        others.sort(key=lambda slug: list(GROUPS).index(listed[slug].group))
+        expected = ["raft", "sharding", "caching", *others]
+    assert list(shown) == expected
     for slug, html in shown.items():
         assert find_drawing(kind, slug) in html
         assert listings()[kind][slug].difficulty.capitalize() in html

@@ -60,3 +60,20 @@ def test_browser_libraries_come_from_their_packages_and_nothing_else_of_them_is_
 def test_the_studio_opens_with_its_workbench_unless_its_figure_is_asked_for(client):
     assert client.get("/labs/studio/").context["figure"] is None
     assert client.get("/labs/studio/?figure=cold-starts").context["scenario"].name == "night"
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("slug", "best", "replaced"),
+    [
+        ("raft", "islands", "election"),
+        ("sharding", "fame", "hot-key"),
+        ("caching", "old-price", "stale"),
+    ],
+)
+def test_a_lab_opens_with_its_best_figure_and_offers_no_replaced_one(client, slug, best, replaced):
+    page = client.get(f"/labs/{slug}/")
+    assert page.context["figure"]["name"] == best
+    assert '?scenario=free-play">Play freely' in page.text
+    assert f'?figure={replaced}"' not in page.text
+    assert client.get(f"/labs/{slug}/?figure={replaced}").context["figure"]["name"] == replaced

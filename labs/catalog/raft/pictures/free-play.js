@@ -40,9 +40,9 @@ import {
 /** @typedef {Record<string, Point>} Places */
 
 const WIDE = { ring: 128, server: 25, middle: 222, customers: 396, row: 52 };
-const NARROW = { ring: 104, server: 20, middle: 178, customers: 322, row: 46 };
+const NARROW = { ring: 104, server: 20, middle: 178, customers: 322, row: 37 };
 const NAMES_WIDTH = 62;
-const ENTRY_WIDTH = 46;
+const ENTRY_WIDTH = 58;
 
 /**
  * @param {Scene} scene
@@ -190,7 +190,7 @@ function drawLogs(scene, view, { x, y, width, height }) {
   text(scene, x, y + 11, "Logs", HEADING);
   legend(scene, x + NAMES_WIDTH, y + 11, [
     { text: "committed", tone: "plain", square: true },
-    { text: "not yet committed", tone: "plain", square: true, fill: "none", dashed: true },
+    { text: "not known to be", tone: "plain", square: true, fill: "none", dashed: true },
   ]);
   text(scene, x, y + 36, "index", NOTE);
   for (let index = first; index < first + count; index++)
@@ -210,15 +210,12 @@ function drawLogs(scene, view, { x, y, width, height }) {
       });
     else if (!entries.length && first > 1)
       text(scene, locate(first), top + 16, `Its log ends at index ${lastIndex(server)}.`, NOTE);
-    for (const [position, entry] of entries.entries()) {
-      const cell = { x: locate(entry.index), y: top, width: ENTRY_WIDTH - 3, height: 31 };
-      drawEntry(scene, cell, { ...entry, label: entry.label.replace(/(\S{5})\S+/g, "$1") });
-      if (entry.term !== entries[position - 1]?.term)
-        text(scene, cell.x, top + 38, `term ${entry.term}`, {
-          ...NOTE,
-          tone: chooseTermTone(entry.term),
-        });
-    }
+    for (const entry of entries)
+      drawEntry(
+        scene,
+        { x: locate(entry.index), y: top, width: ENTRY_WIDTH - 3, height: 32 },
+        entry,
+      );
   }
   return y + 48 + servers.length * height;
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // The facts that sharding's free play draws and describes. Loads are counted from the requests.
-import { lastArgs, messagesIn, recentOperations } from "/static/player/drawing.js";
+import { messagesIn, recentOperations } from "/static/player/drawing.js";
 import { nameOf, shardsOf } from "./keys.js";
 
 /** @import { Node, View } from "/static/player/figure/types.js" */
@@ -50,7 +50,7 @@ export const listMovedKeys = ({ fields }) =>
 
 /** @param {View} view */
 export function findFamous(view) {
-  const popularity = lastArgs(view, "popularity")?.kind ?? view.settings.popularity;
+  const { popularity } = view.state.nodes.c1.state;
   return popularity === "uniform" ? "" : view.state.nodes.m1.state.catalogue[0].key;
 }
 

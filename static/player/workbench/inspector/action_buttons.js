@@ -30,7 +30,7 @@ export function buttons(offers, tools) {
 
 export function actionButton({ action, args, title = action.title }, tools) {
   const key = action.key ? el("kbd", { "aria-hidden": "true" }, action.key) : null;
-  const obstacle = tools.findObstacle(action);
+  const obstacle = tools.findObstacle(action, args);
   return el(
     "button",
     {

@@ -1,0 +1,136 @@
+"""From every figure and scenario, the engine tries the controls that the workbench would offer.
+
+Each must work or be disabled, and work in the scenario that is offered instead. CI tries the
+headline actions everywhere, and the whole menu in Raft. The full tier tries every menu.
+"""
+
+import re
+
+import msgspec
+import pytest
+
+from labs import catalog
+from labs.engine import faults
+from labs.engine.chunks import keyframe_of
+from labs.engine.commands import Command, apply
+from labs.engine.dump import dump, load
+from labs.engine.errors import ParameterError
+from labs.engine.events import FaultEvent
+from labs.engine.testing import Played
+from labs.pages.pictures import describe_free_play
+from tests.tiers import sample
+
+REFUSAL = re.compile(
+    r"^(Nothing|No \w+ (added|removed|set)|There is no)|nothing to do"
+    r"| not (added|removed|changed|split|spread|weighed)"
+)
+ENGINE_FAULTS = {action.name for action in faults.FAULTS}
+# Whether these work depends on what the player types into their forms.
+TYPED = {"clocks order", "replication set_quorum", "sharding split", "studio rehearse"}
+LIST_CONTROLS = """async (text) => {
+  const { findObstacle } = await import("/static/player/workbench/obstacles.js");
+  const { listHeadlines } = await import("/static/player/workbench/quick_steps.js");
+  const { fits, hasTarget, isAbout } = await import("/static/player/widgets/actions.js");
+  const { lab, starts, menu } = JSON.parse(text);
+  return starts.map(({ scenario, settings, state, commands }) => {
+    for (const id in state.nodes) state.nodes[id].id = id;
+    const chosen = lab.scenarios.find(({ name }) => name === scenario);
+    const controls = lab.topology.picture ? [] : listHeadlines(lab, chosen, settings);
+    for (const action of lab.actions) {
+      if (!menu.includes(action.name)) continue;
+      if (!isAbout(action, settings) || !hasTarget(state, action)) continue;
+      const nodes = Object.values(state.nodes).filter((node) => fits(action, node));
+      const aims = action.target === "node" ? nodes.map(({ id }) => ({ node: id })) : [{}];
+      controls.push(...aims.map((args) => ({ action: action.name, args })));
+    }
+    return controls.map((control) => {
+      const found = findObstacle(lab, control, { settings, state, listCommands: () => commands });
+      const way = found && "scenario" in found ? (found.scenario?.name ?? "nowhere") : "";
+      return { ...control, reason: found?.reason ?? "", way };
+    });
+  });
+}"""
+
+
+class Start:
+    """A run after its first chunk."""
+
+    def __init__(self, lab, scenario, parameters):
+        self.lab, self.settings = lab, lab.fill_parameters(scenario.parameters | parameters)
+        played = Played.start(lab, scenario.script, self.settings, scenario.seed).advance(1)
+        self.simulation, self.dumped = played.simulation, dump(played.run)
+        self.situation = {
+            "scenario": scenario.name,
+            "settings": self.settings,
+            "state": keyframe_of(self.simulation, self.simulation.now_us),
+            "commands": played.commands[: self.simulation.applied],
+        }
+
+    def send(self, action, args):
+        try:
+            args = self.lab.check_action(action, args, self.settings)
+        except ParameterError as error:
+            return f"Nothing sent: {error}"
+        simulation = load(self.lab, self.dumped).simulation
+        apply(simulation, Command(simulation.applied + 1, simulation.now_us, action, args))
+        return next(event.text for event in simulation.events if isinstance(event, FaultEvent))
+
+    def find_refusal(self, control):
+        """A step has its arguments. In a form, it is enough that one of the choices works."""
+        action, given = self.lab.action(control["action"]), control["args"]
+        asked = [arg for arg in action.args if arg.name not in given and "name" not in control]
+        ids = list(self.simulation.servers)
+        nodes = {"node": ids, "process": list(self.simulation.processes), "nodes": [ids[:1]]}
+        choices = {arg.name: nodes.get(arg.type, arg.choices) for arg in asked}
+        first = {arg.name: choices[arg.name][0] for arg in asked if arg.default is None}
+        for change in ({}, *({name: value} for name in choices for value in choices[name])):
+            if not REFUSAL.search(answer := self.send(action.name, given | first | change)):
+                return ""
+        return answer
+
+
+def list_menu(lab):
+    return [
+        action.name
+        for action in lab.actions
+        if action.name not in ENGINE_FAULTS
+        and f"{lab.slug} {action.name}" not in TYPED
+        and not {"message", "timer", "document"} & {arg.type for arg in action.args}
+    ]
+
+
+@pytest.mark.parametrize("slug", catalog.slugs())
+def test_a_headline_action_works_or_is_disabled_with_a_way_on(engine_reader, slug):
+    check_controls(engine_reader.page, catalog.find(slug), menu=[])
+
+
+@pytest.mark.parametrize("slug", sample(sorted(catalog.slugs(), key=lambda slug: slug != "raft")))
+def test_every_action_of_the_menu_and_of_each_node_works_or_is_disabled(engine_reader, slug):
+    check_controls(engine_reader.page, catalog.find(slug), list_menu(catalog.find(slug)))
+
+
+def check_controls(page, lab, menu):
+    starts = {scenario.name: Start(lab, scenario, {}) for scenario in lab.scenarios}
+    for figure in (figure for figure in lab.figures if figure.parameters):
+        starts[f"figure {figure.name}"] = Start(
+            lab, lab.scenario(figure.scenario), figure.parameters
+        )
+    question = {
+        "lab": {**lab.info(), "free_play": describe_free_play(lab)},
+        "starts": [start.situation for start in starts.values()],
+        "menu": menu,
+    }
+    offered = page.evaluate(LIST_CONTROLS, msgspec.json.encode(question).decode())
+    problems = []
+    for (name, start), controls in zip(starts.items(), offered, strict=True):
+        for control in controls:
+            way, is_step = control["way"], "name" in control
+            if way == "nowhere":
+                problem = "No scenario meets its requirements"
+            elif way and is_step:
+                problem = starts[way].find_refusal(control)
+            else:
+                problem = "" if control["reason"] else start.find_refusal(control)
+            if problem:
+                problems.append(f"{control['action']} {control['args']} in {name}: {problem}")
+    assert not problems, "\n".join(problems)
