@@ -8,6 +8,7 @@ from typing import Any
 from labs.engine.definition import Lab
 from labs.engine.figures import Figure
 from labs.pages.cards import Card, in_course_order, listings
+from labs.runs import known_labs
 
 FEATURED = {
     "raft": "Write a payment, stop the leader, and watch five servers keep one log.",
@@ -47,3 +48,13 @@ def list_offered_figures(lab: Lab) -> list[Figure]:
 def is_replaced(slug: str, figure: str) -> bool:
     listing = listings()["lab"].get(slug)
     return listing is not None and figure in listing.replaced_figures
+
+
+def build_page_context(player: dict[str, Any]) -> dict[str, Any]:
+    """Adds the ways into an installed lab: its figures, and the scenario for free play."""
+    context, shown = {"player": player, **player}, player["lab"]
+    if player["listed"]:
+        context["figures"] = list_offered_figures(shown)
+        if not known_labs.is_real(shown.slug):
+            context["free_scenario"] = shown.scenario(shown.free_play and shown.free_play.scenario)
+    return context

@@ -25,7 +25,7 @@ from labs.pages import challenge_figures, hosts
 from labs.pages import source as sources
 from labs.pages.cards import Card
 from labs.pages.figures import figure_of
-from labs.pages.gallery import arrange_cards, list_offered_figures
+from labs.pages.gallery import arrange_cards, build_page_context, list_offered_figures
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.runs import known_labs, posters, versions, workers
@@ -94,16 +94,6 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
         raise Http404(str(error)) from error
     left = runs.latest(request.user, place, slug) if figure and not challenge else None
     return render(request, "labs/lab.html", build_page_context(player) | {"left": left})
-
-
-def build_page_context(player: dict[str, Any]) -> dict[str, Any]:
-    """Adds the ways into an installed lab: its figures, and the scenario for free play."""
-    context, shown = {"player": player, **player}, player["lab"]
-    if player["listed"]:
-        context["figures"] = list_offered_figures(shown)
-        if not known_labs.is_real(shown.slug):
-            context["free_scenario"] = shown.scenario(shown.free_play and shown.free_play.scenario)
-    return context
 
 
 def _lab_to_read(request: HttpRequest, slug: str) -> Lab:

@@ -23,8 +23,8 @@ from labs import runs
 from labs.engine import limits
 from labs.exercises import recording_file
 from labs.models import Run
+from labs.pages.gallery import build_page_context
 from labs.pages.json_api import body_of, json_view, seen
-from labs.pages.lab import build_page_context
 from labs.pages.player import player_context
 from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
 from labs.runs.rights import rights, why_embargoed

@@ -25,8 +25,14 @@ REFUSAL = re.compile(
     r"| not (added|removed|changed|split|spread|weighed)"
 )
 ENGINE_FAULTS = {action.name for action in faults.FAULTS}
-# Whether these work depends on what the player types into their forms.
-TYPED = {"clocks order", "replication set_quorum", "sharding split", "studio rehearse"}
+# Whether these work depends on what the player types, or on the design in the studio.
+TYPED = {
+    "clocks order",
+    "replication set_quorum",
+    "sharding split",
+    "studio rehearse",
+    "studio zone_down",
+}
 LIST_CONTROLS = """async (text) => {
   const { findObstacle } = await import("/static/player/workbench/obstacles.js");
   const { listHeadlines } = await import("/static/player/workbench/quick_steps.js");

@@ -29,6 +29,11 @@ LAB = Lab(
     actions=(*ACTIONS, *SAMPLED_LINK_FAULTS),
     retired_actions=DUPLICATION,
     requirements=(
+        require(
+            "slow fail drain break_server",
+            "This applies to servers, not to balancers.",
+            target_not={"id": ("lb", *"ABCDEFGH")},
+        ),
         require("put-back", "Drain a server first.", after={"action": "drain"}),
         require("set_hedging", "A layer 4 balancer does not see single requests.", layer="layer-7"),
     ),

@@ -96,6 +96,8 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=ACTIONS,
     requirements=(
+        require("move", "This machine is idle.", target_not={"role": "spare"}),
+        require("move", "The origin cannot be moved.", target_not={"id": "origin-frankfurt"}),
         require("lose_zone", "This scenario has no zones.", system=("regions", "voters", "shop")),
         require("place", "This scenario has no voters.", system=("voters", "shop")),
         require(

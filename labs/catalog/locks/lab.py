@@ -23,6 +23,7 @@ from labs.engine.defaults import CHECKS, EVENTS, SPACE_TIME
 from labs.engine.definition import Lab, Setup
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 
 PANELS = (
     SPACE_TIME,
@@ -90,6 +91,9 @@ LAB = Lab(
     scenarios=SCENARIOS,
     actions=ACTIONS,
     selectors=SELECTORS,
+    requirements=(
+        require("freeze", "Only a worker can freeze.", target_not={"role": ("locks", "store")}),
+    ),
     steps=STEPS,
     invariants=INVARIANTS,
     consistency=("mutual-exclusion",),

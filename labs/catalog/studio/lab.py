@@ -17,6 +17,7 @@ from labs.catalog.studio.objectives import ObjectivesMet
 from labs.catalog.studio.services import WARM_US, DesiredState, LoadReport
 from labs.engine.definition import Lab, Objective, Scenario, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS
+from labs.engine.requirements import require
 from labs.engine.settings import Setting
 from labs.parts.messages import MESSAGES
 from labs.parts.objectives.invariants import Accounted
@@ -40,6 +41,11 @@ LAB = Lab(
     ),
     actions=(*ACTIONS, *PROCESS_FAULTS, *SAMPLED_LINK_FAULTS),
     retired_actions=DUPLICATION,
+    requirements=(
+        require(
+            "stall", "Only a database has replication.", target={"role": ("database", "replica")}
+        ),
+    ),
     steps=(
         step("slow-database", "Make the database half as fast", "slow", node="database"),
         step("lose-zone", "Lose zone a", "zone_down", zone="a"),

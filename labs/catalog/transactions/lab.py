@@ -193,6 +193,11 @@ LAB = Lab(
     selectors=SELECTORS,
     requirements=(
         require(
+            "hang",
+            "The server that decides is stopped or already hangs.",
+            node={"role": ("database", "coordinator")},
+        ),
+        require(
             "set_isolation",
             "Only the workloads with one database have isolation levels.",
             story=STORIES,

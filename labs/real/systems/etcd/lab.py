@@ -189,8 +189,10 @@ LAB = RealLab(
     figures=FIGURES,
     demonstrations={"stale-read": "stale-read", "quorum": "quorum", "pre-vote": "pre-vote"},
     twins=(
+        Twin(lab="raft", figure="timer-race", scenario="election"),
         Twin(lab="raft", figure="election", scenario="election"),
         Twin(lab="raft", figure="pre-vote", scenario="pre-vote"),
+        Twin(lab="raft", figure="islands", scenario="minority-write"),
         Twin(lab="raft", figure="partition", scenario="minority-write"),
     ),
 )

@@ -171,5 +171,8 @@ LAB = RealLab(
     challenges=CHALLENGES,
     figures=FIGURES,
     demonstrations={one.name: one.name for one in FIGURES},
-    twins=(Twin(lab="caching", figure="eviction", scenario="eviction"),),
+    twins=(
+        Twin(lab="caching", figure="shelf", scenario="eviction"),
+        Twin(lab="caching", figure="eviction", scenario="eviction"),
+    ),
 )

@@ -220,7 +220,9 @@ LAB = RealLab(
     figures=FIGURES,
     demonstrations={one.name: one.name for one in FIGURES},
     twins=(
+        Twin(lab="sharding", figure="fame", scenario="hot-key"),
         Twin(lab="sharding", figure="hot-key", scenario="hot-key"),
+        Twin(lab="sharding", figure="boundary", scenario="reshard"),
         Twin(lab="sharding", figure="split", scenario="reshard"),
     ),
 )
