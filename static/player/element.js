@@ -140,8 +140,10 @@ export class LabRun extends HTMLElement {
     const { scenario, parameters } = this.session.place.request;
     this.dataset.figure = this.figure.name;
     this.showView(find(this.figureView));
-    if (scenario !== this.figure.scenario || JSON.stringify(parameters) !== this.setUp)
+    if (scenario !== this.figure.scenario || JSON.stringify(parameters) !== this.setUp) {
+      this.playback.state = null; // or the figure would draw the other run until its own arrives
       this.runs.startOver();
+    }
     this.runs.remember();
     this.view.element.focus({ preventScroll: true });
   }

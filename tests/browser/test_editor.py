@@ -235,7 +235,7 @@ def play_on(page, seconds):
 
 
 def record_an_election(page):
-    frame = recorder(page, "Leader election")
+    frame = recorder(page, "The race to lead")
     play_on(frame, seconds=1)
     stop_the_leader(frame)
     expect(frame.locator("#doing")).to_contain_text("Stop the leader", timeout=WAIT_MS)

@@ -38,6 +38,7 @@ def test_a_student_waits_in_the_queue_and_the_lab_goes_on_by_itself(
         until(page, "p.session.revision === 1")
         page.clock.fast_forward(60_000)
         assert player(page, "p.clock.held")
+        expect(page.locator(".say .line")).to_contain_text("Your action is saved, and is waiting")
     monkeypatch.setattr(admission, "GRACE_MS", 0)
     until(page, "p.session.store.revision === 1 && !p.clock.held")
     expect(banner).to_be_hidden()

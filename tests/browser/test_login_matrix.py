@@ -197,7 +197,7 @@ def test_a_password_connects_the_lms_which_then_confirms(person, page, settings)
 def test_without_guests_a_lab_leads_to_the_login_and_back(person, page, settings):
     settings.ALLOW_GUESTS = False
     person.visit("/labs/raft/")
-    page.get_by_role("button", name="n1").first.click()
+    page.get_by_role("button", name="Let Ana pay").first.click()
     page.get_by_role("link", name="Go to the login").click()
     expect(page.locator("main [name=next]").first).to_have_value("/labs/raft/", **SOON)
     assert not User.objects.filter(is_guest=True).exists()

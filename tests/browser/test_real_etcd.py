@@ -132,6 +132,25 @@ def test_in_the_queue_a_student_cannot_act_and_can_leave(
     assert not real_queue.waiting().exists()
 
 
+def test_when_no_cluster_is_free_the_guide_can_follow_the_recording(
+    page, live_site, django_user_model, monkeypatch
+):
+    monkeypatch.setattr(real_queue, "status", lambda: Availability("server"))
+    monkeypatch.setattr(real_queue, "keep_place", lambda run_id: 3)
+    monkeypatch.setattr(tasks.hold_real_cluster, "delay", lambda: None)
+    log_in(page, live_site, django_user_model.objects.create_user("alice"))
+    lab, strip = open_guide(page, live_site)
+    press(strip, "Start")
+    press(lab, "Watch the recording instead")
+    expect(lab.locator(".real-badge")).to_contain_text("Recording", **PATIENT)
+    assert not real_queue.waiting().exists()
+    press(lab, "Open in the workbench")
+    lab.get_by_label("Speed").select_option("5")
+    press(strip, "Next")
+    press(lab, "Cut off the leader")
+    expect(strip).to_contain_text("The majority has the new price.", **PATIENT)
+
+
 def test_without_clusters_the_page_says_why_and_the_guide_follows_the_recording(
     page, live_site, monkeypatch
 ):

@@ -487,6 +487,16 @@ def test_what_follows_on_a_command_is_asked_for_again_where_its_worker_died(stag
     assert stage.said[-1]["kind"] == "need"
 
 
+def test_a_command_that_is_not_computed_is_said_to_be_waiting(stage: Any) -> None:
+    live(stage)
+    stage.worker_dies, stage.silent = True, {"need"}
+    stage.page.keyboard.press("2")
+    stage.page.keyboard.press("s")
+    expect(stage.page.locator(".say .line")).to_contain_text("Your action is saved, and is waiting")
+    stage.silent = set()
+    expect(stage.page.locator(".say .line")).not_to_contain_text("is waiting", timeout=20_000)
+
+
 def test_where_no_run_can_be_made_it_says_so_and_offers_to_try_again(stage: Any) -> None:
     stage.open(around=LINK.format('data-step="heal"'))
     ready(stage.page)

@@ -515,3 +515,21 @@ def test_on_a_full_site_a_newcomer_waits_and_a_watcher_does_not(
         monkeypatch.setattr(admission, "GRACE_MS", 0)
         late.until(lambda f: f["kind"] == "admitted")
         late.need(2_000_000)
+
+
+def test_a_player_who_comes_back_to_stored_chunks_keeps_the_seat(
+    live_site, alice, run, settings, eventually
+):
+    settings.LIVE_SEATS = 1
+    with Tab(live_site, alice, run.pk) as tab:
+        tab.hello()
+        tab.need(4_000_000)
+    with Tab(live_site, alice, run.pk) as tab:
+        tab.hello()
+        renewals = set()
+
+        def is_renewed():
+            renewals.add(stream.connection().zscore("admission:seen", str(alice.pk)))
+            return len(renewals) >= 3
+
+        eventually("two renewals of a seat whose player asks for nothing", is_renewed)

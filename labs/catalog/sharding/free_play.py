@@ -7,6 +7,7 @@ from typing import Any
 from labs.catalog.sharding.client import ShardingClient
 from labs.catalog.sharding.experiments.base import Experiment
 from labs.catalog.sharding.keys import names
+from labs.catalog.sharding.layout import MEMBERS_MIN
 from labs.catalog.sharding.router import Router
 from labs.catalog.sharding.scenarios import WATCHED
 from labs.catalog.sharding.settings import POPULARITY, RATE, SCHEME
@@ -42,8 +43,13 @@ class EvenClient(ShardingClient):
         return super().snapshot() | {"popularity": self.popularity}
 
 
+class FreeCoordinator(WatchedCoordinator):
+    def snapshot(self) -> dict[str, Any]:
+        return super().snapshot() | {"can_shrink": len(self.disk.map.layout.members) > MEMBERS_MIN}
+
+
 EXPERIMENT = Experiment(
-    pin_keys=lambda keys: (), client=EvenClient, router=Router, coordinator=WatchedCoordinator
+    pin_keys=lambda keys: (), client=EvenClient, router=Router, coordinator=FreeCoordinator
 )
 SCENARIO = Scenario(
     name=NAME,
@@ -62,7 +68,7 @@ SCENARIO = Scenario(
         "keys_per_s": 1,
     },
     objective=Objective(p99_ms=2000, failures_percent=1),
-    steps=("add-shard", "remove-busiest", "spread-famous"),
+    steps=("add-shard", "shrink", "spread-famous"),
 )
 FIGURE = Figure(
     name=NAME,

@@ -225,6 +225,7 @@ LAB = Lab(
             "Choose “One famous cat” below the picture first.",
             node={"popularity": ("hot", "zipf")},
         ),
+        require("shrink", "The cluster cannot have fewer shards.", node={"can_shrink": True}),
         require("move_boundary", "This run has no movable boundaries.", boundaries=True),
         *(
             require(
@@ -249,6 +250,7 @@ LAB = Lab(
         step("remove-s3", "Remove s3", "remove_shard", node="s3"),
         step("split-busiest", "Split the busiest shard", "split", node="busiest", to="spare"),
         step("spread-hot", "Replicate the hot key", "spread", key="hot", holders=4),
+        step("shrink", "Remove a shard", "remove_shard", node="fullest"),
         step("spread-famous", "Replicate the famous cat", "spread", key="hot", holders=3),
         step("to-ring", "Place keys on a ring", "rescheme", scheme="ring"),
         step("to-jump", "Place keys by jump hash", "rescheme", scheme="jump"),

@@ -14,6 +14,7 @@ const LAG_US_MAX = 1_200_000;
 export class RealRuns extends Runs {
   following = true; // false once the viewer has gone to another moment
   isPosterHeld = true; // a recording would carry out the reader's task
+  hasLeftQueue = false; // for the recording, whose script then acts for the reader
 
   constructor(parts) {
     super(parts);
@@ -119,6 +120,7 @@ export class RealRuns extends Runs {
   /** Nothing was recorded, so the shipped recording comes back. */
   async leaveQueue() {
     await this.end();
+    this.hasLeftQueue = true;
     this.abandon();
   }
 
@@ -155,7 +157,7 @@ export class RealCommands extends Commands {
     const { session, runs } = this;
     await this.waitForServers();
     if (!session.takesCommands) {
-      if (runs.page.whyNot && !session.run) this.transport.play();
+      if ((runs.page.whyNot || runs.hasLeftQueue) && !session.run) this.transport.play();
       const mayStart = !runs.page.whyNot && session.rights.act;
       answer(`This is a recording.${mayStart ? " Start a cluster to act." : ""}`, "refused");
       return false;

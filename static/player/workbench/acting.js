@@ -39,9 +39,10 @@ export class Acting {
     return Boolean(obstacle);
   }
 
+  /** Resolves to whether the command was accepted. */
   async takeStep(step) {
     if (!this.session.queued) await this.commands.idle();
-    if (!this.refuse(step, step.title)) this.commands.step(step);
+    return !this.refuse(step, step.title) && this.commands.step(step);
   }
 
   /** From the picture of free play, which plays on to show the result. */
@@ -49,6 +50,10 @@ export class Acting {
     const { title } = this.lab.actions.find(({ name }) => name === action);
     if (this.refuse({ action, args }, title)) return;
     await this.send(action, args);
+    this.playOn();
+  }
+
+  playOn() {
     if (!this.clock.playing && !this.viewer.reduced) this.transport.play();
   }
 

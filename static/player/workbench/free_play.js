@@ -40,6 +40,10 @@ export class FreePlay extends Exhibit {
     );
   }
 
+  get isShown() {
+    return this.fitsRun && this.isWanted;
+  }
+
   switchPicture() {
     this.isWanted = !this.isWanted;
     this.viewer.cut();
@@ -64,11 +68,11 @@ export class FreePlay extends Exhibit {
 
   /** Returns whether it is shown. */
   draw(moment) {
-    const { fitsRun, isWanted } = this;
-    setAttribute(this.element, "hidden", !(fitsRun && isWanted) && "");
+    const { fitsRun, isWanted, isShown } = this;
+    setAttribute(this.element, "hidden", !isShown && "");
     setAttribute(this.switcher, "hidden", !fitsRun && "");
     setText(this.switcher, isWanted ? "Show the network diagram" : "Show the picture");
-    if (!fitsRun || !isWanted) return false;
+    if (!isShown) return false;
     // Until a new run has arrived, the moment still has the state of the one before.
     const isCurrent = moment.state && moment.store.at(moment.t_us);
     if (!isCurrent || !this.isLoaded || !this.width) return true;

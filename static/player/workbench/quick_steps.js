@@ -21,16 +21,18 @@ export class QuickSteps {
   }
 
   showRun() {
-    const { lab, runs, acting, freePlay } = this;
+    const { lab, runs, freePlay } = this;
     const key = JSON.stringify([runs.scenario.name, runs.settings]);
     if (key === this.key) return;
     this.key = key;
     const steps = listHeadlines(lab, runs.scenario, runs.settings);
-    this.buttons = new Map(
-      steps.map((step) => [step, button(step.title, () => acting.takeStep(step))]),
-    );
+    this.buttons = new Map(steps.map((step) => [step, button(step.title, () => this.take(step))]));
     const extras = freePlay?.fitsRun ? freePlay.buttons : [];
     this.element.replaceChildren(...this.buttons.values(), ...extras, this.reasons);
+  }
+
+  async take(step) {
+    if ((await this.acting.takeStep(step)) && this.freePlay?.isShown) this.acting.playOn();
   }
 
   /** A disabled button keeps the focus, and says why when it is pressed. Lasting reasons are shown. */

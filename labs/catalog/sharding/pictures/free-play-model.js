@@ -1,6 +1,6 @@
 // @ts-check
 // The facts that sharding's free play draws and describes. Loads are counted from the requests.
-import { messagesIn, recentOperations } from "/static/player/drawing.js";
+import { messagesIn, recentNotes, recentOperations } from "/static/player/drawing.js";
 import { nameOf, shardsOf } from "./keys.js";
 
 /** @import { Node, View } from "/static/player/figure/types.js" */
@@ -61,7 +61,10 @@ export const listFailures = (view) =>
   );
 
 /** @param {View} view */
-export function summarise({ state, settings }) {
+export function summarise(view) {
+  const { state, settings } = view;
+  if (recentNotes(view, "change_refused", WINDOW_US).length)
+    return "No keys can move while a shard is unreachable";
   const { phase, members, keys_moved, keys_to_move } = state.nodes.m1.state;
   if (phase === "moving") return `Moving keys under load: ${keys_moved} of ${keys_to_move}`;
   if (!keys_to_move) return `${members.length} shards hold ${settings.keys} keys`;

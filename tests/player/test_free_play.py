@@ -1,0 +1,97 @@
+"""Free play in Raft, sharding and caching, by its buttons and its picture."""
+
+import pytest
+from playwright.sync_api import expect
+
+from labs.catalog import find
+from tests.lab_page import player, until
+from tests.player.figure_page import advance, open_figure
+from tests.tiers import sample
+
+at_both_widths = pytest.mark.parametrize("width", sample([390, 1440]))
+S = 1_000_000
+SETTLED = "!p.clock.held && p.playback.here"
+
+
+def open_free_play(stage, slug, width):
+    stage.lab = slug
+    stage.page.set_viewport_size({"width": width, "height": 900})
+    stage.open("free-play")
+    until(stage.page, "p.view.freePlay.picture.querySelector('text')")
+    player(
+        stage.page,
+        "void (p.clock.speed = 1e-6, p.clock.seek(p.runs.opensAt), p.viewer.forgetAfter(0))",
+    )
+    return stage.page, stage.page.locator(".free-play svg")
+
+
+def press(page, name, then_s):
+    revision = player(page, "p.session.revision")
+    page.get_by_role("button", name=name).last.click()
+    until(page, f"p.session.revision > {revision} && {SETTLED} && p.clock.playing")
+    until_us = player(page, f"p.clock.t_us + {then_s * S}")
+    player(page, f"void (p.clock.seek({until_us}), p.viewer.cut())")
+    until(page, f"p.playback.here && p.playback.t_us >= {until_us}")
+
+
+@at_both_widths
+def test_raft_keeps_a_payment_when_it_loses_its_leader(stage, width):
+    page, picture = open_free_play(stage, "raft", width)
+    expect(page.get_by_role("button", name="Repair all links")).to_be_disabled()
+    press(page, "Write a payment", then_s=0.5)
+    expect(picture).to_contain_text("€40 paid")
+    press(page, "Stop the leader", then_s=0.1)
+    expect(picture).to_contain_text("No leader")
+    press(page, "Cut the link between n2 and n3", then_s=1.5)
+    expect(picture).to_contain_text("leads in term 2")
+    expect(page.get_by_role("button", name="Repair all links")).to_be_enabled()
+    press(page, "Add n6 to the cluster", then_s=0.6)
+    assert "Ana=40" in player(page, "p.playback.state.nodes.n6.state.log.flat()")
+    page.get_by_role("button", name="Drop a message").click()
+    advance(page, 5 * S)
+    page.locator("[data-action=drop_message].target").last.click()
+    expect(page.locator(".say .line")).to_contain_text("dropped")
+
+
+@at_both_widths
+def test_a_new_shard_takes_keys_and_their_load(stage, width):
+    page, picture = open_free_play(stage, "sharding", width)
+    expect(picture).to_contain_text("107 % load")
+    press(page, "Add a shard", then_s=1)
+    expect(picture).to_contain_text("Moving keys under load")
+    expect(page.get_by_role("button", name="Add a shard")).to_be_disabled()
+    player(page, "void (p.clock.seek(11e6), p.viewer.cut())")
+    expect(picture).to_contain_text("4 shards, after moving 8 of 36 keys")
+    expect(picture).to_contain_text("87 % load")
+
+
+@at_both_widths
+def test_an_empty_cache_overloads_the_database(stage, width):
+    page, picture = open_free_play(stage, "caching", width)
+    press(page, "Change the price of shirt 1", then_s=2)
+    expect(picture.locator(".struck").first).to_have_text("$80")
+    expect(picture).to_contain_text("The database is keeping up")
+    press(page, "Empty the caches", then_s=2)
+    expect(picture).to_contain_text("The database is overloaded")
+
+
+@pytest.mark.parametrize(
+    ("slug", "name", "step"),
+    sample(
+        [
+            ("raft", "islands", "Write x=42"),
+            ("sharding", "alphabet", "Add a shard"),
+            ("caching", "old-price", "Empty the caches"),
+        ]
+    ),
+)
+def test_a_disabled_headline_action_leads_to_free_play_and_back(stage, slug, name, step):
+    figure = next(figure for figure in find(slug).info()["figures"] if figure["name"] == name)
+    page = open_figure(stage, slug, figure)
+    player(page, "p.openWorkbench()")
+    expect(page.get_by_role("button", name=step)).to_be_disabled()
+    page.get_by_role("button", name="Switch to “Free play”").first.click()
+    expect(page.locator(".free-play svg text").first).to_be_visible()
+    expect(page.locator(".quick button").first).to_be_enabled()
+    page.get_by_role("button", name="Back to the figure").click()
+    until(page, f"p.view.isDrawn && {SETTLED} && p.runs.scenario.name === '{figure['scenario']}'")
