@@ -3,7 +3,7 @@ from django.db.models.signals import post_delete, post_save
 
 from academy.classes.signals import enrolled, rules_changed
 from academy.gradebook.signals import announce_weights
-from academy.quizzes.signals import marked
+from academy.quizzes.signals import marked, overrides_wanted
 
 
 class GradebookConfig(AppConfig):
@@ -14,6 +14,7 @@ class GradebookConfig(AppConfig):
         from academy.gradebook import cell_values  # needs the models
 
         marked.connect(cell_values.handle_marked)
+        overrides_wanted.connect(cell_values.find_overrides)
         enrolled.connect(cell_values.handle_enrolled)
         rules_changed.connect(cell_values.handle_rules_changed)
         for model in ("Column", "Category", "MissingWorkPolicy"):

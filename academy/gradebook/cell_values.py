@@ -27,6 +27,7 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.models import State as AttemptState
 from academy.quizzes.models.schedules import Aggregate
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.curves import Curve
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 
@@ -253,7 +254,10 @@ def compute_grade(
     counted_attempts = list(select_counted_attempts(attempts, graded))
     lines = [
         explain_attempt(
-            attempt, marks.score(graded[attempt.pk]), rules.credit(attempt.counts_as_of)
+            attempt,
+            marks.score(graded[attempt.pk]),
+            rules.credit(attempt.counts_as_of),
+            rules.curve,
         )
         for attempt in counted_attempts
         if attempt.counts_as_of
@@ -266,11 +270,15 @@ def compute_grade(
             )
     if not lines:
         return None, why
+    if rules.curve:
+        why["curve"] = str(rules.curve)
     fraction = aggregate_scores(rules.aggregate, [Decimal(line["counts"]) for line in lines])
     return (fraction * column.points).quantize(STORED_PRECISION, ROUND_HALF_EVEN), why
 
 
-def explain_attempt(attempt: Attempt, score: marks.Score, credit: Decimal) -> dict[str, Any]:
+def explain_attempt(
+    attempt: Attempt, score: marks.Score, credit: Decimal, curve: Curve
+) -> dict[str, Any]:
     """Returns one line of a grade's explanation. Numbers are strings, because JSON has only
     floats.
     """
@@ -280,7 +288,7 @@ def explain_attempt(attempt: Attempt, score: marks.Score, credit: Decimal) -> di
         "points": format_exact(score.points),
         "max": format_exact(score.max),
         "credit": format_exact(credit),
-        "counts": format_exact((score.fraction * credit).quantize(Decimal("1e-12"))),
+        "counts": format_exact((score.apply_curve(curve) * credit).quantize(Decimal("1e-12"))),
     }
 
 
@@ -381,7 +389,22 @@ def load_cells(school_class: SchoolClass) -> dict[tuple[int, int], Cell]:
     return {place: evaluate_log(log) for place, log in logs.items()}
 
 
-def repost_quiz(schedule: QuizSchedule, user: Any = None) -> int:
+def find_overrides(schedule: QuizSchedule, **signal: Any) -> dict[int, str]:
+    """By user, the grades that do not follow the marks. Receives `signals.overrides_wanted`."""
+    decisions = GradebookEvent.objects.filter(
+        column__schedule=schedule, state__in=(*BY_HAND, State.LIFTED)
+    )
+    return {
+        event.user_id: "The student is exempt."
+        if event.points is None
+        else f"The grade was set by hand or imported, and stays {format_exact(event.points)} of "
+        f"{format_exact(event.max)}."
+        for event in decisions.order_by("user", "-pk").distinct("user")
+        if event.state != State.LIFTED
+    }
+
+
+def repost_quiz(schedule: QuizSchedule, user: Any = None, **by: Any) -> int:
     """Recomputes the cells of a quiz from its attempts, and returns how many changed."""
     column = Column.objects.filter(schedule=schedule).first()
     if column is None:
@@ -393,7 +416,7 @@ def repost_quiz(schedule: QuizSchedule, user: Any = None) -> int:
     )
     users = [user.pk] if user is not None else list(enrolments.values_list("user_id", flat=True))
     return sum(
-        post_cells(column, users[at : at + POSTED_AT_ONCE])
+        post_cells(column, users[at : at + POSTED_AT_ONCE], **by)
         for at in range(0, len(users), POSTED_AT_ONCE)
     )
 

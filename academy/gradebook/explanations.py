@@ -189,7 +189,11 @@ def explain_attempt(
             lines=lines,
             sums=[f"{waiting}, so the attempt does not count yet."],
         )
-    sums = [explain_sum(lines, score), *explain_lateness(attempt, score, rules)]
+    sums = [
+        explain_sum(lines, score),
+        *explain_curve(score, rules),
+        *explain_lateness(attempt, score, rules),
+    ]
     if continued:
         until = "that is" if continued.has_late_answers else "the work is submitted again and"
         sums.append(f"{describe_continuation(continued)} This mark stands until {until} marked.")
@@ -225,6 +229,15 @@ def format_share(score: Score) -> str:
     return format_precise(score.fraction)
 
 
+def explain_curve(score: Score, rules: Policy) -> list[str]:
+    if not (rules.curve and score.max):
+        return []
+    curved = format_precise(score.apply_curve(rules.curve))
+    return [
+        f"The curve {rules.curve} and stops at 100 %, so {format_share(score)} becomes {curved}."
+    ]
+
+
 def explain_lateness(attempt: Attempt, score: Score, rules: Policy) -> list[str]:
     """Explains how much of a late attempt counts."""
     at = attempt.counts_as_of
@@ -235,9 +248,10 @@ def explain_lateness(attempt: Attempt, score: Score, rules: Policy) -> list[str]
     if not rules.late:
         return [f"{delay}, and this class takes nothing off for late work."]
     credit = rules.credit(at)
-    result = format_precise(score.fraction * credit)
+    share = score.apply_curve(rules.curve)
+    result = format_precise(share * credit)
     return [
-        f"{delay}: {format_percent(credit)} of its result counts. {format_share(score)} × "
+        f"{delay}: {format_percent(credit)} of its result counts. {format_precise(share)} × "
         f"{format_precise(credit)} = {result}."
     ]
 

@@ -94,6 +94,4 @@ def list_closings(pairs: Collection[tuple[QuizSchedule, int]]) -> Iterable[datet
     placed = placements.of(schedules, users)
     for schedule, user in pairs:
         placement = placed.get((schedule.pk, user), placements.USUAL)
-        yield policy.chosen(
-            "closes_at", placement.applied(schedule), newest.get((schedule.pk, user))
-        )
+        yield policy.of_schedule(schedule, newest.get((schedule.pk, user)), placement).closes_at

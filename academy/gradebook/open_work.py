@@ -11,13 +11,15 @@ from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
-from academy.gradebook import categories, signals
+from academy.gradebook import categories, cell_values, signals
 from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
 from academy.quizzes.marking import late_answers
 from academy.quizzes.models import RegradeRun, State
+from academy.quizzes.regrades import reach
 from academy.quizzes.regrades import requests as regrade_requests
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.curves import read_curve
 from academy.tables.notes import listed
 
 UNDECIDED = (RegradeRun.State.DRAFT, RegradeRun.State.PREVIEWED, RegradeRun.State.APPLYING)
@@ -45,6 +47,7 @@ def run_checks(school_class: SchoolClass, table: Grid) -> list[Check]:
         check_running_attempts(school_class, table),
         check_late_answers(table),
         check_regrades(school_class),
+        check_unreached(school_class),
         *check_scheme(school_class, table),
         *(check for _, check in answers if check),
     ]
@@ -123,6 +126,38 @@ def check_regrades(school_class: SchoolClass) -> Check:
     return Check(
         title="Regrades", consequence="The old marks count until you apply them.", links=links
     )
+
+
+def check_unreached(school_class: SchoolClass) -> Check:
+    return Check(
+        title="Students whom a correction does not reach",
+        consequence="Their grades do not follow a regrade or a curve that the others got.",
+        links=[link for link in link_corrections(school_class) if link.detail],
+    )
+
+
+def link_corrections(school_class: SchoolClass) -> Iterator[Link]:
+    """Links to each regrade and curve, with the names of all students whom it does not reach."""
+    schedules = school_class.quiz_schedules.select_related("quiz").in_bulk()
+    applied = school_class.regrades.filter(state=RegradeRun.State.APPLIED)
+    for run in applied.select_related("question", "to_version__question"):
+        own = (
+            [schedules[run.schedule_id]]
+            if run.schedule_id
+            else reach.list_assessments(school_class, run.question)
+        )
+        names = sorted({student.name for student in reach.list_unreached(run, own)})
+        url = reverse("class_regrades:regrade", args=[school_class.pk, run.pk])
+        yield Link(str(run), url, ", ".join(names))
+    for gap in reach.list_gaps(school_class):
+        names = sorted({school_class.name_of(attempt.user) for attempt in gap.missed})
+        url = reverse("class_regrades:regrades", args=[school_class.pk], fragment="missed")
+        yield Link(f"{gap.batch}, in {gap.schedule.quiz}", url, ", ".join(names))
+    for schedule in filter(read_curve, schedules.values()):
+        members = school_class.memberships.filter(user__in=cell_values.find_overrides(schedule))
+        names = sorted(member.name for member in members.select_related("user"))
+        url = reverse("quiz_management:curve", args=[school_class.pk, schedule.pk])
+        yield Link(f"The curve of {schedule.quiz}", url, ", ".join(names))
 
 
 def check_scheme(school_class: SchoolClass, table: Grid) -> Iterator[Check]:

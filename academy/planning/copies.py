@@ -22,6 +22,7 @@ from academy.planning.models import Plan
 from academy.planning.shifts import Shift
 from academy.planning.terms import load_term
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules.curves import NO_CURVE
 from academy.quizzes.schedules.placements import DATES
 from academy.site.refusals import Refused
 
@@ -167,6 +168,9 @@ def copy_quizzes(
             released_at=None,
             former=[],
             hides_variants=False,
+            extends_dates=schedule.quiz.is_exam,
+            curve_added=NO_CURVE.added,
+            curve_full=NO_CURVE.full,
             # The pools of an exam from the bank are fair only with the versions that it kept.
             kept_versions=schedule.kept_versions if schedule.quiz.is_from_bank else {},
             kept_slots=None,

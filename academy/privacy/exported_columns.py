@@ -386,7 +386,13 @@ SHAPES: dict[str, ExportedColumns] = {
         left={
             "id": OURS,
             "to_version": OURS,
+            "schedule": OURS,
+            "adopts": OURS,
+            "versions": OURS,
             "accepted": OURS,
+            "accepted_key": OURS,
+            "variants": OURS,
+            "swept_to": OURS,
             "error": OURS,
             "reason": OTHERS,
             "revert_reason": OTHERS,

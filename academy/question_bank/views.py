@@ -64,14 +64,15 @@ def show_question(request: HttpRequest, uid: str) -> HttpResponse:
     question = access.find_question(request.user, uid)
     wanted = read_number(request, "version")
     lookup = {"n": wanted} if wanted else {"pk": question.current_id}
-    version = get_object_or_404(question.versions, **lookup)
+    published = question.versions.filter(corrects=None)
+    version = get_object_or_404(published, **lookup)
     concepts = own_concepts.list_concepts()
     return render_page(
         request,
         "question",
         entry=question,
         version=version,
-        versions=question.versions.order_by("-n"),
+        versions=published.order_by("-n"),
         concepts=[concept for concept in concepts if concept.slug in version.concepts],
         needed_pages=list_needed_pages(question),
         twins=twins.find_open_twins([uid], twins.PUBLIC) if question.is_private else [],

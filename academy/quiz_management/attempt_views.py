@@ -117,6 +117,8 @@ def attempt_page(
     """
     found, may = taught(request, held.school_class_id or 0)
     looked, score = overview.looked_at(held)
+    ending = overview.ended(held)
+    curve = ending["rules"].curve
     own = held.user_id == request.user.pk
     open_class = not found.archived and not own
     for one in looked:
@@ -130,7 +132,7 @@ def attempt_page(
         "attempt": held,
         "looked": looked,
         "score": score,
-        "percent": overview.presentation.percent(score) if score.max else None,
+        "percent": overview.presentation.percent(score, curve) if score.max else None,
         "receipt": getattr(held, "receipt", None),
         "own": own,
         "interventions": interventions.history(held),
@@ -140,7 +142,7 @@ def attempt_page(
         "reason": reason or ReasonForm(),
         "reopen": reopen or ReopenForm(prefix="reopen"),
         "extra": extra or ExtraTimeForm(prefix="extra"),
-        **overview.ended(held),
+        **ending,
     }
     status = 422 if typed or tried or reopen or extra else 200
     return render(request, "quizzes/staff/attempt.html", page, status=status)

@@ -31,6 +31,7 @@ from academy.quizzes.models import (
 )
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import policy, rule_warnings
+from academy.quizzes.schedules.curves import Curve, read_curve
 from academy.quizzes.schedules.policy import Policy
 
 ALL = dict.fromkeys(presentation.SHOWN, True)
@@ -136,6 +137,7 @@ class Line:
 
     attempt: Attempt
     score: Score | None
+    curve: Curve
     used_s: int
     credit: Decimal | None
     likes: list[similarity.SimilarAnswers]
@@ -145,7 +147,7 @@ class Line:
         return (
             None
             if self.score is None or self.score.open or not self.score.max
-            else presentation.percent(self.score)
+            else presentation.percent(self.score, self.curve)
         )
 
 
@@ -178,6 +180,7 @@ def lines(schedule: QuizSchedule, found: Iterable[Attempt]) -> list[Line]:
         Line(
             attempt=one,
             score=marks.score(graded[one.pk]) if one.pk in graded else None,
+            curve=read_curve(schedule),
             used_s=used_s(one, at),
             credit=credit(rules(one.user_id), one),
             likes=likes.get(one.pk, []),

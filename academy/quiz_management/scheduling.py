@@ -48,6 +48,7 @@ def set_quiz(
     if not quiz.can_be_set:
         raise Refused(f"No published lesson contains {quiz} any more, so it cannot be set.")
     schedule = QuizSchedule(school_class=school_class, quiz=quiz, **rules)
+    schedule.extends_dates = quiz.is_exam
     check(schedule)
     try:
         with transaction.atomic():

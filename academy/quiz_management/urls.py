@@ -1,6 +1,13 @@
 from django.urls import path
 
-from academy.quiz_management import attempt_views, late_views, marking_views, notice_views, views
+from academy.quiz_management import (
+    attempt_views,
+    curve_views,
+    late_views,
+    marking_views,
+    notice_views,
+    views,
+)
 
 app_name = "quiz_management"
 
@@ -9,6 +16,7 @@ urlpatterns = [
     path("<int:pk>/quizzes/set/", views.set_quiz, name="set"),
     path("<int:pk>/quizzes/<int:schedule>/", views.change, name="change"),
     path("<int:pk>/quizzes/<int:schedule>/release/", views.release, name="release"),
+    path("<int:pk>/quizzes/<int:schedule>/curve/", curve_views.change_curve, name="curve"),
     path("<int:pk>/quizzes/<int:schedule>/remove/", views.remove, name="remove"),
     path("<int:pk>/quizzes/<int:schedule>/students/", views.students, name="students"),
     path(

@@ -14,7 +14,7 @@ class QuizzesConfig(AppConfig):
         from academy.quizzes import tasks
         from academy.quizzes.marking import jobs
         from academy.quizzes.preparation import demand
-        from academy.quizzes.regrades import requests  # noqa: F401
+        from academy.quizzes.regrades import enforcement, requests  # noqa: F401
         from academy.quizzes.schedules import closed_work, embargoes, kept_questions
         from lessons.item_bank.question_store import versions_changing
         from lessons.models import Quiz
@@ -24,4 +24,6 @@ class QuizzesConfig(AppConfig):
         post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
         sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
+        signals.answers_marked.connect(enforcement.prepare_marks)
+        signals.settling.connect(enforcement.enforce_rules)
         signals.verdict_wanted.connect(tasks.ask_to_verify)

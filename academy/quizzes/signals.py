@@ -18,3 +18,15 @@ verdict_wanted = Signal()
 # `items`: {id of an item of a reopened attempt: id of the item that continues it}. What else the
 # student keeps for a question moves along. Sent inside the transaction.
 reopened = Signal()
+
+# `attempt`: a worker has marked its answers and holds no lock, so slow work for the assessment's
+# rules can be done now. A receiver may raise `judges.Pending`.
+answers_marked = Signal()
+
+# `attempts`, which are locked, and their `rows`: the marks are about to count, so the rules apply
+# now. A receiver updates the rows, and returns the ids of the attempts that need a worker first.
+settling = Signal()
+
+# `schedule`: a receiver returns the students whose grade for it does not follow their marks, as a
+# sentence that says why for each user's id.
+overrides_wanted = Signal()

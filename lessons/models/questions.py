@@ -71,6 +71,8 @@ class QuestionVersion(models.Model):
     sha256 = models.CharField(max_length=64)  # of the canonical JSON of all of the above
     # False if it has too many variants to memorise, of which practice never shows those for marks.
     has_fixed_key = models.BooleanField(default=True, db_default=True)
+    # Set if this is one class's correction of that version's key, which is never asked or listed.
+    corrects = models.ForeignKey("self", null=True, on_delete=models.CASCADE, related_name="+")
     created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

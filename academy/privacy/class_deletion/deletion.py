@@ -20,6 +20,7 @@ from academy.judging.requests import lock_user
 from academy.privacy import erasure
 from academy.privacy.class_deletion import export, records
 from academy.privacy.class_deletion.records import select_rows
+from academy.quizzes.regrades import class_keys
 from academy.site.refusals import Refused
 from lessons.models import Quiz
 
@@ -80,6 +81,7 @@ def delete_records(school_class: SchoolClass) -> None:
         rows.delete()
     for model in ORDER:
         select_rows(school_class, model).delete()
+    class_keys.delete_keys(school_class)
 
     for quiz in exam_quizzes:
         with suppress(ProtectedError):  # a copy of the class still has this exam

@@ -1,33 +1,33 @@
 """Answers that an instructor has accepted for everybody in a class.
 
-Accepting an answer is a regrade, so it has a dry run and a reason, and can be undone. It covers one
-version of the question, because another version may ask for something else. While it is applied, an
-attempt that is submitted later joins the same regrade as soon as it is marked.
+Accepting an answer is a rule, so it has a dry run and a reason, and can be undone. It covers one
+version of the question, because another version may ask for something else. A short text holds for
+all variants with the same key. A number or a choice means something else in another variant.
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
-from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from academy.quizzes.models import Attempt, GradeEvent, RegradeDelta, RegradeRun
+from academy.quizzes.marking import corrected_keys
+from academy.quizzes.models import GradeEvent, RegradeRun
 from lessons.item_bank.dealing import get_variant_id
+from lessons.models import QuestionVersion
 from lessons.questions import registry
 from lessons.questions.punctuation import loosen
+from lessons.questions.types.short_text import ShortText
 
 if TYPE_CHECKING:
     from academy.quizzes.marking.marks import Graded
 
 ACCEPTED = "accepted"  # in the facts of a mark
-FULL = Decimal(1)
 
 
-def compute_fingerprint(row: Graded) -> str:
+def compute_fingerprint(row: Graded, key: str = "", version_id: int | None = None) -> str:
     """Equal for final answers to one version that mean the same, and "" for a blank. A digest,
-    so that a regrade holds none of a student's words.
+    so that a regrade holds none of a student's words. With a `key`, variants make no difference.
     """
     final, version = row.final, row.item.question_version
     if final is None or (final.answer is None and final.typed is None):
@@ -37,8 +37,34 @@ def compute_fingerprint(row: Graded) -> str:
     else:
         content = registry.type_of(version.question.type).normalized_answer(final.answer)
     if variant := get_variant_id(row.item.dealt):  # another variant has another key
-        content = [variant, content]
-    return hashlib.sha256(json.dumps([version.pk, content], sort_keys=True).encode()).hexdigest()
+        content = [key or variant, content]
+    encoded = json.dumps([version_id or version.pk, content], sort_keys=True)
+    return hashlib.sha256(encoded.encode()).hexdigest()
+
+
+def describe_text_key(row: Graded) -> str:
+    """The key of a variant that asks for a short text, and "" for any other question."""
+    kind = registry.type_of(row.item.question_version.question.type)
+    if not (isinstance(kind, ShortText) and get_variant_id(row.item.dealt)):
+        return ""
+    return "; ".join(sorted(kind.right(corrected_keys.load_key(row.item, row.grade))))
+
+
+def covers_version(rule: RegradeRun, asked: QuestionVersion) -> bool:
+    """A rule of an assessment outlasts an edit that changes neither the wording nor the key."""
+    own = rule.to_version
+    if asked.pk == own.pk or rule.schedule_id is None:
+        return asked.pk == own.pk
+    return asked.key == own.key and corrected_keys.ask_the_same(asked, own)
+
+
+def accepts(rule: RegradeRun, row: Graded) -> bool:
+    if rule.variants and get_variant_id(row.item.dealt) not in rule.variants:
+        return False
+    if not covers_version(rule, row.item.question_version):
+        return False
+    key = rule.accepted_key and describe_text_key(row)
+    return compute_fingerprint(row, key, rule.to_version_id) == rule.accepted
 
 
 def can_accept(row: Graded) -> bool:
@@ -56,61 +82,3 @@ def has_lost_points(grade: GradeEvent | None) -> bool:
 def accept_feedback(standing: GradeEvent) -> list[Any]:
     """What was said about the answer as a mistake no longer holds."""
     return [entry if entry[1] else [entry[0], True, ""] for entry in standing.feedback]
-
-
-def apply_to_new_marks(attempts: Sequence[Attempt], rows: Mapping[Any, list[Graded]]) -> None:
-    """The caller holds the attempts. `rows` are by attempt, and get their new marks."""
-    wrong = [
-        (attempt.school_class_id, row)
-        for attempt in attempts
-        for row in rows[attempt.pk]
-        if not attempt.practice and len(row.events) == 1 and can_accept(row)
-    ]
-    wanted = [(school_class, compute_fingerprint(row), row) for school_class, row in wrong]
-    if not (fingerprints := {fingerprint for _, fingerprint, _ in wanted} - {""}):
-        return
-    # Locked, so that an undo either comes first or finds what is added here.
-    runs = RegradeRun.objects.select_for_update(no_key=True).filter(
-        school_class__in={school_class for school_class, _ in wrong},
-        accepted__in=fingerprints,
-        state__in=(RegradeRun.State.APPLYING, RegradeRun.State.APPLIED),
-    )
-    applied = {(run.school_class_id, run.accepted): run for run in runs.order_by("pk")}
-    for school_class, fingerprint, row in wanted:
-        if run := applied.get((school_class, fingerprint)):
-            join_regrade(run, row)
-
-
-def join_regrade(run: RegradeRun, row: Graded) -> None:
-    standing = row.grade
-    assert standing is not None
-    _, is_new = RegradeDelta.objects.get_or_create(
-        regrade=run,
-        item=row.item,
-        defaults={
-            "from_version_id": standing.question_version_id,
-            "old_points": standing.points,
-            "old_max": standing.points_max,
-            "new_points": standing.points_max,
-            "new_max": standing.points_max,
-            "new": {"of": standing.pk, "left": "", "waits": False},
-            "applied": True,
-        },
-    )
-    if is_new:  # otherwise the regrade's job is about to write it
-        row.grade = GradeEvent.objects.create(
-            item=row.item,
-            response=row.final,
-            question_version_id=run.to_version_id,
-            grader_version=standing.grader_version,
-            kind=GradeEvent.Kind.REGRADE,
-            fraction=FULL,
-            points=standing.points_max,
-            points_max=standing.points_max,
-            feedback=accept_feedback(standing),
-            facts={ACCEPTED: True},
-            actor_id=run.actor_id,
-            reason=run.reason,
-            regrade=run,
-        )
-        row.events.append(row.grade)

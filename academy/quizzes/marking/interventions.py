@@ -78,8 +78,11 @@ def take_back(item: AttemptItem, *, actor: Any, reason: str) -> GradeEvent:
     """What was decided by hand counts no more. Raises Refused."""
     with transaction.atomic():
         hold(item.attempt_id, actor)
-        if not is_by_hand(marks.effective(item.grades.order_by("pk"))):
+        standing = marks.effective(item.grades.order_by("pk"))
+        if standing is None or not is_by_hand(standing):
             raise Refused("Nothing was decided by hand about this question.")
+        if standing.kind in marks.DECISIONS and standing.regrade and standing.regrade.is_rule:
+            raise Refused("This mark comes from a regrade. Undo that, or give a mark by hand.")
         return marks.decide(item, Kind.CLEARED, actor=actor, reason=reason)
 
 

@@ -21,7 +21,7 @@ from django.db.models import QuerySet
 
 from academy.quizzes import signals
 from academy.quizzes.attempts import challenges, endings, locks
-from academy.quizzes.marking import accepted_answers, judges, lab_faults, rubric_versions
+from academy.quizzes.marking import judges, lab_faults, rubric_versions
 from academy.quizzes.models import (
     OVER,
     Attempt,
@@ -32,6 +32,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.models.attempts import LAB_FAULT, NOT_USED_UP
+from academy.quizzes.schedules.curves import Curve
 from academy.site.refusals import Refused
 from labs.queries import compile_once, match_any
 from labs.runs.faults import LabFaulty
@@ -65,6 +66,9 @@ class Score:
     @property
     def fraction(self) -> Decimal:
         return self.points / self.max if self.max else NOTHING
+
+    def apply_curve(self, curve: Curve) -> Decimal:
+        return curve.lift(self.fraction) if self.max else NOTHING
 
 
 @dataclass(slots=True, kw_only=True)
@@ -250,6 +254,10 @@ def grade_answers(pk: uuid.UUID, *, one_replay: bool) -> Outcome:
             if one_replay and row.final.answer and challenges.is_challenge(row.item):
                 outcome.stopped_early = True
                 break
+    try:
+        signals.answers_marked.send(sender=Attempt, attempt=attempt)
+    except judges.Pending:
+        outcome.waits_for_judge = True
     outcome.error = " ".join(errors)[:500]
     if faults and outcome == Outcome():  # all the rest is marked, and a retry would change nothing
         summary = NOT_USED_UP if len(faults) == len(rows) else LAB_FAULT
@@ -338,11 +346,15 @@ def settle_all(held: Sequence[Attempt], error: str = "", **by: Any) -> None:
         if attempt.continues is not None:
             carry_decisions(attempt.continues, attempt)
     marks, unmarked = graded(held), []
-    accepted_answers.apply_to_new_marks(held, marks)
+    replies: Any = signals.settling.send(sender=Attempt, attempts=held, rows=marks)
+    unruled = {pk for _, pks in replies for pk in pks}
     for attempt in held:
         waiting = [row for row in marks[attempt.pk] if row.grade is None]
         done = all(waits_for_staff(row, attempt) for row in waiting)  # as far as workers go
-        if done:
+        if done and attempt.pk in unruled:
+            unmarked += [] if attempt.state == State.SUBMITTED else [attempt.pk]
+            attempt.state = State.SUBMITTED
+        elif done:
             attempt.state = State.NEEDS_REVIEW if waiting else State.GRADED
         # a mark by hand was taken back, and no worker has marked that answer
         elif attempt.state == State.GRADED:

@@ -1,15 +1,15 @@
 """Which version of its question supplies the rubric for an essay or a file.
 
-An answer starts with the version that was asked. A regrade to a corrected rubric replaces that for
-every attempt of the class that had begun by then, including those that are handed in later. Nothing
-is stored for this, so taking the regrade back restores the earlier rubric.
+An answer starts with the version that was asked. A rule with a corrected rubric replaces that for
+every attempt at its assessment, and a batch for the class's attempts that had begun by then.
+Nothing is stored for this, so undoing the regrade restores the earlier rubric.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
 
+from academy.quizzes.marking import corrected_keys
 from academy.quizzes.models import AttemptItem, RegradeRun
 from lessons.models import QuestionVersion
 from lessons.questions import registry
@@ -23,7 +23,7 @@ def of(item: AttemptItem) -> QuestionVersion:
     if not registry.type_of(asked.question.type).by_hand or item.attempt.practice:
         return asked
     regrades = corrections(item.attempt.school_class_id, asked.question_id)
-    return latest(regrades, item.attempt.started_at) or asked
+    return latest(regrades, item)
 
 
 def corrections(school_class: int | None, question: int) -> list[RegradeRun]:
@@ -31,10 +31,15 @@ def corrections(school_class: int | None, question: int) -> list[RegradeRun]:
     regrades = RegradeRun.objects.filter(
         school_class=school_class, question=question, state__in=(State.APPLYING, State.APPLIED)
     ).exclude(mode__in=(Mode.FULL_CREDIT, Mode.DROP_ITEM))
-    # PostgreSQL sorts null first here, which is the regrade that is still being applied
-    return list(regrades.select_related("to_version__question").order_by("-applied_at"))
+    found = regrades.select_related("to_version__question", "schedule", "adopts")
+    return sorted(found, key=lambda run: run.position, reverse=True)
 
 
-def latest(regrades: Sequence[RegradeRun], started_at: datetime) -> QuestionVersion | None:
-    """An attempt that began after a regrade was made may have been asked a newer version."""
-    return next((one.to_version for one in regrades if started_at < one.created_at), None)
+def latest(regrades: Sequence[RegradeRun], item: AttemptItem) -> QuestionVersion:
+    return next((run.to_version for run in regrades if reaches(run, item)), item.question_version)
+
+
+def reaches(run: RegradeRun, item: AttemptItem) -> bool:
+    if run.is_rule:
+        return run.covers(item.attempt) and corrected_keys.can_mark(run, item.question_version)
+    return item.attempt.started_at < run.created_at  # a later one may have a newer version

@@ -4,15 +4,22 @@ They change only through `academy.quizzes.regrades.requests`.
 
 from __future__ import annotations
 
+import math
 from decimal import Decimal
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.db import models
 
+if TYPE_CHECKING:
+    from academy.quizzes.models.attempts import Attempt
+
 
 class RegradeRun(models.Model):
-    """A question's answers marked anew, in a class or everywhere: looked at first, applied, and
-    taken back if need be.
+    """A correction to the marking of a question, which is previewed, applied and perhaps undone.
+
+    With a `schedule` it is a rule, which covers all attempts at that assessment, whenever they are
+    made. Without one it is a batch over the class's finished attempts, unless it accepts an answer.
     """
 
     class Mode(models.TextChoices):
@@ -37,12 +44,26 @@ class RegradeRun(models.Model):
     school_class = models.ForeignKey(
         "classes.SchoolClass", null=True, on_delete=models.PROTECT, related_name="regrades"
     )
+    schedule = models.ForeignKey(
+        "quizzes.QuizSchedule", null=True, on_delete=models.CASCADE, related_name="rules"
+    )
+    # The batch that this rule replaces in its assessment, and whose place in the order it takes.
+    adopts = models.ForeignKey(
+        "self", null=True, on_delete=models.CASCADE, related_name="adoptions"
+    )
+    # Ids of the versions whose key it corrects. It also covers later ones that ask the same.
+    versions = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     to_version = models.ForeignKey(
         "lessons.QuestionVersion", on_delete=models.PROTECT, related_name="+"
     )
     mode = models.CharField(max_length=12, choices=Mode.choices)
     # The answer that `accept_one` accepts, as `marking.accepted_answers` fingerprints it.
     accepted = models.CharField(max_length=64, blank=True, default="", db_default="")
+    # An accepted text holds for the variants with this key, or for those of them in `variants`.
+    accepted_key = models.TextField(blank=True, default="", db_default="")
+    variants = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
+    # The last attempt that the job has visited since the rule was applied or undone.
+    swept_to = models.UUIDField(null=True, blank=True)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     reason = models.CharField(max_length=300)
     error = models.CharField(max_length=500, blank=True)
@@ -64,6 +85,32 @@ class RegradeRun(models.Model):
     def __str__(self) -> str:
         return f"{self.question.uid}: {self.get_mode_display()}"
 
+    @property
+    def is_rule(self) -> bool:
+        return bool(self.schedule_id or self.accepted)
+
+    @property
+    def is_in_force(self) -> bool:
+        return self.state in IN_FORCE
+
+    @property
+    def corrects_key(self) -> bool:
+        return self.mode in KEY_MODES
+
+    @property
+    def position(self) -> tuple[float, int]:
+        """Sorts regrades in the order in which they apply. One that is not applied yet is last."""
+        applied_at = (self.adopts or self).applied_at
+        return (applied_at.timestamp() if applied_at else math.inf, self.pk)
+
+    def covers(self, attempt: Attempt) -> bool:
+        is_elsewhere = self.schedule is not None and self.schedule.quiz_id != attempt.quiz_id
+        return self.school_class_id == attempt.school_class_id and not is_elsewhere
+
+
+IN_FORCE = (RegradeRun.State.APPLYING, RegradeRun.State.APPLIED)
+KEY_MODES = (RegradeRun.Mode.NEW_KEY, RegradeRun.Mode.BEST_OF, RegradeRun.Mode.ACCEPT_BOTH)
+
 
 class RegradeDelta(models.Model):
     """What a regrade changes for one item: fractions of the points, and whether it crosses the line
@@ -80,7 +127,7 @@ class RegradeDelta(models.Model):
     old_max = models.DecimalField(max_digits=8, decimal_places=2)
     new_max = models.DecimalField(max_digits=8, decimal_places=2)
     # The mark to write: fraction, feedback, facts, grader_version; `of`: the grade it came from;
-    # `left`: why it is left alone, or "".
+    # `left`: why it is left alone, or "". A rule keeps under `marks` what each key has given.
     new = models.JSONField(default=dict)
     pass_flip = models.SmallIntegerField(default=0)  # +1 passes now, -1 passes no more
     note = models.CharField(max_length=300, blank=True)  # why it is left alone, where it is

@@ -94,6 +94,19 @@ class QuizSchedule(models.Model):
     # The plan no longer grades it. The row stays for its attempts, but it sets no deadline, imposes
     # no embargo and takes no new attempts.
     ungraded_at = models.DateTimeField(null=True, blank=True, editable=False)
+    # Whether a student's extra time also moves their due and closing times, as it does in exams.
+    extends_dates = models.BooleanField(default=False, db_default=False, editable=False)
+    # The curve (`schedules.curves`): percentage points added, and the percentage that counts as 100
+    curve_added = models.DecimalField(
+        max_digits=5, decimal_places=2, default=Decimal(0), db_default=Decimal(0), editable=False
+    )
+    curve_full = models.DecimalField(
+        max_digits=5,
+        decimal_places=2,
+        default=Decimal(100),
+        db_default=Decimal(100),
+        editable=False,
+    )
     created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

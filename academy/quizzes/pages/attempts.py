@@ -201,7 +201,7 @@ def describe_result(found: Attempt, hides_rows: bool) -> dict[str, Any]:
     return {
         "rows": [] if hides_rows else rows,
         "score": score,
-        "percent": presentation.percent(score),
+        "percent": presentation.percent(score, rules.curve),
         "shows": shows,
         "credit": None if credit == 1 else credit,
         "rules": rules,

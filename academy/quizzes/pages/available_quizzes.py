@@ -13,6 +13,7 @@ from academy.classes.models import Membership, Role
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import embargoes, policy
 from academy.quizzes.schedules.policy import Policy
@@ -51,6 +52,24 @@ class Offer:
         return None if self.rules.attempts_max is None else max(0, self.rules.attempts_max - used)
 
     @property
+    def has_opened(self) -> bool:
+        return self.rules.opens_at is None or self.rules.opens_at <= self.at
+
+    @property
+    def shortened_s(self) -> int | None:
+        """The time that the student really has, if that is less than the limit. It is what remains
+        of an attempt in progress, or until the closing.
+        """
+        start = max(self.at, self.rules.opens_at or self.at)
+        end = self.running.deadline_at if self.running else self.rules.deadline(start)
+        if end is None or (self.refused and self.has_opened):
+            return None
+        left_s = int((end - start).total_seconds())
+        if not 0 < left_s < (self.rules.time_limit_s or TIME_LIMIT_S_MAX):
+            return None
+        return left_s - left_s % 60 or left_s
+
+    @property
     def is_late(self) -> bool:
         return self.rules.due_at is not None and self.rules.due_at < self.at
 
@@ -61,13 +80,12 @@ def past(found: list[Attempt]) -> list[PastAttempt]:
     scores = {pk: marks.score(rows) for pk, rows in marks.graded(over).items()}
     rows = []
     for one in found:
-        score = scores.get(one.pk)
-        seen = score is not None and not score.open and presentation.releases(one)["score"]
-        rows.append(
-            PastAttempt(
-                attempt=one, percent=presentation.percent(score) if seen and score else None
-            )
-        )
+        score, percent = scores.get(one.pk), None
+        if score is not None and not score.open:
+            rules = policy.of_attempt(one)
+            if presentation.released(rules)["score"]:
+                percent = presentation.percent(score, rules.curve)
+        rows.append(PastAttempt(attempt=one, percent=percent))
     return rows
 
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from decimal import Decimal
+from dataclasses import dataclass, field, replace
+from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 from django.db.models import QuerySet
@@ -14,10 +14,11 @@ from django.utils.safestring import SafeString, mark_safe
 from academy.quizzes.attempts import challenges
 from academy.quizzes.attempts.challenges import ChallengeRun
 from academy.quizzes.attempts.lifecycle import Sent
-from academy.quizzes.marking import judges, marks, rubric_versions
+from academy.quizzes.marking import corrected_keys, judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.curves import NO_CURVE, Curve
 from labs.queries import compile_once
 from lessons.item_bank import question_store
 from lessons.questions.model import VARIANT, Feedback, Mark, Question, QuestionType, Unreadable
@@ -252,6 +253,8 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
     answer, typed = (one.final.answer, one.final.typed) if one.final else (None, None)
     shown = show_answer(one.item, answer, typed)
     shown["question"] = question_store.load_question(one.item.question_version, one.item.dealt)
+    keyed = find_shown_key(one)
+    shown["question"] = replace(shown["question"], why=keyed.why, why_html=keyed.why_html)
     kind = question_store.get_question_type(shown["question"])
     grade = one.grade
     said = {id: said_of(id, right, html) for id, right, html in grade.feedback} if grade else {}
@@ -268,7 +271,7 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
         locked=True,
         said=said if told else {},
         show_key=shows["key"],
-        key=kind.key_view(find_shown_key(one), one.item.dealt) if shows["key"] else None,
+        key=kind.key_view(keyed, one.item.dealt) if shows["key"] else None,
         grade=grade if shows["score"] else None,
         told=grade if told else None,
         feedback=told,
@@ -277,8 +280,11 @@ def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
 
 
 def find_shown_key(one: Graded) -> Question:
-    """The question whose key is shown. A rubric may have been corrected since it was asked."""
-    if one.grade is not None and "scores" in one.grade.facts and marks.is_for_a_person(one.item):
+    """The question whose key is shown. It may have been corrected since it was asked."""
+    if not marks.is_for_a_person(one.item):
+        by_site = marks.effective(event for event in one.events if event.kind not in marks.BY_HAND)
+        return corrected_keys.load_key(one.item, by_site)
+    if one.grade is not None and "scores" in one.grade.facts:
         return question_store.load_question(one.grade.question_version)
     return question_store.load_question(rubric_versions.of(one.item), one.item.dealt)
 
@@ -321,8 +327,11 @@ def told(item: AttemptItem, question: Question, view: Mapping[str, Any], found: 
     )
 
 
-def percent(found: Score) -> Decimal:
-    """Of an attempt, for people: whole percents."""
+def percent(found: Score, curve: Curve = NO_CURVE) -> Decimal:
+    """Of an attempt, for people: whole percents, or with a curve as the gradebook shows it."""
+    if curve:
+        rounded = (found.apply_curve(curve) * 100).quantize(Decimal("0.01"), ROUND_HALF_UP)
+        return Decimal(f"{rounded.normalize():f}")
     return (found.fraction * 100).quantize(Decimal(1))
 
 

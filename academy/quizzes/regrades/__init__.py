@@ -1,3 +1,4 @@
-"""Questions marked anew in a class: what would change, applying it in batches, and taking it back.
-Other code calls only `requests`.
+"""Corrections to the marking of a question: their dry runs, their rules, and undo.
+
+`rules` computes a mark. Other code changes regrades only through `requests`.
 """

@@ -8,10 +8,9 @@ written twice is written once.
 
 from __future__ import annotations
 
-import math
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from decimal import Decimal
 from typing import Any
 
@@ -21,8 +20,9 @@ from academy.quizzes.attempts import locks
 from academy.quizzes.marking import judges, marks
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import OVER, Attempt, GradeEvent, RegradeDelta, RegradeRun
-from academy.quizzes.regrades import effects, modes
-from academy.quizzes.regrades.modes import MOVED, ProposedMark
+from academy.quizzes.regrades import effects, modes, sweeps
+from academy.quizzes.regrades.deltas import fields, pass_flip
+from academy.quizzes.regrades.modes import MOVED
 from academy.quizzes.schedules import policy
 
 TRIES_MAX = 5  # at an attempt whose marks change meanwhile
@@ -38,10 +38,10 @@ def compute(run: RegradeRun, until: float) -> bool:
     if not programs_ran(run):
         raise judges.Pending
     done = set(run.deltas.values_list("item__attempt", flat=True))
-    ids = [pk for pk in effects.attempts_of(run.question, run.school_class) if pk not in done]
+    ids = effects.attempts_of(run.question, run.school_class, run.schedule)
     made: list[RegradeDelta] = []
-    for _, rows in effects.read(run.question, ids):
-        made += deltas_of(run, rows)
+    for found in preview_attempts(run, [pk for pk in ids if pk not in done]):
+        made += found
         late = time.monotonic() > until
         if late or len(made) >= effects.CHUNK:
             if not keep(run, made) or late:
@@ -50,6 +50,16 @@ def compute(run: RegradeRun, until: float) -> bool:
     if keep(run, made):
         RegradeRun.objects.filter(pk=run.pk, state=State.DRAFT).update(state=State.PREVIEWED)
     return True
+
+
+def preview_attempts(run: RegradeRun, ids: list[Any]) -> Iterator[list[RegradeDelta]]:
+    """Yields the unsaved deltas of one attempt after another."""
+    if not run.is_rule:
+        yield from (deltas_of(run, rows) for _, rows in effects.read(run.question, ids))
+        return
+    for case in effects.read_cases(run.question, ids):
+        if step := case.preview(run):
+            yield [RegradeDelta(regrade=run, item=case.row.item, **case.describe_step(run, step))]
 
 
 def programs_ran(run: RegradeRun) -> bool:
@@ -61,6 +71,7 @@ def programs_ran(run: RegradeRun) -> bool:
         item__attempt__school_class=run.school_class,
         item__attempt__state__in=OVER,
     )
+    finals = finals.filter(item__attempt__quiz=run.schedule.quiz_id) if run.schedule else finals
     return judges.run_again(finals, run.created_at, run.to_version)
 
 
@@ -78,33 +89,17 @@ def keep(run: RegradeRun, made: list[RegradeDelta]) -> bool:
 def deltas_of(run: RegradeRun, rows: list[Graded]) -> list[RegradeDelta]:
     """Of one attempt."""
     found = effects.propose_marks(run, rows)
-    flip = effects.pass_flip(rows, found)
+    flip = pass_flip(rows, found)
     return [
         RegradeDelta(regrade=run, item_id=pk, **fields(run, one, flip)) for pk, one in found.items()
     ]
-
-
-def fields(run: RegradeRun, found: ProposedMark, flip: int) -> dict[str, Any]:
-    standing = found.standing
-    return {
-        "from_version_id": standing.question_version_id,
-        "old_points": standing.points,
-        "old_max": standing.points_max,
-        "new_points": found.points,
-        "new_max": found.points_max,
-        "new": found.plain() | {"grader_version": marks.grader_version(run.to_version)},
-        "pass_flip": 0 if found.left else flip,
-        "note": found.note,
-    }
 
 
 # Writing
 
 
 def write(run: RegradeRun, until: float) -> bool:
-    if run.mode == RegradeRun.Mode.ACCEPT_ONE:
-        compute(run, math.inf)  # for those who have submitted since the dry run
-    if not each(run, False, until, write_attempt):
+    if not (sweeps.sweep(run, until) if run.is_rule else each(run, False, until, write_attempt)):
         return False
     left = run.deltas.filter(applied=False)
     if not left.exists():
@@ -151,7 +146,7 @@ def write_attempt(run: RegradeRun, pk: uuid.UUID) -> None:
             return
         for _, rows in effects.read(run.question, [pk]):
             found = effects.propose_marks(run, rows)
-            flip = effects.pass_flip(rows, found)
+            flip = pass_flip(rows, found)
             for item in stale & set(found):
                 RegradeDelta.objects.filter(regrade=run, item=item, applied=False).update(
                     **fields(run, found[item], flip)
@@ -244,7 +239,7 @@ def event_of(run: RegradeRun, delta: RegradeDelta, row: Graded) -> GradeEvent:
 
 
 def take_back(run: RegradeRun, until: float) -> bool:
-    return each(run, True, until, restore_attempt)
+    return sweeps.sweep(run, until) if run.is_rule else each(run, True, until, restore_attempt)
 
 
 @transaction.atomic

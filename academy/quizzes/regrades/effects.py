@@ -11,14 +11,15 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from academy.quizzes.marking import accepted_answers, marks
+from academy.quizzes.marking import marks
 from academy.quizzes.marking.marks import Graded
-from academy.quizzes.models import OVER, Attempt, RegradeRun
-from academy.quizzes.regrades.modes import METHODS, Marks, ProposedMark, accept, judge, standing_of
-from lessons.item_bank import question_store
+from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeRun
+from academy.quizzes.regrades import enforcement
+from academy.quizzes.regrades.deltas import pass_flip
+from academy.quizzes.regrades.modes import METHODS, Marks, ProposedMark, judge, standing_of
+from academy.quizzes.regrades.rules import is_quick
 from lessons.models import Question, QuestionVersion
 
-PASS_PERCENT = 50
 CHUNK = 50  # attempts read at once
 EFFECTS_ATTEMPTS_MAX = 1_000  # looked at for all modes while somebody waits for the page
 
@@ -172,12 +173,6 @@ def of_modes(question: Question, school_class: Any, to: QuestionVersion) -> list
     return [effect(found, mode) for mode, found in moves.items()]
 
 
-def is_quick(version: QuestionVersion) -> bool:
-    """Whether its regrades need neither a replay nor a judge."""
-    kind = question_store.get_question_type(question_store.load_question(version))
-    return kind.can_check or kind.by_hand
-
-
 def moves_of(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> Iterator[Move]:
     flip = pass_flip(rows, found)
     for one in found.values():
@@ -189,16 +184,19 @@ def moves_of(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> Itera
             new_max=one.points_max,
             left=bool(one.left),
             flip=0 if one.left else flip,
-            waited=one.standing.pk is None,
+            waited=not one.standing.kind,
             waits=one.waits,
         )
 
 
-def attempts_of(question: Question, school_class: Any) -> list[Any]:
+def attempts_of(
+    question: Question, school_class: Any, schedule: QuizSchedule | None = None
+) -> list[Any]:
     """Ids of the attempts of a class (None: practice) that are over and asked the question."""
     rows = Attempt.objects.filter(
         school_class=school_class, state__in=OVER, items__question_version__question=question
     )
+    rows = rows.filter(quiz=schedule.quiz_id) if schedule else rows
     return list(rows.order_by("pk").distinct().values_list("pk", flat=True))
 
 
@@ -233,32 +231,26 @@ def judged(
 
 
 def propose_marks(run: RegradeRun, rows: Iterable[Graded]) -> dict[int, ProposedMark]:
-    """By item, what this regrade does to one attempt."""
-    if run.mode != Mode.ACCEPT_ONE:
-        return judged(rows, run.question, run.mode, run.to_version)
-    return {
-        row.item.pk: accept(row.grade)
-        for row in rows
-        if row.grade and accepted_answers.can_accept(row)
-        if accepted_answers.compute_fingerprint(row) == run.accepted
-    }
+    """By item, what a batch does to one attempt."""
+    return judged(rows, run.question, run.mode, run.to_version)
 
 
-def pass_flip(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> int:
-    """Whether an attempt crosses the line between passing and failing. 0 where some of it waits for
-    a mark, or nothing of it counts.
-    """
-    if any(row.grade is None for row in rows) or any(one.waits for one in found.values()):
-        return 0
-    score = marks.score(rows)
-    points = score.points + sum(
-        (one.points - one.standing.points for one in found.values()), Decimal(0)
-    )
-    most = score.max + sum(
-        (one.points_max - one.standing.points_max for one in found.values()), Decimal(0)
-    )
-    return passes(points, most) - passes(score.points, score.max) if most and score.max else 0
+def read_cases(question: Question, ids: Sequence[Any]) -> Iterator[enforcement.Case]:
+    """The answers of these attempts to the question, for the preview of a rule."""
+    for start in range(0, len(ids), CHUNK):
+        chunk = list(Attempt.objects.filter(pk__in=ids[start : start + CHUNK]).order_by("pk"))
+        yield from enforcement.load_cases(chunk, question_id=question.pk, may_wait=True)
 
 
-def passes(points: Decimal, most: Decimal) -> int:
-    return int(points * 100 >= most * PASS_PERCENT)
+def compare_rules(drafts: Sequence[RegradeRun]) -> list[Effect]:
+    """Like `of_modes`, for unsaved rules that differ only in their modes."""
+    first = drafts[0]
+    ids = attempts_of(first.question, first.school_class, first.schedule)
+    if not is_quick(first.to_version) or len(ids) > EFFECTS_ATTEMPTS_MAX:
+        return []
+    moves: dict[str, list[Move]] = {draft.mode: [] for draft in drafts}
+    for case in read_cases(first.question, ids):
+        for draft in drafts:
+            if step := case.preview(draft):
+                moves[draft.mode] += moves_of(case.paper, {case.row.item.pk: step})
+    return [effect(found, mode) for mode, found in moves.items()]

@@ -53,6 +53,8 @@ ALL, NOTHING = Decimal(1), Decimal(0)
 FRACTION, POINTS = Decimal("1e-8"), Decimal("1e-8")  # as they are kept
 SEALED = "sealed"  # of the facts: the runs that a mark for a blank was made of
 BY_HAND, UNJUDGED, MOVED = "by_hand", "unjudged", "moved"  # why an item is left alone
+OUTRANKED = "outranked"  # the same, if another regrade has decided about it
+UNLOGGED = -1  # in place of the id of a mark that exists only between two rules
 # The modes that regrade every answer to a question.
 METHODS = [mode for mode in Mode.values if mode != Mode.ACCEPT_ONE]
 # The modes that do not look at answers, and the decision that outranks a rubric's mark for each.
@@ -86,7 +88,7 @@ class ProposedMark:
     def plain(self) -> dict[str, Any]:
         """As a delta keeps it."""
         return {
-            "of": self.standing.pk,
+            "of": self.standing.pk or (UNLOGGED if self.standing.kind else None),
             "fraction": str(self.fraction.quantize(FRACTION, ROUND_HALF_EVEN)),
             "feedback": self.feedback,
             "facts": dict(self.facts),
@@ -163,7 +165,7 @@ def kind_of(row: Graded, mode: str, *, waits: bool) -> str:
 
 def standing_of(row: Graded, mode: str) -> GradeEvent | None:
     """The mark that the regrade starts from, or None if it skips the item. An answer that waits for
-    staff starts from an unsaved mark of no points.
+    staff starts from an unsaved mark of no points and no kind.
     """
     if row.grade is not None or not (decides(row.item, mode) or has_rubric(row)):
         return row.grade
@@ -286,7 +288,7 @@ def by_rubric(standing: GradeEvent, to: QuestionVersion, by: By, mode: str) -> P
         for one in rubrics.criteria(question_store.load_question(to))
         if one.id not in scores
     ]
-    if unscored and (mode == Mode.NEW_KEY or standing.pk is None):
+    if unscored and (mode == Mode.NEW_KEY or not standing.kind):
         note = f"Needs points for {rendering.quoted(unscored)}." if scores else ""
         return replace(found, fraction=NOTHING, waits=True, note=note[:300])
     before = replace(found, fraction=share_of(standing))

@@ -17,7 +17,7 @@ from typing import Any
 from academy.quizzes.marking import marks
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, RegradeDelta, RegradeRun
-from academy.quizzes.regrades import batches, modes
+from academy.quizzes.regrades import deltas, modes
 from academy.quizzes.regrades.modes import CannotMark
 from lessons.item_bank import question_store
 from lessons.questions.model import Mark
@@ -151,7 +151,7 @@ def delta_of(run: RegradeRun, one: Replay) -> RegradeDelta:
     assert one.was is not None and one.found is not None
     mark = one.found
     judged = modes.new_key(one.was, run.to_version, lambda version: mark)
-    told = batches.fields(run, judged, 0)
+    told = deltas.fields(run, judged, 0)
     told["new"]["anew"] = True  # written though the points are the same
     return RegradeDelta(regrade=run, item=one.row.item, **told)
 

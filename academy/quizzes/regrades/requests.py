@@ -1,6 +1,9 @@
 """Regrades: what is offered, the dry run, applying it, taking it back.
 
-A regrade is of one question in one class. `plan` computes a delta for each item that has a mark,
+A regrade is about one question. A rule lasts, and `enforcement` writes its marks. A batch, which
+commands and older forms make, is written as follows.
+
+`plan` computes a delta for each item that has a mark,
 and changes nothing else; after `apply` workers write them, an attempt in a transaction, under the
 attempt's lock. A delta is written while the mark it was computed from still counts; where another
 counts by then it is computed again first. `RegradeDelta.applied` is set in the same transaction, so
@@ -37,13 +40,29 @@ from academy.quizzes.models import (
     OVER,
     AttemptItem,
     GradeEvent,
+    QuizSchedule,
     RegradeDelta,
     RegradeRun,
     ResponseEvent,
 )
-from academy.quizzes.regrades import batches, effects, grader_changes, question_changes
-from academy.quizzes.regrades.modes import METHODS, UNJUDGED, is_accepted, is_by_rubric
+from academy.quizzes.models.regrades import IN_FORCE
+from academy.quizzes.regrades import (
+    announcements,
+    batches,
+    effects,
+    grader_changes,
+    question_changes,
+    reach,
+)
+from academy.quizzes.regrades.modes import (
+    FOR_EVERYBODY,
+    METHODS,
+    UNJUDGED,
+    is_accepted,
+    is_by_rubric,
+)
 from academy.quizzes.regrades.question_changes import Change, Line
+from academy.quizzes.regrades.rules import is_quick
 from academy.quizzes.schedules import kept_questions, policy
 from academy.site.refusals import Refused
 from lessons.item_bank import question_store
@@ -80,6 +99,7 @@ class Offer:
     before: QuestionVersion
     answers: int
     changes: list[Change]
+    quizzes: set[int]  # in which those answers were given
 
     @property
     def lines(self) -> list[Line]:
@@ -109,7 +129,7 @@ def offered(school_class: SchoolClass, question: Question | None = None) -> list
     asked = AttemptItem.objects.filter(attempt__school_class=school_class, attempt__state__in=OVER)
     if question is not None:
         asked = asked.filter(question_version__question=question)
-    several = QuestionVersion.objects.filter(n__gt=1)
+    several = QuestionVersion.objects.filter(n__gt=1, corrects=None)
     changed = asked.filter(question_version__question__in=several.values("question"))
     unchosen = asked.filter(pk__in=challenges.met_unchosen(asked))
     suspects = set((changed | unchosen).values_list("question_version__question", flat=True))
@@ -146,28 +166,44 @@ def offer(school_class: SchoolClass, question: Question, affected: set[int]) -> 
     assert current is not None
     versions = {one.pk: one for one in question.versions.select_related("question")}
     told = {pk: question_changes.changes(one, current) for pk, one in versions.items()}
+    # A class's own key stands until the question changes from the version that it corrects.
+    told |= {
+        pk: [] for pk, one in versions.items() if one.corrects_id and not told[one.corrects_id]
+    }
     grader = marks.grader_version(current)
-    grades = standing(school_class, question)
+    decided = school_class.regrades.filter(state__in=IN_FORCE, mode__in=FOR_EVERYBODY)
+    keyless = set(decided.exclude(schedule=None).values_list("pk", flat=True))
+    grades = [
+        grade for grade in standing(school_class, question) if grade.regrade_id not in keyless
+    ]
     if registry.type_of(question.type).shared_key:
         grades = [grade for grade in grades if not is_accepted(grade)]
     unchosen = challenges.met_unchosen(
         AttemptItem.objects.filter(pk__in=[grade.item_id for grade in grades if is_first(grade)])
     )
-    stale = [
-        grade.question_version_id
+    stale = {
+        grade.item_id: grade.question_version_id
         for grade in grades
         if told[grade.question_version_id] or grade.item_id in unchosen or grade.pk in affected
-    ]
+    }
     if is_by_hand(question):
-        stale += [pk for pk in rubrics_of_unmarked(school_class, question) if told[pk]]
+        unmarked = rubrics_of_unmarked(school_class, question)
+        stale |= {item: pk for item, pk in unmarked.items() if told[pk]}
     if not stale:
         return None
-    before = max((versions[pk] for pk in set(stale)), key=lambda one: one.n)
+    before = max((versions[pk] for pk in stale.values()), key=lambda one: one.n)
     changes = [*told[before.pk], *([question_changes.UNCHOSEN] if unchosen else [])]
     if oldest := min((one.grader_version for one in grades if one.pk in affected), default=0):
         changes.append(Change(what="grader", was=f"version {oldest}", becomes=f"version {grader}"))
     return Offer(
-        question=question, version=current, before=before, answers=len(stale), changes=changes
+        question=question,
+        version=current,
+        before=before,
+        answers=len(stale),
+        changes=changes,
+        quizzes=set(
+            AttemptItem.objects.filter(pk__in=stale).values_list("attempt__quiz", flat=True)
+        ),
     )
 
 
@@ -175,7 +211,7 @@ def is_by_hand(question: Question) -> bool:
     return registry.type_of(question.type).by_hand
 
 
-def rubrics_of_unmarked(school_class: SchoolClass, question: Question) -> list[int]:
+def rubrics_of_unmarked(school_class: SchoolClass, question: Question) -> dict[int, int]:
     """For each answer that waits for the staff, the version that they would mark it by."""
     logs = logs_of(school_class, question)
     regrades = rubric_versions.corrections(school_class.pk, question.pk)
@@ -186,13 +222,11 @@ def rubrics_of_unmarked(school_class: SchoolClass, question: Question) -> list[i
         responses__kind=ResponseEvent.Kind.FINAL,
         responses__answer__isnull=False,
     )
-    return [
-        getattr(rubric_versions.latest(regrades, started_at), "pk", asked)
-        for pk, asked, started_at in items.values_list(
-            "pk", "question_version", "attempt__started_at"
-        )
-        if marks.effective(logs.get(pk, ())) is None
-    ]
+    return {
+        item.pk: rubric_versions.latest(regrades, item).pk
+        for item in items.select_related("attempt", "question_version__question")
+        if marks.effective(logs.get(item.pk, ())) is None
+    }
 
 
 def is_first(grade: GradeEvent) -> bool:
@@ -240,6 +274,28 @@ def standing(school_class: SchoolClass, question: Question) -> list[GradeEvent]:
 # Deciding
 
 
+def draft_regrade(
+    question: Question,
+    school_class: SchoolClass,
+    mode: str,
+    to_version: QuestionVersion | None = None,
+    **fields: Any,
+) -> RegradeRun:
+    """An unsaved regrade with these further fields. Raises Refused."""
+    to = to_version or question.current
+    if mode not in ([Mode.ACCEPT_ONE] if fields.get("accepted") else METHODS):
+        raise Refused(f"Expected one of {', '.join(METHODS)}; got {mode[:20]!r}.")
+    if to is None or to.question_id != question.pk:
+        raise Refused(f"{question.uid} has no such version. Choose one of its own.")
+    run = RegradeRun(
+        question=question, school_class=school_class, to_version=to, mode=mode, **fields
+    )
+    if run.schedule and run.corrects_key:
+        drawn = reach.list_versions(run.schedule, question)
+        run.versions = [version.pk for version in drawn if reach.covers_version(run, version)]
+    return run
+
+
 def plan(
     question: Question,
     school_class: SchoolClass,
@@ -248,34 +304,54 @@ def plan(
     reason: str = "",
     to_version: QuestionVersion | None = None,
     accepted: str = "",
+    **scope: Any,
 ) -> RegradeRun:
     """The dry run: at once where it is quick, else by a worker. `accepted` is the fingerprint of
-    the answer for `accept_one`. Raises Refused.
+    the answer for `accept_one`. `scope` has the `schedule` of a rule, and perhaps its `versions`,
+    `accepted_key` and `variants`. Raises Refused.
     """
-    to = to_version or question.current
-    if mode not in ([Mode.ACCEPT_ONE] if accepted else METHODS):
-        raise Refused(f"Expected one of {', '.join(METHODS)}; got {mode[:20]!r}.")
-    if to is None or to.question_id != question.pk:
-        raise Refused(f"{question.uid} has no such version. Choose one of its own.")
-    at_once = (
-        effects.is_quick(to) and len(effects.attempts_of(question, school_class)) <= AT_ONCE_MAX
-    )
+    run = draft_regrade(question, school_class, mode, to_version, accepted=accepted, **scope)
+    run.actor, run.reason = actor, reason.strip()[:300]
+    attempts = effects.attempts_of(question, school_class, run.schedule)
+    at_once = is_quick(run.to_version) and len(attempts) <= AT_ONCE_MAX
     with transaction.atomic():
-        run = RegradeRun.objects.create(
-            question=question,
-            school_class=school_class,
-            to_version=to,
-            mode=mode,
-            accepted=accepted,
-            actor=actor,
-            reason=reason.strip()[:300],
-        )
+        run.save()
         enqueue(run, after_s=AT_ONCE_S if at_once else 0)
     if at_once:
         with suppress(Failed):  # the page shows the error
             resume(run.pk, AT_ONCE_S)
         run.refresh_from_db()
     return run
+
+
+def plan_again(rule: RegradeRun, actor: Any, **changes: Any) -> RegradeRun:
+    """The dry run of the same correction with another scope. Raises Refused."""
+    assert rule.school_class is not None
+    names = ("schedule", "to_version", "versions", "accepted", "accepted_key", "variants", "reason")
+    same = {name: getattr(rule, name) for name in names}
+    return plan(rule.question, rule.school_class, rule.mode, actor, **same | changes)
+
+
+@transaction.atomic
+def adopt(pk: int, schedule: QuizSchedule, *, actor: Any) -> RegradeRun:
+    """Turns a batch into a rule of this assessment, and returns the rule. Raises Refused."""
+    batch, _ = held(pk)
+    if batch.is_rule or batch.state != State.APPLIED:
+        raise Refused("Only an applied regrade that is not a rule yet can be adopted.")
+    if adopted := batch.adoptions.filter(schedule=schedule, state__in=IN_FORCE).first():
+        return adopted
+    rule = draft_regrade(
+        batch.question,
+        schedule.school_class,
+        batch.mode,
+        batch.to_version,
+        schedule=schedule,
+        adopts=batch,
+        state=State.PREVIEWED,
+        versions=sorted(set(batch.deltas.values_list("item__question_version", flat=True))),
+    )
+    rule.save()
+    return apply(rule.pk, actor=actor, reason=batch.reason)
 
 
 @transaction.atomic
@@ -298,6 +374,8 @@ def apply(pk: int, *, actor: Any, reason: str) -> RegradeRun:
         )
     run.state, run.actor, run.reason = State.APPLYING, actor, reason.strip()[:300]
     run.save(update_fields=["state", "actor", "reason"])
+    if run.schedule:
+        announcements.update_notice(run.schedule, run.to_version, actor)
     enqueue(run)
     return run
 
@@ -324,8 +402,10 @@ def revert(pk: int, *, actor: Any, reason: str) -> RegradeRun:
         actor,
         reason.strip()[:280],
     )
-    run.error = ""
-    run.save(update_fields=["state", "reverted_at", "reverted_by", "revert_reason", "error"])
+    run.error, run.swept_to = "", None
+    run.save()
+    if run.schedule:
+        announcements.update_notice(run.schedule, run.to_version, actor)
     enqueue(run)
     return run
 
@@ -363,7 +443,8 @@ def is_being_taken_back(run: RegradeRun) -> bool:
 
 
 def stands_on(other: RegradeRun, run: RegradeRun) -> bool:
-    are_independent = other.mode == run.mode == Mode.ACCEPT_ONE
+    """Rules are computed from the answer, so they can be undone in any order."""
+    are_independent = other.is_rule and run.is_rule
     return is_busy(other) or (is_later(other, run) and not are_independent)
 
 
@@ -432,7 +513,9 @@ def progress(run: RegradeRun) -> tuple[int, int]:
     is being taken back.
     """
     if run.state == State.DRAFT:
-        return run.deltas.count(), len(effects.attempts_of(run.question, run.school_class))
+        return run.deltas.count(), len(
+            effects.attempts_of(run.question, run.school_class, run.schedule)
+        )
     applied = run.deltas.filter(applied=True).count()
     total = run.deltas.count()
     return (total - applied if run.state == State.REVERTED else applied), total

@@ -14,6 +14,9 @@ urlpatterns = [
     path("<int:pk>/regrades/questions/<slug:uid>/new/", views.choose, name="choose"),
     path("<int:pk>/regrades/questions/<slug:uid>/accept/", views.accept, name="accept"),
     path("<int:pk>/regrades/<int:run>/", views.regrade, name="regrade"),
+    path("<int:pk>/regrades/questions/<slug:uid>/key/", views.correct_key, name="key"),
+    path("<int:pk>/regrades/<int:run>/scope/", views.change_scope, name="scope"),
+    path("<int:pk>/regrades/<int:run>/extend/", views.extend, name="extend"),
     path("<int:pk>/regrades/<int:run>/status/", views.status, name="status"),
     path(
         "<int:pk>/regrades/<int:run>/apply/", views.decide, {"does": requests.apply}, name="apply"

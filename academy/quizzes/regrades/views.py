@@ -11,7 +11,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
-from django.db.models import QuerySet
+from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -21,13 +21,22 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed
-from academy.quizzes.marking import marks
-from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, RegradeRun
-from academy.quizzes.regrades import effects, requests, wrong_answers
+from academy.quizzes.marking import accepted_answers, marks
+from academy.quizzes.models import AttemptItem, RegradeRun
+from academy.quizzes.regrades import (
+    class_keys,
+    effects,
+    question_changes,
+    reach,
+    requests,
+    wrong_answers,
+)
+from academy.quizzes.regrades.deltas import PASS_PERCENT
 from academy.quizzes.regrades.modes import FOR_EVERYBODY, METHODS
+from academy.quizzes.regrades.subjects import Subject, find_subject, pick_assessment
 from academy.site.refusals import Refused
 from lessons.item_bank import question_store
-from lessons.models import Question, QuestionVersion
+from lessons.models import QuestionVersion
 from lessons.questions import rendering
 from lessons.questions.model import QuestionType
 
@@ -73,23 +82,6 @@ def looked(version: QuestionVersion) -> QuestionPreview:
     return QuestionPreview(question=question, version=version, sample=sample)
 
 
-def asked(uid: str) -> tuple[Question, QuestionVersion]:
-    """A question with its current version."""
-    found = get_object_or_404(
-        Question.objects.select_related("current__question", "lesson"), uid=uid
-    )
-    if found.current is None:
-        raise Http404("This question was never published.")
-    return found, found.current
-
-
-def asking_quizzes(school_class: SchoolClass, question: Question) -> QuerySet[Attempt, Any]:
-    """Ids of the quizzes in which the class was asked it."""
-    return Attempt.objects.filter(
-        school_class=school_class, items__question_version__question=question
-    ).values("quiz")
-
-
 def run_of(school_class: SchoolClass, pk: int) -> RegradeRun:
     rows = RegradeRun.objects.select_related(
         "question__lesson", "to_version__question", "actor", "reverted_by", "school_class"
@@ -104,7 +96,7 @@ def regrades(request: HttpRequest, pk: int) -> HttpResponse:
     """What is offered, and what there was."""
     found = managed(request, pk)
     rows = RegradeRun.objects.filter(school_class=found).select_related(
-        "question", "to_version__question", "actor"
+        "question", "to_version__question", "actor", "schedule__quiz"
     )
     page = Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
     past = [
@@ -118,7 +110,13 @@ def regrades(request: HttpRequest, pk: int) -> HttpResponse:
     return render(
         request,
         "quizzes/regrade/regrades.html",
-        {"class": found, "offers": requests.offered(found), "past": past, "page": page},
+        {
+            "class": found,
+            "offers": requests.offered(found),
+            "past": past,
+            "page": page,
+            "gaps": list(reach.list_gaps(found)),
+        },
     )
 
 
@@ -127,27 +125,19 @@ def regrades(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def question(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
     """A question with its key, how it is corrected, and the regrade that follows."""
-    found = managed(request, pk)
-    held, version = asked(uid)
+    subject = find_subject(request, pk, uid)
+    found, held, schedule = subject.school_class, subject.question, subject.schedule
     user: Any = request.user  # logged in
     may_correct = held.lesson is not None and user.is_staff and user.has_perm("lessons.view_lesson")
-    page = {
-        "class": found,
-        "held": held,
-        "row": looked(version),
-        "offer": next(iter(requests.offered(found, held)), None),
-        "marked": len(requests.standing(found, held)),
-        "was_asked": bool(effects.attempts_of(held, found)),
+    wrong = wrong_answers.list_groups(found, held, schedule)
+    past = found.regrades.filter(Q(schedule=schedule) | Q(schedule=None), question=held)
+    page = subject.context | {
+        "row": looked(subject.version),
+        "marked": len(effects.attempts_of(held, found, schedule)),
         "may_correct": may_correct,
-        "wrong": Paginator(wrong_answers.list_groups(found, held), PER_PAGE).get_page(
-            request.GET.get("page")
-        ),
-        "past": RegradeRun.objects.filter(school_class=found, question=held).select_related(
-            "to_version"
-        ),
-        "schedules": QuizSchedule.objects.filter(
-            school_class=found, quiz__in=asking_quizzes(found, held)
-        ).select_related("quiz"),
+        "has_key_form": schedule and class_keys.can_correct(subject.version),
+        "wrong": Paginator(wrong, PER_PAGE).get_page(request.GET.get("page")),
+        "past": sorted(past.select_related("adopts"), key=lambda run: run.position),
     }
     return render(request, "quizzes/regrade/question.html", page)
 
@@ -157,26 +147,30 @@ def question(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @never_cache
 def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
     """All modes side by side; a post makes the dry run of one."""
-    found = managed(request, pk)
-    held, version = asked(uid)
+    subject = find_subject(request, pk, uid)
+    found, held, version = subject.school_class, subject.question, subject.version
+    scope: dict[str, Any] = {"schedule": subject.schedule, "to_version": version}
     refused = ""
     if request.method == "POST":
         try:
-            made = requests.plan(held, found, request.POST.get("mode", ""), request.user)
+            made = requests.plan(held, found, request.POST.get("mode", ""), request.user, **scope)
         except Refused as error:
             refused = str(error)
         else:
             return redirect("class_regrades:regrade", pk, made.pk)
-    row, offer = looked(version), next(iter(requests.offered(found, held)), None)
+    row, offer = looked(version), subject.offer
     useful = METHODS
     if row.by_hand:
-        useful = [*(effects.RUBRIC_MEANS if offer else ()), *FOR_EVERYBODY]
-    known = {one.mode: one for one in effects.of_modes(held, found, version)}
-    page = {
-        "class": found,
-        "held": held,
+        useful = [*(effects.RUBRIC_MEANS if offer or is_outdated(subject) else ()), *FOR_EVERYBODY]
+    if subject.schedule:
+        drafts = [requests.draft_regrade(held, found, mode, **scope) for mode in useful]
+        compared = effects.compare_rules(drafts)
+    else:
+        compared = effects.of_modes(held, found, version)
+    known = {one.mode: one for one in compared}
+    page = subject.context | {
         "row": row,
-        "offer": offer,
+        "offer": describe_own_key(version) or offer,
         "effects": [known[one] for one in useful if one in known],
         "modes": [
             (
@@ -188,7 +182,7 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
             for one in useful
         ],
         "refused": refused,
-        "pass_percent": effects.PASS_PERCENT,
+        "pass_percent": PASS_PERCENT,
         "chosen": request.POST.get("mode", useful[0]),
     }
     return render(request, "quizzes/regrade/choose.html", page, status=422 if refused else 200)
@@ -198,13 +192,22 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @require_POST
 def accept(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
     """Makes the dry run of accepting one of the wrong answers."""
-    found = managed(request, pk)
-    held, _ = asked(uid)
-    for group in wrong_answers.list_groups(found, held):
-        if group.can_accept and group.fingerprint == request.POST.get("answer"):
+    subject = find_subject(request, pk, uid)
+    found, held, schedule = subject.school_class, subject.question, subject.schedule
+    for group in wrong_answers.list_groups(found, held, schedule):
+        if group.can_accept and request.POST.get("answer") in group.members:
             mode, reason = RegradeRun.Mode.ACCEPT_ONE, "This answer is right too."
+            key = accepted_answers.describe_text_key(group.rows[0]) if schedule else ""
             made = requests.plan(
-                held, found, mode, request.user, reason, group.version, group.fingerprint
+                held,
+                found,
+                mode,
+                request.user,
+                reason,
+                group.version,
+                group.fingerprint,
+                schedule=schedule,
+                accepted_key=key,
             )
             return redirect("class_regrades:regrade", pk, made.pk)
     messages.info(request, "That answer is no longer among the wrong ones.")
@@ -237,12 +240,43 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         "effect": effects.of_deltas(held),
         "page": page,
         "means": effects.means(held.mode, by_hand=row.by_hand),
-        "pass_percent": effects.PASS_PERCENT,
+        "pass_percent": PASS_PERCENT,
         "mark_by_hand": "by_hand",
         "accepted": describe_accepted(deltas[0].item) if held.accepted and deltas else "",
+        "offer": describe_own_key(held.to_version) if held.corrects_key else None,
+        **describe_reach(found, held),
         **state_of(held),
     }
     return render(request, "quizzes/regrade/regrade.html", told)
+
+
+def is_outdated(subject: Subject) -> bool:
+    """Whether a student drew another version, even if they are still writing."""
+    drawn = reach.list_versions(subject.schedule, subject.question) if subject.schedule else []
+    return any(version != subject.version for version in drawn)
+
+
+def describe_own_key(version: QuestionVersion) -> dict[str, Any] | None:
+    """How a class's key differs from the published one."""
+    published = version.corrects
+    return {"changes": question_changes.changes(published, version)} if published else None
+
+
+def describe_reach(school_class: SchoolClass, run: RegradeRun) -> dict[str, Any]:
+    assessments = reach.list_assessments(school_class, run.question)
+    if run.schedule is None:
+        return {"unreached": reach.list_unreached(run, assessments)}
+    same = school_class.regrades.filter(
+        to_version=run.to_version, mode=run.mode, accepted=run.accepted
+    )
+    done = {run.schedule_id, *(other.schedule_id for other in same if other.is_in_force)}
+    return {
+        "unreached": reach.list_unreached(run, [run.schedule]),
+        "draws": list(reach.list_draws(run, run.schedule)),
+        "variants": reach.list_variants(run, run.schedule) if run.accepted_key else [],
+        "elsewhere": [schedule for schedule in assessments if schedule.pk not in done],
+        "has_key_form": class_keys.can_correct(run.to_version),
+    }
 
 
 def describe_accepted(item: AttemptItem) -> str:
@@ -278,6 +312,13 @@ def decide(
 ) -> HttpResponse:
     """What `does` does to a regrade, for a reason: `requests.apply` or `requests.revert`."""
     held = run_of(managed(request, pk), run)
+    shown = request.POST.get("shown", "").split()
+    previewed = {id for id in shown if not held.variants or id in held.variants}
+    if previewed != set(request.POST.getlist("variants")):
+        messages.info(
+            request, "You changed the variants, so check this dry run and apply it again."
+        )
+        return change_scope(request, pk, run)
     try:
         does(held.pk, actor=request.user, reason=request.POST.get("reason", ""))
     except Refused as refused:
@@ -298,3 +339,69 @@ def discard(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         return redirect("class_regrades:regrade", pk, run)
     messages.success(request, "Discarded the dry run. No mark was changed.")
     return redirect(reverse("class_regrades:regrades", args=[pk]))
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def correct_key(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
+    """Takes the class's own key, and leads on to the choice of a method."""
+    subject = find_subject(request, pk, uid)
+    if subject.schedule is None or not class_keys.can_correct(subject.version):
+        raise Http404("This class has no such key to correct.")
+    form = class_keys.KeyForm(subject.version, request.POST or None)
+    if form.is_valid():
+        version = class_keys.store_key(subject.school_class, subject.version, form.corrected)
+        query = {"assessment": subject.schedule.pk, "version": version.n}
+        return redirect(reverse("class_regrades:choose", args=[pk, uid], query=query))
+    page = subject.context | {"row": looked(subject.version), "form": form}
+    return render(request, "quizzes/regrade/key.html", page, status=422 if form.errors else 200)
+
+
+@login_required
+@require_POST
+def change_scope(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+    """Replaces a dry run with one that covers another `version` too, or other `variants`."""
+    rule = run_of(managed(request, pk), run)
+    try:
+        scope = read_scope(request, rule) | {"reason": request.POST.get("reason", rule.reason)}
+        requests.discard(run)
+        run = requests.plan_again(rule, request.user, **scope).pk
+    except RegradeRun.DoesNotExist as error:
+        raise Http404("This regrade does not exist.") from error
+    except Refused as refused:
+        messages.error(request, str(refused))
+    return redirect("class_regrades:regrade", pk, run)
+
+
+def read_scope(request: HttpRequest, rule: RegradeRun) -> dict[str, Any]:
+    if rule.schedule is None:
+        raise Refused("This regrade covers the whole class.")
+    if not rule.accepted_key:
+        drawn = reach.list_versions(rule.schedule, rule.question)
+        added = [version.pk for version in drawn if str(version.n) == request.POST.get("version")]
+        return {"versions": rule.versions + added}
+    if "all" in request.POST:
+        return {"variants": []}
+    dealt = {variant.id for variant in reach.list_variants(rule, rule.schedule)}
+    if not (ticked := dealt.intersection(request.POST.getlist("variants"))):
+        raise Refused("Tick at least one variant.")
+    return {"variants": sorted(ticked)}
+
+
+@login_required
+@require_POST
+def extend(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+    """Previews a rule in another `assessment`, or adopts a batch as a rule of it."""
+    found = managed(request, pk)
+    held = run_of(found, run)
+    assessments = reach.list_assessments(found, held.question)
+    schedule = pick_assessment(assessments, request.POST.get("assessment"))
+    try:
+        if held.is_rule:
+            run = requests.plan_again(held, request.user, schedule=schedule).pk
+        else:
+            run = requests.adopt(run, schedule, actor=request.user).pk
+    except Refused as refused:
+        messages.error(request, str(refused))
+    return redirect("class_regrades:regrade", pk, run)

@@ -6,9 +6,9 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 
 from academy.classes.models import SchoolClass
-from academy.quizzes.marking import accepted_answers
+from academy.quizzes.marking import accepted_answers, corrected_keys
 from academy.quizzes.marking.marks import Graded
-from academy.quizzes.models import Attempt
+from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.regrades import effects
 from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
@@ -25,6 +25,11 @@ class Group:
         return self.rows[0].item.question_version
 
     @property
+    def members(self) -> list[str]:
+        """The fingerprints of its answers within their own variants. A form sends the first."""
+        return [accepted_answers.compute_fingerprint(row) for row in self.rows]
+
+    @property
     def text(self) -> str:
         """The most frequent spelling."""
         text, item = (
@@ -33,7 +38,7 @@ class Group:
         )
         if not question_store.load_question(self.version).is_template:
             return text
-        asked = question_store.load_question(self.version, item.dealt)
+        asked = corrected_keys.load_key(item, self.rows[0].grade)
         key = question_store.get_question_type(asked).describe_key(asked, item.dealt)
         return f"{text} (this variant's key: {key})"
 
@@ -46,15 +51,18 @@ class Group:
         return accepted_answers.can_accept(self.rows[0])
 
 
-def list_groups(school_class: SchoolClass, question: Question) -> list[Group]:
+def list_groups(
+    school_class: SchoolClass, question: Question, schedule: QuizSchedule | None = None
+) -> list[Group]:
     """The most frequent first. Where each student has a key of their own, only unreadable answers
     are listed. Answers that staff have marked by hand are not.
     """
     found: dict[str, list[Graded]] = defaultdict(list)
-    for _, rows in effects.read(question, effects.attempts_of(question, school_class)):
+    for _, rows in effects.read(question, effects.attempts_of(question, school_class, schedule)):
         for row in rows:
             if row.item.question_version.question_id == question.pk and is_listed(row):
-                found[accepted_answers.compute_fingerprint(row)].append(row)
+                key = accepted_answers.describe_text_key(row) if schedule else ""
+                found[accepted_answers.compute_fingerprint(row, key)].append(row)
     found.pop("", None)  # blanks
     listed = [row for rows in found.values() for row in rows]
     ids = [row.item.attempt_id for row in listed]

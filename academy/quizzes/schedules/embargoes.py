@@ -16,11 +16,13 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
+from decimal import Decimal
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from django.contrib.auth.models import AnonymousUser
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import DateTimeField, Exists, F, Func, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
 
 from academy.classes.access import STAFF
@@ -109,8 +111,33 @@ def select_open(rows: QuerySet[QuizSchedule], at: datetime) -> QuerySet[QuizSche
     is_open = Q(closes_at=None) | Q(closes_at__gt=at)
     sections = SectionDates.objects.filter(is_open, schedule=OuterRef("pk"))
     not_over = is_open | Exists(longer) | Exists(reopened) | Exists(sections)
+    not_over |= Q(extends_dates=True, time_limit_s__isnull=False, extra_time_ends_at__gt=at)
     last = Subquery(sections.order_by("-closes_at").values("closes_at")[:1])
-    return rows.annotate(section_closes_at=last).filter(not_over)
+    rows = rows.annotate(section_closes_at=last)
+    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(not_over)
+
+
+def express_last_closing(overrides: QuerySet[PolicyOverride]) -> Func:
+    """When a schedule's last section closes, plus the longest extra time that anybody has."""
+
+    def find_largest(rows: QuerySet[Any], value: Any) -> Subquery:
+        ordered = rows.annotate(value=value).order_by(F("value").desc(nulls_last=True))
+        return Subquery(ordered.values("value")[:1])
+
+    members = Membership.objects.filter(school_class=OuterRef("school_class"))
+    own_s = Coalesce("time_limit_s", "schedule__time_limit_s") * Coalesce("time_factor", Decimal(1))
+    longest_s = Greatest(
+        find_largest(members, F("time_factor")) * F("time_limit_s"),
+        find_largest(overrides.filter(schedule=OuterRef("pk")), own_s),
+    )
+    sections = SectionDates.objects.filter(schedule=OuterRef("pk"))
+    return Func(
+        Greatest("closes_at", find_largest(sections, F("closes_at"))),
+        longest_s - F("time_limit_s"),
+        template="(%(expressions)s * interval '1 second')",
+        arg_joiner=" + ",
+        output_field=DateTimeField(),
+    )
 
 
 @compile_once

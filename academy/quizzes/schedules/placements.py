@@ -21,7 +21,17 @@ SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
        (SELECT greatest(max(due_at), s.due_at) FROM quizzes_sectiondates WHERE schedule_id = s.id
         HAVING count(*) > 0),
        (SELECT greatest(max(closes_at), s.closes_at) FROM quizzes_sectiondates
-        WHERE schedule_id = s.id HAVING count(*) > 0)
+        WHERE schedule_id = s.id HAVING count(*) > 0),
+       CASE WHEN s.extends_dates THEN floor(greatest(
+           s.time_limit_s,
+           (SELECT max(time_factor) * s.time_limit_s FROM classes_membership
+            WHERE school_class_id = s.school_class_id AND time_factor IS NOT NULL
+              AND dropped_at IS NULL),
+           (SELECT max(coalesce(newest.time_limit_s, s.time_limit_s) * coalesce(newest.factor, 1))
+            FROM (SELECT DISTINCT ON (user_id) time_limit_s, time_factor AS factor
+                  FROM quizzes_policyoverride WHERE schedule_id = s.id
+                  ORDER BY user_id, id DESC) newest)
+       ))::integer - s.time_limit_s END
 FROM quizzes_quizschedule s
 JOIN classes_membership m ON m.school_class_id = s.school_class_id
 LEFT JOIN quizzes_sectiondates own ON own.schedule_id = s.id AND own.section_id = m.section_id
@@ -41,6 +51,7 @@ class Placement:
     # the latest of the class's and all sections' dates; None if no section has its own
     last_due_at: datetime | None = None
     last_closes_at: datetime | None = None
+    extra_s_max: int | None = None  # the most by which extra time moves anybody's dates
 
     def applied(self, schedule: QuizSchedule) -> QuizSchedule:
         """The schedule as it is for this student. It must not be saved."""

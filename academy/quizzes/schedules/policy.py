@@ -10,8 +10,9 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
+from copy import copy
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -21,6 +22,7 @@ from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.schedules import embargoes, late_penalty, placements
+from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
 from academy.web import arrivals
 from labs.queries import compile_once, fetch_rows, take_first
@@ -58,6 +60,7 @@ class Policy:
     kept_slots: list[dict[str, Any]] | None = field(default=None, compare=False)
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
+    curve: Curve = NO_CURVE
     reopened_until: datetime | None = None  # of one attempt, which has at least until then
     score_when: str = When.AT_ONCE
     feedback_when: str = When.AT_ONCE
@@ -65,7 +68,7 @@ class Policy:
     released_at: datetime | None = None
     reason: str = ""  # why these rules differ from the class's
     has_section_dates: bool = False
-    # Where sections have their own dates, feedback and key wait for the last of them.
+    # Feedback and key wait for the last section, and for the longest extra time in an exam.
     last_due_at: datetime | None = None
     last_closes_at: datetime | None = None
     # less is shown than the class's own rules say, since another class is asked the same questions
@@ -150,11 +153,18 @@ def of_schedule(
     placed = placement.applied(schedule)
     # A student who must finish before the class waits for it, as an earlier section does.
     usual = {name: getattr(schedule, name) for name in (override.stricter if override else ())}
+    limit_s = time_limit(schedule, placed, override)
+    due_at, closes_at = find_end_dates(schedule, placed, override, limit_s)
+    last_due_at = placement.last_due_at or usual.get("due_at")
+    last_closes_at = placement.last_closes_at or usual.get("closes_at")
+    if placement.extra_s_max:
+        last_due_at = postpone(last_due_at or schedule.due_at, placement.extra_s_max)
+        last_closes_at = postpone(last_closes_at or schedule.closes_at, placement.extra_s_max)
     return Policy(
         opens_at=chosen("opens_at", placed, override),
-        due_at=chosen("due_at", placed, override),
-        closes_at=chosen("closes_at", placed, override),
-        time_limit_s=time_limit(schedule, placed, override),
+        due_at=due_at,
+        closes_at=closes_at,
+        time_limit_s=limit_s,
         grace_s=schedule.grace_s,
         attempts_max=chosen("attempts_max", placed, override),
         aggregate=schedule.aggregate,
@@ -164,15 +174,40 @@ def of_schedule(
         kept_slots=schedule.kept_slots,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
+        curve=read_curve(schedule),
         score_when=schedule.score_when,
         feedback_when=schedule.feedback_when,
         key_when=schedule.key_when,
         released_at=schedule.released_at,
         reason=f"{placement.reason(schedule)} {override.reason if override else ''}".strip(),
         has_section_dates=placement.has_dates,
-        last_due_at=placement.last_due_at or usual.get("due_at"),
-        last_closes_at=placement.last_closes_at or usual.get("closes_at"),
+        last_due_at=last_due_at,
+        last_closes_at=last_closes_at,
     )
+
+
+def find_end_dates(
+    schedule: QuizSchedule,
+    placed: QuizSchedule,
+    override: PolicyOverride | None,
+    limit_s: int | None,
+) -> tuple[datetime | None, datetime | None]:
+    """A student's due and closing times. In an exam, extra time moves those of the class or the
+    section. It does not move a date that an instructor has chosen for this student.
+    """
+    if schedule.extends_dates and limit_s and schedule.time_limit_s:
+        placed, extra_s = copy(placed), max(0, limit_s - schedule.time_limit_s)
+        placed.due_at = postpone(placed.due_at, extra_s)
+        placed.closes_at = postpone(placed.closes_at, extra_s)
+    due_at, closes_at = chosen("due_at", placed, override), chosen("closes_at", placed, override)
+    if schedule.extends_dates and override and not override.due_at and due_at and closes_at:
+        is_due_at_closing = placed.due_at == placed.closes_at
+        due_at = closes_at if is_due_at_closing else min(due_at, closes_at)
+    return due_at, closes_at
+
+
+def postpone(at: datetime | None, seconds: int) -> datetime | None:
+    return at and at.astimezone(UTC) + timedelta(seconds=seconds)
 
 
 def chosen(name: str, schedule: QuizSchedule, override: PolicyOverride | None) -> Any:

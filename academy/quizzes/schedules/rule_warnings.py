@@ -208,7 +208,7 @@ def others_still_answer(schedule: QuizSchedule, at: datetime) -> str:
 
 
 def accommodation_cut_short(schedule: QuizSchedule, at: datetime) -> str:
-    """An accommodation lengthens the time limit, but it does not move the closing."""
+    """An accommodation lengthens the time limit, but only in an exam does it move the closing."""
     if not schedule.time_limit_s or not schedule.pk:
         return ""
     enrolments = schedule.school_class.memberships.exclude(time_factor=None)

@@ -1,0 +1,82 @@
+"""The page on which an instructor previews, applies and removes a curve."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from django import forms
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from academy.classes.staff_views import managed
+from academy.quiz_management import curving
+from academy.quiz_management.fields import ExactField, ReasonField
+from academy.quiz_management.views import schedule_of
+from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
+from academy.site.refusals import Refused
+
+
+class CurveForm(forms.Form):
+    method = forms.ChoiceField(
+        choices={
+            "added": "Add percentage points",
+            "full": "Count a lower percentage as full marks",
+        },
+        widget=forms.RadioSelect,
+    )
+    amount = ExactField(
+        Decimal("0.01"),
+        Decimal("99.99"),
+        "a number",
+        help_text="Adding 15 turns 60 % into 75 %. So does counting 80 as full marks.",
+    )
+
+    def read(self) -> Curve | None:
+        if not self.is_valid():
+            return None
+        return Curve(**{self.cleaned_data["method"]: self.cleaned_data["amount"]})
+
+
+class DecisionForm(forms.Form):
+    reason = ReasonField(help_text="It is kept with the grades, and students can read it.")
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """The query string holds the curve to preview, or `remove`. A POST to it applies that."""
+    school_class = managed(request, pk)
+    assessment = schedule_of(school_class, schedule)
+    present = read_curve(assessment)
+    initial = {"method": "full" if present and not present.added else "added"}
+    if present:
+        initial["amount"] = f"{(present.added or present.full).normalize():f}"
+    form = CurveForm(request.GET if "amount" in request.GET else None, initial=initial)
+    wanted = NO_CURVE if "remove" in request.GET else form.read()
+    decision = DecisionForm(request.POST if request.method == "POST" else None)
+    if wanted is not None and decision.is_valid():
+        try:
+            curving.set_curve(assessment, wanted, actor=request.user, **decision.cleaned_data)
+        except Refused as refused:
+            decision.add_error(None, str(refused))
+        else:
+            messages.success(request, f"The curve is {'applied' if wanted else 'removed'}.")
+            return redirect("quiz_management:curve", pk, schedule)
+    page = {
+        "class": school_class,
+        "schedule": assessment,
+        "present": present,
+        "wanted": wanted,
+        "shown": wanted or present,
+        "form": form,
+        "decision": decision if wanted not in (None, present) else None,
+        "preview": curving.preview_curve(assessment, wanted or present),
+        "history": curving.list_history(assessment),
+    }
+    status = 422 if form.errors or decision.errors else 200
+    return render(request, "quizzes/staff/curve.html", page, status=status)
