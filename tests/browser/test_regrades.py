@@ -124,7 +124,9 @@ def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, s
             base,
             f"{base}questions/q-votes/",
             f"{base}questions/q-votes/new/",
+            f"{base}questions/q-votes/key/",
             f"{base}{run}/",
+            f"{base}../quizzes/{school.quiz_schedules.get().pk}/curve/?method=added&amount=15",
         ):
             page.goto(live_site + path)
             for summary in page.locator("main details > summary").all():
