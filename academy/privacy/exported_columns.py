@@ -293,6 +293,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "id": OURS,
             "seed": DEALT,
             "dealt": DEALT,
+            "has_wrong_key": OURS,
             "earlier_deals": DEALT,
             "draft_event": OURS,
         },

@@ -17,7 +17,7 @@ from lessons.item_bank.dealing import get_variant_id
 from lessons.models import QuestionVersion
 from lessons.questions import registry
 from lessons.questions.punctuation import loosen
-from lessons.questions.types.short_text import ShortText
+from lessons.questions.value_answers import Values
 
 if TYPE_CHECKING:
     from academy.quizzes.marking.marks import Graded
@@ -45,7 +45,8 @@ def compute_fingerprint(row: Graded, key: str = "", version_id: int | None = Non
 def describe_text_key(row: Graded) -> str:
     """The key of a variant that asks for a short text, and "" for any other question."""
     kind = registry.type_of(row.item.question_version.question.type)
-    if not (isinstance(kind, ShortText) and get_variant_id(row.item.dealt)):
+    lists_texts = "accepted" in row.item.question_version.key
+    if not (isinstance(kind, Values) and lists_texts and get_variant_id(row.item.dealt)):
         return ""
     return "; ".join(sorted(kind.right(corrected_keys.load_key(row.item, row.grade))))
 

@@ -8,6 +8,11 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.AddField(
+            model_name="attemptitem",
+            name="has_wrong_key",
+            field=models.BooleanField(blank=True, null=True),
+        ),
+        migrations.AddField(
             model_name="quizschedule",
             name="curve_added",
             field=models.DecimalField(db_default=Decimal(0), decimal_places=2, default=Decimal(0), editable=False, max_digits=5),

@@ -203,6 +203,8 @@ class AttemptItem(models.Model):
     )
     seed = models.CharField(max_length=32)
     dealt = models.JSONField(default=dict)
+    # Of a variant that an earlier release dealt, once `regrades.stored_keys` has checked it.
+    has_wrong_key = models.BooleanField(null=True, blank=True)
     # In practice, [the last `draft_rev`, what was dealt] of the variants before this one, because
     # another tab may still show one. The oldest are forgotten, and stand as one entry with null.
     earlier_deals = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))

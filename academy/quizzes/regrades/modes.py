@@ -113,7 +113,7 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
     question = asked = question_store.load_question(row.item.question_version, row.item.dealt)
     kind = question_store.get_question_type(question)
     try:
-        if version.pk != row.item.question_version_id:
+        if version.pk != row.item.question_version_id or has_wrong_key(row.item):
             question = dealing.load_correction(version, asked, row.item.dealt)
             kind.fits(question, asked, answer)
         mark = kind.grade(question, judges.with_verdict(row.item, answer, version=version), answer)
@@ -129,6 +129,10 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
     except Exception as error:
         logger.exception("version %s cannot judge item %s", version.pk, row.item.pk)
         raise CannotMark(f"The answer could not be marked ({type(error).__name__}).") from error
+
+
+def has_wrong_key(item: AttemptItem) -> bool:
+    return dealing.correct_stored_key(item.question_version, item.dealt) is not None
 
 
 def unchosen(row: Graded) -> Any:
@@ -269,6 +273,8 @@ def best_of(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
 
 
 def accept_both(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:
+    if standing.kind == Kind.AUTO and standing.question_version_id == to.pk:
+        return best_of(standing, to, by)  # the old key is the one stored with the attempt
     found = new_key(standing, to, by)
     try:
         before = replace(new_key(standing, standing.question_version, by), points_max=to.points)

@@ -115,8 +115,7 @@ def list_unreached(run: RegradeRun, schedules: Sequence[QuizSchedule]) -> list[U
     deltas = {delta.item_id: delta for delta in run.deltas.all()}
     found = set()
     for schedule in schedules:
-        replies: Any = signals.overrides_wanted.send(sender=None, schedule=schedule)
-        overrides = {user: why for _, reply in replies for user, why in reply.items()}
+        overrides = find_overrides(schedule)
         uncovered = find_uncovered(run, schedule)
         for item in select_items(schedule, run.question):
             delta, attempt = deltas.get(item.pk), item.attempt
@@ -132,6 +131,11 @@ def list_unreached(run: RegradeRun, schedules: Sequence[QuizSchedule]) -> list[U
             name = schedule.school_class.name_of(attempt.user)
             found |= {Unreached(name, why) for why in reasons if why}
     return sorted(found)
+
+
+def find_overrides(schedule: QuizSchedule) -> dict[int, str]:
+    replies: Any = signals.overrides_wanted.send(sender=None, schedule=schedule)
+    return {user: why for _, reply in replies for user, why in reply.items()}
 
 
 def find_uncovered(run: RegradeRun, schedule: QuizSchedule) -> dict[int, str]:

@@ -53,6 +53,7 @@ from academy.quizzes.regrades import (
     grader_changes,
     question_changes,
     reach,
+    stored_keys,
 )
 from academy.quizzes.regrades.modes import (
     FOR_EVERYBODY,
@@ -100,6 +101,7 @@ class Offer:
     answers: int
     changes: list[Change]
     quizzes: set[int]  # in which those answers were given
+    is_miscomputed: bool = False  # which also concerns attempts in progress
 
     @property
     def lines(self) -> list[Line]:
@@ -112,6 +114,8 @@ class Offer:
     @property
     def since(self) -> str:
         """What happened to the answers before the question changed."""
+        if self.is_miscomputed:
+            return "begun"
         return "submitted" if is_by_hand(self.question) else "marked"
 
     @property
@@ -157,7 +161,26 @@ def offered(school_class: SchoolClass, question: Question | None = None) -> list
         for one in questions
         if one.pk in suspects or one.pk in affected
     ]
-    return [one for one in found if one is not None]
+    offers = {one.question.pk: one for one in found if one is not None}
+    for pk, items in stored_keys.find_wrong(school_class).items():
+        if pk not in offers and (question is None or question.pk == pk):
+            offers[pk] = offer_right_key(items)
+    return list(offers.values())
+
+
+def offer_right_key(items: list[AttemptItem]) -> Offer:
+    """The same version marks these variants again, with the keys that its formulas really give."""
+    version = items[0].question_version
+    was = "computed wrongly by an earlier release"
+    return Offer(
+        question=version.question,
+        version=version,
+        before=version,
+        answers=len(items),
+        changes=[Change(what="computed key", was=was, becomes="what its formula gives")],
+        quizzes={item.attempt.quiz_id for item in items},
+        is_miscomputed=True,
+    )
 
 
 def offer(school_class: SchoolClass, question: Question, affected: set[int]) -> Offer | None:

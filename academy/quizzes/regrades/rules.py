@@ -190,7 +190,7 @@ def build_event(
     marked_by = (standing.question_version, standing.grader_version)
     if rule.corrects_key:
         before, marked_by = marked_by, (rule.to_version, keys.find_grader(rule))
-        if before == marked_by and not proposed.differs:
+        if before == marked_by and not (proposed.differs or modes.has_wrong_key(row.item)):
             return standing
     version, grader = marked_by
     return GradeEvent(

@@ -272,6 +272,7 @@ def describe_reach(school_class: SchoolClass, run: RegradeRun) -> dict[str, Any]
     done = {run.schedule_id, *(other.schedule_id for other in same if other.is_in_force)}
     return {
         "unreached": reach.list_unreached(run, [run.schedule]),
+        "overridden": reach.find_overrides(run.schedule),
         "draws": list(reach.list_draws(run, run.schedule)),
         "variants": reach.list_variants(run, run.schedule) if run.accepted_key else [],
         "elsewhere": [schedule for schedule in assessments if schedule.pk not in done],

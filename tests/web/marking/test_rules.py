@@ -16,11 +16,12 @@ from academy.classes import members
 from academy.classes.models import JoinMethod
 from academy.gradebook import cell_values, finalising, open_work
 from academy.planning import copies
+from academy.privacy.class_deletion import deletion
 from academy.quiz_management import curving
 from academy.quizzes.marking import interventions, marks, rubric_versions
 from academy.quizzes.models import GradeEvent, RegradeRun
 from academy.quizzes.pages import presentation
-from academy.quizzes.regrades import requests, rules
+from academy.quizzes.regrades import requests, rules, stored_keys
 from academy.quizzes.schedules.curves import Curve, read_curve
 from academy.site.refusals import Refused
 from lessons.publishing import revisions
@@ -435,3 +436,35 @@ def test_only_instructors_of_the_class_correct_and_curve(
     for client, where, status in askers + [(as_user(user), school, 403) for user in students[:2]]:
         for path in paths:
             assert client.post(f"/classes/{where.pk}/{path}", fields).status_code == status
+
+
+def test_a_wrong_stored_key_is_offered_and_stays_until_then(
+    publish, school, students, desk, monkeypatch
+):
+    monkeypatch.setattr(stored_keys, "CHECKED_AT_ONCE", 1)
+    publish(TRIPS)
+    exam = set_exam(school)
+    attempts = [begin(exam, student) for student in students]
+    for attempt, key in zip(attempts, (81, 81, 80), strict=True):
+        source = f":type: numeric\n:points: 1\nHow long?\n\n- [x] {key}\n- [ ] 40\n"
+        variant = {"id": "old", "values": {"calls": 2, "delay": 20}, "source": source}
+        attempt.items.update(dealt={"_variant": variant})
+    requests.offered(school)
+    finish(attempts[0], trips="80")
+    assert read_grades(exam, students[0]) == [0]
+    assert [offer.answers for offer in requests.offered(school)] == [2]
+    desk.open(f"/classes/{school.pk}/regrades/").click("Regrade q-trips")
+    desk.click("See the effect").apply()
+    assert requests.offered(school) == []
+    finish(attempts[1], trips="80")
+    assert read_grades(exam, *students[:2]) == [100, 100]
+
+
+def test_a_class_is_deleted_with_its_keys(exam, school, students, desk, monkeypatch):
+    finish(begin(exam, students[0]), votes="a")
+    apply(plan_rule(exam, "votes", "new_key", to_version=store_key(exam, "votes", {"right": "a"})))
+    desk.open(reverse("insight:quiz", args=[school.pk, exam.pk]))
+    members.archive(school)
+    monkeypatch.setattr(deletion.export, "is_exported", lambda school_class: True)
+    deletion.delete_class(school.pk)
+    assert find_question("votes").versions.count() == 1
