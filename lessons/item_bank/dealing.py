@@ -134,7 +134,7 @@ def restore_variant(
     if values is None and template.shown:
         values = {SHOWN: [item.id for item in asked.items]}
     try:
-        variant = template.restore(values or {}, asked.source if values else "")
+        variant = template.restore(values or {}, asked.source if VARIANT in dealt else "")
         corrected = question_store.parse_question(question.uid, variant.source)
     except FormulaError as error:
         raise Unreadable(str(error)) from error

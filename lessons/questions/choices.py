@@ -306,7 +306,9 @@ def list_numbers(text: str) -> list[Decimal]:
 def is_same_number(first: Decimal, second: Decimal) -> bool:
     """Also if one is the other, rounded to two or more decimal places."""
     place = max(int(number.as_tuple().exponent) for number in (first, second))
-    return first == second or (place <= -2 and 2 * abs(first - second) <= Decimal(10) ** place)
+    return first == second or (
+        place < 0 and 2 * abs(first - second) <= Decimal(10) ** min(place, -2)
+    )
 
 
 def chosen(answer: Any) -> list[str]:

@@ -117,8 +117,7 @@ def describe_reading(number: str, unit: str) -> str:
     reading = f"Read as {about}{write_decimal(shown)} {unit}".rstrip() + "."
     if not DOUBTFUL.fullmatch(number) or numbers.is_percent(unit):
         return reading
-    grouped, bare = number.replace(".", ","), number.replace(".", "")
-    return f"{reading} Did you mean {grouped}? Then type {bare}."
+    return f"{reading} Did you mean {number.replace('.', ',')}?"
 
 
 def _swaps_bits_and_bytes(typed: str, unit: str) -> bool:

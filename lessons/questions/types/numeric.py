@@ -30,7 +30,7 @@ from lessons.questions.model import (
 )
 from lessons.questions.variants.errors import Coincidence, FormulaError
 from lessons.questions.variants.notation import write_decimal
-from lessons.questions.variants.precision import DECIMALS, DIGITS, settle_precision
+from lessons.questions.variants.precision import DECIMALS, DIGITS, UNROUNDED, settle_precision
 from lessons.questions.variants.template import has_variants
 from lessons.questions.variants.variant import Variant
 
@@ -109,6 +109,8 @@ class Numeric(value_answers.Values):
         for new, old in zip(question.key["bands"], asked.key["bands"], strict=True):
             moved = max(abs(Decimal(new[end]) - Decimal(old[end])) for end in ("from", "to"))
             now, before = (reach(own.key, Decimal(new["from"])) for own in (question, asked))
+            if now and not before and UNROUNDED not in asked.source:
+                return False  # the key was rounded, and the student was not told
             slack = now if now > 2 * before else before / 10
             if Decimal(new["share"]) and moved > (slack if new["from"] == new["to"] else 0):
                 return False

@@ -20,7 +20,7 @@ from lessons.questions.variants.notation import Value
 
 LENGTH_MAX = 2_000  # characters of a formula, and of a value
 DEPTH_MAX = 40
-CALL_STEPS = 10  # a function or a power takes longer than an addition
+CALL_STEPS = 10  # a function, a power or an irrational number takes longer than an addition
 QUOTED = r"\"[^\"]*\"|'[^']*'"
 SPELLINGS = {"^": "**", "\u00d7": "*", "·": "*", "÷": "/", "\u2212": "-", "≤": "<=", "≥": ">="}
 SPELLINGS |= {"≠": "!=", "=": "==", "#": "?"}  # the parser would skip the rest after a #
@@ -155,7 +155,7 @@ class Evaluation:
                 raise FormulaError("a list or a text is too long")
             self.budget.spend(size)
             return value
-        self.budget.spend(1)
+        self.budget.spend(CALL_STEPS if reals.is_approximate(value) else 1)
         return value if isinstance(value, bool) else reals.limit_number(value)
 
     def read_name(self, node: ast.Name) -> Value:

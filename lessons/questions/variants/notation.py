@@ -28,7 +28,7 @@ def is_short(value: Number) -> bool:
 
 
 def is_extreme(value: Number) -> bool:
-    return abs(value) >= LARGE or (value.denominator > 1 and abs(value) < SMALL)
+    return not -LARGE < value < LARGE or (value.denominator > 1 and -SMALL < value < SMALL)
 
 
 def choose_decimals(value: Number) -> int:
@@ -37,7 +37,7 @@ def choose_decimals(value: Number) -> int:
     """
     if is_extreme(value):
         return find_place(value, 3)
-    gap = min(abs(whole - value) for whole in WHOLES)
+    gap = min(abs(whole - Fraction(value)) for whole in WHOLES)
     after_nines = find_place(gap, 2) if gap * 10**NINES_MAX >= 1 else 0
     is_near = value < 1 or gap < Fraction(1, 100) or 99 < value < 100
     return max(2, find_place(value, 3), after_nines if is_near else 0)

@@ -24,6 +24,7 @@ DECIMALS, DIGITS = "decimals", "significant-digits"
 CALCULATOR_DIGITS = 12
 SPARE_DECIMALS = 2  # a key that ends within so many further places is not rounded
 PLACES_MAX = 98  # an answer's power of ten has two digits, and the tolerance needs one more place
+UNROUNDED = "Do not round your answer."
 IN_WORDS = {"a": 0, "one": 1}
 REQUEST = re.compile(
     r"Round to (a|one|\d{1,2}) (?:whole number|decimal places?|(significant) digits?)\.\Z"
@@ -65,13 +66,15 @@ def settle_precision(variant: Variant) -> None:
         tolerance = "" if stated else describe_tolerance(atol, rtol)
         if asked and (not rounding or asked.find_decimals(key) < rounding.find_decimals(key)):
             # The student was told to round more than this version would ask.
-            rounding, atol = asked, reach + abs(key - asked.apply(key))
+            rounding, atol = asked, reach + abs(Fraction(key) - asked.apply(key))
         if rounding:
             margin = rounding.find_margin(key)
             variant.options["atol"] = write_decimal(shorten_number(max(atol, margin)))
             variant.add_sentence(tolerance or rounding.describe())
+        elif 0 < variant.key_decimals < CALCULATOR_DIGITS:
+            variant.add_sentence(tolerance or Rounding(variant.key_decimals).describe())
         elif reach or key.denominator > 1 or count_digits(key) > CALCULATOR_DIGITS:
-            variant.add_sentence(tolerance or "Do not round your answer.")
+            variant.add_sentence(tolerance or UNROUNDED)
     for answer in variant.answers:
         if answer.ends:
             answer.text = write_range(*answer.ends, asked or stated or rounding)
@@ -123,7 +126,7 @@ def read_request(prompt: str) -> Rounding | None:
     return Rounding(int(IN_WORDS.get(found[1], found[1])), bool(found[2]))
 
 
-def read_tolerance(variant: Variant, name: str) -> Number:
+def read_tolerance(variant: Variant, name: str) -> Fraction:
     value = body_lines.number(variant.options.get(name, "0"))
     if value is None or value < 0:
         raise FormulaError(f"The tolerance {variant.options[name][:40]!r} must be 0 or more.")

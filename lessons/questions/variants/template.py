@@ -4,6 +4,7 @@ A variant is identified by the drawn values that bear on its key. Another name i
 another order of the choices therefore makes no new variant.
 """
 
+import ast
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -222,6 +223,16 @@ class Template:
         return formulas
 
     @cached_property
+    def key_decimals(self) -> int:
+        """2 for a key such as `round(n / 3, 2)`, also through a variable. Otherwise 0."""
+        definitions = {variable.name: variable.formulas[0] for variable in self.variables}
+        for formula in self.key_formulas[:1]:
+            match definitions.get(formula.text, formula).tree:
+                case ast.Call(func=ast.Name(id="round"), args=[_, ast.Constant(value=int(places))]):
+                    return places
+        return 0
+
+    @cached_property
     def identifying_names(self) -> list[str]:
         """The key's sources, and those that are mixed with them in a value of the prompt."""
         names = self.find_sources(self.key_formulas)
@@ -298,6 +309,7 @@ class Template:
             options=self.options | filled,
             prompt=self.prompt.fill(values, budget, exactly=True),
             answers=[answer.fill(values, budget) for answer in answers],
+            key_decimals=self.key_decimals,
             asked_prompt=asked_prompt,
         )
         self.kind.finish_variant(variant)

@@ -42,6 +42,7 @@ class Variant:
     options: dict[str, str]
     prompt: str
     answers: list[AnswerLine] = field(default_factory=list)
+    key_decimals: int = 0  # to which the key's own formula rounds
     asked_prompt: str = ""  # which the student saw, if this variant corrects a stored one
 
     @property

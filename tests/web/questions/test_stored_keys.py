@@ -34,6 +34,7 @@ def write_quiz(name):
         ("logarithm", "6"),
         ("tolerance", "5"),
         ("range", "10.667"),
+        ("unit", "10.667"),
         ("coincidence", "6"),
         ("text", "round 6"),
         ("statement", "true"),

@@ -146,8 +146,8 @@ def test_an_authors_key_must_still_be_a_clear_number(key):
     ("typed", "unit", "sentence"),
     [
         ("1.5 s", "ms", "Read as 1500 ms."),
-        ("1.500", "", "Read as 1.5. Did you mean 1,500? Then type 1500."),
-        ("-99.000 ms", "ms", "Read as -99 ms. Did you mean -99,000? Then type -99000."),
+        ("1.500", "", "Read as 1.5. Did you mean 1,500?"),
+        ("-99.000 ms", "ms", "Read as -99 ms. Did you mean -99,000?"),
         ("99.000", "%", "Read as 99 %."),
         ("0.125", "", "Read as 0.125."),
         ("1234 ms", "s", "Read as 1.234 s."),
