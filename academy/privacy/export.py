@@ -130,8 +130,8 @@ def list_questions(user: User) -> Rows:
     """Those that the person wrote without a lesson, with the text of every version."""
     own = apps.get_model("lessons.Question").objects.filter(owner=user).order_by("pk")
     for question in own.select_related("current__question").prefetch_related("versions"):
-        own = [version.source for version in question.versions.all() if not version.corrects_id]
-        yield {**row(question), "versions": own}
+        texts = [version.source for version in question.versions.all() if not version.corrects_id]
+        yield {**row(question), "versions": texts}
 
 
 def sessions(user: User) -> Rows:

@@ -111,10 +111,10 @@ def select_open(rows: QuerySet[QuizSchedule], at: datetime) -> QuerySet[QuizSche
     is_open = Q(closes_at=None) | Q(closes_at__gt=at)
     sections = SectionDates.objects.filter(is_open, schedule=OuterRef("pk"))
     not_over = is_open | Exists(longer) | Exists(reopened) | Exists(sections)
-    not_over |= Q(extends_dates=True, time_limit_s__isnull=False, extra_time_ends_at__gt=at)
+    extended = Q(extends_dates=True, time_limit_s__isnull=False, extra_time_ends_at__gt=at)
     last = Subquery(sections.order_by("-closes_at").values("closes_at")[:1])
     rows = rows.annotate(section_closes_at=last)
-    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(not_over)
+    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(extended | not_over)
 
 
 def express_last_closing(overrides: QuerySet[PolicyOverride]) -> Func:
