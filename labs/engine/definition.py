@@ -480,7 +480,10 @@ def _info(lab: Lab) -> Mapping[str, Any]:
             for a in lab.actions
         ],
         "steps": [_plain(s) for s in lab.steps],
-        "requirements": [_plain(requirement) for requirement in lab.requirements],
+        "requirements": [
+            {name: value for name, value in _plain(requirement).items() if value}
+            for requirement in lab.requirements
+        ],
         "story": [_plain(chapter) for chapter in lab.story],
         "figures": [asdict(figure) for figure in lab.figures],
         "selectors": list(lab.selectors),

@@ -253,9 +253,19 @@ export class LabRun extends HTMLElement {
       settled: playback.here && !clock.held && (!session.run || session.greeted),
     };
     const moves = this.view.draw(moment);
-    if (state) viewer.emit("drawn", moment);
+    const { hasLeftFigure } = this;
+    this.classList.toggle("left-figure", hasLeftFigure);
+    if (state && !hasLeftFigure) viewer.emit("drawn", moment);
     frames.drawn = this.view.isDrawn;
     return moves;
+  }
+
+  /** Whether the workbench shows another scenario, which the figure's guide cannot follow. */
+  get hasLeftFigure() {
+    const { figure, dataset, runs, lab } = this;
+    return (
+      Boolean(figure) && !lab.real && !dataset.figure && runs.scenario.name !== figure.scenario
+    );
   }
 
   declareNodes(nodes) {

@@ -30,9 +30,7 @@ def test_a_student_waits_in_the_queue_and_the_lab_goes_on_by_itself(
         page.clock.install()
         page.goto(f"{live_site}/labs/raft/?scenario=steady")
         until(page, "p.view.cluster.plan")
-        player(
-            page, "void p.view.acting.carryOut(p.lab.actions.find((a) => a.name === 'heal'), {})"
-        )
+        page.get_by_role("button", name="Write x=42").click()
         until(page, "p.session.queued")
         expect(banner).to_contain_text("You are next in the queue, and the wait is about 5 minutes")
         until(page, "p.session.revision === 1")

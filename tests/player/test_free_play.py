@@ -1,5 +1,7 @@
 """Free play in Raft, sharding and caching, by its buttons and its picture."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -95,3 +97,26 @@ def test_a_disabled_headline_action_leads_to_free_play_and_back(stage, slug, nam
     expect(page.locator(".quick button").first).to_be_enabled()
     page.get_by_role("button", name="Back to the figure").click()
     until(page, f"p.view.isDrawn && {SETTLED} && p.runs.scenario.name === '{figure['scenario']}'")
+
+
+CROWDED = {
+    "raft": {"nodes": 7, "compact_entries": 1, "loss_percent": 10},
+    "sharding": {"shards": 8, "spares": 4, "keys": 600, "routers": 3, "popularity": "hot"},
+    "caching": {"nodes": 5, "clients": 3, "keys": 60, "absent_percent": 20, "writes": "write-back"},
+}
+
+
+@pytest.mark.parametrize("slug", sample(CROWDED))
+def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage, slug):
+    stage.lab, lab = slug, find(slug)
+    parameters = lab.fill_parameters(lab.scenario("free-play").parameters | CROWDED[slug])
+    servers = [id for id, node in lab.setup(parameters).nodes.items() if node.kind == "server"]
+    log = [(2 * S, "crash", {"node": id}) for id in servers]
+    run = stage.make(*log, (3 * S, "restart_all", {}), until_us=6 * S, **parameters)
+    stage.open("free-play", run=run)
+    until(stage.page, "p.session.store.until_us >= 4e6 && p.view.freePlay.isLoaded")
+    for t_us in (0, 1_900_000, 2_500_000, 3_900_000):
+        player(stage.page, f"void (p.clock.pause(), p.clock.seek({t_us}), p.viewer.cut())")
+        until(stage.page, f"p.playback.t_us === {t_us}")
+        assert not re.search("undefined|NaN", stage.page.locator(".free-play").inner_html())
+    expect(stage.page.locator(".free-play svg text").first).to_be_visible()

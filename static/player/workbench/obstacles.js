@@ -81,7 +81,7 @@ function findScenario(lab, requirements) {
   );
   /** @type {Fields[]} */
   const fitting = lab.scenarios.filter((/** @type {Fields} */ scenario) =>
-    requirements.every(({ parameters }) =>
+    requirements.every(({ parameters = {} }) =>
       allows(parameters, { ...defaults, ...scenario.parameters }),
     ),
   );
