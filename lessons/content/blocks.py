@@ -154,6 +154,14 @@ class GuideStep:
     button: str = ""  # the name of one of the lab's steps
     holds: bool = False  # the reader must act before the run goes on
     is_goal: bool = False  # the reader may make any move to get there
+    is_anytime: bool = False  # it also counts if the reader solves it during an earlier step
+    hint: str = ""  # html
+    comments: tuple[tuple[str, str], ...] = ()  # on near misses: a condition and its html
+
+    @property
+    def conditions(self) -> str:
+        """All that the step reads from its run, in the form of `see`."""
+        return " then ".join([self.see, *(condition for condition, _ in self.comments)])
 
     @property
     def marked_result(self) -> str:

@@ -9,7 +9,8 @@ say what happened:
 
        Round robin keeps sending it a third of the requests.
 
-`{see: ...}` says what the step waits for. Its terms are joined by `then`, and each is one of these:
+`{see: ...}` says what the step waits for. Its terms are joined by `then`, or by `&` where their
+order is free, and each is one of these:
 
     crash or pause    an action, a note, a violated check or a challenge that was met
     crash(auth)       an action on this node, and on no other
@@ -24,8 +25,13 @@ What the reader is to do may also contain these:
     {button: stop-leader}              the step offers this step of the lab as a button
     {hold}                             the step needs the moment at which the run has paused
     {goal}                             the reader finds the way, so no move is a detour
+    {anytime}                          the step also counts if it is solved during an earlier one
 
 What happened may quote the figure's numbers, as in `The p99 fell from {p99 before} to {p99}.`
+Further paragraphs can help the reader on the way:
+
+    {hint} Try another algorithm.                  for a reader who asks or is stuck
+    {if: speed >= 4 & p99 > 500} It is too slow.   a comment, shown while its comparisons hold
 """
 
 import re
@@ -50,6 +56,9 @@ START = re.compile(r"\s*\{start: ([^{}]{1,300})\}")
 BUTTON = re.compile(r"\s*\{button: ([^{}]{1,300})\}")
 HOLD = re.compile(r"\s*\{(hold)\}")
 GOAL = re.compile(r"\s*\{(goal)\}")
+ANYTIME = re.compile(r"\s*\{(anytime)\}")
+HINT = re.compile(r"^\{(hint)\}\s*")
+COMMENT = re.compile(r"^\{if: ([^{}]{1,300})\}\s*")
 BOX = re.compile(r"\[([ xX])\] +")
 BOLD = re.compile(r"<strong>([^<]*)</strong>")
 STEPS_MAX = 12
@@ -69,6 +78,9 @@ class Step:
     button: str
     holds: bool
     is_goal: bool
+    is_anytime: bool
+    hint: Tokens
+    comments: list[tuple[str, Tokens]]
 
 
 class StepError(Exception):
@@ -111,6 +123,7 @@ def step_of(item: Tokens) -> Step:
     for at in range(begin, len(parts)):
         if see := take_see(parts[at]):
             words = joined(parts[begin : at + 1])
+            result, hint, comments = sort_paragraphs(parts[at + 1 :])
             return Step(
                 question=joined(parts[: max(0, begin - 1)]),
                 choices=choices,
@@ -120,12 +133,33 @@ def step_of(item: Tokens) -> Step:
                 holds=bool(take_option(words, HOLD)),
                 is_goal=bool(take_option(words, GOAL)),
                 see=see,
-                result=joined(parts[at + 1 :]),
+                is_anytime=bool(take_option(words, ANYTIME)),
+                result=result,
+                hint=hint,
+                comments=comments,
             )
     raise StepError(
         "The step does not say what shows that it is done.",
         "`{see: NAME}` at the end of what the reader is to do.",
     )
+
+
+def sort_paragraphs(parts: Sequence[Tokens]) -> tuple[Tokens, Tokens, list[tuple[str, Tokens]]]:
+    """Sorts what follows the instruction into the result, the hint and the comments."""
+    result, hint, comments = [], [], []
+    for part in parts:
+        if condition := take_option(part, COMMENT):
+            if " then " in condition or not all(map(COMPARISON.fullmatch, terms(condition))):
+                raise StepError(
+                    f"A comment depends on {condition[:60]!r}, which cannot be read.",
+                    "comparisons that are joined by `&`, such as `{if: speed >= 4 & p99 > 500}`.",
+                )
+            comments.append((condition, part))
+        elif take_option(part, HINT):
+            hint.append(part)
+        else:
+            result.append(part)
+    return joined(result), joined(hint), comments
 
 
 def choice_of(item: Tokens) -> tuple[Tokens, bool]:
@@ -178,12 +212,12 @@ def read_parameters(written: str) -> tuple[tuple[str, str], ...]:
 
 
 def terms(see: str) -> list[str]:
-    return see.split(" then ")
+    return re.split(" then | & ", see)
 
 
 def list_demands(step: blocks.GuideStep) -> set[str]:
     """What a step may need of its figure: its terms, the names in them, and its bold words."""
-    alternatives = [one for term in terms(step.see) for one in term.split(" or ")]
+    alternatives = [one for term in terms(step.conditions) for one in term.split(" or ")]
     names = [found[0] for one in alternatives if (found := re.match(NAME, one))]
     labels = [" ".join(unescape(one).split()) for one in BOLD.findall(step.html)]
     return {*alternatives, *names, *labels}

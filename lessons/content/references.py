@@ -122,7 +122,10 @@ def wrong_guide(
             example=guides.EXAMPLE,
         )
         for step in block.steps
-        for term, known in (*unknown_terms(step.see, info, figure), *unknown_quotes(step, figure))
+        for term, known in (
+            *unknown_terms(step.conditions, info, figure),
+            *unknown_quotes(step, figure),
+        )
         if not was_released(term, lab)
     ]
 
@@ -136,7 +139,9 @@ def list_outdated_terms(
     if info is None or lab.view is None or wrong_view(lab, info):
         return []
     figure = lab.view.of(info)
-    unknown = (term for step in guide.steps for term, _ in unknown_terms(step.see, info, figure))
+    unknown = (
+        term for step in guide.steps for term, _ in unknown_terms(step.conditions, info, figure)
+    )
     removed = list_removed_actions(lab, figure)
     return [term for term in unknown if was_released(term, lab)] + [
         term

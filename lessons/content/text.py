@@ -428,6 +428,9 @@ def guide_block(raw: blocks.Raw, text: Text) -> blocks.GuideBlock:
             button=step.button,
             holds=step.holds,
             is_goal=step.is_goal,
+            is_anytime=step.is_anytime,
+            hint=html(step.hint),
+            comments=tuple((condition, html(words)) for condition, words in step.comments),
             line=line,
         )
         for step, line in guides.read(raw, text.problems)

@@ -45,7 +45,7 @@ export {
 export { lifelines, progressOf, sequenceArrow } from "./figure/pieces/sequence.js";
 export { settingsOf } from "./figure/pieces/settings.js";
 export { remaining } from "./figure/pieces/timers.js";
-export { drawGhost, drawTries } from "./figure/pieces/tries.js";
+export { drawGhost, drawTries, keepTries } from "./figure/pieces/tries.js";
 export { verdictStrip } from "./figure/pieces/verdict-strip.js";
 export { grid, overflows, waitingLine } from "./figure/pieces/worker-pool.js";
 export { cells, gauge, legend, link, queue, server, traffic, wire } from "./figure/pieces.js";

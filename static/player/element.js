@@ -247,6 +247,7 @@ export class LabRun extends HTMLElement {
       marks_us: session.store.marked_us,
       marksKey: `${session.run} ${session.store.version} ${session.revision}`,
       settings: runs.settings,
+      awaited: viewer.awaited,
       objective: runs.scenario.objective,
       status: this.parts.status.now(),
       // whether the moment knows of every command, or is about to be replaced

@@ -156,7 +156,7 @@ def describe_guide(guide, lab):
     figure = view.of(import_module("labs.runs").lab(lab.lab).info()) if view else {"controls": []}
     html = " ".join(step.html for step in guide.steps)
     bold = {" ".join(unescape(one).split()) for one in re.findall("<strong>(.*?)</strong>", html)}
-    terms = {term for step in guide.steps for term in step.see.split(" then ")}
+    terms = {term for step in guide.steps for term in re.split(" then | & ", step.see)}
     awaited = [
         set(re.sub(r"\(.*", "", term).split(" or ")) & list_actions(figure) for term in terms
     ]

@@ -470,7 +470,7 @@ def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader
     slow = option_for(speed, "speed >= 4")
     reader.operate(speed, slow)
     assert reader.advance(1_000_000, 0)
-    reader.operate(speed, 0)
+    reader.operate(speed, 1)  # which the next step does not ask for either
     go_back(reader)
     assert reader.read()["words"] == "Slow."
     reader.click(f"{STRIP} button")

@@ -90,7 +90,10 @@ def test_the_past_fulfils_no_step_and_a_move_there_can_be_undone(engine_reader, 
     reader, result_us = engine_reader, read_time(engine_reader)
     reader.click(f"{STRIP} button")
     press(reader, "Home")  # where the server is still fast
+    assert read_phase(reader.page) == "past"
+    press(reader, "End")
     assert read_phase(reader.page) == "watch"
+    press(reader, "Home")
     reader.operate(speed, 1)
     go_back(reader)
     assert read_time(reader) == result_us
@@ -132,6 +135,7 @@ def test_node_names_are_kept_from_translation_also_after_an_update(stage):
 def test_a_figure_fits_320_px_and_its_guide_never_covers_the_focus(engine_reader, speed):
     page = engine_reader.page
     engine_reader.resize(320, 560)
+    expect(page.get_by_role("button", name="Previous moment")).to_be_visible()
     page.get_by_role("button", name="More").click()
     page.get_by_role("button", name="Describe in words").press("Enter")
     assert "the page scrolls sideways" not in overlaps(page)

@@ -213,6 +213,12 @@ LAB = Lab(
             target={"term": 0},
             after={"action": "remove_server"},
         ),
+        require(
+            "campaign",
+            "These servers start their own elections.",
+            topic=("stale-log", "held-messages"),
+        ),
+        require("campaign", "This server leads already.", target_not={"role": "leader"}),
         require("transfer", "Only a follower can take over.", target={"role": "follower"}),
     ),
     steps=(

@@ -205,11 +205,13 @@ FIGURES = (
         numbers=(
             readout("peak", "Load of the busiest shard", "%", drawn=True),
             readout("alone", "Load of a shard with only the famous cat", "%", drawn=True),
+            readout("holders", "Shards that hold the famous cat", drawn=True),
         ),
         moments={
             "make_famous": "{cat} is famous",
             "move_famous": "moved to shard {shard}",
             "copy_famous": "copy on shard {shard}",
+            "drop_copy": "copy removed",
         },
         status="none",
     ),
@@ -230,6 +232,9 @@ FIGURES = (
                 FIRST_POSITION,
                 action="place_server",
                 arg="position",
+            ).put_in_picture(),
+            toggle(
+                "virtual", "Virtual nodes", "off", "on", "off", action="spread_server", arg="state"
             ).put_in_picture(),
         ),
         numbers=(
@@ -259,6 +264,9 @@ FIGURES = (
             toggle(
                 "replay", "Copy changes too", "off", "on", "off", action="plan_replay", arg="replay"
             ).put_in_picture(),
+            toggle(
+                "by_hand", "By hand", "off", "on", "off", action="plan_by_hand", arg="state"
+            ).put_in_picture(),
         ),
         numbers=(
             readout("lost", "Payments lost", drawn=True),
@@ -267,6 +275,8 @@ FIGURES = (
         moments={
             "plan_pause": "",
             "plan_replay": "",
+            "plan_by_hand": "",
+            "step_by_hand": "{step}",
             "move_shard": "copy begins",
             "shard_moved": "{lost} lost, {refused} refused",
             "no-key-lost": "",

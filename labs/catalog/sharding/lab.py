@@ -226,6 +226,8 @@ LAB = Lab(
             node={"popularity": ("hot", "zipf")},
         ),
         require("shrink", "The cluster cannot have fewer shards.", node={"can_shrink": True}),
+        require("step_by_hand", "Plan a move by hand first.", node={"by_hand": True}),
+        require("step_by_hand", "Move the accounts first.", after={"action": "move_shard"}),
         require("move_boundary", "This run has no movable boundaries.", boundaries=True),
         *(
             require(
@@ -240,7 +242,9 @@ LAB = Lab(
             )
         ),
         require(
-            "move_famous copy_famous", "Make a cat famous first.", after={"action": "make_famous"}
+            "move_famous copy_famous drop_copy",
+            "Make a cat famous first.",
+            after={"action": "make_famous"},
         ),
     ),
     steps=(
@@ -265,6 +269,7 @@ LAB = Lab(
         "queue_slots": WATCHED_QUEUE_MAX - 1,
         "boundaries": FIRST_BOUNDARIES,
         "fans_per_s": fame.FANS_PER_S,
+        "likes_per_s": fame.LIKES_PER_S,
         "ana_hash": growth.ANA_HASH,
         "ring_size": growth.RING_SIZE,
         "first_position": growth.FIRST_POSITION,

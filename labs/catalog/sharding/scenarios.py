@@ -165,7 +165,7 @@ SCENARIOS = (
             "service_us": 50_000,
         },
         objective=Objective(p99_ms=1000, failures_percent=1),
-        why="Under any seed, a famous cat gets 36 reads per second, and a shard serves only 20.",
+        why="Under any seed, a famous cat gets 33 reads per second, and a shard serves only 20.",
         speed=1.0,
     ),
     scenario(

@@ -2,7 +2,7 @@
 import { button, el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
 import { field, markdownInput, openDialog } from "./dialog.js";
-import { readGuide, writeGuide } from "./guide_steps.js";
+import { ANY_ORDER, readGuide, writeGuide } from "./guide_steps.js";
 import { plainWords } from "./markup.js";
 import { select, text } from "./questions/controls.js";
 
@@ -11,6 +11,10 @@ const SMALL = "academy-button academy-small";
 const COMPARISON = /^(\S+) ([<>]=?|=) (.*)$/;
 const CHANGE = /^(\S+) (rises|falls)( by \d+%)?$/;
 const SECONDS = /^([\d.,]*)s$/;
+const ORDERS = [
+  ["", "then"],
+  [ANY_ORDER, "and, in any order"],
+];
 const RELATIONS = [
   [">=", "is at least"],
   [">", "is above"],
@@ -133,7 +137,11 @@ class GuideDialog {
           "What the reader does",
           this.words(step, "words", { rows: 3, required: true, "data-place": `words-${n}` }),
         ),
-        field("What happened, and why", this.words(step, "result", { rows: 3 })),
+        field(
+          "What happened, and why",
+          this.words(step, "result", { rows: 3 }),
+          "A paragraph that begins with {hint} is shown only to a reader who is stuck.",
+        ),
       ),
       el("b", {}, "The guide pauses when"),
       ...step.terms.map((_, at) => this.termFields(step, n, at)),
@@ -226,8 +234,11 @@ class GuideDialog {
   }
 
   termFields({ terms }, n, at) {
-    const term = terms[at];
-    const set = (value) => terms.splice(at, 1, value);
+    const readTerm = () => terms[at].replace(ANY_ORDER, "");
+    const term = readTerm();
+    const set = (value) => terms.splice(at, 1, order.value + value);
+    const order = select(ORDERS, term === terms[at] ? "" : ANY_ORDER, () => set(readTerm()));
+    order.ariaLabel = `Order ${at + 1}`;
     const [, seconds] = SECONDS.exec(term) ?? [];
     const [, name, relation, value] = (term !== "status = green" && COMPARISON.exec(term)) || [];
     const chosen = name ? `${name} >= 1` : seconds === undefined ? term : "3s";
@@ -251,7 +262,7 @@ class GuideDialog {
     return el(
       "div",
       { class: "guide-row" },
-      at ? "then" : null,
+      at ? order : null,
       what,
       ...(name ? [how, amount] : seconds === undefined ? [] : [time, "seconds"]),
       terms.length > 1 &&

@@ -1,6 +1,8 @@
 // The steps of a guide, from the body of its block and back (see lessons/content/guides.py).
 // A step is {question, choices: [{text, right}], words, terms, result}, and its texts are Markdown.
+// A term that may come in any order with the one before it begins with `ANY_ORDER`.
 
+export const ANY_ORDER = "& ";
 const STEP = /^\d+[.)] +/;
 const CHOICE = /^[-*+] \[([ xX])\] +(.*)$/;
 const SEE = /\s*\{see: ([^{}]*)\}[ \t]*$/m;
@@ -30,7 +32,7 @@ function readStep(item) {
     question: lines.slice(0, Math.max(first, 0)).join("\n").trim(),
     choices,
     words: rest.slice(0, see?.index).trim(),
-    terms: see?.[1].split(" then ") ?? [],
+    terms: see?.[1].split(/ then | (?=& )/) ?? [],
     result: see ? rest.slice(see.index + see[0].length).trim() : "",
   };
 }
@@ -41,11 +43,8 @@ export function writeGuide(steps) {
 
 function writeStep({ question, choices, words, terms, result }, at) {
   const boxes = choices.map(({ text, right }) => `- [${right ? "x" : " "}] ${text}`);
-  const parts = [
-    boxes.length && [question, ...boxes].join("\n"),
-    `${words} {see: ${terms.join(" then ")}}`,
-    result,
-  ];
+  const see = terms.join(" then ").replaceAll(" then & ", " & ").replace(/^& /, "");
+  const parts = [boxes.length && [question, ...boxes].join("\n"), `${words} {see: ${see}}`, result];
   const mark = `${at + 1}. `;
   return (
     mark +

@@ -1,4 +1,5 @@
 // What a step of a guide waits for: terms that are joined by "then" and must be met in that order.
+// Terms that are joined by "&" form a group, whose order is free.
 // lessons/content/guides.py describes and checks them.
 import { positionOf } from "../../player/figure/controls.js";
 import { formatNumber, numberAt } from "../../player/figure/numbers.js";
@@ -19,21 +20,27 @@ const COMPARE = {
  * its own. `before` has the figure's numbers from before the step changed anything.
  */
 export function termsOf(written, lab, figure) {
-  return written.split(" then ").map((term) => {
-    const [, seconds] = /^([\d.]+)s$/.exec(term) ?? [];
-    if (seconds)
-      return {
-        isTime: true,
-        isMet: ({ moment, since_us }) => moment.t_us >= since_us + seconds * 1e6,
-      };
-    if (term === "status = green")
-      return { isMet: ({ moment }) => ["ok", "recovered"].includes(moment.verdict) };
-    const [, name, sign, wanted] = /^(\S+) ([<>=]+) (.+)$/.exec(term) ?? [];
-    if (name) return comparison(figure, name, (value) => COMPARE[sign](value, wanted));
-    const [, changed, way, percent] = /^(\S+) (rises|falls)(?: by (\d+)%)?$/.exec(term) ?? [];
-    if (changed) return change(figure, changed, way, Number(percent ?? CHANGE_PERCENT));
-    return oneOf(term.split(" or "), lab);
-  });
+  return written
+    .split(" then ")
+    .flatMap((part, group) =>
+      part.split(" & ").map((text) => ({ ...readTerm(text, lab, figure), text, group })),
+    );
+}
+
+function readTerm(term, lab, figure) {
+  const [, seconds] = /^([\d.]+)s$/.exec(term) ?? [];
+  if (seconds)
+    return {
+      isTime: true,
+      isMet: ({ moment, since_us }) => moment.t_us >= since_us + seconds * 1e6,
+    };
+  if (term === "status = green")
+    return { isMet: ({ moment }) => ["ok", "recovered"].includes(moment.verdict) };
+  const [, name, sign, wanted] = /^(\S+) ([<>=]+) (.+)$/.exec(term) ?? [];
+  if (name) return comparison(figure, name, (value) => COMPARE[sign](value, wanted));
+  const [, changed, way, percent] = /^(\S+) (rises|falls)(?: by (\d+)%)?$/.exec(term) ?? [];
+  if (changed) return change(figure, changed, way, Number(percent ?? CHANGE_PERCENT));
+  return oneOf(term.split(" or "), lab);
 }
 
 /** The rises and falls at the end of a step, which must all still be true when it pauses. */
@@ -87,6 +94,7 @@ function comparison(figure, name, holds) {
     number,
     isReaders: Boolean(control),
     control,
+    holds,
     isMet({ moment }) {
       const value = control
         ? control.options[positionOf(control, moment)].value

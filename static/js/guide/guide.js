@@ -8,18 +8,24 @@
 // A move that the step did not ask for begins a detour, because its result may then be untrue. The
 // guide waits, and can take the run back to the moment before that move.
 //
+// A later step that is marked `{anytime}` is watched too. If the reader solves it early, the guide
+// shows its result at once, and leaves the step out when its turn comes.
+//
 // The guide's block in the text keeps the steps that are done, so that the reader can look back.
 import { el, setText } from "../../player/dom.js";
 import { numberAt } from "../../player/figure/numbers.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { shownBy } from "../../player/state/events.js";
-import { claimsOf, findUndone, isAction, termsOf } from "./conditions.js";
-import { isAskedFor } from "./moves.js";
+import { Coach } from "./coach.js";
+import { termsOf } from "./conditions.js";
+import { beginsStep, isAskedFor } from "./moves.js";
+import { Progress } from "./progress.js";
 import { fillQuotes } from "./quotes.js";
 
-const SEEN_MAX = 500;
+const STILL_US = 250_000; // of watching, for which a result is still true of the picture
 const OVERDUE_US = 45_000_000; // of watching, after which the reader may skip the step
+const REMEMBERED = ["before", "hasActed", "detour", "hasStrayed", "solved", "said_us", "tried_us"];
 
 export class Guide {
   /** `on.changed()` follows every change, and `on.choose(guide)` the reader's wish to follow it. */
@@ -36,7 +42,7 @@ export class Guide {
     this.again = link("Reset the guide", () => this.beginAgain());
     this.words.after(this.follow, this.again);
     this.storage = new TabStorage(`guide ${location.pathname} ${element.dataset.key}`);
-    this.seen = [];
+    this.solved = []; // the later steps that the reader has solved early
     this.isMeasured = this.steps.some(
       (step) => / (rises|falls)/.test(step.dataset.see) || step.querySelector(".guide-quote"),
     );
@@ -55,22 +61,35 @@ export class Guide {
     const canBegin = () => this.waitsForReader && (hasRun || (this.fitsRun && !lab.real));
     if (this.phase === "watch" && !canBegin()) this.phase = "ready";
     if (hasRun) this.resume(this.storage.read());
-    addEventListener("pagehide", () => (this.met || this.hasActed) && this.remember());
+    addEventListener("pagehide", () => (this.hasBegun || this.hasActed) && this.remember());
     this.show();
   }
 
   remember() {
-    const { done, met, seen, before, quoted, hasActed, detour, hasStrayed } = this;
-    this.storage.write({ done, met, seen, before, quoted, hasActed, detour, hasStrayed });
+    const { order, seen } = this.progress ?? {};
+    const fields = Object.fromEntries(REMEMBERED.map((name) => [name, this[name]]));
+    this.storage.write({ ...fields, done: this.done, quoted: this.quoted, order, seen });
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ met = 0, seen = [], before = {}, hasActed = false, detour = null, hasStrayed = false }) {
+  resume({ order = [], seen = [], ...stored }) {
     if (this.finished) return;
-    Object.assign(this, { met, seen, before, hasActed, detour, hasStrayed });
-    if (!met) return;
-    this.terms.splice(0, met);
-    this.phase = this.terms.length ? "watch" : "result";
+    for (const name of REMEMBERED) this[name] = stored[name] ?? this[name];
+    const { progress } = this;
+    Object.assign(progress, { order: order.filter((index) => index in progress.terms), seen });
+    this.watchLaterSteps();
+    if (this.hasBegun) this.phase = progress.waiting.length ? "watch" : "result";
+  }
+
+  get hasBegun() {
+    return !this.finished && this.progress.order.length > 0;
+  }
+
+  /** The index of the step after this one, leaving out those that are solved already. */
+  get following() {
+    let index = this.done + 1;
+    while (this.solved.includes(index)) index += 1;
+    return index;
   }
 
   get finished() {
@@ -102,7 +121,7 @@ export class Guide {
   /** The step of the lab that is offered as a button, until the run has shown something. */
   get button() {
     const { button } = this.step.dataset;
-    return this.met ? undefined : this.lab.steps.find(({ name }) => name === button);
+    return this.hasBegun ? undefined : this.lab.steps.find(({ name }) => name === button);
   }
 
   /** Whether the reader has to find the way, so that no move is a detour. */
@@ -111,7 +130,7 @@ export class Guide {
   }
 
   get waitsForReader() {
-    return this.isGoal || Boolean(this.button) || Boolean(this.terms[0]?.isReaders);
+    return this.isGoal || Boolean(this.button) || this.progress.due.some(isReaders);
   }
 
   /** Whether the run would show the result of the first step by itself, as a recording does. */
@@ -121,7 +140,7 @@ export class Guide {
 
   /** Whether the reader's next move has its effect only at the moment at which the run stands. */
   get holdsRun() {
-    if (this.phase === "result") return this.steps[this.done + 1]?.hasAttribute("data-hold");
+    if (this.phase === "result") return this.steps[this.following]?.hasAttribute("data-hold");
     return this.step.hasAttribute("data-hold") && !this.hasActed;
   }
 
@@ -131,20 +150,34 @@ export class Guide {
   }
 
   enter(done) {
-    this.done = done;
-    this.met = 0; // how many of the step's terms
-    this.prediction = null;
-    this.since_us = null;
     // the reader may have moved a control since the last result
-    this.before = { ...(this.phase === "result" ? this.quoted[done - 1]?.now : this.latest) };
+    this.before = { ...(this.phase === "result" ? this.quoted[this.done]?.now : this.latest) };
+    this.done = done;
+    this.prediction = null;
     this.hasActed = false;
+    this.tried_us = null; // of the reader's first move in this step
     this.isOverdue = false;
-    this.detour = null; // {bookmark, progress} from before it began
+    this.detour = null; // {bookmark, progress, guide} from before it began
+    this.early = null; // {index, t_us} of a later step whose result is shown
+    this.tense = "present";
+    this.coach?.stop();
     if (this.finished) return;
-    this.allTerms = termsOf(this.step.dataset.see, this.lab, this.figure);
-    this.terms = [...this.allTerms];
-    this.claims = claimsOf(this.terms);
+    this.progress = this.track(this.step, this.progress?.seen);
+    this.coach = new Coach(this);
+    this.watchLaterSteps();
     this.phase = this.step.querySelector(".guide-choices") ? "predict" : "watch";
+  }
+
+  track(step, seen) {
+    return new Progress(termsOf(step.dataset.see, this.lab, this.figure), this.lab, seen);
+  }
+
+  watchLaterSteps() {
+    this.later = this.steps.flatMap((step, index) =>
+      index > this.done && "anytime" in step.dataset && !this.solved.includes(index)
+        ? [{ index, progress: this.track(step) }]
+        : [],
+    );
   }
 
   /** `choice`: the item of the step's list that the reader expects. */
@@ -171,6 +204,7 @@ export class Guide {
     } else this.on.expectMove();
     // a new run that the step itself begins is not the reader's doing
     this.hasActed = hasActed && !this.start;
+    if (this.start) this.tried_us = null;
     this.changed();
   }
 
@@ -196,7 +230,7 @@ export class Guide {
   }
 
   advance() {
-    this.enter(this.done + 1);
+    this.enter(this.following);
     this.remember();
     if (!this.finished) return this.phase === "watch" ? this.watch() : this.changed();
     this.changed();
@@ -217,6 +251,8 @@ export class Guide {
     this.storage.write({ done: 0 });
     this.latest = {};
     this.hasStrayed = false;
+    this.solved = [];
+    this.phase = "watch";
     this.enter(0);
     this.viewer.engage();
     if (this.start && this.phase === "watch") this.watch();
@@ -231,45 +267,72 @@ export class Guide {
   checkMove(move) {
     const { lab, phase, runs } = this;
     const { isReviewing } = this.viewer;
+    if (this.early && !move.isPlay) this.leaveEarlyResult();
     if (this.detour || lab.real || (move.isPlay && (isReviewing || !this.holdsRun))) return;
-    if (phase === "result" && this.done + 1 === this.steps.length) return void this.advance();
-    const isGoalNext = this.steps[this.done + 1]?.matches("[data-goal]:not([data-start])");
-    if (phase === "result" && isGoalNext) return void this.advance();
+    if (phase === "result" && this.leadsOn(move)) return void this.advance();
     if (phase !== "result" && this.isGoal) return void (this.isBeforeProgress && this.restarted());
     if (
       phase !== "result" &&
       !this.isBeforeProgress &&
       isAskedFor(move, this, runs.playback.state)
     ) {
-      if (isReviewing) this.seen = [];
+      if (isReviewing) this.progress.seen = [];
       return;
     }
-    const { seen, since_us, hasActed } = this;
-    this.detour = { bookmark: runs.bookmark(), progress: { seen, since_us, hasActed } };
+    const { seen, since_us } = this.progress;
+    const { hasActed, said_us } = this;
+    const bookmark = runs.bookmark();
+    this.detour = { bookmark, progress: { seen, since_us }, guide: { hasActed, said_us } };
     this.remember();
     this.changed();
   }
 
+  /** Whether a move at a result counts as Next, because the reader is a step ahead. */
+  leadsOn(move) {
+    const step = this.steps[this.following];
+    if (!step || step.matches("[data-goal]:not([data-start])")) return true;
+    if (step.matches("[data-start]") || this.viewer.isReviewing) return false;
+    const progress = this.track(step);
+    return (
+      beginsStep(move, this.progress.terms, progress.due) &&
+      isAskedFor(move, { step, progress, lab: this.lab }, this.runs.playback.state)
+    );
+  }
+
+  leaveEarlyResult() {
+    this.early = null;
+    this.changed();
+  }
+
+  continueStep() {
+    this.transport.endReview();
+    this.leaveEarlyResult();
+    if (this.phase === "watch") this.transport.play();
+  }
+
   /** Whether a move at the playhead would undo something that the guide has counted. */
   get isBeforeProgress() {
-    const hasProgress = this.done > 0 || this.met > 0;
-    const isEarlier = this.runs.clock.t_us < (this.since_us ?? Infinity);
+    const hasProgress = this.done > 0 || this.hasBegun;
+    const isEarlier = this.runs.clock.t_us < (this.progress.since_us ?? Infinity);
     return this.viewer.isReviewing && hasProgress && isEarlier;
   }
 
   /** A replay stops where the guide had paused the run, because its words are about that moment. */
   stopReplay() {
-    if (!this.detour && (this.phase === "result" || this.holdsRun)) this.transport.pause();
+    if (this.early || (!this.detour && (this.phase === "result" || this.holdsRun)))
+      this.transport.pause();
   }
 
   async undoDetour() {
-    const { bookmark, progress } = this.detour;
+    const { bookmark, progress, guide } = this.detour;
     try {
       await this.commands.idle();
       // after a reload, the step may be waiting for its button again
       const playing = bookmark.playing && this.phase !== "ready";
       await this.runs.returnTo({ ...bookmark, playing });
-      Object.assign(this, progress);
+      Object.assign(this.progress, progress);
+      Object.assign(this, guide);
+      this.watchLaterSteps();
       this.endDetour();
     } catch (error) {
       this.viewer.tell(error.message, "refused");
@@ -289,21 +352,15 @@ export class Guide {
     this.changed();
   }
 
-  /** If the reader takes back a setting that the step asked for, the step asks for it again. */
-  rewind(moment) {
-    const met = findUndone(this.allTerms, this.met, moment);
-    if (met < 0) return;
-    Object.assign(this, { met, terms: this.allTerms.slice(met), seen: [] });
-    this.changed();
-  }
-
   // What the run shows
 
   passed(events, start, end) {
     if (this.viewer.engaged) this.saw(events.slice(start, end).map(shownBy).filter(Boolean));
   }
 
-  acted({ name, args }) {
+  acted({ name, args, t_us }) {
+    this.tried_us = Math.min(this.tried_us ?? Infinity, t_us);
+    if (t_us < this.said_us) this.said_us = t_us; // the run has branched
     if (this.isGoal && this.phase === "watch") this.transport.play();
     this.hasActed = true;
     this.saw([args?.node ? `${name}(${args.node})` : name]);
@@ -311,24 +368,29 @@ export class Guide {
 
   saw(names) {
     if (this.viewer.isReviewing) return;
-    this.seen = [...this.seen, ...names].slice(-SEEN_MAX);
+    for (const { progress } of [this, ...this.later]) progress.record(names);
   }
 
   restarted() {
-    if (this.isGoal && this.phase === "watch")
-      Object.assign(this, { met: 0, terms: [...this.allTerms] });
-    this.seen = [];
-    this.since_us = null;
+    if (this.isGoal && this.phase === "watch") this.progress.order = [];
+    Object.assign(this.progress, { seen: [], since_us: null });
+    this.watchLaterSteps();
+    this.said_us = null;
+    this.tried_us = 0;
     this.hasActed = true;
+  }
+
+  readNumbers(moment) {
+    return Object.fromEntries(
+      this.numbers.map((number) => [number.name, numberAt(number, moment, this.figure)]),
+    );
   }
 
   /** `before` follows the numbers until the reader acts, or until the watching begins. */
   measure(moment) {
-    this.latest = Object.fromEntries(
-      this.numbers.map((number) => [number.name, numberAt(number, moment, this.figure)]),
-    );
-    const isSet = this.terms[0]?.control && this.terms[0].isMet({ moment });
-    const isUntouched = this.waitsForReader && !this.hasActed && !this.met && !isSet;
+    this.latest = this.readNumbers(moment);
+    const isSet = this.progress.due.some((term) => term.control && term.isMet({ moment }));
+    const isUntouched = this.waitsForReader && !this.hasActed && !this.hasBegun && !isSet;
     // A reload brings back only the last seconds, which can leave a number without a value.
     for (const [name, value] of Object.entries(this.latest))
       if (isUntouched && value !== null) this.before[name] = value;
@@ -337,37 +399,80 @@ export class Guide {
 
   /** After each frame. */
   look(moment) {
-    if (!moment.settled || this.detour || this.viewer.isReviewing) return;
-    if (this.isMeasured) this.measure(moment);
-    if (this.phase === "watch") this.rewind(moment);
-    const { terms } = this;
-    // an action that comes before the control is set does not show the control's effect
-    if (terms[0]?.control && !terms[0].isMet({ moment }))
-      this.seen = this.seen.filter((name) => !isAction(name, this.lab));
-    if (this.phase !== "watch" || !this.viewer.engaged) return;
-    this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);
-    const waiting = terms.length;
-    const isMet = (term) =>
-      term.isMet({ seen: this.seen, moment, since_us: this.since_us, before: this.before });
-    while (terms[0] && (terms[1] || this.claims.every(isMet)) && isMet(terms[0])) {
-      terms.shift();
-      this.met += 1;
-      this.since_us = moment.t_us;
+    if (!moment.settled) return;
+    const { isReviewing, engaged } = this.viewer;
+    if (engaged && !isReviewing && !this.early) this.lookAhead(moment);
+    if (!isReviewing && !this.early && !this.detour) this.followStep(moment);
+    const { tense } = this;
+    this.tense = this.findTense(moment);
+    const hasNews = engaged && this.phase === "watch" && this.coach.look(moment);
+    if (hasNews || tense !== this.tense) this.changed();
+  }
+
+  /** The moment that the words are about: the latest result, or else the figure's opening. */
+  get subject_us() {
+    return this.early?.t_us ?? this.said_us ?? this.runs.scenario.opens_at_us ?? 0;
+  }
+
+  /** Whether the picture shows that moment, or an earlier or a later one. */
+  findTense({ t_us, seen_us }) {
+    const gap_us = t_us - this.subject_us;
+    const showsResult = this.early || this.phase === "result";
+    // The workbench's timeline goes back without a review.
+    const looksBack = this.viewer.isReviewing || (showsResult && seen_us >= this.subject_us);
+    if (gap_us <= -1 && looksBack) return "past";
+    return showsResult && gap_us > STILL_US * (this.runs.scenario.speed ?? 1) ? "later" : "present";
+  }
+
+  leavePast() {
+    if (this.viewer.isReviewing) return this.transport.endReview();
+    this.transport.pause();
+    return this.transport.jump(this.subject_us);
+  }
+
+  lookAhead(moment) {
+    for (const { index, progress } of this.later) {
+      progress.rewind(moment);
+      progress.dropEarlyActions(moment);
+      progress.advance(moment, this.before);
+      if (progress.waiting.length) continue;
+      this.solved = [...this.solved, index];
+      this.later = this.later.filter((other) => other.index !== index);
+      this.early = { index, t_us: moment.t_us };
+      this.pauseOnResult(index, moment);
+      this.changed();
+      return;
     }
-    const waited_us = (moment.t_us - this.since_us) / (this.runs.scenario.speed ?? 1);
+  }
+
+  followStep(moment) {
+    const { progress } = this;
+    const waited = progress.waiting.length;
+    if (this.isMeasured) this.measure(moment);
+    if (this.phase === "watch") progress.rewind(moment);
+    progress.dropEarlyActions(moment);
+    if (this.phase !== "watch" || !this.viewer.engaged) return;
+    progress.advance(moment, this.before);
+    const waited_us = (moment.t_us - progress.since_us) / (this.runs.scenario.speed ?? 1);
     const isOverdue = waited_us > OVERDUE_US && (this.isGoal || !this.waitsForReader);
-    if (terms.length === waiting && isOverdue === this.isOverdue) return;
+    if (progress.waiting.length === waited && isOverdue === this.isOverdue) return;
     this.isOverdue = isOverdue;
-    if (terms.length === 0) {
+    if (progress.waiting.length === 0) {
       this.phase = "result";
+      this.said_us = moment.t_us;
+      this.coach.stop();
       // the second half of a double click is not meant for the next step
-      const isOwn = (name) => this.allTerms.some((term) => term.isReaders && term.matches?.(name));
-      this.seen = this.seen.filter((name) => !isOwn(name));
-      this.quoted[this.done] = { before: this.before, now: this.latest };
-      fillQuotes(this.step, this.numbers, this.quoted[this.done]);
-      this.transport.pause();
-    } else if (!terms[0].isReaders) this.transport.play();
+      const isOwn = (name) => progress.terms.some((term) => term.isReaders && term.matches?.(name));
+      progress.seen = progress.seen.filter((name) => !isOwn(name));
+      this.pauseOnResult(this.done, moment);
+    } else if (!progress.due.some(isReaders)) this.transport.play();
     this.changed();
+  }
+
+  pauseOnResult(index, moment) {
+    this.quoted[index] = { before: this.before, now: this.readNumbers(moment) };
+    fillQuotes(this.steps[index], this.numbers, this.quoted[index]);
+    this.transport.pause();
   }
 
   changed() {
@@ -379,7 +484,7 @@ export class Guide {
     const { done, finished, steps } = this;
     for (const [at, step] of steps.entries()) step.classList.toggle("done", at < done);
     this.element.classList.toggle("finished", finished);
-    this.element.dataset.waiting = finished ? 0 : this.terms.length;
+    this.element.dataset.waiting = finished ? 0 : this.progress.waiting.length;
     this.follow.hidden = finished;
     this.again.hidden = done === 0;
     setText(
@@ -391,4 +496,8 @@ export class Guide {
 
 function link(words, onclick) {
   return el("button", { type: "button", class: "link", onclick }, words);
+}
+
+function isReaders(term) {
+  return term.isReaders;
 }

@@ -4,15 +4,19 @@ import { expectsMove } from "./conditions.js";
 
 /** @import { Fields } from "../../player/figure/types.js" */
 /**
- * @typedef {{control?: Fields, label?: string, action?: string, args?: Fields, isPlay?: true}} Move
+ * @typedef {{control?: Fields, label?: string, action?: string, args?: Fields, value?: unknown,
+ *   isPlay?: true}} Move
  */
 
 /**
  * @param {Move} move
- * @param {{step: Element, allTerms: Fields[], met: number, seen: string[], lab: Fields}} guide
+ * @param {{step: Element, progress: Fields, lab: Fields}} guide
  * @param {Fields | null} state
  */
-export function isAskedFor(move, { step, allTerms, met, seen, lab }, state) {
+export function isAskedFor(move, { step, progress, lab }, state) {
+  /** @type {Fields[]} */
+  const allTerms = [...progress.met, ...progress.waiting];
+  const [met, seen] = [progress.met.length, progress.seen];
   if (move.isPlay || isTooEarly(move, allTerms, met, seen)) return false;
   const words = step.getAttribute("data-words") ?? "";
   if (move.label && words.includes(move.label)) return true;
@@ -54,6 +58,22 @@ export function isAskedFor(move, { step, allTerms, met, seen, lab }, state) {
  */
 function isTooEarly(move, terms, met, seen) {
   const at = terms.findIndex((term) => term.matches && expectsMove(term, move));
-  const earlier = terms.slice(met, Math.max(at, 0));
+  const earlier = terms.slice(met, Math.max(at, 0)).filter(({ group }) => group < terms[at].group);
   return earlier.some((term) => term.matches && !term.isReaders && !seen.some(term.matches));
+}
+
+/**
+ * Whether a move at a step's result is what the next step begins with. A repeat of the finished
+ * step's action is not, because it may be the second half of a double click.
+ * @param {Move} move
+ * @param {Fields[]} finished The terms of the finished step.
+ * @param {Fields[]} due The first terms of the next step.
+ */
+export function beginsStep(move, finished, due) {
+  const isRepeat = finished.some((term) => term.matches && expectsMove(term, move));
+  return due.some((term) =>
+    term.control
+      ? term.control === move.control && term.holds(move.value)
+      : !isRepeat && expectsMove(term, move),
+  );
 }

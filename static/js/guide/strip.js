@@ -5,6 +5,7 @@ const FOCUS_MARGIN_PX = 8;
 const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
 const STRAYED = " With your changes, the figure may show something else.";
 const DETOUR = "The guide waits while you explore. Going back to it undoes your changes.";
+const PAST = "You are looking at an earlier moment of the run.";
 
 export class GuideStrip {
   constructor(lab) {
@@ -24,6 +25,9 @@ export class GuideStrip {
       this.buttons,
       this.pause,
     );
+    // Comments and hints stand below the figure, so that they never move it under the hand.
+    this.remarks = el("div", { class: "guide-remarks", "aria-live": "polite" });
+    lab.viewer.on("drawn", () => this.remarks.isConnected || lab.append(this.remarks));
     lab.hang(this.element);
     lab.addEventListener("focusin", ({ target }) =>
       requestAnimationFrame(() => this.uncover(target)),
@@ -46,24 +50,48 @@ export class GuideStrip {
     this.element.hidden = !guide;
     this.pause.hidden = !guide?.isOwn;
     this.lab.classList.toggle("introducing", Boolean(guide?.isOwn));
+    const phase = guide && choosePhase(guide);
+    this.markPicture(guide, phase);
+    this.showRemarks(phase === "watch" ? guide.coach : {});
     if (!guide) return void (hadFocus && this.lab.view.element.focus({ preventScroll: true }));
     const { done, steps, title } = guide;
-    const phase = guide.detour ? "detour" : guide.phase;
-    this.enterPhase(phase);
+    this.enterPhase(phase, guide.viewer.isReviewing);
     setText(this.count, `${done + 1} of ${steps.length}`);
     const [words, buttons] = PHASES[phase](guide);
-    if (this.shown !== `${title} ${done} ${phase}`) this.words.replaceChildren(...words);
-    this.shown = `${title} ${done} ${phase}`;
+    const shown = `${title} ${done} ${phase} ${guide.tense} ${guide.early?.index}`;
+    if (shown !== this.shown) this.words.replaceChildren(...words);
+    this.shown = shown;
     this.buttons.replaceChildren(...buttons);
     if (hadFocus && !this.element.contains(document.activeElement))
       this.element.focus({ preventScroll: true });
   }
 
-  /** After a prediction the reader reaches for the picture, so the strip keeps its height. */
-  enterPhase(phase) {
-    const { dataset, style } = this.element;
-    if (dataset.phase === "predict") style.minHeight = `${this.element.offsetHeight}px`;
-    if (phase !== "ready" && phase !== "watch") style.minHeight = "";
+  /** The picture learns what the step waits for, and is framed while it shows a reached goal. */
+  markPicture(guide, phase) {
+    const { viewer, classList } = this.lab;
+    const isReached = phase === "early" || (phase === "result" && guide.isGoal);
+    classList.toggle("goal-reached", isReached && guide.tense === "present");
+    const step = guide?.steps[guide.early?.index ?? guide.done];
+    viewer.awaited = step?.dataset.see.split(/ then | & /) ?? [];
+    viewer.invalidate();
+  }
+
+  showRemarks({ comment, hint }) {
+    const remarks = Object.entries({ "Not yet.": comment, "Hint:": hint })
+      .filter(([, words]) => words)
+      .map(([lead, words]) => el("div", {}, el("b", {}, `${lead} `), ...copyContent(words)));
+    const said = remarks.map(({ textContent }) => textContent).join();
+    if (said !== this.said) this.remarks.replaceChildren(...remarks);
+    this.said = said;
+  }
+
+  /** The strip keeps its height while the reader reaches for the picture or holds the scrubber. */
+  enterPhase(phase, isReviewing) {
+    const { dataset, style, offsetHeight } = this.element;
+    const isLeavingQuestion = dataset.phase === "predict" && ["ready", "watch"].includes(phase);
+    const staysAtWork = dataset.phase === "watch" && phase === "watch";
+    if (isReviewing || isLeavingQuestion || staysAtWork) style.minHeight = `${offsetHeight}px`;
+    else if (phase !== "ready" && phase !== "watch") style.minHeight = "";
     dataset.phase = phase;
   }
 
@@ -72,6 +100,13 @@ export class GuideStrip {
     this.lab.comeIntoSight();
     this.element.focus({ preventScroll: true });
   }
+}
+
+/** @param {import("./guide.js").Guide} guide */
+function choosePhase({ detour, early, tense, phase }) {
+  if (detour && !early) return "detour";
+  if (tense === "past") return "past";
+  return early ? "early" : phase;
 }
 
 /** [words, buttons] of each phase. */
@@ -85,7 +120,8 @@ const PHASES = {
   ready(guide) {
     const begin = (label) => [button(label, () => guide.watch(), "primary")];
     // The instruction would name controls that do nothing until the run has begun.
-    const actsLater = !guide.waitsForReader && guide.terms.some((term) => term.isReaders);
+    const actsLater =
+      !guide.waitsForReader && guide.progress.waiting.some((term) => term.isReaders);
     if (guide.done === 0 && guide.figure && (guide.lab.real || actsLater))
       return [[BEFORE_START], begin(guide.runs.page.whyNot ? "Watch the recording" : "Start")];
     return [copyOf(guide.step, ".guide-words"), begin(guide.waitsForReader ? "Start" : "Watch")];
@@ -93,33 +129,51 @@ const PHASES = {
   watch(guide) {
     const words = copyOf(guide.step, ".guide-words");
     if (guide.button) return [words, [button(guide.button.title, () => guide.press(), "primary")]];
-    const skip = button("Skip this step", () => guide.next());
-    if (guide.isGoal) return [words, [guide.isOverdue ? skip : "", ...retry(guide)]];
-    if (guide.waitsForReader) return [words, []];
+    // It takes the place of Hint, so it ignores the second half of a double click.
+    const skip = button("Skip this step", ({ detail }) => detail > 1 || guide.next());
+    const { coach } = guide;
+    const ask = coach.writtenHint && !coach.isStuck ? [button("Hint", () => coach.help())] : [];
+    const maySkip = guide.isOverdue || coach.isStuck;
+    if (guide.isGoal) return [words, [...ask, maySkip ? skip : "", ...retry(guide)]];
+    if (guide.waitsForReader) return [words, ask];
     // A step in a console can take several commands, so it may still be the reader's turn.
     const isTyped = guide.lab.real && guide.step.querySelector(".guide-words code");
     const hint = isTyped ? "" : el("span", { class: "strip-wait" }, "Watch what happens.");
-    return [words, [guide.isOverdue ? skip : hint, ...retry(guide)]];
+    return [words, [guide.isOverdue ? skip : hint, ...ask, ...retry(guide)]];
   },
   detour(guide) {
     const back = el("button", { type: "button", class: "primary" }, "Back to the guide");
     back.addEventListener("click", () => guide.undoDetour(), { once: true });
     return [[DETOUR], [back, button("Keep my changes", () => guide.keepDetour(), "link")]];
   },
+  past: (guide) => [[PAST], [button("Back to the guide", () => guide.leavePast(), "primary")]],
+  early(guide) {
+    const { index } = guide.early;
+    const lead = el("b", {}, `You have solved step ${index + 1} already. `);
+    return [
+      [lead, markLater(guide), ...copyOf(guide.steps[index], ".guide-result")],
+      [button("Continue", () => guide.continueStep(), "primary"), ...showAgain(guide)],
+    ];
+  },
   result(guide) {
-    const { step, prediction, done, steps } = guide;
+    const { step, prediction, following, steps } = guide;
     const result = copyOf(step, ".guide-result");
     const verdict =
       prediction &&
       ("right" in prediction.dataset ? "You predicted it." : "That is not what you predicted.");
     const said = result.length ? result : copyOf(step, ".guide-words");
     const lead = verdict ?? (result.length ? "" : "Done:");
-    const isLast = done + 1 === steps.length;
+    const isLast = following === steps.length;
     const onward = isLast ? onwardLink(guide) : [];
     const next = button(isLast ? "Finish" : "Next", () => guide.next(), onward[0] ? "" : "primary");
     return [
-      [lead ? el("b", {}, `${lead} `) : "", ...said, guide.hasStrayed ? STRAYED : ""],
-      [...onward, next, ...retry(guide)],
+      [
+        lead ? el("b", {}, `${lead} `) : "",
+        markLater(guide),
+        ...said,
+        guide.hasStrayed ? STRAYED : "",
+      ],
+      [...onward, next, ...showAgain(guide), ...retry(guide)],
     ];
   },
 };
@@ -127,6 +181,17 @@ const PHASES = {
 /** @param {import("./guide.js").Guide} guide */
 function retry(guide) {
   return guide.start ? [button("Once more", () => guide.repeat(), "link")] : [];
+}
+
+/** @param {import("./guide.js").Guide} guide */
+function markLater({ tense }) {
+  return tense === "later" ? el("i", {}, "Earlier in this run: ") : "";
+}
+
+/** @param {import("./guide.js").Guide} guide */
+function showAgain({ tense, figure, transport, subject_us }) {
+  if (tense !== "later" || !figure) return [];
+  return [button("Show that moment", () => transport.review(subject_us), "link")];
 }
 
 /**
@@ -138,9 +203,13 @@ function onwardLink({ element }) {
   return href ? [el("a", { class: "button primary", href }, "Start the course")] : [];
 }
 
-/** A part of the step with working links, and without ids, which a page may have only once. */
 function copyOf(step, selector) {
-  const copy = step.querySelector(selector)?.cloneNode(true);
+  return copyContent(step.querySelector(selector));
+}
+
+/** A part of the step with working links, and without ids, which a page may have only once. */
+function copyContent(part) {
+  const copy = part?.cloneNode(true);
   for (const named of copy?.querySelectorAll("[id]") ?? []) named.removeAttribute("id");
   return [...(copy?.childNodes ?? [])];
 }

@@ -89,6 +89,8 @@ export function drawNode(parts, node, before, topology, { jumped, reduced, speed
   parts.group.classList.toggle("overloaded", trouble !== "");
   drawWord(parts, now.word);
   setText(parts.badge, text);
+  const meetsCrown = now.shape === "crowned" && parts.badge.getAttribute("y") < 0;
+  setAttribute(parts.badge, "dx", meetsCrown ? 14 : null);
   if (parts.inGap) {
     const fits = textWidth(text, IN_GAP_PX, 400) <= parts.gap + parts.r / 2;
     setAttribute(parts.badge, "visibility", fits ? null : "hidden");

@@ -122,7 +122,7 @@ export class Figure extends Exhibit {
     const { viewer, runs, commands } = this;
     const control = this.figure.controls.find(({ options }) => options.includes(option));
     const label = control?.kind === "buttons" ? option.label : control?.label;
-    viewer.emit("move", { control, label, action, args });
+    viewer.emit("move", { control, label, action, args, value: option.value });
     viewer.engage();
     const isSpoiled = this.isViolated && hasParameters({ parameters });
     if (!action || isSpoiled) {

@@ -4,6 +4,7 @@
 //
 // Coordinates are CSS pixels, so text has the same size on a phone as on a desk.
 import { el, setAttribute, setText, svg } from "../dom.js";
+import { centre } from "./shapes.js";
 
 // From back to front. Moving marks pass behind shapes, and text is covered only by a thing
 // that the reader can hold.
@@ -14,13 +15,16 @@ export class Scene {
     this.layers = Object.fromEntries(LAYERS.map((name) => [name, new Layer(name)]));
     const groups = Object.values(this.layers).map((layer) => layer.element);
     this.svg = svg("svg", { role: "img", "aria-label": alt }, ...groups);
-    // It takes the focus from a button that disappears. Unnamed, it would be named by all its buttons.
+    // It takes the focus if no button is left. Unnamed, it would be named by all its buttons.
     const group = { class: "figure-picture", role: "group", "aria-label": "Drawing", tabindex: -1 };
     this.element = el("div", group, this.svg);
     this.overlays = new Map(); // key -> {element}
     this.isLifting = false;
     this.frame = 0;
     this.repaint = () => {}; // draws the same moment again
+    this.loan = null; // {key, holder}: whose focus another control holds
+    for (const type of ["click", "change"])
+      this.element.addEventListener(type, () => Object.assign(this, { loan: null }));
     this.trackInputDevice();
   }
 
@@ -42,14 +46,37 @@ export class Scene {
     for (const layer of Object.values(this.layers)) layer.finish();
     for (const [key, { element }] of this.overlays)
       if (!this.wanted.has(key)) {
-        if (element.contains(document.activeElement)) this.element.focus({ preventScroll: true });
+        if (element.contains(document.activeElement)) this.passFocus(key, element);
         element.remove();
         this.overlays.delete(key);
       }
+    this.returnFocus();
     if (this.size === `${width} ${height}`) return;
     this.size = `${width} ${height}`;
     this.svg.setAttribute("viewBox", `0 0 ${this.size}`);
     this.svg.setAttribute("height", height);
+  }
+
+  /** A control that disappears lends the focus to the nearest one that stays. */
+  passFocus(key, element) {
+    const locate = (control) => centre(control.getBoundingClientRect());
+    const from = locate(element);
+    const measure = (control) => Math.hypot(locate(control).x - from.x, locate(control).y - from.y);
+    const controls = [...this.wanted].flatMap((other) => this.findControl(other) ?? []);
+    const [holder = this.element] = controls.sort((a, b) => measure(a) - measure(b));
+    holder.focus({ preventScroll: true });
+    this.loan = { key, holder };
+  }
+
+  /** It gets the focus back when it reappears, unless the reader has gone on meanwhile. */
+  returnFocus() {
+    if (this.loan?.holder !== document.activeElement) this.loan = null;
+    else this.findControl(this.loan.key)?.focus({ preventScroll: true });
+  }
+
+  findControl(key) {
+    const { element } = this.overlays.get(key) ?? {};
+    return element?.matches("button") ? element : element?.querySelector("input, button");
   }
 
   /** Has the picture follow the reader's hand, even while the run is paused. */

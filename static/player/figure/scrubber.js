@@ -4,17 +4,16 @@ import { el, icon, setAttribute } from "../dom.js";
 import { placeLabels } from "../widgets/mark_labels.js";
 import { MomentAnnouncer } from "./announcer.js";
 import { listMoments } from "./moments.js";
+import { TimeScale } from "./time_scale.js";
 
-// Both in the time of watching.
-const SPAN_US_MIN = 15_000_000;
-const STEP_US = 500_000;
-const SPAN_GROWTH = 1.5; // the track grows in steps, so that its moments do not creep
+const STEP_US = 500_000; // of watching
 const SNAP_PX = { tap: 12, drag: 3 };
 
 export class Scrubber {
   constructor({ lab, figure, clock, viewer, transport }, pace, signal) {
     Object.assign(this, { lab, figure, clock, viewer, transport, pace });
     this.moments = [];
+    this.scale = new TimeScale([], 0, pace);
     this.observed = []; // marks that no event has, such as a change of the status
     this.announcer = new MomentAnnouncer();
     this.announced_us = Infinity;
@@ -80,10 +79,10 @@ export class Scrubber {
   /** The time under the pointer, or that of a moment within `snap_px` of it. */
   locate({ clientX }, snap_px) {
     const { left, width } = this.track.getBoundingClientRect();
-    const at_us = ((clientX - left) / width) * this.span_us;
-    const measure = ({ t_us }) => (Math.abs(t_us - at_us) / this.span_us) * width;
+    const part = (clientX - left) / width;
+    const measure = ({ t_us }) => Math.abs(this.scale.place(t_us) - part) * width;
     const [nearest] = this.moments.toSorted((a, b) => measure(a) - measure(b));
-    return nearest && measure(nearest) <= snap_px ? nearest.t_us : at_us;
+    return nearest && measure(nearest) <= snap_px ? nearest.t_us : this.scale.findTime(part);
   }
 
   handleKey(event) {
@@ -131,11 +130,12 @@ export class Scrubber {
 
   update(moment) {
     const { t_us, seen_us, playing, settled } = moment;
-    this.span_us = SPAN_US_MIN * this.pace;
-    while (this.span_us < Math.max(seen_us, t_us)) this.span_us *= SPAN_GROWTH;
-    this.bars.style.setProperty("--played", t_us / this.span_us);
-    this.bars.style.setProperty("--seen", seen_us / this.span_us);
     this.updateMoments(moment);
+    const moments_us = this.moments.map((named) => named.t_us);
+    this.scale = new TimeScale(moments_us, Math.max(seen_us, t_us), this.pace);
+    this.bars.style.setProperty("--played", this.scale.place(t_us));
+    this.bars.style.setProperty("--seen", this.scale.place(seen_us));
+    this.drawMoments();
     if (settled) this.announce(t_us);
     // A screen reader speaks every change of the focused slider.
     if (playing && document.activeElement === this.range) return;
@@ -148,25 +148,25 @@ export class Scrubber {
     const isSeen = ({ t_us }) => t_us <= seen_us;
     this.observed = this.observed.filter(isSeen);
     const seen = [...this.known.filter(isSeen), ...this.observed];
-    const key = `${marksKey} ${seen.length} ${this.span_us} ${this.width}`;
+    const key = `${marksKey} ${seen.length}`;
     if (key === this.key) return;
     this.key = key;
     seen.sort((a, b) => a.t_us - b.t_us);
     this.moments = listMoments(seen, this);
-    this.drawMoments();
+    this.listed = JSON.stringify(this.moments);
   }
 
   drawMoments() {
-    const { moments, span_us, width = 0 } = this;
-    const look = JSON.stringify([moments, span_us, width]);
+    const { moments, scale, width = 0 } = this;
+    const look = `${scale.span} ${width} ${this.listed}`;
     if (look === this.look) return;
     this.look = look;
-    const placed = placeLabels(moments, ({ t_us }) => (t_us / span_us) * width, width);
+    const placed = placeLabels(moments, ({ t_us }) => scale.place(t_us) * width, width);
     const dots = placed.map(({ mark: { t_us, kind, text }, label, shift }) => {
       const words = el("span", { "data-us": t_us }, label);
       const dot = el("i", { "data-kind": kind, title: text }, words);
       words.style.left = `${shift}px`;
-      dot.style.left = `${(100 * t_us) / span_us}%`;
+      dot.style.left = `${100 * scale.place(t_us)}%`;
       return dot;
     });
     this.marks.replaceChildren(...dots);

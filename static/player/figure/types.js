@@ -84,6 +84,8 @@
  * @property {object} store The loaded chunks.
  * @property {Fields} settings The parameters with which the run started.
  * @property {boolean} playing
+ * @property {number} seen_us The latest moment that the reader has watched.
+ * @property {string[]} awaited The terms of the step that a guide shows.
  * @property {boolean} reduced Whether the reader asks for reduced motion.
  * @property {() => {t_us: number, action?: string, args?: Fields}[]} marks
  */

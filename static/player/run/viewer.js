@@ -23,6 +23,7 @@ export class Viewer extends EventTarget {
   present_us = null; // while the viewer looks back with a figure's scrubber: where the run stands
   jumped = false; // the next frame does not follow on from the last, so nothing is animated
   reduced = false; // prefers reduced motion
+  awaited = []; // the terms of the step that a guide shows
   now = null; // what the last frame showed: {state, t_us, now_ms, jumped, seen_us, reduced}
 
   get isReviewing() {

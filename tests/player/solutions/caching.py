@@ -55,6 +55,13 @@ def serve_stale(solver):
     expire_with("refresh", "stale-while-revalidate")(solver)
 
 
+def evict_without_single_flight(solver):
+    solver.tap("evict")
+    solver.expect_unsolved(3)
+    solver.choose("single_flight", "off")
+    solver.tap("evict")
+
+
 SOLUTIONS = {
     "old-price": {
         1: lambda solver: solver.tap("cut"),
@@ -73,5 +80,6 @@ SOLUTIONS = {
         3: expire_with("crowd", 50),
         4: expire_with("single_flight", "on"),
         5: serve_stale,
+        6: evict_without_single_flight,
     },
 }

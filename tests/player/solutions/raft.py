@@ -74,10 +74,12 @@ SOLUTIONS = {
         1: commit_with_four_messages,
         2: tap_in_turn("pay Ana", "drop n1 n3"),
         3: withhold_the_acknowledgements,
+        4: tap_in_turn("node n1", "elect n2"),
+        5: tap_in_turn("pay Ana", "node n2", "elect n3"),
     },
     "stale-log": {
         1: tap_in_turn("elect n5"),
-        2: tap_in_turn("node n2", "node n3", "elect n5"),
+        2: tap_in_turn("node n3", "node n2", "elect n5"),
         3: elect_without_the_restriction,
         4: catch_up_before_the_election,
     },

@@ -24,15 +24,21 @@ def isolate_the_famous_cat(solver):
 
 
 def replicate_the_famous_cat(solver):
-    solver.tap("copy s2")
+    solver.drop("famous", "copy s2")
     solver.expect_unsolved(3)
-    solver.tap("copy s3")
+    solver.drop("famous", "copy s3")
 
 
 def relieve_the_fullest_server(solver):
     solver.choose("position", 60)
     solver.expect_unsolved(3)
     solver.choose("position", 80)
+
+
+def spread_the_new_server(solver):
+    solver.choose("virtual", "on")
+    solver.expect_unsolved(3)
+    solver.choose("position", 70)
 
 
 def move_the_shard(solver):
@@ -52,9 +58,17 @@ def pause_for_the_replay(solver):
     solver.tap("shard")
 
 
+def move_by_hand(solver):
+    solver.choose("by_hand", "on")
+    solver.tap("shard")
+    solver.wait(5)
+    for key in ("pause", "replay", "cut-over"):
+        solver.tap(key)
+
+
 SOLUTIONS = {
     "boundary": {1: balance_two_shards, 3: use_the_third_shard},
     "fame": {1: make_nala_famous, 2: isolate_the_famous_cat, 3: replicate_the_famous_cat},
-    "growth": {2: relieve_the_fullest_server},
-    "handover": {1: move_the_shard, 2: pause_throughout, 3: pause_for_the_replay},
+    "growth": {2: relieve_the_fullest_server, 3: spread_the_new_server},
+    "handover": {1: move_the_shard, 2: pause_throughout, 3: pause_for_the_replay, 4: move_by_hand},
 }

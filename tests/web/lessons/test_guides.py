@@ -53,6 +53,25 @@ def test_a_guide_is_its_steps_and_what_each_waits_for():
     assert "{see" not in "".join(step.html for step in found.steps)
 
 
+def test_a_hint_and_comments_are_no_part_of_the_result():
+    body = guide(
+        "1. Stop both. {anytime} {see: crash(n1) & crash(n2)}\n",
+        "   Two are down.\n\n   {hint} Tap *them*.\n\n   {if: status = green} All is well.",
+    )
+    (step,) = guides(body)[0].steps
+    ((condition, comment),) = step.comments
+    assert not problems(body)
+    assert step.is_anytime and "Tap <em>them</em>." in step.hint
+    assert condition == "status = green" and "All is well." in comment
+    assert "Tap" not in step.result and "well" not in step.result
+
+
+@pytest.mark.parametrize("condition", ["crash", "nothing > 1", "a > 1 then b > 1"])
+def test_a_comment_depends_only_on_comparisons_that_the_figure_has(condition):
+    ((_, what),) = problems(guide(f"1. Stop it. {{see: crash}}\n\n   {{if: {condition}}} No."))
+    assert repr(condition) in what
+
+
 def test_a_step_can_start_a_run_of_its_own_and_offer_a_button():
     body = guide("1. {start: nodes=3, pre_vote=false} Stop it. {button: crash-leader} {see: crash}")
     (step,) = guides(body)[0].steps

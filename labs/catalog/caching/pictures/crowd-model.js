@@ -1,5 +1,6 @@
 // @ts-check
 // The facts that the figure of the crowd draws, quotes and describes.
+import { keepTries } from "/static/player/drawing.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readCrowd>} Crowd */
@@ -10,7 +11,8 @@ const SLOW_MS = 1000;
 export const formatWait = (ms) => `${(ms / 1000).toFixed(1)} s`;
 
 /** @param {View} view */
-export function readCrowd({ state, constants, t_us }) {
+export function readCrowd(view) {
+  const { state, constants, t_us } = view;
   const client = state.nodes.c1.state;
   /** @type {Fields[][]} */
   const [waiters, tries] = [client.waiters, client.stampedes];
@@ -18,14 +20,14 @@ export function readCrowd({ state, constants, t_us }) {
   const isServedStale = entry && client.stampede?.defence === "serve stale";
   return {
     size: client.crowd,
-    page: entry?.expires_us > t_us ? "cached" : isServedStale ? "stale" : "expired",
+    page: entry?.expires_us > t_us ? "cached" : isServedStale ? "stale" : "missing",
     queue: waiters.filter(({ kind }) => kind !== "cache"),
     parked: waiters.filter(
       ({ kind, since_us }) => kind === "cache" && t_us - since_us > constants.noticed_us,
     ),
     isUnderWay: Boolean(client.stampede),
     latest: client.stampede ?? tries.at(-1),
-    tries,
+    tries: keepTries(view, "stampedes", tries),
   };
 }
 

@@ -41,21 +41,21 @@ function layOut({ width }) {
       seats: { x: 2, y: 26, width: width - 148, height: 92 },
       cache: { x: width - 116, y: 26, width: 114, height: 92 },
       switches: [
-        { x: 24, y: 180 },
-        { x: width - 126, y: 180 },
+        { x: 24, y: 176 },
+        { x: 24, y: 208 },
       ],
-      lane: { x: 2, y: 226, width: width - 70, height: 60 },
-      database: { x: width - 66, y: 220, width: 64, height: 70 },
-      ana: { x: 2, y: 296, width: width - 4, height: 36 },
-      chart: { x: 2, y: 338, width: width - 4, height: 118 },
-      height: 458,
+      lane: { x: 2, y: 252, width: width - 70, height: 56 },
+      database: { x: width - 66, y: 240, width: 64, height: 70 },
+      ana: { x: 2, y: 316, width: width - 4, height: 36 },
+      chart: { x: 2, y: 358, width: width - 4, height: 146 },
+      height: 506,
     };
   const x = width * 0.46;
   return {
     isWide: true,
     seats: { x: 8, y: 34, width: width * 0.36, height: 160 },
-    cache: { x, y: 34, width: 150, height: 124 },
-    switches: [222, 258].map((y) => ({ x: x + 8, y })),
+    cache: { x, y: 30, width: 150, height: 100 },
+    switches: [228, 262].map((y) => ({ x: x + 8, y })),
     lane: { x: 8, y: 310, width: width - 122, height: 76 },
     database: { x: width - 108, y: 290, width: 100, height: 110 },
     ana: { x: 8, y: 400, width: 380, height: 36 },
@@ -91,12 +91,12 @@ function draw(scene, view) {
   drawQueue(scene, view, layout, crowd);
   drawPerson(scene, layout.ana, readAna(view, crowd));
   drawTries(scene, layout.chart, {
-    x: { label: "size of the crowd →", most: view.constants.crowd_max },
-    y: { label: "↑ Ana’s wait", most: PLACES * view.settings.database_ms },
-    tries: crowd.tries.map(({ crowd: x, payment_ms: y, defence }) => ({
-      x,
-      y,
-      label: `${defence && `${defence}: `}${formatWait(y)}`,
+    x: { label: "shoppers who waited →", most: PLACES },
+    y: { label: "↑ Ana’s wait in seconds", most: (PLACES * view.settings.database_ms) / 1000 },
+    tries: crowd.tries.map(({ delayed, payment_ms, defence }) => ({
+      x: delayed,
+      y: payment_ms / 1000,
+      label: defence || formatWait(payment_ms),
       series: defence,
       tone: defence ? "ok" : "bad",
     })),
@@ -150,7 +150,7 @@ function drawShoppers(scene, view, { seats, cache, isWide }, crowd) {
   }
   const door = side(cache, "left");
   for (const seat of parked) path(scene, [door, locateSeat(seats, seat)], { tone: "highlight" });
-  if (crowd.page === "expired") return;
+  if (crowd.page === "missing") return;
   // A ray joins the cache to each shopper whom it served in the last quarter of a second.
   const arrived = view.reduced ? crowd.size : view.state.nodes.c1.state.arrived;
   for (let age = 0; age < Math.min(arrived, size / 4, COLUMNS); age++) {
@@ -171,8 +171,8 @@ function drawCache(scene, view, { cache }, { page, parked, isUnderWay }) {
   const tone = page === "cached" ? "ok" : page === "stale" ? "warn" : "bad";
   const bottom = cache.y + cache.height;
   text(scene, x, 13, "Cache", { strong: true });
-  rect(scene, cache, { tone, dashed: page === "expired", radius: 14 });
-  if (page !== "expired") drawProduct(scene, { x, y: y - 11 }, "shirt", cache.height * 0.55);
+  rect(scene, cache, { tone, dashed: page === "missing", radius: 14 });
+  if (page !== "missing") drawProduct(scene, { x, y: y - 11 }, "shirt", cache.height * 0.55);
   else
     text(scene, x, y - 11, parked.length ? `${parked.length} wait` : "miss!", {
       size: "big",
@@ -183,8 +183,11 @@ function drawCache(scene, view, { cache }, { page, parked, isUnderWay }) {
   const area = around({ x, y: bottom + 23 }, cache.width, 32);
   if (isUnderWay)
     text(scene, x, bottom + 23, page === "cached" ? "filled again" : "being fetched", CAPTION);
-  else
+  else {
     drawButton(scene, view, "expire", { area, label: "Let it expire", action: "expire_hot_key" });
+    const below = { ...area, y: area.y + 37 };
+    drawButton(scene, view, "evict", { area: below, label: "Evict it", action: "evict_hot_key" });
+  }
 }
 
 /**

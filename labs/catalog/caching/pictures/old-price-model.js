@@ -1,12 +1,14 @@
 // @ts-check
 // The facts that the figure of the price cut draws, quotes and describes.
+import { keepTries } from "/static/player/drawing.js";
 import { formatPrice, NAMES } from "./shop.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readSale>} Sale */
 
 /** @param {View} view */
-export function readSale({ state, constants, t_us }) {
+export function readSale(view) {
+  const { state, constants, t_us } = view;
   const { c1, n1, db } = state.nodes;
   const { old_price, new_price, customers } = constants;
   /** @type {Fields[]} */
@@ -35,7 +37,7 @@ export function readSale({ state, constants, t_us }) {
     stale: purchases.filter(({ isStale }) => isStale).length,
     reads: purchases.filter(({ is_miss }) => is_miss).length,
     /** @type {Fields[]} */
-    tries: c1.state.sales,
+    tries: keepTries(view, "sales", c1.state.sales),
   };
 }
 

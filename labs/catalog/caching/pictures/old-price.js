@@ -28,7 +28,7 @@ import { drawDatabase, drawProduct, formatPrice, measureProgress } from "./shop.
 /** @typedef {ReturnType<typeof layOut>} Layout */
 
 const WIDE = { box: 112, radius: 70, y: 112, controls: 242, customers: 288, row: 70, height: 448 };
-const NARROW = { box: 64, radius: 50, y: 80, controls: 178, customers: 214, row: 46, height: 456 };
+const NARROW = { box: 64, radius: 50, y: 80, controls: 178, customers: 214, row: 46, height: 496 };
 const COLUMNS = 12;
 const TRAVEL_US = 480_000;
 
@@ -49,7 +49,7 @@ function layOut({ width }) {
     database: { x: right - box / 2, y },
     chart: isWide
       ? { x: right + 36, y: 8, width: width - right - 48, height: 250 }
-      : { x: 2, y: 324, width: width - 4, height: 130 },
+      : { x: 2, y: 324, width: width - 4, height: 170 },
   };
 }
 
@@ -231,13 +231,15 @@ function drawCustomers(
  * @param {Area} area
  * @param {Sale} sale
  */
-function drawChart(scene, { constants }, area, { tries }) {
+function drawChart(scene, { constants, awaited }, area, { tries }) {
   const latest = tries.at(-1);
   const ttlGoal = { x: constants.stale_goal + 0.9, y: constants.reads_goal + 0.7 };
+  const freshGoal = { x: 0.7, y: constants.reads_goal - 0.4 };
+  const wantsFresh = awaited.length ? awaited.includes("fresh_and_cheap") : latest?.invalidates;
   drawTries(scene, area, {
     x: { label: "customers who overpaid →", most: constants.customers },
     y: { label: "↑ database reads", most: constants.customers / 2 + 1 },
-    goal: latest?.invalidates ? undefined : ttlGoal,
+    goal: wantsFresh ? freshGoal : ttlGoal,
     tries: tries.map((attempt) => ({
       x: attempt.stale,
       y: attempt.reads,

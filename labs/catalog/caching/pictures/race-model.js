@@ -1,5 +1,6 @@
 // @ts-check
 // The facts that the figure of the race draws, quotes and describes.
+import { keepTries } from "/static/player/drawing.js";
 import { formatPrice } from "./shop.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
@@ -100,7 +101,7 @@ export function describe(view) {
       {
         title: "Your tries",
         columns: ["Order", "Leases", "Ben saw"],
-        rows: races.map((/** @type {Fields} */ race) => [
+        rows: keepTries(view, "races", races).map((/** @type {Fields} */ race) => [
           nameOrder(race.order),
           race.leases ? "on" : "off",
           formatPrice(race.price),

@@ -7,6 +7,7 @@ import {
   CAPTION,
   centre,
   circle,
+  clamp,
   cross,
   definePicture,
   dragOnto,
@@ -15,6 +16,7 @@ import {
   drawPerson,
   drawSwitch,
   HEADING,
+  keepTries,
   LABEL,
   NOTE,
   rect,
@@ -58,9 +60,16 @@ function layOut({ width }) {
 function draw(scene, view) {
   const [layout, steps] = [layOut(view), readSteps(view)];
   const { left, right, top, bottom, lanes, isWide } = layout;
-  drawLane(scene, view, layout, steps, "database");
-  drawLane(scene, view, layout, steps, "cache");
   const cards = steps.map((step) => ({ step, ...offerCard(scene, view, layout, step) }));
+  // The results belong to the order that has run, so they are put away while it changes.
+  const results = makeRoom(view, layout, cards) ? [] : steps;
+  drawLane(scene, view, layout, results, "database");
+  drawLane(scene, view, layout, results, "cache");
+  for (const step of results) {
+    const { area } = cards[step.index];
+    drawMessage(scene, view, layout, area, step);
+    if (step.at_us) drawLease(scene, { x: lanes.cache, y: centre(area).y }, step);
+  }
   const isMovingAna = cards.some(({ step, isHeld }) => isHeld && "rs".includes(step.letter));
   const hint = isMovingAna ? "Ana must read, then store" : "time runs down ↓";
   text(scene, (left + right) / 2, top - 6, hint, { ...CAPTION, strong: isMovingAna });
@@ -76,10 +85,30 @@ function draw(scene, view) {
   const ben = readBen(view);
   drawPerson(scene, { x: left, y: bottom + 22, width: right - left, height: 36 }, ben);
   const x = steps[3].cache ? lanes.cache : lanes.database + 20;
-  if (ben.tone)
+  if (ben.tone && results.length)
     arrow(scene, { x, y: bottom }, { x, y: bottom + 20 }, { tone: ben.tone, thick: true });
   drawEarlierOrders(scene, view, layout);
   return layout.height;
+}
+
+/**
+ * Slides the other cards aside as a carried one passes them, as far as the order is possible.
+ * Returns whether a card is being carried.
+ * @param {DrawingView} view
+ * @param {Layout} layout
+ * @param {{step: Step, area: Area}[]} cards
+ */
+function makeRoom(view, { top, row }, cards) {
+  const findPlace = (/** @type {Area} */ area) => (centre(area).y - top) / row - 0.5;
+  const carried = cards.find(({ step, area }) => Math.abs(findPlace(area) - step.index) > 0.01);
+  if (!carried) return false;
+  const { letter, index: from } = carried.step;
+  for (const { index } of listMoves(view.state.nodes.c1.state.order, letter)) {
+    const way = Math.sign(index - from);
+    const passed = clamp(3 * (findPlace(carried.area) - index) * way + 2);
+    cards[index].area = { ...cards[index].area, y: cards[index].area.y - way * passed * row };
+  }
+  return true;
 }
 
 /**
@@ -148,8 +177,6 @@ function offerCard(scene, view, layout, step) {
     action: "order_steps",
     args: { order: moved },
   }));
-  drawMessage(scene, view, layout, area, step);
-  if (step.at_us) drawLease(scene, { x: layout.lanes.cache, y: centre(area).y }, step);
   const label = `${step.title} ${step.detail}, step ${step.index + 1}`;
   return dragOnto(scene, view, view.constants.steps[step.letter], { area, label, zones });
 }
@@ -224,7 +251,7 @@ function drawEarlierOrders(scene, view, { isWide, left, right, bottom, tries }) 
   const [x, top, pitch] = isWide ? [right + 32, 22, 46] : [left, bottom + 72, 21];
   text(scene, x, top, "Your tries, and what Ben saw", NOTE);
   /** @type {Fields[]} */
-  const races = view.state.nodes.c1.state.races.slice(-tries);
+  const races = keepTries(view, "races", view.state.nodes.c1.state.races).slice(-tries);
   for (const [line, { order, leases, price }] of races.entries()) {
     const y = top + (line + (isWide ? 0.7 : 1)) * pitch;
     for (const [index, letter] of [...order].entries()) {

@@ -1,5 +1,6 @@
 // @ts-check
 // The facts that the figure of eviction by hand draws, quotes and describes.
+import { keepTries } from "/static/player/drawing.js";
 import { NAMES } from "./shop.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
@@ -8,14 +9,17 @@ import { NAMES } from "./shop.js";
  * The hits and misses of the reader, LRU, the optimum and the reader's last try at the queue.
  * @param {View} view
  */
-export function readScores({ state }) {
-  const { visits, before, has_queue } = state.nodes.c1.state;
+export function readScores(view) {
+  const { visits, before, has_queue } = view.state.nodes.c1.state;
   /** @type {{name: string, hits: boolean[]}[]} */
   const rows = ["You", "LRU", "Optimum"].map((name) => ({
     name,
     hits: visits.map((/** @type {Fields} */ visit) => visit[name.toLowerCase()]),
   }));
-  if (has_queue && before.length) rows.push({ name: "Last try", hits: before });
+  const isOver = has_queue && visits.length === view.constants.round;
+  const rounds = [before, isOver ? rows[0].hits : []].filter(({ length }) => length);
+  const last = keepTries(view, "rounds", rounds).at(isOver ? -2 : -1);
+  if (has_queue && last) rows.push({ name: "Last try", hits: last });
   return rows.map((row) => ({ ...row, misses: row.hits.filter((isHit) => !isHit).length }));
 }
 
@@ -43,20 +47,25 @@ export function judgeRound(view) {
 export const NUMBERS = {
   yours: (/** @type {View} */ view) => readScores(view)[0].misses,
   lru: (/** @type {View} */ view) => readScores(view)[1].misses,
+  avoidable(/** @type {View} */ view) {
+    const [yours, , optimum] = readScores(view);
+    return yours.misses - optimum.misses;
+  },
 };
 
 /** @param {View} view */
 export function describe(view) {
-  const { cached, incoming, wanted, lru } = view.state.nodes.c1.state;
+  const { cached, incoming, wanted, lru, optimum = [], has_queue } = view.state.nodes.c1.state;
   const [scores, { name, outcome }] = [readScores(view), readCustomer(view)];
   const list = (/** @type {string[]} */ products) => products.join(", ") || "nothing";
   const choice = incoming ? ` Evict one product to make room for the ${incoming}.` : "";
+  const best = has_queue ? ` The optimum holds ${list(optimum)}.` : "";
   const rows = wanted.map((/** @type {string} */ product, /** @type {number} */ index) => [
     `${NAMES[index]}: ${product}`,
     ...scores.map(({ hits }) => (index >= hits.length ? "to come" : hits[index] ? "hit" : "miss")),
   ]);
   return {
-    summary: `${name}: ${outcome}. Your cache holds ${list(cached)}, and LRU holds ${list(lru)}.${choice}`,
+    summary: `${name}: ${outcome}. Your cache holds ${list(cached)}, and LRU holds ${list(lru)}.${best}${choice}`,
     parts: [
       {
         title: "Requests",

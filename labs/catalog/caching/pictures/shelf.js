@@ -25,9 +25,10 @@ import { drawProduct, measureProgress, NAMES } from "./shop.js";
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof layOut>} Layout */
 
-const WIDE = { person: 174, table: 254, row: 34, names: 84, totals: 60, icon: 50, height: 456 };
-const NARROW = { person: 232, table: 300, row: 23, names: 58, totals: 22, icon: 32, height: 456 };
+const WIDE = { person: 186, table: 274, row: 34, names: 84, totals: 60, icon: 50, height: 476 };
+const NARROW = { person: 292, table: 360, row: 23, names: 58, totals: 22, icon: 32, height: 506 };
 const TRAVEL_US = 450_000;
+const QUEUE_SHOWN = 7; // all that are left at the first eviction
 
 /** @param {DrawingView} view */
 function layOut({ width }) {
@@ -68,7 +69,7 @@ const locateIcon = (tile) => ({ x: centre(tile).x, y: centre(tile).y - 13 });
 function draw(scene, view) {
   const layout = layOut(view);
   const { cache, isWide, height } = layout;
-  drawStock(scene, view, layout);
+  (view.state.nodes.c1.state.has_queue ? drawQueue : drawStock)(scene, view, layout);
   drawCache(scene, view, layout);
   if (isWide)
     arrow(
@@ -85,7 +86,7 @@ function draw(scene, view) {
   );
   drawRequests(scene, view, layout);
   drawScores(scene, view, layout);
-  drawRival(scene, view, layout);
+  drawRivals(scene, view, layout);
   drawSwitch(scene, view, "customers", { x: 4, y: height - 20 });
   const area = { x: view.width - 102, y: height - 36, width: 100, height: 32 };
   drawButton(scene, view, "new round", { area, label: "New round", action: "start_round" });
@@ -116,14 +117,14 @@ function labelTile(scene, view, tile, product, verb) {
  * @param {Layout} layout
  */
 function drawStock(scene, view, { database, icon }) {
-  const { incoming, has_queue } = view.state.nodes.c1.state;
+  const { incoming } = view.state.nodes.c1.state;
   const { products } = view.constants;
   rect(scene, database, { tone: "track", radius: 14, layer: "back" });
   text(
     scene,
     database.x + 12,
     database.y + database.height * 0.14,
-    has_queue ? "Database: the queue picks products" : "Database: has everything, but is slow",
+    "Database: has everything, but is slow",
     HEADING,
   );
   for (const [index, product] of products.entries()) {
@@ -131,7 +132,28 @@ function drawStock(scene, view, { database, icon }) {
     const isIncoming = product === incoming;
     rect(scene, tile, { tone: isIncoming ? "warn" : "empty", thick: isIncoming, radius: 10 });
     drawProduct(scene, locateIcon(tile), product, icon);
-    labelTile(scene, view, tile, product, incoming || has_queue ? "" : "request");
+    labelTile(scene, view, tile, product, incoming ? "" : "request");
+  }
+}
+
+/**
+ * The coming requests decide what is best to evict, so they take the place of the database.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Layout} layout
+ */
+function drawQueue(scene, view, { database: panel, icon }) {
+  const { wanted, visits, incoming, cached } = view.state.nodes.c1.state;
+  const coming = wanted.slice(visits.length);
+  const title = coming.length ? "Coming requests, from left to right" : "No request is left";
+  rect(scene, panel, { tone: "track", radius: 14, layer: "back" });
+  text(scene, panel.x + 12, panel.y + panel.height * 0.14, title, HEADING);
+  for (const [place, product] of coming.slice(0, QUEUE_SHOWN).entries()) {
+    const tile = locateTile(panel, place, QUEUE_SHOWN);
+    const isAtStake = Boolean(incoming) && cached.includes(product);
+    rect(scene, tile, { tone: isAtStake ? "plain" : "empty", radius: 10 });
+    drawProduct(scene, locateIcon(tile), product, Math.min(icon, tile.width - 8));
+    labelTile(scene, view, tile, product, "");
   }
 }
 
@@ -141,7 +163,7 @@ function drawStock(scene, view, { database, icon }) {
  * @param {Layout} layout
  */
 function drawCache(scene, view, { cache, database, icon }) {
-  const { cached, incoming, visits, wanted, moved_us, evicted, waiting } =
+  const { cached, incoming, visits, wanted, moved_us, evicted, waiting, has_queue } =
     view.state.nodes.c1.state;
   const { products, slots } = view.constants;
   const tone = incoming ? "warn" : "info";
@@ -163,7 +185,9 @@ function drawCache(scene, view, { cache, database, icon }) {
       continue;
     }
     const progress = isLatest && !isHit ? measureProgress(view, moved_us, TRAVEL_US) : 1;
-    const source = locateIcon(locateTile(database, products.indexOf(product), products.length));
+    const source = locateIcon(
+      locateTile(database, has_queue ? 0 : products.indexOf(product), products.length),
+    );
     if (evicted && progress < 1)
       drawProduct(scene, locateIcon(tile), evicted, icon * (1 - progress));
     scene.lift(() =>
@@ -232,24 +256,30 @@ function drawScores(scene, view, layout) {
 }
 
 /**
- * Draws LRU's own cache. On a phone it gives way to the row of the last try.
+ * Draws the rivals' caches. The optimum's content is known only if the coming requests are.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Layout} layout
  */
-function drawRival(scene, view, { isWide, person, table, row }) {
-  const { lru, has_queue, before } = view.state.nodes.c1.state;
-  if (!isWide && has_queue && before.length) return;
-  const { slots } = view.constants;
-  const [y, size] = isWide ? [person + 16, 38] : [table + 4 * row + 9, 28];
-  const locate = (/** @type {number} */ slot) => 92 + slot * (size + 4);
-  text(scene, 2, y, "LRU’s cache", { anchor: "start" });
-  for (let slot = 0; slot < slots; slot++) {
-    const [point, product] = [{ x: locate(slot) + size / 2, y }, lru.at(-1 - slot)];
-    rect(scene, around(point, size, size), { tone: "empty", dashed: !product });
-    if (product) drawProduct(scene, point, product, size * 0.7);
+function drawRivals(scene, view, { database, cache, isWide }) {
+  const { lru, optimum = [], has_queue } = view.state.nodes.c1.state;
+  const [top, size] = [cache.y + cache.height + 14, isWide ? 40 : 36];
+  const rivals = [
+    { title: "LRU, least recent last", held: lru.toReversed() },
+    has_queue
+      ? { title: "The optimum’s cache", held: optimum }
+      : { title: "Optimum: needs the queue", held: null },
+  ];
+  for (const [column, { title, held }] of rivals.entries()) {
+    const x = 2 + column * (database.width / 2 - 10);
+    text(scene, x, top, title, NOTE);
+    for (let slot = 0; slot < view.constants.slots; slot++) {
+      const point = { x: x + size / 2 + slot * (size + 4), y: top + 10 + size / 2 };
+      rect(scene, around(point, size, size), { tone: "empty", dashed: !held?.[slot] });
+      if (!held) text(scene, point.x, point.y, "?", CAPTION);
+      else if (held[slot]) drawProduct(scene, point, held[slot], size * 0.7);
+    }
   }
-  if (lru.length === slots) text(scene, locate(slots) + 2, y, "← evicted next", NOTE);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from labs.catalog.caching.cluster import caches
@@ -29,16 +30,16 @@ def make_move(topic: str, name: str, title: str, result: str, *args: Arg) -> Act
     return Action(name=name, title=title, apply=apply, args=args, fault=False, topic=topic)
 
 
-def expire_hot_key(simulation: Simulation, args: dict[str, Any]) -> str:
+def lose_hot_key(how: str, simulation: Simulation, args: dict[str, Any]) -> str:
     client = simulation.processes["c1"].node
     if not isinstance(client, CrowdClient):
         return OTHER_TOPIC
     if client.memory.stampede:
         return "Nothing done: Ana is still waiting after the last expiry"
     for id, _ in caches(simulation):
-        act(simulation, id, "expire", HOT_KEY)
-    act(simulation, "c1", "watch_expiry")
-    return "The hot key expired"
+        act(simulation, id, how, HOT_KEY)
+    act(simulation, "c1", "watch_expiry", how == "expire")
+    return "The hot key expired" if how == "expire" else "The hot key was evicted"
 
 
 SHOP_ACTIONS = (
@@ -65,6 +66,15 @@ SHOP_ACTIONS = (
         choice_arg("state", "State", ("on", "off")),
     ),
     Action(
-        name="expire_hot_key", title="Let the hot key expire", apply=expire_hot_key, topic="crowd"
+        name="evict_hot_key",
+        title="Evict the hot key",
+        apply=partial(lose_hot_key, "discard"),
+        topic="crowd",
+    ),
+    Action(
+        name="expire_hot_key",
+        title="Let the hot key expire",
+        apply=partial(lose_hot_key, "expire"),
+        topic="crowd",
     ),
 )

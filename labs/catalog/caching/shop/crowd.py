@@ -54,9 +54,9 @@ class CrowdClient(ShopClient):
         memory.waiters += (Waiter(read, seat, ctx.monotonic_us, "cache"),)
         ctx.set_timer("step", 1_000_000 // memory.rate_per_s)
 
-    def watch_expiry(self, ctx: Context) -> None:
+    def watch_expiry(self, has_old_page: bool, ctx: Context) -> None:
         defence = "single flight" if self.cache.single_flight else ""
-        if self.cache.refresh == WHILE_REVALIDATE:
+        if self.cache.refresh == WHILE_REVALIDATE and has_old_page:
             defence = "serve stale"
         self.memory.stampede = Stampede(self.memory.rate_per_s, defence)
         self.memory.delayed_seats = ()

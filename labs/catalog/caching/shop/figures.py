@@ -57,6 +57,7 @@ SHOP_FIGURES = (
         numbers=(
             readout("yours", "Your misses", drawn=True),
             readout("lru", "LRU's misses", drawn=True),
+            readout("avoidable", "Your misses beyond the optimum's", drawn=True),
         ),
         moments={
             "request_product": "{product}",
@@ -71,7 +72,7 @@ SHOP_FIGURES = (
         title="A hot key expires",
         task="Let the cached page expire. Can the largest crowd get through without waiting?",
         alt="A crowd reads one page from a cache. Shoppers who miss join the database's queue, "
-        "ahead of Ana's payment. A chart shows her wait in each try.",
+        "ahead of Ana's payment. A chart shows who waited in each try.",
         scenario="crowd",
         controls=(
             RATE.control(
@@ -87,7 +88,11 @@ SHOP_FIGURES = (
             readout("delayed", "Shoppers who waited", drawn=True),
             readout("payment", "Ana's wait", "s", decimals=1, drawn=True),
         ),
-        moments={"expire_hot_key": "expired", "paid": "Ana paid: {seconds} s"},
+        moments={
+            "expire_hot_key": "expired",
+            "evict_hot_key": "evicted",
+            "paid": "Ana paid: {seconds} s",
+        },
         status="none",
     ),
 )

@@ -45,6 +45,9 @@ class ShopCache(WatchedCache):
         if entry := self.memory.entries.get(key):
             self.memory.entries[key] = replace(entry, expires_us=ctx.monotonic_us)
 
+    def discard(self, key: str, ctx: Context) -> None:
+        self.invalidate(key)
+
     def snapshot(self) -> dict[str, Any]:
         return super().snapshot() | {"rejected": self.memory.rejected}
 

@@ -30,18 +30,21 @@ class Visit(NamedTuple):
     waited_ms: int
 
 
-def replay_optimum(requests: Sequence[str]) -> list[bool]:
-    """Return whether each request is a hit. Later requests never change an earlier answer."""
+def fill_optimum(requests: Sequence[str], count: int) -> tuple[str, ...]:
+    """Return the optimum's cache after the first `count` requests."""
     held: list[str] = []
-    hits = []
-    for index, key in enumerate(requests):
-        hits.append(key in held)
+    for index, key in enumerate(requests[:count]):
         if key in held:
             continue
         if len(held) == SLOTS:
             held.remove(max(held, key=[*requests[index:], *held].index))
         held.append(key)
-    return hits
+    return tuple(held)
+
+
+def replay_optimum(requests: Sequence[str]) -> list[bool]:
+    """Return whether each request is a hit. Later requests never change an earlier answer."""
+    return [key in fill_optimum(requests, index) for index, key in enumerate(requests)]
 
 
 class ShelfClient(ShopClient):
@@ -152,4 +155,6 @@ class ShelfClient(ShopClient):
         return super().snapshot() | {
             **{name: getattr(memory, name) for name in shown},
             "incoming": memory.fetched.key if memory.fetched else "",
+            # The optimum shows its choice only after the reader has made one.
+            "optimum": fill_optimum(memory.wanted, len(memory.visits) - bool(memory.fetched)),
         }

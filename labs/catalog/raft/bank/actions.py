@@ -113,7 +113,6 @@ BANK_ACTIONS = (
     ),
     define_action(
         name="campaign",
-        topic="stale-log",
         title="Start an election",
         apply=start_campaign,
         args=(FOLLOWER,),

@@ -12,7 +12,7 @@ from labs.engine.node import Context, Node
 RETRY_US = 60_000
 THINK_US = 60_000
 REMEMBERED = 4
-FIRST_EUROS = {"Ana": 40, "Ben": 25, "Eve": 10}
+FIRST_EUROS = {"Ana": 40, "Ben": 25, "Dev": 15, "Eve": 10}
 
 
 class Appended(Message, tag="Appended", frozen=True, gc=False):

@@ -45,18 +45,21 @@ BANK_FIGURES = (
         numbers=(
             readout("delivered", "Messages delivered for the last payment", drawn=True),
             readout("unconfirmed", "Logs that have the unconfirmed payment", drawn=True),
+            readout("rescued", "Whether the last payment outlived a crash (1 or 0)", drawn=True),
         ),
         moments={
             "deliver_held": "{a} to {b}",
             "drop_held": "dropped",
             "resent": "sent again",
+            "campaign": "{node} asks",
+            "overwritten": "overwritten",
             "paid": "{node} has paid",
         },
     ),
     define_figure(
         name="stale-log",
         title="A candidate with a stale log",
-        task="n4 and n5 have missed Ana's payment. Can you get one of them elected?",
+        task="n5 has the longest log, but has missed Ana's payment. Can you get it elected?",
         alt="Five servers in a row, each with its log below it and its vote above it.",
         controls=(RULES["log_check"].control(label="Voters compare logs").put_in_picture(),),
         numbers=(

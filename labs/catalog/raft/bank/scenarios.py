@@ -17,7 +17,10 @@ CUSTOMER_LATENCY_US = 5_000
 CLUSTERS: dict[str, tuple[type[Node], dict[str, type[Node]]]] = {
     "timer-race": (RacingServer, {"Ana": SteadyCustomer}),
     "held-messages": (HoldingServer, {"Ana": Customer, "Eve": FirstCustomer}),
-    "stale-log": (VotingServer, {"Ana": Customer, "Eve": FirstCustomer}),
+    "stale-log": (
+        VotingServer,
+        {"Ana": Customer, "Ben": FirstCustomer, "Dev": FirstCustomer, "Eve": FirstCustomer},
+    ),
     "islands": (IslandServer, {"Ana": Customer, "Ben": Customer, "Eve": FirstCustomer}),
 }
 PARAMETERS = {
@@ -63,8 +66,10 @@ BANK_SCENARIOS = (
         {"latency_ms": 40},
         title="Two servers missed a payment",
         script=(
-            at(0.3, "partition", nodes=["n4", "n5"]),
-            at(0.3, "pay", customer="Ana"),
+            at(0.145, "partition", nodes=["n5"]),
+            at(0.174, "heal"),
+            at(0.23, "partition", nodes=["n4", "n5"]),
+            at(0.27, "pay", customer="Ana"),
             at(0.5, "crash", node="n1"),
             at(0.5, "heal"),
         ),

@@ -19,12 +19,16 @@ from labs.engine.node import Context
 
 OPENING_ENTRIES = 2  # the first no-op and the first customer's payment
 DELIVERY_US = 30_000  # from the place where a message was held to its receiver
+TAKEOVER_US = 175_000  # when the second leader of the stale log's scenario asks for votes
 
 
 class Ballot(NamedTuple):
     term: int
     candidate: str
     answer: str  # yes, stale (the candidate's log) or late (its term)
+    compared: str = ""  # what decided between the last entries: term or index
+    theirs: int = 0
+    own: int = 0
 
 
 class Campaign(NamedTuple):
@@ -34,6 +38,8 @@ class Campaign(NamedTuple):
 
 
 class BankServer(RaftNode):
+    first_leader = 0  # its position among the servers
+
     class Memory(RaftNode.Memory):
         overwritten: Entry | None = None  # the last payment that this log lost
         overwritten_index: int = 0
@@ -42,7 +48,7 @@ class BankServer(RaftNode):
 
     def on_start(self, ctx: Context) -> None:
         super().on_start(ctx)
-        if ctx.monotonic_us == 0 and ctx.me == self.config.servers[0]:
+        if ctx.monotonic_us == 0 and ctx.me == self.config.servers[self.first_leader]:
             # Every seed gets the same first leader. With pre-vote, only a transfer is this quick.
             self.memory.transfer = True
             self.become_candidate(ctx)
@@ -135,8 +141,8 @@ class UntimedServer(BankServer):
 
 
 class HoldingServer(UntimedServer):
-    """New entries and their acknowledgements wait for the reader, while heartbeats pass. A newer
-    message from the same sender replaces the one that waits.
+    """New payments and their acknowledgements wait for the reader, while heartbeats and elections
+    pass. A newer message from the same sender replaces the one that waits.
     """
 
     class Memory(UntimedServer.Memory):
@@ -159,11 +165,28 @@ class HoldingServer(UntimedServer):
         match body:
             case AppendEntries():
                 index, known = body.prev_log_index + len(body.entries), self.last_index
+                entries = body.entries
             case AppendEntriesReply(success=True):
                 index, known = body.match_index, self.memory.match_index.get(src, 0)
+                entries = self.disk.log[: index - self.disk.snapshot.last_included_index]
             case _:
                 return False
-        return index > max(known, OPENING_ENTRIES)
+        is_payment = any(entry.client and entry.term == body.term for entry in entries[-1:])
+        return is_payment and index > max(known, OPENING_ENTRIES)
+
+    def on_request_vote(self, src: str, body: RequestVote, ctx: Context) -> None:
+        self.lose_messages(ctx)
+        super().on_request_vote(src, body, ctx)
+
+    def on_election_timeout(self, ctx: Context) -> None:
+        self.lose_messages(ctx)
+        super().on_election_timeout(ctx)
+
+    def lose_messages(self, ctx: Context) -> None:
+        """What still waits when a term ends would only be rejected."""
+        for src in self.memory.held:
+            ctx.cancel_timer(f"deliver {src}")
+        self.memory.held, self.memory.lost = {}, ()
 
     def release_message(self, src: str, ctx: Context) -> None:
         ctx.set_timer(f"deliver {src}", DELIVERY_US)
@@ -188,13 +211,30 @@ class HoldingServer(UntimedServer):
 
 
 class VotingServer(UntimedServer):
-    """Records the reason for its last vote, and the results of its own campaigns."""
+    """Records the reason for its last vote, and the results of its own campaigns.
+
+    The last server leads term 1, and the first takes over in term 2, so that the scenario can leave
+    the old leader with a log that is longer but less up to date.
+    """
+
+    first_leader = -1
 
     class Disk(UntimedServer.Disk):
         ballot: Ballot = Ballot(0, "", "")
         campaigns: tuple[Campaign, ...] = ()
 
     disk: Disk
+
+    def on_start(self, ctx: Context) -> None:
+        super().on_start(ctx)
+        if ctx.monotonic_us == 0 and ctx.me == self.config.servers[0]:
+            ctx.set_timer("take over", TAKEOVER_US)
+
+    def on_timer(self, timer: str, ctx: Context) -> None:
+        if timer == "take over":
+            self.become_candidate(ctx)
+        else:
+            super().on_timer(timer, ctx)
 
     def on_election_timeout(self, ctx: Context) -> None:
         campaign = Campaign(ctx.monotonic_us, self.disk.current_term + 1, votes=1)
@@ -210,7 +250,10 @@ class VotingServer(UntimedServer):
         else:
             answer = "stale"
             ctx.note("refused_vote", candidate=src)
-        self.disk.ballot = Ballot(body.term, src, answer)
+        comparison = ("term", body.last_log_term, self.term_at(self.last_index))
+        if body.last_log_term == self.term_at(self.last_index):
+            comparison = ("index", body.last_log_index, self.last_index)
+        self.disk.ballot = Ballot(body.term, src, answer, *comparison)
 
     def on_request_vote_reply(self, src: str, body: RequestVoteReply, ctx: Context) -> None:
         super().on_request_vote_reply(src, body, ctx)

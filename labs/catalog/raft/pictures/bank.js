@@ -97,7 +97,7 @@ export function drawEntry(scene, area, entry) {
   ].slice(term && area.height >= 28 ? 0 : 1);
   for (const [row, forms] of lines.entries()) {
     const style = { ...SMALL, strong: isCommitted || forms[0] === label };
-    const words = forms.find((form) => widthOf(form, style) <= area.width - 3) ?? forms[2];
+    const words = forms.find((form) => widthOf(form, style) <= area.width * 0.9) ?? forms[2];
     const offset = 13 * (row - (lines.length - 1) / 2);
     text(scene, x, y + offset, words, { ...style, tone: isCommitted ? "inverse" : tone });
   }

@@ -1,21 +1,27 @@
 // @ts-check
 // The facts that the figure with the waiting messages draws, quotes and describes.
-import { commandsSoFar, lastIndex, remaining } from "/static/player/drawing.js";
+import { commandsSoFar, lastArgs, remaining } from "/static/player/drawing.js";
 import {
   countQuorum,
   describeLog,
   isLeader,
   listAcknowledgers,
+  listHolders,
   listPayments,
   listServers,
   readCustomer,
+  readLog,
 } from "./bank-model.js";
 
 /** @import { Fields, Node, View } from "/static/player/figure/types.js" */
 
-/** @param {View} view */
+/**
+ * The leader, or the server that led until the reader stopped it.
+ * @param {View} view
+ */
 export function findLeader(view) {
-  return listServers(view).find(isLeader) ?? view.state.nodes.n1;
+  const { nodes } = view.state;
+  return listServers(view).find(isLeader) ?? nodes[lastArgs(view, "crash")?.node] ?? nodes.n1;
 }
 
 /**
@@ -29,6 +35,7 @@ export function listMessages(view, server) {
     [leader, server],
     [server, leader],
   ]
+    .filter(([, receiver]) => receiver.status === "up")
     .map(([sender, receiver]) => ({
       src: sender.id,
       dst: receiver.id,
@@ -74,14 +81,21 @@ export function listTries(view) {
       (name) => moves.filter(({ action }) => action === name).length,
     );
     const label = `€${euros} ${outcome}: ${delivered} delivered, ${dropped} dropped`;
-    return { isPaid: outcome === "paid", delivered, label };
+    const hasCrash = moves.some(({ action }) => action === "crash");
+    return { isPaid: outcome === "paid", ended_us, hasCrash, delivered, label };
   });
 }
 
 /** @param {View} view */
 export function countDelivered(view) {
   const last = listTries(view).at(-1);
-  return last?.isPaid ? last.delivered : null;
+  return last?.isPaid && !last.hasCrash ? last.delivered : null;
+}
+
+/** @param {View} view */
+export function countRescued(view) {
+  const last = listTries(view).at(-1);
+  return last?.isPaid ? Number(last.hasCrash) : null;
 }
 
 /**
@@ -92,8 +106,9 @@ export function countUnconfirmed(view) {
   const leader = findLeader(view);
   const servers = listServers(view);
   const isArriving = servers.some(({ id }) => remaining(view, leader.id, `deliver ${id}`));
-  if (isArriving || leader.state.commit_index === lastIndex(leader)) return null;
-  return servers.filter((server) => lastIndex(server) === lastIndex(leader)).length;
+  const last = readLog(leader).at(-1);
+  if (isArriving || !isLeader(leader) || !last?.client || last.isCommitted) return null;
+  return listHolders(view, leader).length;
 }
 
 /** @param {View} view */
@@ -101,8 +116,11 @@ export function describe(view) {
   const leader = findLeader(view);
   const known = listAcknowledgers(leader).join(", ");
   const servers = listServers(view);
+  const knowledge = isLeader(leader)
+    ? `The leader ${leader.id} knows that its last entry is stored on ${known}, and needs ${countQuorum(view)} servers.`
+    : "No server leads.";
   return {
-    summary: `Ana: ${readCustomer(view, "Ana").outcome}. The leader ${leader.id} knows that her payment is stored on ${known}, and needs ${countQuorum(view)} servers.`,
+    summary: `Ana: ${readCustomer(view, "Ana").outcome}. ${knowledge}`,
     parts: [
       {
         title: "Logs",

@@ -10,6 +10,7 @@ import {
   definePicture,
   drawIcon,
   drawPerson,
+  keepTries,
   lastIndex,
   offerTap,
   path,
@@ -18,9 +19,19 @@ import {
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import { drawEntry, drawServer, listFlights, offerPayment, traceCurve } from "./bank.js";
+import {
+  drawEntry,
+  drawQuorum,
+  drawServer,
+  listFlights,
+  offerCampaign,
+  offerPayment,
+  offerPower,
+  traceCurve,
+} from "./bank.js";
 import {
   countQuorum,
+  isLeader,
   listAcknowledgers,
   listServers,
   readCustomer,
@@ -28,6 +39,7 @@ import {
 } from "./bank-model.js";
 import {
   countDelivered,
+  countRescued,
   countUnconfirmed,
   describe,
   findLeader,
@@ -42,7 +54,7 @@ const LEADER = { y: 48, height: 92 };
 const NETWORK = { y: 166, height: 118 };
 const FOLLOWERS_Y = 316;
 const HOLD_Y = 216;
-const HEIGHT = 446;
+const HEIGHT = 486;
 
 /**
  * @param {Scene} scene
@@ -75,7 +87,14 @@ function draw(scene, view) {
     drawLink(scene, view, follower, lane);
     drawFollower(scene, view, follower, lane);
   }
-  for (const [age, { label, isPaid }] of listTries(view).slice(-2).reverse().entries())
+  const tries = listTries(view);
+  const finished = keepTries(
+    view,
+    "payments",
+    tries.filter(({ ended_us }) => ended_us),
+  );
+  const shown = [...finished, ...tries.filter(({ ended_us }) => !ended_us)].slice(-2);
+  for (const [age, { label, isPaid }] of shown.reverse().entries())
     text(
       scene,
       view.width / 2,
@@ -95,14 +114,20 @@ function draw(scene, view) {
 function drawLeader(scene, view, leader, area) {
   const known = listAcknowledgers(leader);
   const quorum = countQuorum(view);
-  const tone = known.length >= quorum ? "ok" : "warn";
+  const tone = isLeader(leader) && known.length >= quorum ? "ok" : "warn";
   const [radius, width, seat] = view.narrow ? [20, 72, 15] : [25, 110, 19];
   rect(scene, area, { tone, fill: "tint", radius: 18 });
   drawServer(scene, leader, { x: area.x + radius + 12, y: area.y + 54 }, radius);
+  offerPower(scene, view, leader, { x: area.x + radius + 12, y: area.y + 54 }, radius);
   const left = area.x + 2 * radius + 22;
   for (const [row, entry] of readLog(leader).slice(-2).entries())
-    drawEntry(scene, { x: left, y: area.y + 15 + 33 * row, width, height: 29 }, entry);
+    drawEntry(scene, { x: left, y: area.y + 13 + 34 * row, width, height: 31 }, entry);
   const x = (left + width + area.x + area.width) / 2;
+  if (!isLeader(leader)) {
+    text(scene, x, area.y + 24, "No leader", { tone, strong: true });
+    if (leader.status !== "up") return text(scene, x, area.y + 50, "Elect a follower below", SMALL);
+    return offerCampaign(scene, view, leader, around({ x, y: area.y + 60 }, 96, 30));
+  }
   text(scene, x, area.y + 14, "Known to be stored on", SMALL);
   const seats = Math.max(quorum, known.length);
   const step = Math.min(2 * seat + 6, (2 * (x - left - width) - 8) / seats);
@@ -129,10 +154,19 @@ function drawLeader(scene, view, leader, area) {
 function drawFollower(scene, view, server, area) {
   const { x } = centre(area);
   const log = readLog(server);
-  const last = lastIndex(findLeader(view));
+  const leader = findLeader(view);
+  const last = lastIndex(leader);
   drawServer(scene, server, { x, y: FOLLOWERS_Y }, 21);
+  const foot = around({ x, y: FOLLOWERS_Y + 113 }, Math.min(110, area.width - 8), 30);
+  if (server.status !== "up") offerPower(scene, view, server, { x, y: FOLLOWERS_Y }, 21);
+  else if (!isLeader(leader)) offerCampaign(scene, view, server, foot);
+  if (server.status === "up" && server.state.role === "candidate") {
+    const tally = { count: server.state.votes.length, radius: 6 };
+    drawQuorum(scene, view, { x, y: HOLD_Y }, { ...tally, tone: "ok" });
+    text(scene, x, HOLD_Y - 18, tally.count === 1 ? "1 vote" : `${tally.count} votes`, SMALL);
+  }
   for (const [row, wanted] of [last - 1, last].entries()) {
-    const cell = around({ x, y: FOLLOWERS_Y + 42 + 31 * row }, Math.min(110, area.width - 8), 27);
+    const cell = around({ x, y: FOLLOWERS_Y + 43 + 34 * row }, Math.min(110, area.width - 8), 31);
     const entry = log.find(({ index }) => index === wanted);
     if (entry) drawEntry(scene, cell, entry);
     else rect(scene, cell, { tone: "track", fill: "tint" });
@@ -154,7 +188,8 @@ function drawLink(scene, view, server, area) {
     return { x: x + (view.width / 2 - x) * 0.55 * bend, y: top + (bottom - top) * part };
   };
   const isKnown = listAcknowledgers(leader).includes(server.id);
-  path(scene, traceCurve(locate), { tone: isKnown ? "ok" : "wire", thick: isKnown });
+  if (isLeader(leader))
+    path(scene, traceCurve(locate), { tone: isKnown ? "ok" : "wire", thick: isKnown });
   // An acknowledgement goes first if the next payment waits on the same link.
   const messages = listMessages(view, server);
   const message = messages.findLast(({ isHeld }) => isHeld) ?? messages.at(0);
@@ -169,7 +204,7 @@ function drawLink(scene, view, server, area) {
     );
   } else if (message?.isLost) drawLoss(scene, view, x);
   else if (message) drawHeld(scene, view, message, area);
-  if (message?.isHeld) return;
+  if (message?.isHeld || !isLeader(leader) || server.status !== "up") return;
   for (const { src, dst, part } of listFlights(view)) {
     if (src === server.id && !isKnown) drawIcon(scene, locate(1 - part / 2), "envelope", 40, "ok");
     if (dst !== server.id) continue;
@@ -236,6 +271,7 @@ function drawHeld(scene, view, message, area) {
 function drawLoss(scene, view, x) {
   rect(scene, around({ x, y: HOLD_Y - 5 }, 66, 68), { tone: "bad", dashed: true });
   text(scene, x, HOLD_Y - 23, "✕ lost", { tone: "bad", strong: true });
+  if (!isLeader(findLeader(view))) return;
   text(scene, x, HOLD_Y - 1, "retry in", SMALL);
   const left = remaining(view, findLeader(view).id, "heartbeat") ?? 0;
   text(
@@ -249,6 +285,6 @@ function drawLoss(scene, view, x) {
 
 export default definePicture(
   draw,
-  { delivered: countDelivered, unconfirmed: countUnconfirmed },
+  { delivered: countDelivered, unconfirmed: countUnconfirmed, rescued: countRescued },
   describe,
 );

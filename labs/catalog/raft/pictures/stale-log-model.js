@@ -39,9 +39,12 @@ export function listCampaigns(view) {
 export function readAnswer(view, server) {
   const [campaign] = listCampaigns(view);
   if (campaign?.id === server.id) return ANSWERS.own;
-  const { term, candidate, answer } = server.state.ballot;
+  const { term, candidate, answer, compared, theirs, own } = server.state.ballot;
   if (term !== campaign?.term || candidate !== campaign.id) return undefined;
-  return ANSWERS[answer === "yes" && !view.settings.log_check ? "blind" : answer];
+  if (answer === "yes" && !view.settings.log_check) return ANSWERS.blind;
+  if (answer === "late" || !compared) return ANSWERS[answer];
+  const sign = "<=>"[Math.sign(theirs - own) + 1];
+  return { ...ANSWERS[answer], reason: [`last ${compared}`, `${theirs} ${sign} my ${own}`] };
 }
 
 /** @param {View} view */

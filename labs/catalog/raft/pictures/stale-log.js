@@ -6,6 +6,7 @@ import {
   definePicture,
   drawPerson,
   drawSwitch,
+  keepTries,
   path,
   rect,
   roleOf,
@@ -82,7 +83,11 @@ function draw(scene, view) {
  * @param {DrawingView} view
  */
 function drawResult(scene, view) {
-  const [campaign, ...earlier] = listCampaigns(view);
+  const [campaign] = listCampaigns(view);
+  const finished = listCampaigns(view).filter(({ isOver }) => isOver);
+  const earlier = keepTries(view, "campaigns", finished.reverse(), ({ began_us }) => began_us)
+    .filter(({ began_us }) => began_us !== campaign?.began_us)
+    .reverse();
   const verdict = campaign?.hasWon ? "ok" : "bad";
   /** @type {TextStyle} */
   const style = {

@@ -9,6 +9,7 @@ import {
   dragAlong,
   drawGhost,
   drawPerson,
+  keepTries,
   LABEL,
   NOTE,
   path,
@@ -31,20 +32,21 @@ import {
 
 /** @import { DrawingView, Node, Scene } from "/static/player/figure/types.js" */
 
-const WIDE = { axis: 110, tube: 62, base: 196, radius: 27, depth: 44, height: 472 };
-const NARROW = { axis: 42, tube: 36, base: 162, radius: 19, depth: 28, height: 446 };
-const TOP = 46;
+const WIDE = { axis: 110, tube: 52, base: 196, radius: 27, depth: 80, height: 520 };
+const NARROW = { axis: 42, tube: 24, base: 162, radius: 19, depth: 66, height: 502 };
+const TOP = 56;
+const SCALE_WIDTH = 24;
 const FULL_MS = 800;
 const WAITS_SHOWN = 3;
 
 /** @param {DrawingView} view */
 function layOut(view) {
   const sizes = view.narrow ? NARROW : WIDE;
-  const column = (view.width - sizes.axis) / view.settings.nodes;
+  const column = (view.width - sizes.axis - SCALE_WIDTH) / view.settings.nodes;
   const locateLevel = (/** @type {number} */ ms) =>
     sizes.base - (sizes.base - TOP) * clamp(ms / FULL_MS);
-  const row = sizes.base + 26 + sizes.radius;
-  return { ...sizes, column, locateLevel, row, arcs: row + sizes.radius + 40 };
+  const row = sizes.base + 24 + sizes.radius;
+  return { ...sizes, column, locateLevel, row, arcs: row + sizes.radius + 60 };
 }
 
 /**
@@ -55,7 +57,7 @@ function draw(scene, view) {
   const { column, row, radius, arcs, depth, height } = layOut(view);
   const servers = listServers(view);
   const places = Object.fromEntries(
-    servers.map(({ id }, index) => [id, { x: (index + 0.5) * column, y: arcs }]),
+    servers.map(({ id }, index) => [id, { x: SCALE_WIDTH + (index + 0.5) * column, y: arcs }]),
   );
   text(scene, view.width / 2, 16, summarise(view), {
     strong: true,
@@ -73,11 +75,39 @@ function draw(scene, view) {
     });
     text(scene, x, row + radius + 28, `term ${server.state.term}`, CAPTION);
     offerPower(scene, view, server, { x, y: row }, radius);
+    drawBallot(scene, view, server, x);
     if (isActive) drawArcs(scene, view, server, { places, depth });
   }
+  drawScale(scene, view);
   drawRange(scene, view);
-  drawWaits(scene, view, arcs + depth + 10);
+  drawWaits(scene, view, arcs + depth + 4);
   return height;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ */
+function drawScale(scene, view) {
+  const { locateLevel } = layOut(view);
+  for (let ms = 0; ms <= FULL_MS; ms += FULL_MS / 4)
+    text(scene, SCALE_WIDTH - 2, locateLevel(ms), ms, { ...CAPTION, anchor: "end" });
+  text(scene, SCALE_WIDTH - 4, TOP - 15, "ms", { ...CAPTION, anchor: "end" });
+}
+
+/**
+ * The server's vote in its current term, at the end of its arc.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Node} server
+ * @param {number} x
+ */
+function drawBallot(scene, view, { status, state }, x) {
+  if (status !== "up" || !state.voted_for) return;
+  const { arcs, column } = layOut(view);
+  const words = `${column > 96 ? "voted for" : "for"} ${state.voted_for}`;
+  rect(scene, around({ x, y: arcs - 11 }, Math.min(92, column - 5), 22), { tone: "ok" });
+  text(scene, x, arcs - 11, words, { ...SMALL, tone: "ok", strong: true });
 }
 
 /**
@@ -87,7 +117,7 @@ function draw(scene, view) {
  * @param {number} x
  */
 function drawTimer(scene, view, server, x) {
-  const { tube, base, locateLevel } = layOut(view);
+  const { tube, base, column, locateLevel } = layOut(view);
   const { role, term, votes, raced_ms } = server.state;
   const fillTo = (/** @type {number} */ ms) => ({
     x: x - tube / 2,
@@ -106,21 +136,20 @@ function drawTimer(scene, view, server, x) {
       tone,
       fill: "solid",
       radius: 10,
-      faint: showsGhost,
     });
     if (role === "follower") text(scene, x, base + 12, `${left_ms} ms`, SMALL);
     else
       drawQuorum(scene, view, { x, y: base + 12 }, { count: votes.length, radius: 6, tone: "ok" });
   }
   if (!showsGhost) return;
-  const ghost = fillTo(raced_ms);
+  const ghost = { ...fillTo(raced_ms), x: x + tube / 2 + 4, width: tube / 4 };
   const verb = isLeader(server) ? "won with" : "had";
-  const label = view.narrow ? `had ${raced_ms}` : `${verb} ${raced_ms} ms`;
+  const label = column < 104 ? `had ${raced_ms}` : `${verb} ${raced_ms} ms`;
   drawGhost(scene, view, ghost, {
     label,
-    tone: isLeader(server) ? tone : "plain",
-    radius: 10,
-    at: { x, y: ghost.y - 9 },
+    tone: isLeader(server) ? "leader" : "plain",
+    radius: 3,
+    at: { x, y: TOP - 15 },
   });
 }
 
@@ -140,7 +169,7 @@ function drawRange(scene, view) {
   if (!handle) return;
   const least_ms = handle.option.value;
   const y = locateLevel(2 * least_ms);
-  const band = { x: 0, y, width: x, height: locateLevel(least_ms) - y };
+  const band = { x: SCALE_WIDTH, y, width: x - SCALE_WIDTH, height: locateLevel(least_ms) - y };
   rect(scene, band, { tone: "warn", fill: "tint", layer: "back" });
   path(scene, [from, to], { tone: "track", heavy: true });
   rect(scene, around(handle.point, 28, 34), { tone: "ink", fill: "solid", radius: 14 });
@@ -168,9 +197,10 @@ function drawWaits(scene, view, y) {
   const panel = { x: left, y: top, width: view.width - left, height: 96 };
   rect(scene, panel, { tone: "track", fill: "tint", radius: 12 });
   text(scene, left + 12, top + 16, "How long Ana waited", { ...LABEL, strong: true });
+  const failovers = keepTries(view, "waits", listFailovers(view), ({ ended_us }) => ended_us);
   const waits = [
     { label: "with a leader", wait_ms: computeUsualWait(view), elections: 0 },
-    ...listFailovers(view).map(({ wait_ms, timeouts, elections }) => ({
+    ...failovers.map(({ wait_ms, timeouts, elections }) => ({
       label: `timeout ${timeouts}`,
       wait_ms,
       elections,

@@ -80,6 +80,20 @@ def test_a_stale_server_wins_only_unchecked_or_caught_up(candidates, log_check, 
         assert len(list_holders(played, "Ana")) == holders
 
 
+def test_the_longest_log_loses_to_a_later_term_and_wins_a_tie():
+    played = play_bank("stale-log", 1, [at(0.7, "campaign", node="n5")])
+    n2, n4, n5 = (read_state(played, server) for server in ("n2", "n4", "n5"))
+    assert len(n5["log"]) > len(n2["log"])
+    assert (n2["ballot"][2:], n4["ballot"][2:]) == (("stale", "term", 1, 2), ("yes", "index", 4, 1))
+
+
+@pytest.mark.parametrize(("successor", "outcome"), [("n2", "paid"), ("n3", "overwritten")])
+def test_the_next_leaders_log_decides_a_payment_that_a_crash_interrupted(successor, outcome):
+    moves = [at(0.5, "deliver_held", a="n1", b="n2"), at(0.6, "crash", node="n1")]
+    played = play_bank("held-messages", 2, [*moves, at(0.7, "campaign", node=successor)])
+    assert list_outcomes(played, "Ana") == [outcome]
+
+
 def test_joining_the_islands_overwrites_the_minoritys_payment():
     moves = [at(0.4, "move_server", node=f"n{number}", island="Ben") for number in "345"]
     moves += [at(2, "pay", customer="Ana"), at(2, "pay", customer="Ben"), at(3.5, "heal")]

@@ -32,6 +32,7 @@ class Experiment:
     coordinator: type[Coordinator] = Coordinator
     shard: type[WatchedShard] = WatchedShard
     transfer_us: int = TRANSFER_US
+    queueing_us: int = 0  # that a shard allows for another's queue, before it sends a row again
 
     def adapt_setup(self, usual: Setup) -> Setup:
         """Put the experiment's nodes in the place of the usual ones."""
@@ -53,7 +54,9 @@ class Experiment:
         config = replace(node.config, first=first, retry_us=retry_us, queue_max=QUEUE_MAX)
         if isinstance(node, Coordinator):
             return self.coordinator(config)
-        return self.router(config) if isinstance(node, Router) else self.shard(config)
+        if isinstance(node, Router):
+            return self.router(config)
+        return self.shard(replace(config, retry_us=retry_us + self.queueing_us))
 
 
 class PinningCoordinator(Coordinator):

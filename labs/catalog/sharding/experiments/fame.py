@@ -16,7 +16,8 @@ from labs.engine.workload import Operation
 
 CATS = ("Tom", "Luna", "Milo", "Kit", "Nala", "Leo", "Pip", "Bella", "Max")
 HOMES = {cat: f"s{number // 3 + 1}" for number, cat in enumerate(CATS)}
-FANS_PER_S = 34
+FANS_PER_S = 31
+LIKES_PER_S = 2  # writes, which every replica has to apply
 
 
 class Fame(NamedTuple):
@@ -64,6 +65,11 @@ class FameCoordinator(PinningCoordinator):
         cat, holders = self.disk.fame
         return self.place_cat(ctx, cat, tuple(dict.fromkeys((*holders, f"s{shard}"))))
 
+    def drop_copy(self, ctx: Context, shard: int) -> str:
+        cat, holders = self.disk.fame
+        copies = tuple(holder for holder in holders[1:] if holder != f"s{shard}")
+        return self.place_cat(ctx, cat, holders[:1] + copies)
+
     def place_cat(self, ctx: Context, cat: str, holders: tuple[str, ...]) -> str:
         if not cat:
             return "Nothing changed: no cat is famous"
@@ -96,7 +102,7 @@ class RoundRobinRouter(Router):
 
 
 class Visitors(ShardingClient):
-    """Reads every cat in turn. The timer `fan` adds the reads of the famous one."""
+    """Reads every cat in turn. The timers `fan` and `like` read and write the famous one."""
 
     class Memory(ShardingClient.Memory):
         trending: str = ""
@@ -114,6 +120,7 @@ class Visitors(ShardingClient):
         if isinstance(body, Trending):
             self.memory.trending = body.key
             ctx.set_timer("fan", 1)
+            ctx.set_timer("like", draw_gap_us(LIKES_PER_S, ctx))
         else:
             super().on_message(src, body, ctx)
 
@@ -121,6 +128,9 @@ class Visitors(ShardingClient):
         if timer == "fan":
             self.begin(Operation("read", self.memory.trending, None), ctx)
             ctx.set_timer("fan", draw_gap_us(FANS_PER_S, ctx))
+        elif timer == "like":
+            self.begin(Operation("write", self.memory.trending, str(self.memory.arrived)), ctx)
+            ctx.set_timer("like", draw_gap_us(LIKES_PER_S, ctx))
         else:
             super().on_timer(timer, ctx)
 
@@ -135,6 +145,7 @@ ACTIONS = (
     make_action(FameCoordinator, FameCoordinator.make_famous, "Make a cat famous", CAT),
     make_action(FameCoordinator, FameCoordinator.move_famous, "Move the famous cat", SHARD),
     make_action(FameCoordinator, FameCoordinator.copy_famous, "Replicate the famous cat", SHARD),
+    make_action(FameCoordinator, FameCoordinator.drop_copy, "Remove a replica of the cat", SHARD),
 )
 ROWS = {"cats": list[Cat], "fame": Fame, "earlier_fame": Fame}
 EXPERIMENT = Experiment(
@@ -143,4 +154,5 @@ EXPERIMENT = Experiment(
     router=RoundRobinRouter,
     client=Visitors,
     transfer_us=500,
+    queueing_us=1_000_000,
 )

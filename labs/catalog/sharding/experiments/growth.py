@@ -15,7 +15,7 @@ from labs.catalog.sharding.layout import Pins
 from labs.catalog.sharding.messages import Request
 from labs.catalog.sharding.router import Router
 from labs.catalog.sharding.watched import WatchedShard
-from labs.engine.arguments import int_arg
+from labs.engine.arguments import choice_arg, int_arg
 from labs.engine.node import Context
 from labs.engine.placement import Ring
 from labs.engine.workload import Operation
@@ -25,6 +25,7 @@ HASHES = range(2, RING_SIZE, 5)
 ANA_HASH = 42
 OLD_POSITIONS = (30, 55, 0)
 FIRST_POSITION = 20  # of the new server
+VIRTUAL_OFFSETS = (34, 68)  # from that position to its other virtual nodes
 POLL_US = 200_000
 
 
@@ -38,8 +39,11 @@ def list_members(keys: int) -> tuple[Member, ...]:
     return tuple(map(Member, HASHES, names(keys)[::2], names(keys)[1::2]))
 
 
-def pin_members(keys: int, positions: tuple[int, ...] = OLD_POSITIONS) -> Pins:
-    ring = Ring((place % RING_SIZE, f"s{number}") for number, place in enumerate(positions, 1))
+def pin_members(
+    keys: int, positions: tuple[int, ...] = OLD_POSITIONS, virtual: tuple[int, ...] = ()
+) -> Pins:
+    places = [*enumerate(positions, 1), *((len(positions), place) for place in virtual)]
+    ring = Ring((place % RING_SIZE, f"s{number}") for number, place in places)
     pins = {}
     for member in list_members(keys):
         pins[member.modulo] = (f"s{member.hash % len(positions) + 1}",)
@@ -51,14 +55,21 @@ class GrowthCoordinator(PinningCoordinator):
     class Disk(PinningCoordinator.Disk):
         servers: int = len(OLD_POSITIONS)
         position: int = FIRST_POSITION
+        is_spread: bool = False
 
     disk: Disk
 
     def list_positions(self) -> tuple[int, ...]:
         return (*OLD_POSITIONS, self.disk.position)[: self.disk.servers]
 
+    def list_virtual(self) -> tuple[int, ...]:
+        """The further positions of the new server."""
+        if not self.disk.is_spread or self.disk.servers == len(OLD_POSITIONS):
+            return ()
+        return tuple((self.disk.position + offset) % RING_SIZE for offset in VIRTUAL_OFFSETS)
+
     def plan_pins(self) -> Pins:
-        return pin_members(self.config.keys, self.list_positions())
+        return pin_members(self.config.keys, self.list_positions(), self.list_virtual())
 
     def set_servers(self, ctx: Context, servers: int) -> str:
         self.disk.servers = servers
@@ -70,10 +81,16 @@ class GrowthCoordinator(PinningCoordinator):
         self.follow_plan(ctx)
         return f"The new server's position on the ring is {position}"
 
+    def spread_server(self, ctx: Context, state: str) -> str:
+        self.disk.is_spread = state == "on"
+        self.follow_plan(ctx)
+        return f"Virtual nodes are {state} for the new server"
+
     def snapshot(self) -> dict[str, Any]:
         return super().snapshot() | {
             "hashes": list_members(self.config.keys),
             "positions": self.list_positions(),
+            "virtual": self.list_virtual(),
             "first_owners": {key: holders[0] for key, holders in self.config.first.pins},
             "next_owners": {key: holders[0] for key, holders in self.disk.map.layout.pins},
         }
@@ -133,11 +150,13 @@ class AnaClient(ShardingClient):
 
 SERVERS = int_arg("servers", "Servers", 4, 3, 4)
 POSITION = int_arg("position", "Position", 75, 0, RING_SIZE)
+STATE = choice_arg("state", "State", ("on", "off"))
 ACTIONS = (
     make_action(GrowthCoordinator, GrowthCoordinator.set_servers, "Resize both schemes", SERVERS),
     make_action(
         GrowthCoordinator, GrowthCoordinator.place_server, "Place the new server", POSITION
     ),
+    make_action(GrowthCoordinator, GrowthCoordinator.spread_server, "Use virtual nodes", STATE),
 )
 ROWS = {"hashes": list[Member]}
 EXPERIMENT = Experiment(

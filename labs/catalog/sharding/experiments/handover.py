@@ -3,7 +3,7 @@
 The router leads the move: copy a snapshot, optionally replay the changes since then, and cut over.
 Time is counted in slots of one payment each. The router keeps to this timetable and does not check
 that the rows have arrived, so the reader's plan decides what is lost. After the cut-over, the
-client reads every account to find out.
+client reads every account to find out. In a move by hand, the reader takes each step instead.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 from labs.catalog.sharding.client import ShardingClient
-from labs.catalog.sharding.experiments.base import Experiment, make_action
+from labs.catalog.sharding.experiments.base import TRANSFER_US, Experiment, make_action
 from labs.catalog.sharding.keys import names
 from labs.catalog.sharding.layout import Pins
 from labs.catalog.sharding.messages import EPOCH, SHOWN, Answer, MoveStep, Request, Transfer
@@ -30,6 +30,7 @@ COPY_SLOTS = 5  # and the replay takes one more
 NEVER = COPY_SLOTS + 1
 DRAIN_US = 30_000  # before the snapshot, for a payment that is already on its way
 MOVES_KEPT = 3
+PAYMENTS_KEPT = 120  # of one move
 OTHER = {"s1": "s2", "s2": "s1"}
 
 
@@ -48,16 +49,21 @@ def pin_accounts(keys: int) -> Pins:
 
 
 class HandoverRouter(Router):
-    """Timers: `copy`, `pause`, `replay` and `cut-over`. A changed plan applies to the next move."""
+    """Timers: `copy`, `copied`, `pause`, `replay` and `cut-over`. A changed plan applies to the
+    next move.
+    """
 
     class Disk(Router.Disk):
         owner: str = "s1"
         pause_slot: int = NEVER
         replays: bool = False
+        plans_by_hand: bool = False
 
     class Memory(Router.Memory):
         began_us: int = -1  # unless a move is under way
         is_paused: bool = False
+        is_by_hand: bool = False
+        is_copying: bool = False  # in a move by hand
 
     disk: Disk
     memory: Memory
@@ -72,16 +78,41 @@ class HandoverRouter(Router):
         ctx.sync()
         return f"Copying the changes is {replay} for the next move"
 
+    def plan_by_hand(self, ctx: Context, state: str) -> str:
+        self.disk.plans_by_hand = state == "on"
+        ctx.sync()
+        return f"Moving by hand is {state} for the next move"
+
+    def step_by_hand(self, ctx: Context, step: str) -> str:
+        memory = self.memory
+        if not memory.is_by_hand:
+            return "Nothing changed: no move by hand is under way"
+        if step in ("pause", "resume"):
+            memory.is_paused = step == "pause"
+            return f"Writes are {step}d"
+        if memory.is_copying:
+            return "Nothing changed: rows are still being copied"
+        ctx.set_timer(step, DRAIN_US)
+        if step == "cut-over":
+            return "The payments now go to the other server"
+        memory.is_copying = True
+        ctx.set_timer("copied", TRANSFER_US + 3 * DRAIN_US)
+        return "The changes are being copied"
+
     def move_shard(self, ctx: Context) -> str:
         if self.memory.began_us >= 0:
             return "Nothing changed: the shard is already moving"
         self.memory.began_us = ctx.monotonic_us
+        self.memory.is_by_hand = self.memory.is_copying = self.disk.plans_by_hand
         ctx.send("c1", MoveStep("drain"))
         ctx.set_timer("copy", DRAIN_US)
         return "The shard's snapshot is being copied to the other server"
 
     def begin_copy(self, ctx: Context) -> None:
         self.announce_step("copy", ctx)
+        if self.memory.is_by_hand:
+            ctx.set_timer("copied", COPY_SLOTS * SLOT_US)
+            return
         ctx.set_timer("pause", self.disk.pause_slot * SLOT_US + 1)
         if self.disk.replays:
             ctx.set_timer("replay", COPY_SLOTS * SLOT_US)
@@ -100,6 +131,8 @@ class HandoverRouter(Router):
     def on_timer(self, timer: str, ctx: Context) -> None:
         if timer == "copy":
             self.begin_copy(ctx)
+        elif timer == "copied":
+            self.memory.is_copying = False
         elif timer == "pause":
             self.memory.is_paused = True
         elif timer == "replay":
@@ -108,6 +141,7 @@ class HandoverRouter(Router):
             self.announce_step(timer, ctx)
             self.disk.owner = OTHER[self.disk.owner]
             self.memory.began_us, self.memory.is_paused = -1, False
+            self.memory.is_by_hand = False
             ctx.cancel_timer("pause")
             ctx.sync()
         else:
@@ -121,6 +155,10 @@ class HandoverRouter(Router):
             "replays": self.disk.replays,
             "began_us": self.memory.began_us,
             "is_paused": self.memory.is_paused,
+            "by_hand": self.memory.is_by_hand
+            if self.memory.began_us >= 0
+            else self.disk.plans_by_hand,
+            "is_copying": self.memory.is_copying,
         }
 
 
@@ -163,6 +201,7 @@ class AccountShard(WatchedShard):
             ctx.set_timer("copy", 1)
         elif body.step == "replay":
             self.send_rows(self.memory.changes, ctx)
+            self.memory.changes = {}
         else:
             gone = self.memory.deleted = self.read_balances()
             self.disk.data = {key: item for key, item in self.disk.data.items() if key not in gone}
@@ -233,6 +272,7 @@ class Payers(ShardingClient):
             memory.turn, memory.payments, memory.unchecked = 0, (), len(PAYERS)
             ctx.set_timer("arrive", SLOT_US // 2)
         elif step == "cut-over":
+            ctx.set_timer("arrive", SLOT_US // 2)  # after the accounts have been read
             self.begin(Operation("read", self.accounts[0], None), ctx)
 
     def record_payment(self, payer: int, answer: Answer) -> None:
@@ -240,7 +280,7 @@ class Payers(ShardingClient):
         outcome = "paid" if answer.outcome == "ok" else "refused"
         memory.latest = Payment(payer, outcome, answer.version)
         if memory.unchecked:
-            memory.payments = (*memory.payments, memory.latest)[: len(PAYERS)]
+            memory.payments = (*memory.payments, memory.latest)[-PAYMENTS_KEPT:]
 
     def check_account(self, payer: int, version: int, ctx: Context) -> None:
         memory = self.memory
@@ -269,10 +309,14 @@ def describe_pause(slot: int) -> str:
 
 SLOT = int_arg("slot", "Payments before the pause", 0, 0, NEVER)
 REPLAY = choice_arg("replay", "Replay", ("on", "off"))
+STATE = choice_arg("state", "State", ("on", "off"))
+STEP = choice_arg("step", "Step", ("pause", "resume", "replay", "cut-over"))
 ACTIONS = (
     make_action(HandoverRouter, HandoverRouter.move_shard, "Move the accounts"),
     make_action(HandoverRouter, HandoverRouter.plan_pause, "Plan a pause of writes", SLOT),
     make_action(HandoverRouter, HandoverRouter.plan_replay, "Plan a replay of changes", REPLAY),
+    make_action(HandoverRouter, HandoverRouter.plan_by_hand, "Plan a move by hand", STATE),
+    make_action(HandoverRouter, HandoverRouter.step_by_hand, "Take a step of the move", STEP),
 )
 ROWS = {"latest": Payment, "payments": list[Payment], "earlier_moves": list[list[Payment]]}
 EXPERIMENT = Experiment(

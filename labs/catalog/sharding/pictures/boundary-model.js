@@ -48,9 +48,13 @@ export function listRanges(boundaries) {
  * A shard's load is the rate of requests for the keys that it holds, in percent of its capacity.
  * The spare shard is left out until the traffic rises or it has keys.
  * @param {View} view
+ * @param {number[]} [planned] Boundaries in the reader's hand, for which the loads are forecast.
  */
-export function readShards(view) {
-  const { now, before } = readMoves(view);
+export function readShards(view, planned) {
+  const moves = readMoves(view);
+  const { now } = moves;
+  const isForecast = planned !== undefined && planned.join() !== now.boundaries.join();
+  const before = isForecast ? now : moves.before;
   const { keys, service_us, rate_per_s } = view.settings;
   const counts = countMembers(view);
   const computeLoad = (/** @type {number} */ held, /** @type {number} */ rate) =>
@@ -59,17 +63,19 @@ export function readShards(view) {
   const requests = recentOperations({ ...view, t_us: shown_us }, MEMBER_US).filter(
     ({ invoke }) => invoke.f === "read",
   );
-  const shards = listRanges(now.boundaries).map(({ start, end }, index) => {
+  const shards = listRanges(planned ?? now.boundaries).map(({ start, end }, index) => {
     const { id, state } = view.state.nodes[`s${index + 1}`];
     const earlier = listRanges((before ?? now).boundaries)[index];
     const heldBefore = counts.slice(earlier.start, earlier.end).reduce((a, b) => a + b, 0);
     const load = computeLoad(state.held.length, now.rate);
+    const due = counts.slice(start, end).reduce((a, b) => a + b, 0);
     const logins = requests.filter(({ invoke }) => state.held.includes(invoke.key));
     return {
       id,
       name: `Shard ${index + 1}`,
       letters: start < end ? [...new Set([LETTERS[start], LETTERS[end - 1]])].join("–") : "",
-      load,
+      isForecast,
+      load: isForecast ? computeLoad(due, now.rate) : load,
       loadBefore: before && computeLoad(heldBefore, before.rate),
       member: chooseMember(logins, load > 100),
       hasFailures: logins.some(({ type }) => type !== "ok"),

@@ -57,13 +57,13 @@ function layOut({ narrow, width }) {
  */
 function draw(scene, view) {
   const layout = layOut(view);
-  const shards = readShards(view);
   const size = view.narrow ? "small" : "normal";
   const isMoving = view.state.nodes.m1.state.phase !== "idle";
   const heading = isMoving ? "Moving members’ rows" : "Members by initial";
   text(scene, layout.margin, 18, heading, { ...NOTE, size });
   drawSwitch(scene, view, "rush", { x: view.width - layout.margin - 118, y: 18 });
-  const ranges = listRanges(drawBoundaries(scene, view, layout, shards.length - 1));
+  const boundaries = drawBoundaries(scene, view, layout, readShards(view).length - 1);
+  const [ranges, shards] = [listRanges(boundaries), readShards(view, boundaries)];
   drawMembers(scene, view, layout, ranges);
   const column = (view.width + layout.gap - 2) / shards.length;
   const width = Math.min(320, column - layout.gap);
@@ -171,15 +171,15 @@ function drawRibbon(scene, view, { locate, ribbons }, { start, end, box, shard, 
  * @param {Shard} shard
  * @param {Tone} tone
  */
-function drawShard(scene, view, box, { name, letters, load, loadBefore }, tone) {
+function drawShard(scene, view, box, { name, letters, load, loadBefore, isForecast }, tone) {
   const { x } = centre(box);
   const isTight = box.width < 130;
   const title = `${name}: ${letters || "idle"}`;
-  rect(scene, box, { tone, fill: "none", dashed: !letters, radius: 12 });
+  rect(scene, box, { tone, fill: "none", dashed: !letters || isForecast, radius: 12 });
   text(scene, x, box.y + 17, title, { tone, strong: true, size: isTight ? "small" : "normal" });
   if (!letters && !load) return text(scene, x, box.y + 56, "no members", CAPTION);
   const isOver = load > 100;
-  const words = `${load} % load${isOver && box.width > 250 ? ": too much" : ""}`;
+  const words = `${isForecast ? "→ " : ""}${load} % load${isOver && box.width > 250 ? ": too much" : ""}`;
   const size = isTight ? "normal" : "big";
   text(scene, x, box.y + 40, words, { size, strong: true, tone: isOver ? "bad" : undefined });
 
@@ -196,7 +196,7 @@ function drawShard(scene, view, box, { name, letters, load, loadBefore }, tone) 
     return text(scene, gauge.x + measure(100), box.y + 90, "limit", CAPTION);
   const mark = { x: gauge.x + measure(loadBefore), y: gauge.y - 2, width: 0, height: 26 };
   drawGhost(scene, view, mark, {
-    label: `before: ${loadBefore} %`,
+    label: `${isForecast ? "now" : "before"}: ${loadBefore} %`,
     tone: loadBefore > 100 ? "bad" : "muted",
     at: { x: clamp(mark.x, box.x + 46, box.x + box.width - 46), y: box.y + 92 },
   });

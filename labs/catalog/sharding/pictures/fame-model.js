@@ -21,17 +21,19 @@ export function readCats({ state }) {
 }
 
 /**
- * A shard's load is the rate of reads that it gets, in percent of its capacity.
+ * A shard's load is the rate of requests that it gets, in percent of its capacity. The holders of
+ * the famous cat share its reads, but each of them applies every write.
  * @param {View} view
  */
 export function readShards(view) {
   const { cats, fame } = readCats(view);
   const perCat = (lastArgs(view, "rate")?.per_s ?? view.settings.rate_per_s) / cats.length;
+  const { fans_per_s, likes_per_s = 0 } = view.constants;
   return SHARDS.map((id) => {
     const residents = cats.filter(({ home }) => home === id);
     const computeLoad = (/** @type {Fame} */ { cat, holders }) => {
       const usual = perCat * residents.filter(({ name }) => name !== cat).length;
-      const fans = holders.includes(id) ? (view.constants.fans_per_s + perCat) / holders.length : 0;
+      const fans = holders.includes(id) ? (fans_per_s + perCat) / holders.length + likes_per_s : 0;
       return Math.round(((usual + fans) * view.settings.service_us) / 10_000);
     };
     return {
@@ -39,6 +41,7 @@ export function readShards(view) {
       number: Number(id[1]),
       cats: residents.filter(({ name }) => name !== fame.cat),
       hasFamous: fame.holders.includes(id),
+      writeLoad: fame.holders.includes(id) ? (likes_per_s * view.settings.service_us) / 10_000 : 0,
       load: computeLoad(fame),
       loadBefore: computeLoad(view.state.nodes.m1.state.earlier_fame),
     };
@@ -102,6 +105,9 @@ export function measurePeak(view) {
 }
 
 /** @param {View} view */
+export const countHolders = (view) => readCats(view).fame.holders.length;
+
+/** @param {View} view */
 export function measureAlone(view) {
   return readCats(view).fame.holders.join() === SHARDS.at(-1) ? measurePeak(view) : null;
 }
@@ -115,11 +121,12 @@ export function describe(view) {
     parts: [
       {
         title: "Shards",
-        columns: ["Shard", "Cats", "Load", "Before your last move"],
-        rows: readShards(view).map(({ number, cats, hasFamous, load, loadBefore }) => [
+        columns: ["Shard", "Cats", "Load", "Of which writes", "Before your last move"],
+        rows: readShards(view).map(({ number, cats, hasFamous, load, writeLoad, loadBefore }) => [
           `Shard ${number}`,
           [...(hasFamous ? [cat] : []), ...cats.map(({ name }) => name)].join(", ") || "none",
           `${load} %`,
+          `${writeLoad} %`,
           cat ? `${loadBefore} %` : "no move yet",
         ]),
       },

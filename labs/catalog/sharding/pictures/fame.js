@@ -21,6 +21,7 @@ import {
 } from "/static/player/drawing.js";
 import { drawCat } from "./cat.js";
 import {
+  countHolders,
   describe,
   findFailing,
   listVisitors,
@@ -61,7 +62,8 @@ function draw(scene, view) {
     drawResidents(scene, view, column, failing);
   }
   drawFamous(scene, view, columns, failing);
-  const y = sizes.top + sizes.box + 10;
+  drawWrites(scene, view, columns, sizes.top + sizes.box + 14);
+  const y = sizes.top + sizes.box + 30;
   const room = Math.min(300, view.width / 2 - 10);
   const height = room < 220 ? NARROW.person : sizes.person;
   for (const [index, visitor] of listVisitors(view).entries()) {
@@ -69,6 +71,20 @@ function draw(scene, view) {
     drawPerson(scene, { x, y, width: room, height }, visitor);
   }
   return y + height + 2;
+}
+
+/**
+ * The price of a copy: every like has to be written to it.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Column[]} columns
+ * @param {number} y
+ */
+function drawWrites(scene, view, columns, y) {
+  for (const { box, writeLoad } of columns.filter(({ writeLoad }) => writeLoad)) {
+    const words = box.width < 170 ? `writes ${writeLoad} %` : `writes every like: ${writeLoad} %`;
+    text(scene, centre(box).x, y, words, { ...chooseFont(view), tone: "accent", strong: true });
+  }
 }
 
 /**
@@ -139,7 +155,7 @@ function drawStream(scene, view, { id, box, load, hasFamous }, source) {
  * @param {DrawingView} view
  * @param {Column} column
  */
-function drawShard(scene, view, { box, number, load, loadBefore }) {
+function drawShard(scene, view, { box, number, load, writeLoad, loadBefore }) {
   const { x } = centre(box);
   const isOver = load > 100;
   const tone = isOver ? "bad" : "plain";
@@ -155,6 +171,11 @@ function drawShard(scene, view, { box, number, load, loadBefore }) {
   if (isOver) rect(scene, { ...gauge, width: measure(load) }, { tone, fill: "solid", radius: 3 });
   const served = { ...gauge, width: measure(Math.min(load, 100)) };
   rect(scene, served, { tone: "info", fill: "solid", radius: 3 });
+  rect(
+    scene,
+    { ...gauge, width: measure(writeLoad) },
+    { tone: "accent", fill: "solid", radius: 3 },
+  );
   rect(scene, { ...gauge, width: measure(100) }, { tone: "ink", fill: "none", radius: 3 });
   if (loadBefore === load) return text(scene, x, box.y + 74, isTight ? "load" : "limit", CAPTION);
   const mark = { x: gauge.x + measure(loadBefore), y: gauge.y - 2, width: 0, height: 15 };
@@ -173,11 +194,10 @@ function drawShard(scene, view, { box, number, load, loadBefore }) {
  * @param {Set<string>} failing
  */
 function drawResidents(scene, view, { box, stage, cats, hasFamous }, failing) {
-  const isCrowded = hasFamous || offersCopies(view);
-  const top = isCrowded ? stage.y + stage.height + 4 : stage.y;
+  const top = hasFamous ? stage.y + stage.height + 4 : stage.y;
   const room = { x: box.x + 2, y: top, width: box.width - 4, height: box.y + box.height - top - 4 };
   if (!cats.length && !hasFamous) text(scene, centre(room).x, centre(room).y, "empty", CAPTION);
-  const isRow = isCrowded && !view.narrow;
+  const isRow = hasFamous && !view.narrow;
   const [width, height] = isRow ? [room.width / 3, room.height] : [room.width, room.height / 3];
   for (const [index, { name, key }] of cats.entries()) {
     const offset = index - (cats.length - 1) / 2;
@@ -214,35 +234,69 @@ function drawResidents(scene, view, { box, stage, cats, hasFamous }, failing) {
 function drawFamous(scene, view, columns, failing) {
   const { fame, famous } = readCats(view);
   if (!famous) return;
-  const zones = columns.map(({ id, number, box }) => ({
-    key: id,
-    label: `Move to shard ${number}`,
-    area: box,
-    action: "move_famous",
-    args: { shard: number },
-  }));
   for (const { id, number, stage, hasFamous, load } of columns) {
     const isFailing = failing.has(famous.key) && load > 100;
     if (id === fame.holders[0]) {
       const thing = {
         area: stage,
         label: `Move ${famous.name}`,
-        zones: zones.filter(({ key }) => key !== id),
+        zones: columns.flatMap((column) => (column.id === id ? [] : listZones(view, column))),
       };
-      const { area } = dragOnto(scene, view, "famous", thing);
+      const { area, isHeld } = dragOnto(scene, view, "famous", thing);
+      if (isHeld && offersCopies(view)) scene.lift(() => labelZones(scene, thing.zones));
       scene.lift(() => drawPortrait(scene, area, famous.name, { isFailing, isOriginal: true }));
-    } else if (hasFamous) drawPortrait(scene, stage, "copy", { isFailing, isOriginal: false });
-    else if (offersCopies(view)) {
-      const area = around(centre(stage), stage.width, 36);
-      const label = stage.width < 110 ? "+ Copy" : `+ Copy ${famous.name}`;
-      const tap = { area, label, action: "copy_famous", args: { shard: number } };
-      rect(scene, area, { tone: "ink", fill: "solid", radius: 18 });
-      text(scene, centre(area).x, centre(area).y, label, { tone: "inverse" });
-      offerTap(scene, view, `copy ${id}`, {
-        ...tap,
-        label: `+ Copy ${famous.name} to shard ${number}`,
+    } else if (hasFamous) {
+      drawPortrait(scene, stage, "copy ✕", { isFailing, isOriginal: false });
+      const label = `Remove the copy on shard ${number}`;
+      offerTap(scene, view, `drop ${id}`, {
+        area: stage,
+        label,
+        action: "drop_copy",
+        args: { shard: number },
       });
     }
+  }
+}
+
+/**
+ * The lower part of a shard takes a copy, which the reader finds out by picking the cat up.
+ * @param {DrawingView} view
+ * @param {Column} column
+ */
+function listZones(view, { id, number, box, hasFamous }) {
+  const args = { shard: number };
+  const move = {
+    key: id,
+    label: `Move to shard ${number}`,
+    area: box,
+    action: "move_famous",
+    args,
+  };
+  if (hasFamous || !offersCopies(view)) return [move];
+  const upper = { ...box, height: (HEADER + box.height) / 2 };
+  const area = { ...box, y: box.y + upper.height, height: box.height - upper.height };
+  return [
+    { ...move, area: upper },
+    { key: `copy ${id}`, label: `Copy to shard ${number}`, area, action: "copy_famous", args },
+  ];
+}
+
+/**
+ * @param {Scene} scene
+ * @param {ReturnType<typeof listZones>} zones
+ */
+function labelZones(scene, zones) {
+  for (const { area, action } of zones) {
+    const isCopy = action === "copy_famous";
+    const top = isCopy ? 4 : HEADER;
+    const pad = {
+      x: area.x + 4,
+      y: area.y + top,
+      width: area.width - 8,
+      height: area.height - top - 4,
+    };
+    rect(scene, pad, { tone: isCopy ? "highlight" : "info", radius: 10 });
+    text(scene, centre(pad).x, centre(pad).y, isCopy ? "Copy" : "Move", { strong: true });
   }
 }
 
@@ -266,4 +320,8 @@ function drawPortrait(scene, area, label, { isFailing, isOriginal }) {
   });
 }
 
-export default definePicture(draw, { peak: measurePeak, alone: measureAlone }, describe);
+export default definePicture(
+  draw,
+  { peak: measurePeak, alone: measureAlone, holders: countHolders },
+  describe,
+);

@@ -26,6 +26,13 @@ const findServer = (id) => Number(id.slice(1)) - 1;
 export const readPositions = ({ state }) => state.nodes.m1.state.positions;
 
 /**
+ * The further positions of the new server.
+ * @param {View} view
+ * @returns {number[]}
+ */
+export const readVirtual = ({ state }) => state.nodes.m1.state.virtual ?? [];
+
+/**
  * @param {View} view
  * @param {Scheme} scheme
  * @returns {Key[]}
@@ -121,6 +128,7 @@ export function describe(view) {
     ]),
   }));
   const items = positions.map((position, number) => `Server ${number} is at ${position}.`);
+  for (const position of readVirtual(view)) items.push(`Server 3 is also at ${position}.`);
   if (earlier !== undefined) items.push(`Before your last move, server 3 was at ${earlier}.`);
   return {
     summary: summaries.join(" "),

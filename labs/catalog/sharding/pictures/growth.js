@@ -11,7 +11,6 @@ import {
   dragRoundRing,
   drawPerson,
   drawSwitch,
-  HEADING,
   locateOnRing,
   path,
   rect,
@@ -27,72 +26,99 @@ import {
   NUMBERS,
   readKeys,
   readPositions,
+  readVirtual,
   SCHEMES,
   SERVERS,
   TITLES,
 } from "./growth-model.js";
 
 /** @import { Area, DrawingView, Point, Scene, Tone } from "/static/player/figure/types.js" */
-/** @import { Key } from "./growth-model.js" */
+/** @import { Key, Scheme } from "./growth-model.js" */
 /** @typedef {(position: number, radius: number) => Point} Polar */
 
 /** @type {Tone[]} */
 const TONES = ["info", "accent", 3, "highlight"];
-const WIDE = { heights: [440, 440], header: 54, footer: 82, key: 13 };
-const NARROW = { heights: [172, 302], header: 26, footer: 40, key: 10.5 };
-const STACKED_WIDTH_MAX = 600;
-const TOP = 36;
+const TABS_WIDTH_MAX = 660; // a narrower picture shows one scheme at a time
+const TOP = 38;
+const BOTTOM = 496;
+const KEY_RADIUS = 13;
 const FIRST_KEYS_MAX = 7; // of one server under modulo
-const KEYS_MAX = 10; // including those that arrive
-
-/** @param {DrawingView} view */
-const chooseSizes = ({ width }) => (width <= STACKED_WIDTH_MAX ? NARROW : WIDE);
 
 /**
  * @param {Scene} scene
  * @param {DrawingView} view
  */
 function draw(scene, view) {
-  const sizes = chooseSizes(view);
-  const { heights, header, footer } = sizes;
-  const isStacked = sizes === NARROW;
-  const width = isStacked ? view.width : view.width / 2 - 7;
-  const count = readPositions(view).length;
-  const { ana_hash } = view.constants;
-  const example = `${ana_hash} mod ${count} = ${ana_hash % count}`;
-  drawSwitch(scene, view, "servers", { x: view.width / 2 - 66, y: 16 });
+  const hasTabs = view.width <= TABS_WIDTH_MAX;
+  const half = view.width / 2 - (hasTabs ? 3 : 7);
+  drawSwitch(scene, view, "servers", { x: view.width / 2 - 144, y: 16 });
+  drawSwitch(scene, view, "virtual", { x: view.width / 2 + 6, y: 16 });
   for (const [index, scheme] of SCHEMES.entries()) {
-    const [x, y] = isStacked ? [0, TOP + index * (heights[0] + 6)] : [index * (width + 14), TOP];
-    const [middle, bottom] = [x + width / 2, y + heights[index]];
+    const heading = { x: index * (view.width - half), y: TOP, width: half, height: 50 };
+    const isOpen = !hasTabs || offerTab(scene, view, scheme, heading);
     const keys = readKeys(view, scheme);
-    const moved = `${countMoved(keys)} of ${keys.length} ${isStacked ? "" : "keys "}moved`;
+    const { x } = centre(heading);
+    text(scene, x, TOP + 16, TITLES[scheme], { size: hasTabs ? "normal" : "big", strong: true });
     const tone = countMoved(keys) ? "highlight" : "muted";
-    rect(
-      scene,
-      { x, y, width, height: heights[index] },
-      { tone: "empty", fill: "none", radius: 14, layer: "back" },
-    );
-    if (isStacked) {
-      const ringTitle = width < 340 ? "Ring: next clockwise" : "Ring: next server clockwise";
-      text(scene, 10, y + 14, index ? ringTitle : `Modulo: ${example}`, HEADING);
-      text(scene, width - 10, y + 14, moved, { anchor: "end", strong: true, tone });
-    } else {
-      const rule = index ? "server = the next one clockwise" : `server = remainder: ${example}`;
-      text(scene, middle, y + 19, TITLES[scheme], { size: "big", strong: true });
-      text(scene, middle, y + 41, rule, { tone: "muted" });
-      text(scene, middle, bottom - 63, moved, { size: "big", strong: true, tone });
-    }
-    const body = {
-      x: x + 6,
-      y: y + header,
-      width: width - 12,
-      height: heights[index] - header - footer,
-    };
-    (index ? drawRing : drawModulo)(scene, view, body, keys);
-    const place = { x: middle, y: bottom - (isStacked ? 21 : 26) };
-    drawPerson(scene, around(place, Math.min(340, width - 16), 36), describeAna(view, keys));
+    text(scene, x, TOP + 37, `${countMoved(keys)} of ${keys.length} keys moved`, {
+      tone,
+      strong: true,
+    });
+    const panel = { ...heading, y: TOP + 56, height: BOTTOM - TOP - 56 };
+    if (isOpen)
+      drawScheme(scene, view, scheme, hasTabs ? { ...panel, x: 0, width: view.width } : panel);
   }
-  return TOP + heights[0] + (isStacked ? 6 + heights[1] : 0) + 1;
+  return BOTTOM + 1;
+}
+
+/**
+ * Returns whether the tab is open. Each step of a guide begins with the scheme that it is about.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Scheme} scheme
+ * @param {Area} area
+ */
+function offerTab(scene, view, scheme, area) {
+  const key = `tab ${view.awaited}`;
+  const isOpen = scheme === (view.tries.get(key) ?? (key.includes("modulo") ? "modulo" : "ring"));
+  rect(scene, area, { tone: isOpen ? "ink" : "wire", thick: isOpen, radius: 12 });
+  const onclick = () => {
+    view.tries.set(key, scheme);
+    scene.invalidate();
+  };
+  const tab = scene.target(`tab ${scheme}`, area, { label: TITLES[scheme], action: "", onclick });
+  tab.ariaPressed = String(isOpen);
+  return isOpen;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Scheme} scheme
+ * @param {Area} area
+ */
+function drawScheme(scene, view, scheme, area) {
+  const [keys, count] = [readKeys(view, scheme), readPositions(view).length];
+  const { ana_hash } = view.constants;
+  const { x } = centre(area);
+  const remainder = `remainder: ${ana_hash} mod ${count} = ${ana_hash % count}`;
+  const rule = scheme === "ring" ? "the next one clockwise" : remainder;
+  rect(scene, area, { tone: "empty", fill: "none", radius: 14, layer: "back" });
+  text(scene, x, area.y + 16, `server = ${rule}`, { tone: "muted" });
+  const body = { x: area.x + 6, y: area.y + 28, width: area.width - 12, height: area.height - 98 };
+  (scheme === "ring" ? drawRing : drawModulo)(scene, view, body, keys);
+  for (const [number, held] of countHeld(keys).slice(0, count).entries()) {
+    const style = { ...CAPTION, tone: TONES[number], strong: true };
+    text(
+      scene,
+      body.x + ((number + 0.5) * body.width) / 4,
+      BOTTOM - 59,
+      `S${number} has ${held}`,
+      style,
+    );
+  }
+  const foot = around({ x, y: BOTTOM - 26 }, Math.min(340, area.width - 16), 36);
+  drawPerson(scene, foot, describeAna(view, keys));
 }
 
 /**
@@ -102,7 +128,7 @@ function draw(scene, view) {
  * @param {Key} key
  */
 function drawKey(scene, view, point, { hash, first, server, part }) {
-  const radius = chooseSizes(view).key;
+  const radius = KEY_RADIUS;
   const hasMoved = part > 0 || first !== server;
   const paint = () => {
     if (hash === view.constants.ana_hash) circle(scene, point, radius + 2.5, { tone: "ink" });
@@ -126,18 +152,12 @@ function drawKey(scene, view, point, { hash, first, server, part }) {
  * @param {Key[]} keys
  */
 function drawModulo(scene, view, area, keys) {
-  const isStacked = chooseSizes(view) === NARROW;
-  const boxes = SERVERS.map((number) =>
-    isStacked
-      ? { ...area, y: area.y + (number * area.height) / 4, height: area.height / 4 - 2 }
-      : {
-          x: area.x + (number * area.width) / 4 + 3,
-          y: area.y + 8,
-          width: area.width / 4 - 6,
-          height: area.height - 14,
-        },
-  );
-  const indent = area.width < 280 ? 22 : 62;
+  const boxes = SERVERS.map((number) => ({
+    x: area.x + (number * area.width) / 4 + 3,
+    y: area.y + 8,
+    width: area.width / 4 - 6,
+    height: area.height - 14,
+  }));
   for (const [number, box] of boxes.entries()) {
     const isAbsent = number >= readPositions(view).length;
     const tone = isAbsent ? "muted" : TONES[number];
@@ -148,11 +168,7 @@ function drawModulo(scene, view, area, keys) {
       radius: 12,
       layer: "back",
     });
-    const { x, y } = isStacked
-      ? { x: box.x + indent / 2, y: centre(box).y }
-      : { x: centre(box).x, y: box.y + 18 };
-    const name = isStacked && indent < 62 ? number : `Server ${number}`;
-    text(scene, x, y, name, { tone, strong: true, size: isStacked ? "small" : "normal" });
+    text(scene, centre(box).x, box.y + 18, `Server ${number}`, { tone, strong: true });
     if (isAbsent && !countHeld(keys)[number])
       text(scene, centre(box).x, centre(box).y, "not added", CAPTION);
   }
@@ -163,10 +179,6 @@ function drawModulo(scene, view, area, keys) {
     );
     const [slot, box] = [lane.indexOf(key), boxes[server]];
     const side = server === NEW_SERVER ? 0 : isHome ? -1 : 1;
-    if (isStacked) {
-      const column = slot + 0.5 + (side > 0 ? FIRST_KEYS_MAX : 0);
-      return { x: box.x + indent + (column * (box.width - indent)) / KEYS_MAX, y: centre(box).y };
-    }
     const row = slot + (isHome ? 0.5 : 2);
     return {
       x: centre(box).x + (side * box.width) / 4.5,
@@ -179,8 +191,8 @@ function drawModulo(scene, view, area, keys) {
     const point = between(locate(key, key.server), locate(key, key.target), eased);
     if (key.part || key.server !== key.first) {
       const ghost = { tone: TONES[key.first], dashed: true, faint: true };
-      circle(scene, home, chooseSizes(view).key - 1, { ...ghost, fill: "none", layer: "back" });
-      if (!isStacked || key.hash === view.constants.ana_hash)
+      circle(scene, home, KEY_RADIUS - 1, { ...ghost, fill: "none", layer: "back" });
+      if (!view.narrow || key.hash === view.constants.ana_hash)
         path(scene, [home, point], { tone: "highlight", faint: true });
     }
     drawKey(scene, view, point, key);
@@ -197,7 +209,7 @@ function drawModulo(scene, view, area, keys) {
 function drawRing(scene, view, area, keys) {
   const { ring_size } = view.constants;
   const track = { centre: centre(area), radius: Math.min(area.height, area.width - 44) / 2 - 14 };
-  const radius = track.radius - chooseSizes(view).key - 14;
+  const radius = track.radius - KEY_RADIUS - 14;
   /** @type {Polar} */
   const locate = (position, radius) => locateOnRing({ ...track, radius }, position / ring_size);
   // A badge is wider than high, so it stands further out at the sides of the ring.
@@ -211,15 +223,23 @@ function drawRing(scene, view, area, keys) {
   const handle = hasJoined ? dragRoundRing(scene, view, "position", track) : undefined;
   const earlier = handle?.isHeld ? positions[NEW_SERVER] : findEarlierPosition(view);
   if (handle) positions[NEW_SERVER] = (handle.part * ring_size) % ring_size;
-  const servers = positions.map((end, number) => ({ end, number })).sort((a, b) => a.end - b.end);
+  const turn = positions[NEW_SERVER] - readPositions(view)[NEW_SERVER] + ring_size;
+  const virtual = readVirtual(view).map((position) => (position + turn) % ring_size);
+  const servers = [...positions, ...virtual]
+    .map((end, place) => ({ end, number: Math.min(place, NEW_SERVER) }))
+    .sort((a, b) => a.end - b.end);
   for (const [index, { end, number }] of servers.entries()) {
     const start = index ? servers[index - 1].end : servers[servers.length - 1].end - ring_size;
     const inside = keys.filter(({ hash }) => (end - hash + ring_size) % ring_size < end - start);
-    const held = handle?.isHeld ? inside.length : countHeld(keys)[number];
+    const held = handle?.isHeld || virtual.length ? inside.length : countHeld(keys)[number];
     const sector = { start, end, number, held };
     drawSector(scene, view, locate, { ...sector, radius, outer: track.radius });
     const point = locateBadge(end, number === NEW_SERVER ? 13 : 3);
-    if (number === NEW_SERVER && handle)
+    if (number === NEW_SERVER && virtual.includes(end))
+      scene.lift(() =>
+        circle(scene, locate(end, track.radius - 6), 7, { tone: "highlight", thick: true }),
+      );
+    else if (number === NEW_SERVER && handle)
       scene.lift(() => {
         rect(scene, around(point, 50, 28), { tone: "ink", fill: "solid", radius: 14 });
         text(scene, point.x, point.y, `◂S${number}▸`, { tone: "inverse" });
@@ -232,7 +252,7 @@ function drawRing(scene, view, area, keys) {
   if (
     handle &&
     earlier !== undefined &&
-    positions.every((end) => Math.abs(end - earlier) % (ring_size - 5) > 6)
+    servers.every(({ end }) => Math.abs(end - earlier) % (ring_size - 5) > 6)
   ) {
     const point = locateBadge(earlier, 13);
     rect(scene, around(point, 46, 22), { tone: "muted", dashed: true, radius: 11 });

@@ -10,13 +10,15 @@ export const TONES = /** @type {const} */ ({ paid: "ok", refused: "warn", lost: 
 
 /** @param {View} view */
 export function readMove({ state, t_us, constants }) {
-  const { owner, began_us, is_paused } = state.nodes.r1.state;
+  const { owner, began_us, is_paused, by_hand, is_copying } = state.nodes.r1.state;
   const client = state.nodes.c1.state;
   return {
     owner,
     other: owner === "s1" ? "s2" : "s1",
     isMoving: began_us >= 0,
     isPaused: is_paused,
+    isByHand: Boolean(by_hand),
+    awaitsHand: began_us >= 0 && by_hand && !is_copying,
     isChecked: began_us < 0 && !client.unchecked && client.payments.length > 0,
     slots: (t_us - began_us) / constants.slot_us,
     payments: /** @type {Payment[]} */ (client.payments),

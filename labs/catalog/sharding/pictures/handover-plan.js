@@ -1,13 +1,15 @@
 // @ts-check
 // The plan of a move as a timeline, and under it the payments that came at each moment.
 import {
+  around,
   centre,
   chooseFont,
   commandsSoFar,
   dragAlong,
+  drawButton,
   drawHandle,
   drawSwitch,
-  HEADING,
+  keepTries,
   NOTE,
   rect,
   text,
@@ -25,8 +27,6 @@ import { readMove, summarise, TONES } from "./handover-model.js";
  */
 export function drawPlan(scene, view, top) {
   const { copy_slots } = view.constants;
-  const { replays } = view.state.nodes.r1.state;
-  const { isMoving, slots } = readMove(view);
   const margin = view.narrow ? 12 : 20;
   const step = (view.width - 2 * margin) / (copy_slots + 1);
   /** @type {Span} */
@@ -36,17 +36,52 @@ export function drawPlan(scene, view, top) {
     width: (to - from) * step - 2,
     height,
   });
+  drawSwitch(scene, view, "by_hand", { x: margin, y: top + 12 });
+  if (readMove(view).isByHand) drawHandwork(scene, view, span(0, copy_slots + 1, 30, 58));
+  else {
+    drawSwitch(scene, view, "replay", { x: view.width - margin - 174, y: top + 12 });
+    drawPhases(scene, view, span);
+    drawPause(scene, view, span);
+  }
+  drawPayments(scene, view, span);
+  return top + 190;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} area
+ */
+function drawHandwork(scene, view, area) {
+  const { isMoving, isPaused, awaitsHand } = readMove(view);
+  const { x } = centre(area);
+  const now = isMoving ? "Rows are being copied" : "Drag the shard to copy a snapshot";
+  text(scene, x, area.y + 10, awaitsHand ? "Drag the changes or the payments across" : now);
+  if (!isMoving) return;
+  drawButton(scene, view, "pause", {
+    area: around({ x, y: area.y + 42 }, 140, 32),
+    label: isPaused ? "Resume writes" : "Pause writes",
+    action: "step_by_hand",
+    args: { step: isPaused ? "resume" : "pause" },
+  });
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Span} span
+ */
+function drawPhases(scene, view, span) {
+  const { copy_slots } = view.constants;
+  const { replays } = view.state.nodes.r1.state;
+  const { isMoving, slots } = readMove(view);
   const isNext = isMoving && commandsSoFar(view).at(-1)?.action?.startsWith("plan_");
-  const [short, long] = isNext
-    ? ["Next move", "Timeline of the next move →"]
-    : ["Timeline →", "Timeline of the move →"];
-  text(scene, margin, top + 12, view.narrow ? short : long, HEADING);
-  drawSwitch(scene, view, "replay", { x: view.width - margin - 174, y: top + 12 });
+  const snapshot = isNext ? "Next move: copy a snapshot" : "Copy a snapshot";
   const phases = [
-    { area: span(0, copy_slots, 30, 26), label: "Copy a snapshot", isOn: true },
+    { area: span(0, copy_slots, 30, 26), label: snapshot, isOn: true },
     {
       area: span(copy_slots, copy_slots + 1, 30, 26),
-      label: step < 52 ? "Rest" : "Changes",
+      label: span(0, 1, 0, 0).width < 50 ? "Rest" : "Changes",
       isOn: replays,
     },
   ];
@@ -66,9 +101,6 @@ export function drawPlan(scene, view, top) {
       fill: "solid",
       faint: true,
     });
-  drawPause(scene, view, span);
-  drawPayments(scene, view, span);
-  return top + 190;
 }
 
 /**
@@ -116,7 +148,7 @@ function drawPayments(scene, view, span) {
       strong: true,
     });
   for (const [slot, name] of payers.entries()) {
-    const outcome = payments[slot]?.outcome;
+    const outcome = payments.findLast(({ payer }) => payer === slot)?.outcome;
     const area = span(slot, slot + 1, 113, 36);
     const { x, y } = centre(area);
     if (!outcome) {
@@ -128,9 +160,11 @@ function drawPayments(scene, view, span) {
     text(scene, x, y - 8, name, { size: "small", tone, strong: true });
     text(scene, x, y + 8, outcome, { size: "small", tone });
   }
-  for (const [age, move] of earlier.entries()) {
+  const moves = [...earlier.toReversed(), ...(isChecked ? [payments] : [])];
+  const before = keepTries(view, "moves", moves, summarise).filter((move) => move !== payments);
+  for (const [age, move] of before.slice(-2).reverse().entries()) {
     const y = 153 + 19 * age;
-    for (const [slot, { outcome }] of move.entries())
+    for (const [slot, { outcome }] of move.slice(-payers.length).entries())
       rect(scene, span(slot, slot + 1, y, 17), { tone: TONES[outcome], fill: "tint", radius: 4 });
     const row = span(0, move.length, y, 17);
     text(scene, row.x + 6, centre(row).y, `before: ${summarise(move)}`, { ...NOTE, tone: "plain" });

@@ -44,7 +44,7 @@ const COIN_US = 300_000;
  */
 function draw(scene, view) {
   const { margin, top, row, share, padding } = view.narrow ? NARROW : WIDE;
-  const { owner, other, isMoving } = readMove(view);
+  const { owner, other, isMoving, awaitsHand } = readMove(view);
   const width = view.width * share;
   const height = 2 * TITLE + view.constants.payers.length * row + padding + 4;
   const [source, target] = [owner, other].map((id) => {
@@ -70,6 +70,7 @@ function draw(scene, view) {
   if (isMoving) {
     drawShard(scene, view, source);
     drawTransfers(scene, view, source, target);
+    if (awaitsHand) offerSteps(scene, view, source, target);
   } else {
     const zone = {
       key: other,
@@ -87,6 +88,38 @@ function draw(scene, view) {
     if (!view.narrow) arrow(scene, from, to, { tone: "wire", dashed: true });
   }
   return drawPlan(scene, view, top + height + (view.narrow ? 6 : 14));
+}
+
+/**
+ * In a move by hand, the reader carries the changes across, and at last the payments.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} source
+ * @param {Area} target
+ */
+function offerSteps(scene, view, source, target) {
+  const stale = readAccounts(view).filter(({ balance, copy }) => balance !== copy).length;
+  const changes = `${stale} ${stale === 1 ? "change" : "changes"}`;
+  const landing = { ...target, y: 0, height: target.y + target.height };
+  const steps = [
+    { step: "replay", label: changes, verb: "Copy", y: source.y + 13 },
+    { step: "cut-over", label: "Payments", verb: "Cut over", y: 51 },
+  ];
+  for (const { step, label, verb, y } of steps.slice(stale ? 0 : 1)) {
+    const zone = {
+      key: step,
+      label: `${verb} to ${SERVERS[readMove(view).other]}`,
+      area: landing,
+      action: "step_by_hand",
+      args: { step },
+    };
+    const home = around({ x: centre(source).x, y }, 124, 28);
+    const { area } = dragOnto(scene, view, step, { area: home, label, zones: [zone] });
+    scene.lift(() => {
+      rect(scene, area, { tone: "ink", fill: "solid", radius: 14 });
+      text(scene, centre(area).x, centre(area).y, `◂ ${label} ▸`, { tone: "inverse" });
+    });
+  }
 }
 
 /**
@@ -158,13 +191,13 @@ function drawRow(scene, view, area, { name, dollars, remark = "", tone }) {
  * @param {Area} card
  */
 function drawShard(scene, view, card) {
-  const { isMoving, isPaused } = readMove(view);
+  const { isMoving, isPaused, awaitsHand } = readMove(view);
   const tone = isMoving ? (isPaused ? "warn" : "info") : "ink";
   const title = isMoving ? (isPaused ? "Writes paused" : "Taking writes") : "◂ Shard ▸";
   rect(scene, card, { tone: "inverse", fill: "solid", radius: 10 });
   rect(scene, card, { tone, fill: "none", radius: 10 });
   rect(scene, { ...card, height: TITLE - 2 }, { tone, fill: "solid", radius: 10 });
-  text(scene, centre(card).x, card.y + 13, title, { tone: "inverse" });
+  if (!awaitsHand) text(scene, centre(card).x, card.y + 13, title, { tone: "inverse" });
   const written = listWrites(view, FLASH_US).map(({ fields }) => fields.key);
   const amount = `$${view.constants.payment}`;
   for (const [index, { name, key, balance, isLost }] of readAccounts(view).entries()) {
@@ -186,14 +219,14 @@ function drawShard(scene, view, card) {
  */
 function drawCopy(scene, view, card) {
   const { x, y } = centre(card);
-  const { isMoving } = readMove(view);
+  const { isMoving, awaitsHand } = readMove(view);
   rect(scene, card, { tone: isMoving ? "plain" : "wire", dashed: true, radius: 10 });
   const hasGhost = readAccounts(view).some((account) => isComparable(view, account));
   if (!isMoving && hasGhost && commandsSoFar(view).at(-1)?.action === "move_shard")
     return drawDeleted(scene, view, card);
   if (!isMoving)
     return text(scene, x, y, "Drag the shard here", { ...CAPTION, ...chooseFont(view) });
-  text(scene, x, card.y + 14, "Copy in progress", { strong: true });
+  text(scene, x, card.y + 14, awaitsHand ? "Copy" : "Copy in progress", { strong: true });
   for (const [index, { name, balance, copy }] of readAccounts(view).entries()) {
     const remark = copy === balance ? "" : "stale";
     if (copy !== undefined)

@@ -74,6 +74,25 @@ def test_the_plan_of_a_move_decides_its_cost_in_both_directions(seed, slot, repl
     assert ("no-key-lost" in played.violations()) == bool(lost)
 
 
+@pytest.mark.parametrize(
+    ("steps", "lost", "refused"), [(("pause", "replay"), 0, 2), (("replay", "pause"), 1, 1)]
+)
+def test_a_move_by_hand_must_pause_before_it_copies_the_last_changes(steps, lost, refused):
+    script = [at(0.1, "plan_by_hand", state="on"), at(1, "move_shard")]
+    script += [at(2, "step_by_hand", step="cut-over")]  # too early, so nothing happens
+    script += [at(8 + n, "step_by_hand", step=step) for n, step in enumerate((*steps, "cut-over"))]
+    (note,) = play_scenario("handover", 12, script).notes("shard_moved")
+    assert note.fields == {"lost": lost, "refused": refused}
+
+
+def test_virtual_nodes_take_keys_from_every_server():
+    script = [at(1, "place_server", position=70), at(1, "spread_server", state="on")]
+    played = play_scenario("growth", 8, [*script, at(1, "set_servers", servers=4)])
+    taken = {member.ring for member in growth.list_members(40)}
+    taken &= set(read_snapshot(played, "s4")["held"])
+    assert {first for key, (first,) in growth.pin_members(40) if key in taken} == {"s1", "s2", "s3"}
+
+
 @pytest.mark.parametrize("start_s", [0.999, 1, 1.001, 1.002])
 def test_a_payment_in_flight_when_a_move_begins_does_not_change_its_result(start_s):
     script = [at(0.1, "plan_replay", replay="on"), at(start_s, "move_shard")]

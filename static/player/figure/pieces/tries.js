@@ -3,11 +3,45 @@
 import { around, centre, circle, clamp, path, rect, text, widthOf } from "../shapes.js";
 import { CAPTION, NOTE } from "../styles.js";
 
-/** @import { Area, DrawingView, Point, Scene, Tone } from "../types.js" */
+/** @import { Area, DrawingView, Point, Scene, Tone, View } from "../types.js" */
 /**
  * @typedef {{x: number, y: number, label: string, tone?: Tone, series?: unknown, below?: boolean}} Try
  * @typedef {{label: string, most: number}} Axis It begins at zero.
  */
+
+const TRIES_KEPT = 8;
+
+/**
+ * Returns the run's finished tries, after those that a branch or a new run has left behind.
+ * @template T
+ * @param {View} view
+ * @param {string} name Of this list.
+ * @param {T[]} tries Oldest first.
+ * @param {(attempt: T) => unknown} [identify]
+ * @returns {T[]}
+ */
+export function keepTries(view, name, tries, identify = (attempt) => JSON.stringify(attempt)) {
+  const kept = view.tries.get(name) ?? { all: new Map(), present: [] };
+  view.tries.set(name, kept);
+  const keys = tries.map(identify);
+  for (const [index, key] of keys.entries()) kept.all.set(key, tries[index]);
+  // While the reader only looks back, the later tries of this run have not happened yet.
+  if (view.t_us >= view.seen_us) kept.present = keys;
+  const left = [...kept.all].filter(([key]) => !keys.includes(key) && !kept.present.includes(key));
+  return [...left.map(([, attempt]) => attempt), ...tries].slice(-TRIES_KEPT);
+}
+
+/**
+ * Round numbers from zero up to `most`, with at most `gaps` between them.
+ * @param {number} most
+ * @param {number} gaps
+ */
+function listTicks(most, gaps) {
+  const least = most / Math.max(2, gaps);
+  const steps = [1, 2, 5, 10].map((digit) => digit * 10 ** Math.floor(Math.log10(least)));
+  const step = steps.find((size) => size >= least) ?? most;
+  return Array.from({ length: most / step + 1 }, (_, i) => Number((i * step).toPrecision(6)));
+}
 
 /**
  * Outlines where something was. An area without a width or a height is a line. The label stands
@@ -40,8 +74,10 @@ export function drawGhost(
  * @param {{x: Axis, y: Axis, tries: Try[], goal?: Point}} curve
  */
 export function drawTries(scene, area, { x, y, tries, goal }) {
-  const [left, right] = [area.x + 1, area.x + area.width];
-  const [top, bottom] = [area.y + 18, area.y + area.height - 20];
+  const [top, bottom] = [area.y + 18, area.y + area.height - 34];
+  const levels = listTicks(y.most, (bottom - top - 32) / 18);
+  const margin = Math.max(0, ...levels.map((level) => widthOf(level, CAPTION))) + 7;
+  const [left, right] = [area.x + margin, area.x + area.width];
   const locate = (/** @type {Point} */ values) => ({
     x: left + 8 + clamp(values.x / x.most) * (right - left - 16),
     y: bottom - 8 - clamp(values.y / y.most) * (bottom - top - 32),
@@ -52,9 +88,19 @@ export function drawTries(scene, area, { x, y, tries, goal }) {
     rect(scene, zone, { tone: "ok", dashed: true, layer: "back", radius: 0 });
   }
   path(scene, `M${left} ${top}V${bottom}H${right}`, { tone: "wire" });
-  text(scene, left, area.y + 8, y.label, NOTE);
-  text(scene, right, bottom + 12, x.label, { ...NOTE, anchor: "end" });
-  if (!tries.length) text(scene, centre(area).x, top + 20, "Each try adds a point", CAPTION);
+  for (const level of levels) {
+    const point = locate({ x: 0, y: level });
+    path(scene, `M${left} ${point.y}h-3`, { tone: "wire" });
+    text(scene, left - 6, point.y, level, { ...CAPTION, anchor: "end" });
+  }
+  for (const tick of listTicks(x.most, (right - left) / 36)) {
+    const point = locate({ x: tick, y: 0 });
+    path(scene, `M${point.x} ${bottom}v3`, { tone: "wire" });
+    text(scene, point.x, bottom + 12, tick, CAPTION);
+  }
+  text(scene, area.x, area.y + 8, y.label, NOTE);
+  text(scene, right, bottom + 27, x.label, { ...NOTE, anchor: "end" });
+  if (!tries.length) text(scene, (left + right) / 2, top + 20, "Each try adds a point", CAPTION);
   for (const series of new Set(tries.map((attempt) => attempt.series))) {
     const line = tries.filter((attempt) => attempt.series === series).map(locate);
     line.sort((a, b) => a.x - b.x || a.y - b.y);

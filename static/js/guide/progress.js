@@ -1,0 +1,77 @@
+// How far a run has come through the terms of one step.
+//
+// The events of a group count one by one, in whatever order they come. Its comparisons describe a
+// state, so they count only once they all hold at the same moment.
+import { claimsOf, findUndone, isAction } from "./conditions.js";
+
+const SEEN_MAX = 500;
+
+export class Progress {
+  /**
+   * @param {Record<string, any>[]} terms From `termsOf`.
+   * @param {{actions: {name: string}[]}} lab
+   * @param {string[]} seen The names that the run has shown, and that no term has taken yet.
+   */
+  constructor(terms, lab, seen = []) {
+    Object.assign(this, { terms, lab, seen });
+    this.claims = claimsOf(terms);
+    this.order = []; // the indexes of the terms that are met
+    this.since_us = null; // when the last of them was met
+  }
+
+  get met() {
+    return this.order.map((index) => this.terms[index]);
+  }
+
+  get waiting() {
+    return this.terms.filter((_, index) => !this.order.includes(index));
+  }
+
+  /** The terms that can be met next. */
+  get due() {
+    return this.waiting.filter(({ group }, _, [first]) => group === first.group);
+  }
+
+  /** @param {string[]} names */
+  record(names) {
+    this.seen = [...this.seen, ...names].slice(-SEEN_MAX);
+  }
+
+  /** If the reader takes back a setting that the step asked for, the step asks for it again. */
+  rewind(moment) {
+    const undone = findUndone([...this.met, ...this.waiting], this.order.length, moment);
+    if (undone < 0) return;
+    this.order = this.order.slice(0, undone);
+    this.seen = [];
+  }
+
+  /** An action that comes before a control is set does not show the control's effect. */
+  dropEarlyActions(moment) {
+    const { due, lab } = this;
+    if (due.every((term) => !term.control || term.isMet({ moment }))) return;
+    const counts = (name) => !isAction(name, lab) || due.some((term) => term.matches?.(name));
+    this.seen = this.seen.filter(counts);
+  }
+
+  /** Counts every term that this moment meets. */
+  advance(moment, before) {
+    this.since_us = Math.min(this.since_us ?? Infinity, moment.t_us);
+    const isMet = (term) =>
+      term.isMet({ seen: this.seen, moment, since_us: this.since_us, before });
+    while (this.waiting.length) {
+      const next = this.chooseNext();
+      const claims = next.length === this.waiting.length ? this.claims : [];
+      if (![...claims, ...next].every(isMet)) return;
+      this.order.push(...next.map((term) => this.terms.indexOf(term)));
+      this.since_us = moment.t_us;
+    }
+  }
+
+  /** The group's event that came first, or all its comparisons if no event is left. */
+  chooseNext() {
+    const events = this.due.filter((term) => term.matches);
+    if (!events.length) return this.due;
+    const [first] = this.seen.flatMap((name) => events.filter((term) => term.matches(name)));
+    return [first ?? events[0]];
+  }
+}
