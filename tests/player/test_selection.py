@@ -4,6 +4,7 @@ from typing import get_args, get_type_hints
 
 import pytest
 
+from labs import catalog
 from labs.engine.figures import Control
 from tests.browser import test_every_real_figure as real_figures
 from tests.player import test_every_figure as figures
@@ -29,6 +30,8 @@ def test_ci_draws_every_picture_once():
     modules = [file.stem for file in files if "export default" in file.read_text()]
     drawn = [figure["picture"] for _, figure in in_ci(figures.FOR_EACH_PICTURE)]
     real = [figure.picture for _, figure in in_ci(real_figures.FOR_EACH_PICTURE)]
+    free = [lab.free_play for lab in map(catalog.find, catalog.slugs()) if lab.free_play]
+    drawn += [figure.picture for figure in free]  # by test_free_play.py
     assert sorted(drawn + real) == sorted(modules)
 
 

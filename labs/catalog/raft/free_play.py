@@ -32,6 +32,7 @@ class Payer(RaftClient):
 
     class Memory(RaftClient.Memory):
         payments: int = 0
+        joined: tuple[str, ...] = ()  # later members, which a redirect has named
         began_us: int = 0
         setback: str = ""  # the latest one of the current request
         receipts: tuple[Receipt, ...] = ()  # only the latest
@@ -54,7 +55,13 @@ class Payer(RaftClient):
 
     def refused(self, hint: str | None, ctx: Context) -> None:
         self.memory.setback = f"told to ask {hint}" if hint else "told: no leader"
+        if hint and hint not in (*self.config.servers, *self.memory.joined):
+            self.memory.joined = (*self.memory.joined, hint)
         super().refused(hint, ctx)
+
+    def try_another(self, ctx: Context) -> None:
+        servers = (*self.config.servers, *self.memory.joined)
+        self.memory.server = servers[(servers.index(self.memory.server) + 1) % len(servers)]
 
     def finish(self, outcome: str, value: Any, ctx: Context) -> None:
         memory, operation = self.memory, self.memory.operation
@@ -86,10 +93,16 @@ class OnDemandPayer(Payer):
         self.enqueue(self.draw(ctx), ctx)
 
 
-def make_customers(usual: ClientConfig, latency_us: int) -> dict[str, Node]:
+def make_customers(
+    usual: ClientConfig, members: tuple[str, ...], latency_us: int
+) -> dict[str, Node]:
     """They retry sooner than other clients, because their waits are watched in slow motion."""
     config = replace(
-        usual, timeout_us=7 * latency_us + 20_000, retry_us=latency_us, attempts_max=ATTEMPTS_MAX
+        usual,
+        servers=members,
+        timeout_us=7 * latency_us + 20_000,
+        retry_us=latency_us,
+        attempts_max=ATTEMPTS_MAX,
     )
     return {"Ana": OnDemandPayer(config), "Ben": Payer(config), "Eve": Payer(config)}
 

@@ -59,7 +59,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     )
     nodes: dict[str, Node] = {id: RaftNode(config) for id in servers + spares}
     if parameters["topic"] == free_play.TOPIC:
-        nodes |= free_play.make_customers(asking, parameters["latency_ms"] * 1000)
+        nodes |= free_play.make_customers(asking, servers, parameters["latency_ms"] * 1000)
     else:
         nodes |= {f"c{i + 1}": RaftClient(asking) for i in range(parameters["clients"])}
     link = LinkSpec(

@@ -190,7 +190,7 @@ function drawLogs(scene, view, { x, y, width, height }) {
   text(scene, x, y + 11, "Logs", HEADING);
   legend(scene, x + NAMES_WIDTH, y + 11, [
     { text: "committed", tone: "plain", square: true },
-    { text: "not known to be", tone: "plain", square: true, fill: "none", dashed: true },
+    { text: "unconfirmed", tone: "plain", square: true, fill: "none", dashed: true },
   ]);
   text(scene, x, y + 36, "index", NOTE);
   for (let index = first; index < first + count; index++)
