@@ -21,8 +21,9 @@ from tests.lab_page import log_in
 from tests.login_cases import INSIDE, OUTSIDE, PASSWORD
 from tests.lti_platform import running_lms
 from tests.lti_profiles import Moodle
+from tests.tiers import sample
 
-pytestmark = [pytest.mark.slow, pytest.mark.full, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.django_db(transaction=True)]
 
 
 class Person:
@@ -203,7 +204,7 @@ def test_without_guests_a_lab_leads_to_the_login_and_back(person, page, settings
     assert not User.objects.filter(is_guest=True).exists()
 
 
-@pytest.mark.parametrize("policy", cases.POLICIES)
+@pytest.mark.parametrize("policy", sample(cases.POLICIES))
 def test_every_way_in_obeys_the_policy(person, page, settings, policy):
     for way, ending in cases.apply_policy(settings, policy).items():
         page.context.clear_cookies()

@@ -30,7 +30,10 @@ class TestQuick:
     )
     def test_full(self, lab): pass
 @pytest.mark.soak
-def test_soak(): pass
+class TestSoak:
+    def test_soak(self): pass
+    @pytest.mark.slow
+    def test_sample(self): pass
 """
 
 
@@ -180,15 +183,15 @@ def run_tiers(tmp_path, checkout):
 
 
 def test_a_test_is_in_ci_unless_it_asks_for_another_tier(run_tiers):
-    assert run_tiers("slow")[0] == ["unmarked", "slow"]
-    assert len(run_tiers(FLAGS["--full"][0])[0]) == 6
+    assert run_tiers("slow")[0] == ["unmarked", "slow", "sample"]
+    assert len(run_tiers(FLAGS["--full"][0])[0]) == 7
 
 
 @pytest.mark.parametrize("arguments", [(), ("-pxdist.plugin", "-n2")])
 def test_a_run_says_what_the_other_tiers_hold(run_tiers, arguments):
     passed, output = run_tiers("quick", *arguments)
     assert passed == ["quick"]
-    assert " 2 more tests in CI: python3 manage.py test --slow\n" in output
+    assert " 3 more tests in CI: python3 manage.py test --slow\n" in output
     assert " 3 more cases in the full tier: python3 manage.py test --full\n" in output
 
 
@@ -202,7 +205,7 @@ def test_parts_share_out_the_files_by_their_durations(run_tiers, tmp_path):
     (tmp_path / "tests/durations").mkdir(parents=True)
     (tmp_path / "tests/durations/slow.txt").write_text("90 s test_b.py\n40 s test_a.py\n")
     assert run_tiers("slow", "--part=1/2")[0] == ["b"]
-    assert run_tiers("slow", "--part=2/2")[0] == ["a", "unmarked", "slow"]
+    assert run_tiers("slow", "--part=2/2")[0] == ["a", "unmarked", "slow", "sample"]
 
 
 @pytest.mark.parametrize("text", ["0/2", "3/2", "2", "a/b"])

@@ -15,7 +15,7 @@ from labs.studio.incidents import alerts, files, judge
 from labs.studio.incidents.actions import Action, write_script
 from labs.studio.incidents.files import GATEWAY, Setting
 
-pytestmark = [pytest.mark.slow, pytest.mark.full]
+pytestmark = pytest.mark.full
 VARIANTS = {slug: files.pick_variant(one, 1) for slug, one in files.load_library().items()}
 CALL = {
     "timeout_ms": (500, 10_000),

@@ -24,6 +24,7 @@ from academy.operations.testing.real_programs import get_real_programs
 from academy.operations.testing.throwaway_servers import TEMPLATE, ThrowawayServers
 from academy.runtime import open_files
 from academy.runtime.paths import ROOT
+from labs.engine.garbage import collect_seldom
 
 TESTS = ROOT / "tests"
 # Everything else in tests/ gets the servers. A test in another place has to ask for them.
@@ -69,6 +70,7 @@ def is_worker() -> bool:
 
 def pytest_collection() -> None:
     os.chdir(ROOT)  # editors start pytest anywhere, and tests name files from the checkout's root
+    collect_seldom()  # collecting makes millions of objects that stay
 
 
 @pytest.hookimpl(tryfirst=True)

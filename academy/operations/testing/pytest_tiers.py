@@ -42,8 +42,8 @@ def choose_tiers(options: argparse.Namespace) -> str:
 
 def tier_of(item: pytest.Item) -> str:
     """The closest marker decides, except that any test can have cases in the full tier."""
-    names = [marker.name for marker in item.iter_markers()]
-    if "full" in names or "soak" in names:
+    names = ["full" if marker.name == "soak" else marker.name for marker in item.iter_markers()]
+    if "full" in names[: len(item.own_markers)]:
         return "full"
     return next((name for name in names if name in TIERS), "slow")
 
