@@ -248,7 +248,10 @@ def test_all_open_work_is_listed_with_a_link_that_works(
     add_marked_column(school, "Talk", {}, hidden_from_students=True)
     context = ines.get(locate(school, "final/")).context
     links = {check.title: check.links for check in context["open_checks"]}
-    assert context["passed_checks"] == ["Unanswered questions and regrade requests"]
+    assert context["passed_checks"] == [
+        "Students whom a correction does not reach",
+        "Unanswered questions and regrade requests",
+    ]
     assert len(links["Regrades"]) == 2
     assert [link.detail for link in links["Zeros for missing work"]] == ["dan and eve"]
     assert [link.detail for link in links["Unmarked answers"]] == ["cleo"]

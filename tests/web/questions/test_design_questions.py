@@ -167,6 +167,22 @@ def test_in_practice_the_judge_runs_the_hidden_days(publish, as_user, alice):
     assert Judgement.objects.get().brief["days"][0]["title"] == SECRET
 
 
+def test_a_rule_has_a_later_design_judged_by_the_new_brief(
+    begin, publish, as_user, alice, instructor
+):
+    attempt = begin()
+    answer(as_user(alice), attempt, WEAK)
+    publish(QUESTION.replace("times: 20", "times: 2"))
+    question, schedule = Question.objects.get(), QuizSchedule.objects.get()
+    rule = requests.plan(question, attempt.school_class, "new_key", instructor, schedule=schedule)
+    requests.finish(rule)
+    requests.finish(requests.apply(rule.pk, actor=instructor, reason="The day was too hard."))
+    hand_in(attempt)
+    judge_all()
+    assert not marks.grade(attempt.pk), "only the old brief has been judged"
+    assert points(attempt) == 4
+
+
 def test_a_regrade_judges_by_the_new_brief(begin, publish, as_user, alice, instructor):
     attempt = begin()
     answer(as_user(alice), attempt, WEAK)
