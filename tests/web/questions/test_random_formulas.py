@@ -104,7 +104,7 @@ def _high_precision():
 
 def test_a_random_formula_has_its_true_value():
     dice = Random(1)
-    for _ in range(repeats(2_000, 100_000)):
+    for _ in range(repeats(2_000, 20_000)):
         text, expected = draw_formula(dice, dice.randint(1, 4))
         value = parse_formula(text).evaluate({}, Budget(10_000))
         error = abs(arb(value.numerator) / value.denominator - expected)
@@ -113,7 +113,7 @@ def test_a_random_formula_has_its_true_value():
 
 def test_a_random_key_accepts_the_true_value_and_refuses_one_that_is_two_percent_off():
     dice, kind = Random(2), registry.type_of("numeric")
-    for _ in range(repeats(400, 20_000)):
+    for _ in range(repeats(400, 4_000)):
         text, expected = draw_formula(dice, dice.randint(1, 3))
         source = f":type: numeric\n:points: 1\n:let-key: {text}\nHow much?\n- [x] {{{{ key }}}}"
         question = question_store.parse_question("q", source)

@@ -5,6 +5,7 @@ import json
 from pathlib import Path
 
 import pytest
+from bs4 import BeautifulSoup
 from django.core.management import CommandError, call_command
 
 from lessons.authoring import checklist
@@ -13,6 +14,8 @@ from lessons.models import Lesson, Question, QuestionVersion
 from lessons.publishing import revisions
 from lessons.questions import registry
 from lessons.questions.model import Unreadable
+from tests import rule_cases
+from tests.job_cases import work_off
 from tests.quiz_source import quiz_of
 
 EXAMPLES = Path(__file__).parent / "examples"
@@ -63,6 +66,40 @@ def test_a_variant_without_its_right_choice_is_found_but_cannot_be_marked():
     asked = dealing.correct_stored_key(version, dealt)
     with pytest.raises(Unreadable, match="'6', was not among the choices"):
         dealing.load_correction(version, asked, dealt)
+
+
+def test_the_regrade_is_offered_and_reaches_finished_and_running_attempts(
+    db, lesson_source, taught, instructor, alice, bob, as_user
+):
+    revisions.take_file(lesson_source(extra=write_quiz("logarithm")))
+    school_class, dealt = taught(alice, bob), STORED["logarithm"]["dealt"]
+    exam, client = rule_cases.set_exam(school_class, key_when="at_once"), as_user(instructor)
+    finished, running = (rule_cases.begin(exam, student) for student in (alice, bob))
+
+    def find_offer():
+        page = BeautifulSoup(
+            client.get(f"/classes/{school_class.pk}/regrades/").text, "html.parser"
+        )
+        return page.select_one(".offer")
+
+    assert not find_offer()
+    for attempt in finished, running:
+        attempt.items.update(dealt=dealt)
+    rule_cases.finish(finished, own="6")
+    assert rule_cases.read_grades(exam, alice) == [0]
+    offer = find_offer()
+    assert "earlier release" in offer.text
+    url = offer.select("a")[-1]["href"]
+    form = BeautifulSoup(client.get(url).text, "html.parser").select_one("form.modes")
+    fields = {field["name"]: field["value"] for field in form.select("[type=hidden]")}
+    preview = client.post(url, fields | {"mode": "new_key"}).url
+    work_off("grading")
+    client.post(f"{preview}apply/", {"reason": "The key was wrong."})
+    rule_cases.finish(running, own="6")
+    assert rule_cases.read_grades(exam, alice, bob) == [100, 100]
+    assert finished.items.get().dealt == dealt
+    assert not find_offer()
+    assert "Correct answer: <b>6</b>" in as_user(alice).get(f"/attempts/{finished.pk}/").text
 
 
 def import_lesson(folder, source):
