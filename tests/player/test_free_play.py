@@ -44,6 +44,8 @@ def test_raft_keeps_a_payment_when_it_loses_its_leader(stage, width):
     expect(picture).to_contain_text("€40 paid")
     press(page, "Stop the leader", then_s=0.1)
     expect(picture).to_contain_text("No leader")
+    expect(page.locator(".chip.status")).to_have_text("No leader")
+    expect(page.get_by_role("button", name="Stop the leader")).to_be_disabled()
     press(page, "Cut the link between n2 and n3", then_s=1.5)
     expect(picture).to_contain_text("leads in term 2")
     expect(page.get_by_role("button", name="Repair all links")).to_be_enabled()
@@ -75,6 +77,9 @@ def test_an_empty_cache_overloads_the_database(stage, width):
     expect(picture).to_contain_text("The database is keeping up")
     press(page, "Empty the caches", then_s=2)
     expect(picture).to_contain_text("The database is overloaded")
+    expect(page.locator(".chip.rules")).to_have_text("Off: Single flight")
+    page.get_by_role("switch", name="Single flight").check()
+    expect(page.locator(".chip.rules")).to_be_empty()
 
 
 @pytest.mark.parametrize(

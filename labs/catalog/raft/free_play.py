@@ -142,7 +142,7 @@ SCENARIO = Scenario(
     },
     objective=Objective(p99_ms=3000, failures_percent=1),
     panel="Space-time",
-    steps=("write-payment", "crash-leader", "cut-leader", "restart-all", "heal"),
+    steps=("write-payment", "stop-leader", "cut-leader", "restart-all", "heal"),
 )
 FIGURE = Figure(
     name=TOPIC,

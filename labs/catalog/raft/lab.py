@@ -203,8 +203,8 @@ LAB = Lab(
             after={"action": "remove_server"},
         ),
         require(
-            "transfer add_server remove_server",
-            "Wait until a leader is elected.",
+            "transfer add_server remove_server stop-leader cut-leader",
+            "There is no leader now.",
             node={"role": "leader"},
         ),
         require(
@@ -234,6 +234,7 @@ LAB = Lab(
             "partition",
             nodes=["leader", "any-follower"],
         ),
+        step("stop-leader", "Stop the leader", "crash", node="leader"),  # which does not wait
         step("cut-leader", "Cut the leader off", "partition", nodes=["leader"]),
         step("deafen-leader", "Let the leader hear nobody", "deafen", node="leader"),
         step("resume-paused", "Resume the paused server", "resume", node="paused"),

@@ -36,7 +36,15 @@ export class Acting {
     if (obstacle?.scenario) this.dialogs.open(title, this.explain(obstacle), "form");
     else if (obstacle && this.popover.isOpen) this.popover.say(obstacle.reason, "pending");
     else if (obstacle) this.viewer.tell(obstacle.reason, "pending");
+    this.refused = obstacle && control;
     return Boolean(obstacle);
+  }
+
+  /** Each frame: a reason goes away once it is no longer true. */
+  withdrawRefusal() {
+    if (!this.refused || this.findObstacle(this.refused)) return;
+    this.refused = null;
+    this.viewer.hush();
   }
 
   /** Resolves to whether the command was accepted. */

@@ -3,23 +3,28 @@
 import { button, el, setAttribute, setText } from "../dom.js";
 import { Exhibit } from "../figure/exhibit.js";
 import { explainFailure, loadPicture } from "../figure/picture.js";
+import { viewOf } from "../figure/view.js";
+import { find } from "../page/registry.js";
 
 const CAUGHT_FROM = 0.3; // of a message's way, where it is clear of its sender
 
 export class FreePlay extends Exhibit {
-  /** `send({action, args})` sends a command, or says why it cannot. */
-  constructor({ lab, runs, viewer, transport }, addresses, send) {
+  constructor({ lab, runs, viewer, transport }, addresses, acting) {
     const figure = lab.free_play;
     super(lab, figure, lab.scenarios.find(({ name }) => name === figure.scenario).speed);
-    Object.assign(this, { runs, viewer, transport, send });
+    Object.assign(this, { runs, viewer, transport, acting });
     this.isWanted = true;
     this.isCatching = false;
-    const hint = el("p", { class: "figure-hint" }, figure.task);
-    this.element = el("div", { class: "free-play" }, hint, this.stage, this.controls.element);
+    this.hint = el("p", { class: "figure-hint" }, figure.task);
+    this.element = el("div", { class: "free-play" }, this.hint, this.stage, this.controls.element);
     this.switcher = button("", () => this.switchPicture(), "link switch-picture");
     const canDrop = lab.actions.some(({ name }) => name === "drop_message");
     this.buttons = canDrop ? [button("Drop a message", () => this.beginCatching())] : [];
     this.load(addresses);
+  }
+
+  send(move) {
+    return this.acting.makeMove(move);
   }
 
   async load(addresses) {
@@ -66,8 +71,11 @@ export class FreePlay extends Exhibit {
     this.viewer.tell("Paused. Press a circled message to drop it.", "pending");
   }
 
-  /** Returns whether it is shown. */
-  draw(moment) {
+  /** Returns whether it is shown. The narrator's `notice` is repeated beside the buttons. */
+  draw(moment, notice) {
+    const answer = ["pending", "refused"].includes(notice?.kind) && notice.text;
+    setText(this.hint, answer || this.figure.task);
+    this.hint.classList.toggle("answering", Boolean(answer));
     const { fitsRun, isWanted, isShown } = this;
     setAttribute(this.element, "hidden", !isShown && "");
     setAttribute(this.switcher, "hidden", !fitsRun && "");
@@ -81,6 +89,12 @@ export class FreePlay extends Exhibit {
       return true;
     if (this.isCatching) this.catchMessage(moment);
     this.update(moment);
+    this.alarm = find(this.figure.module).findAlarm?.(viewOf(moment, this.figure));
+    for (const { control, element } of this.controls.widgets) {
+      const [option] = control.options;
+      const obstacle = option.action && this.acting.findObstacle(option);
+      if (element) setAttribute(element, "aria-disabled", obstacle ? "true" : false);
+    }
     return true;
   }
 }

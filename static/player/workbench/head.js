@@ -61,7 +61,8 @@ export class Head {
     this.updateButtons();
     if (!moment.state) return;
     this.updateStatus(moment);
-    this.updateRules(moment.state);
+    if (this.lab.topology.off) this.updateRules(moment.state);
+    else this.followSwitches(moment);
     this.health.update(moment);
   }
 
@@ -75,7 +76,10 @@ export class Head {
   }
 
   updateStatus(moment) {
-    const { kind, text } = this.verdict.at(moment);
+    const verdict = this.verdict.at(moment);
+    // The picture of free play can show an outage before any request has ended in failure.
+    const isAlarmed = moment.alarm && verdict.kind !== "violated";
+    const { kind, text } = isAlarmed ? { kind: "failing", text: moment.alarm } : verdict;
     setText(this.chips.status, text);
     setAttribute(this.chips.status, "data-kind", kind);
     this.chips.status.classList.toggle("ok", kind === "ok" || kind === "recovered");
@@ -93,6 +97,21 @@ export class Head {
     this.shownOff = names.join();
     const off = switches.filter(({ name }) => names.includes(name));
     this.showRules(off, "Turned off");
+  }
+
+  /** Where the nodes do not say it, the latest command that names a switch does. */
+  followSwitches({ marks, marksKey, settings, t_us }) {
+    if (this.switched?.marksKey !== marksKey)
+      this.switched = { marksKey, commands: marks().filter(({ args }) => args?.state) };
+    const sent = this.switched.commands.filter((command) => command.t_us <= t_us);
+    const off = this.lab.switches.filter(({ name }) => {
+      const last = sent.findLast(({ args }) => Object.values(args).includes(name));
+      return last ? last.args.state === "off" : settings[name] === false;
+    });
+    const names = off.map(({ name }) => name).join();
+    if (names !== this.shownOff)
+      this.showRules(off, sent.length ? "Turned off" : "Turned off at the start");
+    this.shownOff = names;
   }
 
   showRules(switches, when) {

@@ -53,7 +53,7 @@ export class Workbench {
     const acting = new Acting({ ...run, popover, dialogs, start });
     Object.assign(this, { cluster, tabs, popover, selection, dialogs, acting });
     if (lab.free_play && !page.letter) {
-      this.freePlay = new FreePlay(run, host.panelAddresses, (move) => acting.makeMove(move));
+      this.freePlay = new FreePlay(run, host.panelAddresses, acting);
       cluster.element.after(this.freePlay.element);
     }
     this.picture = cluster.element;
@@ -204,11 +204,12 @@ export class Workbench {
     const moment = { ...shown, selected, pointed, thing, request, proof, waiting };
     this.timeline.update(moment);
     this.narrator.update(moment);
-    this.head.update(moment);
+    this.acting.withdrawRefusal();
+    const isCovered = this.freePlay?.draw(moment, this.narrator.notice);
+    this.head.update({ ...moment, alarm: isCovered && this.freePlay.alarm });
     shown.verdict = this.head.verdict.found?.kind; // a guide may be waiting for it
     this.hostBar.update();
     this.banner.show(moment.status?.banner);
-    const isCovered = this.freePlay?.draw(moment);
     if (!moment.state) return false;
     // A covered cluster still needs its plan, by which keys select nodes and links.
     const isIdle = isCovered && this.cluster.plan && !moment.jumped;

@@ -140,3 +140,9 @@ export function describe(view) {
     ],
   };
 }
+
+/** @param {View} view */
+export function findAlarm(view) {
+  if (view.state.nodes.db.status !== "up") return "Database down";
+  return readDatabase(view).isFailing ? "Overloaded" : "";
+}

@@ -22,6 +22,7 @@ import {
 } from "/static/player/drawing.js";
 import {
   describe,
+  findAlarm,
   findUnluckiest,
   listCaches,
   listProducts,
@@ -114,7 +115,7 @@ function drawCacheNodes(scene, view, y) {
   text(scene, 1, y, "Cache", HEADING);
   for (const [index, node] of caches.entries()) {
     const x = view.width - (caches.length - index) * step + 12;
-    const words = node.status === "up" ? `${node.state.objects} prices` : "not running";
+    const words = node.status === "up" ? `${node.state.objects} cached` : "not running";
     drawPowerButton(scene, view, node, { x, y }, `cache node ${node.id}`);
     text(scene, x + 15, y, `${node.id}: ${words}`, { ...NOTE, room: step - 26 });
   }
@@ -184,4 +185,4 @@ function drawQueue(scene, view, area) {
   return locateSeat(clamp(queue, 0, seats - 1));
 }
 
-export default definePicture(draw, {}, describe);
+export default { ...definePicture(draw, {}, describe), findAlarm };

@@ -32,6 +32,12 @@ export function summarise(view) {
   return isVoting ? "No leader: the servers are voting" : "No leader: election timers are running";
 }
 
+/** @param {View} view */
+export function findAlarm(view) {
+  const [problem, detail] = summarise(view).split(":");
+  return detail ? problem : "";
+}
+
 /** @param {string} command */
 function nameEntry(command) {
   const [key, value] = command.split("=");
@@ -40,13 +46,21 @@ function nameEntry(command) {
 }
 
 /**
+ * A stopped server has forgotten its commit index, so the others' logs tell what is committed.
+ * @param {View} view
  * @param {Node} server
  * @returns {{index: number, term: number, label: string, isCommitted: boolean}[]}
  */
-export function listEntries({ state }) {
+export function listEntries(view, server) {
+  const { state } = server;
+  const witnesses = server.status === "down" ? listServers(view) : [server];
   return state.log.map((/** @type {Fields} */ { term, command }, /** @type {number} */ offset) => {
     const index = state.log_first + offset;
-    return { index, term, label: nameEntry(command), isCommitted: index <= state.commit_index };
+    const isCommitted = witnesses.some(
+      ({ state: other }) =>
+        index <= other.commit_index && other.log[index - other.log_first]?.term === term,
+    );
+    return { index, term, label: nameEntry(command), isCommitted };
   });
 }
 
@@ -78,7 +92,7 @@ export function readCustomer(view, name) {
 /** @param {View} view */
 export function describe(view) {
   const rows = readCluster(view).active.map((server) => {
-    const entries = listEntries(server)
+    const entries = listEntries(view, server)
       .slice(-5)
       .map(({ index, label, term }) => `${index}: ${label} (term ${term})`);
     const { term, commit_index } = server.state;

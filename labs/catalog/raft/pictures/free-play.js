@@ -10,7 +10,6 @@ import {
   clamp,
   cross,
   definePicture,
-  drawButton,
   drawIcon,
   drawPerson,
   HEADING,
@@ -30,6 +29,7 @@ import { isLeader } from "./bank-model.js";
 import {
   CUSTOMERS,
   describe,
+  findAlarm,
   listEntries,
   readCluster,
   readCustomer,
@@ -41,8 +41,8 @@ import {
 
 const WIDE = { ring: 128, server: 25, middle: 222, customers: 396, row: 52 };
 const NARROW = { ring: 104, server: 20, middle: 178, customers: 322, row: 37 };
-const NAMES_WIDTH = 62;
-const ENTRY_WIDTH = 58;
+const NAMES_WIDTH = 52;
+const ENTRY_WIDTH = 62;
 
 /**
  * @param {Scene} scene
@@ -200,14 +200,9 @@ function drawLogs(scene, view, { x, y, width, height }) {
     const isSpare = !members.includes(server.id);
     text(scene, x, top + 8, server.id, HEADING);
     text(scene, x, top + 24, isSpare ? "spare" : roleOf(server).word, NOTE);
-    const entries = listEntries(server).filter(({ index }) => index >= first);
+    const entries = listEntries(view, server).filter(({ index }) => index >= first);
     if (isSpare && (!active.includes(server) || !entries.length))
-      drawButton(scene, view, `add ${server.id}`, {
-        area: { x: locate(first), y: top, width: 180, height: 32 },
-        label: `Add ${server.id} to the cluster`,
-        action: "add_server",
-        args: { node: server.id },
-      });
+      offerJoining(scene, view, server.id, { x: locate(first), y: top, width: 180, height: 32 });
     else if (!entries.length && first > 1)
       text(scene, locate(first), top + 16, `Its log ends at index ${lastIndex(server)}.`, NOTE);
     for (const entry of entries)
@@ -220,4 +215,18 @@ function drawLogs(scene, view, { x, y, width, height }) {
   return y + 48 + servers.length * height;
 }
 
-export default definePicture(draw, {}, describe);
+/**
+ * A quiet button, which does not compete with the headline actions.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {string} node
+ * @param {Area} area
+ */
+function offerJoining(scene, view, node, area) {
+  const label = `Add ${node} to the cluster`;
+  rect(scene, area, { radius: area.height / 2 });
+  text(scene, centre(area).x, centre(area).y, label);
+  offerTap(scene, view, `add ${node}`, { area, label, action: "add_server", args: { node } });
+}
+
+export default { ...definePicture(draw, {}, describe), findAlarm };

@@ -22,11 +22,14 @@ export function readShards(view) {
   );
   const failed = listFailures(view).map(({ invoke }) => invoke.key);
   const famous = findFamous(view);
+  const owners = findNewOwners(view);
   return shardsOf(view.state).map((/** @type {Node} */ node) => {
     const own = requests.filter(({ dst }) => dst === node.id);
     const arrived = transfers.filter(({ dst }) => dst === node.id).flatMap(listMovedKeys);
     /** @type {string[]} */
-    const held = node.state.held;
+    const held = node.state.held.filter(
+      (/** @type {string} */ key) => key === famous || (owners.get(key) ?? node.id) === node.id,
+    );
     const toLoad = (/** @type {number} */ count) =>
       Math.round((100 * count * view.settings.service_us) / span_us);
     const cats = held.map((key) => ({
@@ -39,6 +42,21 @@ export function readShards(view) {
     const isSpare = node.state.role === "spare";
     return { node, name: nameOf(node), isSpare, cats, load: toLoad(own.length) };
   });
+}
+
+/**
+ * While a key moves, two shards hold it. It is drawn only in the one that now gets its requests.
+ * @param {View} view
+ */
+function findNewOwners(view) {
+  const { nodes } = view.state;
+  const recent =
+    nodes.m1.state.phase === "idle" ? [] : messagesIn(view, view.t_us - WINDOW_US, view.t_us);
+  const served = recent.filter(
+    ({ type, dst, fields }) =>
+      type === "Request" && !fields.old && nodes[dst].state.held?.includes(fields.key),
+  );
+  return new Map(served.map(({ dst, fields }) => [fields.key, dst]));
 }
 
 /**
@@ -65,8 +83,9 @@ export function summarise(view) {
   const { state, settings } = view;
   if (recentNotes(view, "change_refused", WINDOW_US).length)
     return "No keys can move while a shard is unreachable";
-  const { phase, members, keys_moved, keys_to_move } = state.nodes.m1.state;
-  if (phase === "moving") return `Moving keys under load: ${keys_moved} of ${keys_to_move}`;
+  const { phase, members, keys_to_move } = state.nodes.m1.state;
+  if (phase === "moving")
+    return `Moving keys under load: ${keys_to_move} of ${settings.keys} change shard`;
   if (!keys_to_move) return `${members.length} shards hold ${settings.keys} keys`;
   return `${members.length} shards, after moving ${keys_to_move} of ${settings.keys} keys`;
 }

@@ -76,7 +76,8 @@ function draw(scene, view) {
   const foot = TOP + 2 * BOX_HEIGHT + AISLE + 16;
   legend(scene, 2, foot, [
     { text: "request", tone: "info" },
-    { text: "key that has just moved", tone: "accent", fill: "soft" },
+    { text: "just moved", tone: "accent", fill: "soft" },
+    { text: "a request failed", tone: "bad", fill: "soft" },
   ]);
   return foot + 10;
 }
@@ -118,7 +119,10 @@ function drawShard(scene, view, box, { node, name, cats, load }) {
   });
   text(scene, x, box.y + 17, name, HEADING);
   drawPowerButton(scene, view, node, { x: x + width - 9, y: box.y + 17 }, name);
-  const detail = width > 200 ? `, ${cats.length} keys, ${node.state.waiting} waiting` : "";
+  const detail =
+    width > 200
+      ? `, ${cats.length} ${cats.length === 1 ? "key" : "keys"}, ${node.state.waiting} waiting`
+      : "";
   const words = isUp ? `${load} % load${detail}` : "not running";
   text(scene, x, box.y + box.height - 30, words, { ...LABEL, size: "normal", strong: true, tone });
   gauge(scene, { x, y: box.y + box.height - 18, width, height: 10 }, isUp ? load / 100 : 0, {
