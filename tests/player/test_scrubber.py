@@ -67,12 +67,23 @@ def test_a_tap_finds_its_moment_and_a_drag_stops_at_the_present(reader):
     assert read_time(reader) == present_us
 
 
-def test_a_move_in_the_past_replaces_what_followed(reader):
+def test_a_move_in_the_past_replaces_what_followed_until_the_reader_returns(reader):
     press(reader, "Home")
     reader.operate({"kind": "toggle", "name": "passive"}, 1)
     reader.advance(6_000_000)
     expect(reader.page.locator(".scrubber-moments span")).to_contain_text(["Passive health"])
     expect(reader.page.locator(".scrubber-moments")).not_to_contain_text("Break")
+    reader.page.get_by_role("button", name="Back to the earlier try").click()
+    reader.advance(0)
+    expect(reader.page.locator(".scrubber-moments")).to_contain_text("Break")
+
+
+def test_a_setting_that_discards_the_readers_moves_says_so(engine_reader):
+    engine_reader.open("raft", figure_of(find("raft").info(), "stale-log"))
+    engine_reader.advance(7_000_000)
+    engine_reader.click("[data-action=campaign]")
+    engine_reader.operate({"kind": "toggle", "name": "log_check"}, 0)
+    expect(engine_reader.page.locator(".figure-notice")).to_contain_text("started again")
 
 
 def test_a_replay_stops_at_the_guides_result_and_next_returns_there(engine_reader, speed):

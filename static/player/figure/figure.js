@@ -13,6 +13,7 @@ import { viewOf } from "./view.js";
 const NOTICE_MS = 6000;
 const START_AGAIN = "Start again";
 const STATUS_LABELS = { failing: "failing", recovered: "recovered" };
+const NEW_TRY = "Your move in the past began a new try. ";
 const NEW_RUN = "The figure has started again with this setting.";
 
 /** The {kind, text} of the status line, for each value of `Figure.status`. */
@@ -39,6 +40,8 @@ export class Figure extends Exhibit {
     this.scrubber = new Scrubber(parts, this.pace, signal);
     this.announcement = this.scrubber.announcer.element;
     this.notice = el("p", { class: "figure-notice", role: "status" });
+    const back = button("Back to the earlier try", () => this.returnToEarlierTry(), "link");
+    this.branch = el("p", { class: "figure-branch", hidden: true }, NEW_TRY, back);
     this.pause = button("Pause", () => this.togglePlay(), "figure-pause");
     this.again = button(START_AGAIN, () => this.startAgain(), "figure-again bare");
     this.again.prepend(icon("replay"));
@@ -71,6 +74,7 @@ export class Figure extends Exhibit {
         this.again,
         this.more,
         this.extras,
+        this.branch,
         this.notice,
       ),
       this.announcement,
@@ -126,11 +130,14 @@ export class Figure extends Exhibit {
     viewer.engage();
     const isSpoiled = this.isViolated && hasParameters({ parameters });
     if (!action || isSpoiled) {
+      const hasMoves = runs.session.revision > (runs.scenario.script?.length ?? 0);
+      const losesMoves = hasMoves && !this.isGuided;
       runs.startWith({ ...this.controls.parameters(), ...parameters });
-      if (action) this.restarted_ms = performance.now();
+      if (action || losesMoves) this.restarted_ms = performance.now();
       return undefined;
     }
     await commands.idle();
+    if (viewer.isReviewing) this.left_us = viewer.present_us;
     const declared = this.lab.actions.find(({ name }) => name === action);
     if (await commands.act(declared, args)) await commands.idle();
     // A figure has no other way to show what the command did.
@@ -138,8 +145,21 @@ export class Figure extends Exhibit {
     return viewer.invalidate();
   }
 
+  /** A guide has its own way back, and a challenge counts its tries. */
+  get isGuided() {
+    return this.viewer.awaited.length > 0 || Boolean(this.figure.challenge);
+  }
+
+  returnToEarlierTry() {
+    const { parent } = this.runs;
+    this.transport.pause();
+    this.runs.backTo({ ...parent, at_us: Math.floor(this.left_us ?? parent.at_us) });
+    this.pause.focus({ preventScroll: true });
+  }
+
   drawNotices({ status, now_ms }) {
     this.banner.show(status?.banner);
+    this.branch.hidden = this.isGuided || !this.runs.parent?.made;
     if (now_ms > this.told?.until_ms) this.told = null;
     const news = now_ms < this.restarted_ms + NOTICE_MS ? NEW_RUN : "";
     setText(this.notice, this.told?.text || status?.line || news);
