@@ -72,8 +72,10 @@ export class Guide {
   }
 
   /** After a reload in the middle of a step, the reader does not have to repeat its actions. */
-  resume({ order = [], seen = [], ...stored }) {
+  resume({ seen = [], ...stored }) {
     if (this.finished) return;
+    // A tab that was opened under an earlier release has only counted its terms.
+    const order = stored.order ?? [...Array(stored.met ?? 0).keys()];
     for (const name of REMEMBERED) this[name] = stored[name] ?? this[name];
     const { progress } = this;
     Object.assign(progress, { order: order.filter((index) => index in progress.terms), seen });
