@@ -28,7 +28,7 @@ LOOKS_UP = {"where", "predict"}  # these answer in words and change nothing
 NEED_A_SETUP = {
     "caching": {"evict_product"},
     "raft": {"deliver_held", "drop_held"},
-    "sharding": {"move_famous", "copy_famous"},
+    "sharding": {"move_famous", "copy_famous", "drop_copy", "step_by_hand"},
     "studio": {"stall"},
 }
 # what the three undoing kinds of actions need: something stopped, paused, cut
