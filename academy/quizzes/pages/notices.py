@@ -126,7 +126,9 @@ def render_wording(wording: Any) -> str:
     if asked is None:
         return render_asked(wording) if about else str(wording.html)
     try:
-        variant = asked.reword(wording.source).restore(wording.variant["values"])
+        variant = asked.reword(wording.source).restore(
+            wording.variant["values"], wording.variant["source"]
+        )
     except FormulaError:
         return render_asked(wording)
     return prompt_of(wording.uid, variant.source)
