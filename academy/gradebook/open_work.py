@@ -153,6 +153,11 @@ def link_corrections(school_class: SchoolClass) -> Iterator[Link]:
         names = sorted({school_class.name_of(attempt.user) for attempt in gap.missed})
         url = reverse("class_regrades:regrades", args=[school_class.pk], fragment="missed")
         yield Link(f"{gap.batch}, in {gap.schedule.quiz}", url, ", ".join(names))
+    for schedule in schedules.values():
+        url = reverse("quiz_management:attempts", args=[school_class.pk, schedule.pk])
+        for question in reach.list_counted_again(schedule):
+            label = f"Told to skip {question.uid} in {schedule.quiz}, which counts again"
+            yield Link(label, url, ", ".join(reach.list_skippers(schedule, question)))
     for schedule in filter(read_curve, schedules.values()):
         members = school_class.memberships.filter(user__in=cell_values.find_overrides(schedule))
         names = sorted(member.name for member in members.select_related("user"))

@@ -40,6 +40,9 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "may": may,
         "schedule": held,
         "questions": listed,
+        "rules": held.rules.filter(state="applied")
+        .select_related("question")
+        .order_by("applied_at"),
         "by_hand": any(one.answers is not None for one in listed),
         "anonymous": request.session.get(ANONYMOUS, False),
     }

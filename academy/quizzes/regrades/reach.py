@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from academy.classes.models import SchoolClass
 from academy.quizzes import signals
-from academy.quizzes.marking import accepted_answers, corrected_keys
+from academy.quizzes.marking import accepted_answers, corrected_keys, marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule, RegradeRun, State
-from academy.quizzes.regrades import effects, modes, question_changes, rules
+from academy.quizzes.regrades import announcements, effects, modes, question_changes, rules
 from academy.quizzes.schedules import embargoes, policy
 from lessons.item_bank import dealing, question_store
 from lessons.models import Question, QuestionVersion
@@ -174,3 +174,32 @@ def list_gaps(school_class: SchoolClass) -> Iterator[Gap]:
             missed, is_open = [item.attempt for item in items], schedule in still_open
             if missed or (is_open and batch.mode != RegradeRun.Mode.NEW_KEY):
                 yield Gap(batch=batch, schedule=schedule, missed=missed, is_open=is_open)
+
+
+def list_skippers(schedule: QuizSchedule, question: Question) -> list[str]:
+    """Who handed in a blank while a notice said to skip the question, and has no mark by hand."""
+    ended_at = OuterRef("attempt__submitted_at")
+    told = schedule.notices.filter(
+        Q(withdrawn_at=None) | Q(withdrawn_at__gt=ended_at),
+        question_version__question=question,
+        source__in=announcements.TEXTS.values(),
+        sent_at__lte=ended_at,
+    )
+    blanks = select_items(schedule, question).filter(
+        Exists(told), responses__kind="final", responses__answer__isnull=True
+    )
+    names = set()
+    for item in blanks.prefetch_related("grades"):
+        grade = marks.without_regrades(item.grades.all())
+        if grade is None or grade.kind not in marks.BY_HAND:
+            names.add(schedule.school_class.name_of(item.attempt.user))
+    return sorted(names)
+
+
+def list_counted_again(schedule: QuizSchedule) -> QuerySet[Question]:
+    """The questions that students could skip for a while, and that count now."""
+    told = schedule.notices.filter(source__in=announcements.TEXTS.values())
+    about = "question_version__question"
+    return Question.objects.filter(pk__in=told.values(about)).exclude(
+        pk__in=told.filter(withdrawn_at=None).values(about)
+    )

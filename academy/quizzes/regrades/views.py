@@ -273,6 +273,7 @@ def describe_reach(school_class: SchoolClass, run: RegradeRun) -> dict[str, Any]
     return {
         "unreached": reach.list_unreached(run, [run.schedule]),
         "overridden": reach.find_overrides(run.schedule),
+        "skippers": reach.list_skippers(run.schedule, run.question),
         "draws": list(reach.list_draws(run, run.schedule)),
         "variants": reach.list_variants(run, run.schedule) if run.accepted_key else [],
         "elsewhere": [schedule for schedule in assessments if schedule.pk not in done],

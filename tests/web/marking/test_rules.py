@@ -468,3 +468,25 @@ def test_a_class_is_deleted_with_its_keys(exam, school, students, desk, monkeypa
     monkeypatch.setattr(deletion.export, "is_exported", lambda school_class: True)
     deletion.delete_class(school.pk)
     assert find_question("votes").versions.count() == 1
+
+
+def test_undo_names_those_who_skipped_a_question_as_told(exam, school, students, desk, by):
+    finish(begin(exam, students[0]))
+    desk.preview(exam, "votes", "drop_item").apply()
+    skipped = finish(begin(exam, students[1]))
+    finish(begin(exam, students[2]), votes="a")
+    assert "left it blank: dora." in desk.open(desk.url).text and not list_unreached(school)
+    assert "Regraded: leave the question out" in desk.click("Midterm").text
+    undo(exam.rules.get())
+    assert list_unreached(school) == ["dora"]
+    interventions.excuse(map_items(skipped)["votes"], **by)
+    assert list_unreached(school) == []
+
+
+def test_the_reason_of_a_rule_waits_for_the_feedback(exam, school, students, as_user):
+    attempt, client = finish(begin(exam, students[0])), as_user(students[0])
+    apply(plan_rule(exam, "votes", "full_credit"))
+    for when in "at_once", "closed":
+        school.quiz_schedules.update(feedback_when=when)
+        for url in f"/attempts/{attempt.pk}/", f"/classes/{school.pk}/marks/{exam.column.pk}/":
+            assert ("It was faulty" in client.get(url).text) == (when == "at_once")
