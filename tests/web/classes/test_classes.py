@@ -380,6 +380,7 @@ def test_an_instructor_adds_one_by_name_and_takes_them_out_again(ines, school, a
     assert not Membership.objects.filter(user=alice).exists()
 
 
+@pytest.mark.quick
 def test_the_only_instructor_stays(ines, school, instructor):
     enrolment = Membership.objects.get(user=instructor)
     for path, data in (

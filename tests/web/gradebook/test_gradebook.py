@@ -831,6 +831,7 @@ def test_no_number_is_shown_before_its_release_and_none_can_be_worked_out(
     assert "25 of 100" in words(page(client.get(f"/classes/{school.pk}/marks/")))
 
 
+@pytest.mark.quick
 def test_staff_are_led_to_the_table_and_strangers_to_nothing(
     as_user, instructor, school, person, quiz
 ):

@@ -120,6 +120,7 @@ def test_tokens_that_are_wrong_are_refused_with_their_reason(client, lms):
     assert posted(a_little_ahead)["Location"] == "/lti/enter/"
 
 
+@pytest.mark.quick
 def test_an_unknown_or_inactive_platform_is_refused(client, lms):
     form = begun(client, lms)
     Platform.objects.update(is_active=False)

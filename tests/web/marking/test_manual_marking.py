@@ -571,6 +571,7 @@ def test_what_a_scenario_does_by_itself_is_nobodys_work(held, handed_in, alice, 
 # --- who may ---
 
 
+@pytest.mark.quick
 def test_only_staff_of_the_class_look_and_decide(
     as_user, ines, assistant, held, handed_in, alice, person, school, client
 ):

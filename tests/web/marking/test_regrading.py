@@ -767,6 +767,7 @@ def test_a_dry_run_is_discarded_by_a_button(corrected, school, instructor, as_us
     assert "No mark was changed" in page and not RegradeRun.objects.exists()
 
 
+@pytest.mark.quick
 def test_only_instructors_of_the_class_regrade(
     corrected, school, instructor, as_user, person, bob, client
 ):

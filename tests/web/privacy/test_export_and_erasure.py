@@ -709,6 +709,7 @@ def test_a_server_that_serves_many_at_once_gets_it_in_pieces(person):
     assert "Åsa".encode() in whole
 
 
+@pytest.mark.quick
 def test_a_guest_has_a_file_too(client):
     client.post("/accounts/guest/")
     guest = User.objects.get(is_guest=True)
@@ -718,6 +719,7 @@ def test_a_guest_has_a_file_too(client):
     assert file["runs"][0]["place"] == "planted-by-a-guest"
 
 
+@pytest.mark.quick
 def test_a_stranger_gets_nothing_and_a_look_makes_no_file(client, as_user, alice):
     assert client.post(EXPORT)["Location"].startswith("/accounts/login/")
     assert client.get(DATA)["Location"].startswith("/accounts/login/")

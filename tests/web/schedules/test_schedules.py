@@ -719,6 +719,7 @@ def test_an_instructor_of_another_class_is_a_stranger(as_user, person, paths, sc
     assert QuizSchedule.objects.exists()
 
 
+@pytest.mark.quick
 def test_students_are_refused(as_user, alice, paths):
     client = as_user(alice)
     assert statuses(client, paths(READING + MANAGING)) == {403}
