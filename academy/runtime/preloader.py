@@ -4,9 +4,9 @@
 
 It calls `load()` of MODULE and waits for a line on its input, so the launcher can prepare the site
 meanwhile. It then forks once for each entry of the plan, prints `forked PID` for each, and exits.
-The imports then cost their time once, and the programs share their memory. The launcher
-adopts the orphans (`adopt_orphans`), and from then on each is like a program that `child_process`
-has started: it has its own session, log and environment, and ends with the launcher.
+The imports then cost their time once, and the programs share their memory. The launcher adopts the
+orphans (`adopt_orphans`), and from then on each is like a program that `child_process` has
+started: it has its own session, log and environment, and ends with the launcher.
 
 PLAN is the descriptor of a JSON file. COMMAND is the longest command of the plan, and only reserves
 the space that `ps` shows.

@@ -4,6 +4,7 @@ import datetime
 import json
 import logging
 from decimal import Decimal
+from functools import partial
 from importlib import import_module
 
 import pytest
@@ -23,8 +24,10 @@ from academy.lti.models import Course, LineItem, Member, Platform, Score
 from academy.lti.protocol import services
 from academy.planning import copies
 from academy.privacy import erasure, export
+from academy.quiz_management import curving
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.curves import Curve
 from academy.web.credential_cache import credentials
 from tests.lti_cases import (
     decide,
@@ -485,3 +488,13 @@ def test_the_migration_removes_pages_and_repairs_what_was_stuck(lms, course, ess
     assert (lms.grade("Essay", "u-jane"), lms.grade("Essay", "u-kim")) == ((3, 10), None)
     launch(Client(), lms, "u-noah")
     assert roles(course)["noah"] == "assistant"
+
+
+def test_a_curve_and_its_removal_reach_the_lms(lms, set_quiz, committed, instructor):
+    column = set_quiz()
+    open_quiz_link(lms)
+    committed(lambda: hand_in(column, "jane", "a"))
+    set_curve = partial(curving.set_curve, column.schedule, actor=instructor, reason="Too hard.")
+    for added, points in ((15, 1.5), (0, 0)):
+        committed(partial(set_curve, Curve(added=Decimal(added))))
+        assert lms.grade(QUIZ, "u-jane")[0] == points

@@ -70,4 +70,4 @@ def test_every_change_between_two_roles_in_the_diagram_happens() -> None:
 def test_a_diagram_with_a_state_it_does_not_have_is_refused() -> None:
     wrong = {**ROLES, "transitions": [{"from": "follower", "to": "king", "label": "crowned"}]}
     with pytest.raises(DefinitionError, match="'follower' to 'king'"):
-        dataclasses.replace(LAB, panels=(wrong,))
+        dataclasses.replace(LAB, panels=(*LAB.panels, wrong))
