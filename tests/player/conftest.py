@@ -572,6 +572,7 @@ class Stage:
         elif frame["branch"]:
             log = [command for command in run.log if command.at_us <= frame["at_us"]]
             child = StageRun(run.lab, run.parameters, run.seed, log, parent=state["run"])
+            child.chunks = []  # a server computes all of a branch under its first revision
             child.append(frame["at_us"], frame["action"], frame["args"])
             say(socket, accepted(frame["id"], self.add(child), child, frame["at_us"]))
         else:
