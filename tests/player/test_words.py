@@ -187,10 +187,11 @@ def test_a_new_shard_is_no_fault(stage: Any) -> None:
     scrub(page, 2.5)
     mark = page.locator(".mark").filter(has_text="add shard")
     expect(mark).to_have_attribute("data-kind", "act")
+    scrub(page, 0.5)  # while there is still a spare
     page.locator(".head .fault").click()
     groups = page.locator(".popover h4").all_text_contents()
     assert groups[0] == "Ask the cluster"
-    assert {group.split(":")[0] for group in groups[1:]} == {"Change a setting", "Break something"}
+    assert {group.split(":")[0] for group in groups[1:]} == {"Break something", "Not available now"}
     asks = page.locator(".popover .action-list").first
     expect(asks).to_contain_text("Add shard")
     expect(asks).not_to_contain_text("Stop a")
