@@ -166,6 +166,8 @@ def copy_quizzes(
             school_class_id=made.pk,
             late_zone=schedule.late_zone and made.time_zone,
             released_at=None,
+            marks_released_at=None,
+            reminded_at=None,
             former=[],
             hides_variants=False,
             extends_dates=schedule.quiz.is_exam,

@@ -74,6 +74,12 @@ class QuizSchedule(models.Model):
     feedback_when = models.CharField(max_length=8, choices=When.choices, default=When.AT_ONCE)
     key_when = models.CharField(max_length=8, choices=When.choices, default=When.CLOSED)
     released_at = models.DateTimeField(null=True, blank=True)
+    # Students get only a receipt, whatever the three rules above say. They see their total from
+    # `marks_released_at` on, and from `released_at` on everything that is not set to "never".
+    holds_results = models.BooleanField(default=False, db_default=False)
+    marks_released_at = models.DateTimeField(null=True, blank=True, editable=False)
+    # When the instructors were last told by mail that the results are ready for release.
+    reminded_at = models.DateTimeField(null=True, blank=True, editable=False)
     # Practice shows the key of what it asks, from the same rows, and it is open to everybody or to
     # nobody (`embargoes`).
     practice_open = models.BooleanField(
