@@ -195,6 +195,7 @@ def emptied(user: User) -> str:
         elif line.fate is personal_data.KEPT:
             NOT_KEPT[line.model](rows, kept).delete()
     Membership.with_dropped.filter(user=user).update(**member_details.ERASED)
+    Attempt.objects.filter(user=user).exclude(device="").update(device="")
     SectionAssistant.objects.filter(membership__user=user).delete()
     end_sessions(user.pk)
     if kept:

@@ -432,6 +432,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "shifts": shifts,
     "pending_jobs": partial(simple, "jobs.Job", "user"),
     "attempts": attempts,
+    "exam_rooms": partial(simple, "quizzes.RoomEvent", "user"),
     "arrangements": arrangements,
     "marks": cell_log,
     "drafts": partial(simple, "lessons.Draft", "author"),

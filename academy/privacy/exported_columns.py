@@ -279,6 +279,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "is_retry",
             "page_slot",
             "final_of",
+            "device",
         ),
         left={
             "seed": DEALT,
@@ -404,6 +405,9 @@ SHAPES: dict[str, ExportedColumns] = {
     "quizzes.ResponseEvent": ExportedColumns(
         told=("seq", "kind", "answer", "typed", "received_at"),
         left={"id": OURS, "client_event_id": OURS, "waited": OURS},
+    ),
+    "quizzes.RoomEvent": ExportedColumns(
+        told=("schedule", "kind", "at", "address"), left={"id": OURS}
     ),
     "mfa.Authenticator": ExportedColumns(
         told=("type", "created_at", "last_used_at"), left={"id": OURS, "data": OPENS}

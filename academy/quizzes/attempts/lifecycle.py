@@ -34,12 +34,14 @@ from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Confli
 from academy.quizzes.models import (
     Attempt,
     AttemptItem,
+    Mode,
     QuizSchedule,
     Receipt,
     ResponseEvent,
     State,
 )
 from academy.quizzes.models.attempts import NOT_USED_UP
+from academy.quizzes.rooms import aside, devices
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
@@ -81,8 +83,12 @@ class Sent:
         return item.draft_rev != self.base_rev and item.draft_event not in self.follows
 
 
-def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Attempt:
-    """The attempt in progress, else a new one. Without a class it is practice. Raises Refused."""
+def begin(
+    user: Any, quiz: Quiz, school_class: SchoolClass | None = None, device: str = ""
+) -> Attempt:
+    """The attempt in progress, else a new one. Without a class it is practice. In a room, it needs
+    the `device` that `rooms.entry` has let in. Raises Refused.
+    """
     for _ in range(BEGIN_TRIES):
         running = in_progress(user, quiz, school_class)
         if running is not None:
@@ -90,7 +96,7 @@ def begin(user: Any, quiz: Quiz, school_class: SchoolClass | None = None) -> Att
                 may_practise(user, quiz, policy.now())
             return running
         with suppress(IntegrityError):  # another tab was faster
-            made = _begin(user, quiz, school_class, secrets.token_hex(16))
+            made = _begin(user, quiz, school_class, secrets.token_hex(16), device)
             if made is not None:
                 return made
     raise Refused("Another tab changed this attempt at the same moment. Try again.")
@@ -195,6 +201,8 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
         raise Refused(
             "This quiz is not set for you in this class. You can practise it without a grade."
         )
+    if schedule.mode == Mode.PAPER:
+        raise Refused("This is taken on paper, so it cannot be begun online.")
     rules = policy.for_user(schedule, user)
     if not rules.is_open(at):
         raise Refused(
@@ -247,7 +255,9 @@ def _list_used_up(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, 
 
 @question_selection.wait_for_runs
 @transaction.atomic
-def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -> Attempt | None:
+def _begin(
+    user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str, device: str = ""
+) -> Attempt | None:
     """None where another tab was faster. The student's tabs take turns at their enrolment, so that
     none counts attempts that another adds to; whoever changes the rules waits until the attempt is
     there to be dated by them, or is waited for.
@@ -260,6 +270,8 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -
     if _find_running(user, quiz, school_class):
         return None
     rules = may_begin(user, quiz, school_class)
+    if rules.mode == Mode.ROOM and not device:
+        raise Refused("To begin, enter the code that is shown in the room.")
     number = take_first(_list_last_number(user, quiz, getattr(school_class, "pk", NO_CLASS))) or 0
     at = policy.now()
     attempt = Attempt.objects.create(
@@ -268,6 +280,7 @@ def _begin(user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str) -
         user=user,
         number=number + 1,
         seed=seed,
+        device=device,
         started_at=at,
         deadline_at=rules.deadline(at),
     )
@@ -309,7 +322,7 @@ def save_read(
                 if (embargo := policy.embargo_of(attempt)) and embargo.hides:
                     raise AttemptPaused(str(embargo)) from conflict
                 raise
-    raise AttemptOver(TOO_LATE)
+    raise AttemptOver(devices.DISPLACED if devices.is_displaced(attempt) else TOO_LATE)
 
 
 def read_arrival_time() -> datetime:
@@ -402,7 +415,7 @@ def submit(pk: uuid.UUID, user: Any, submit_key: uuid.UUID, sent: Mapping[int, S
             _keep_all({item.slot: item for item in items}, sent, at)
             end(handed_in(attempt, items, at))
     if attempt.state == State.IN_PROGRESS:  # it ends when its earlier answers are stored
-        raise AttemptOver(TOO_LATE)
+        raise AttemptOver(devices.DISPLACED if devices.is_displaced(attempt) else TOO_LATE)
     return receipt_of(pk)
 
 
@@ -430,6 +443,9 @@ def _ended(attempt: Attempt, sent: Mapping[int, Sent], at: datetime) -> bool:
     """Whether answers that arrived at this moment are too late. If so, they are logged, and the
     attempt is ended if it can be. The caller holds the row.
     """
+    if devices.is_displaced(attempt):
+        aside.set_aside(attempt, sent, at)
+        return True
     if attempt.state == State.IN_PROGRESS and not end_if_due(attempt, at):
         return False
     for item in attempt.items.filter(slot__in=sent).order_by("slot"):

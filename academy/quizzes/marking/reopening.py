@@ -77,6 +77,7 @@ def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
         **same,
         number=Attempt.objects.filter(**same).aggregate(n=Max("number"))["n"] + 1,
         seed=ended.seed,
+        device=ended.device,
         started_at=ended.started_at,
         continues=ended,
         first_submitted_at=ended.counts_as_of,

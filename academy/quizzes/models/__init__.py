@@ -18,7 +18,8 @@ from academy.quizzes.models.attempts import (
 from academy.quizzes.models.notices import Notice
 from academy.quizzes.models.outages import Heartbeat, Outage
 from academy.quizzes.models.regrades import RegradeDelta, RegradeRun
-from academy.quizzes.models.schedules import PolicyOverride, QuizSchedule
+from academy.quizzes.models.rooms import RoomEvent
+from academy.quizzes.models.schedules import Mode, PolicyOverride, QuizSchedule
 from academy.quizzes.models.sections import SectionDates
 
 __all__ = [
@@ -33,6 +34,7 @@ __all__ = [
     "Heartbeat",
     "LateFile",
     "Log",
+    "Mode",
     "Notice",
     "Outage",
     "PolicyOverride",
@@ -41,6 +43,7 @@ __all__ = [
     "RegradeDelta",
     "RegradeRun",
     "ResponseEvent",
+    "RoomEvent",
     "SectionDates",
     "State",
 ]

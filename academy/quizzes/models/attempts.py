@@ -100,6 +100,8 @@ class Attempt(models.Model):
     final_of = models.CharField(max_length=200, blank=True, default="", db_default="")
     # If this review is one question in a page: its position in the block `quiz`. See `inline`.
     page_slot = models.PositiveSmallIntegerField(null=True, blank=True)
+    # In a room, the only device that may write it (`rooms.devices`). Empty everywhere else.
+    device = models.CharField(max_length=32, blank=True, default="", db_default="")
 
     class Meta:
         ordering = ["-started_at"]
@@ -247,6 +249,7 @@ class ResponseEvent(Log):
         CHECK = "check"
         FINAL = "final"
         LATE = "late"
+        ASIDE = "aside"  # from a displaced device; it counts only if staff accept it
         REDEAL = "redeal"  # the lines above it are about another variant
 
     item = models.ForeignKey(AttemptItem, on_delete=models.CASCADE, related_name="responses")

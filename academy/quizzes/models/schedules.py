@@ -33,6 +33,12 @@ class When(models.TextChoices):
     NEVER = "never", "never"
 
 
+class Mode(models.TextChoices):
+    ROOM = "room", "in a room"
+    TAKE_HOME = "take_home", "take-home"
+    PAPER = "paper", "on paper"
+
+
 class QuizSchedule(models.Model):
     """Moments are in UTC; pages show them on the class's clock. An empty one: from the beginning,
     without end.
@@ -42,6 +48,15 @@ class QuizSchedule(models.Model):
     school_class = models.ForeignKey(
         "classes.SchoolClass", on_delete=models.PROTECT, related_name="quiz_schedules"
     )
+    mode = models.CharField(
+        max_length=9, choices=Mode.choices, default=Mode.TAKE_HOME, db_default="take_home"
+    )
+    # In a room, the networks from which students may begin, as "192.0.2.0/24". Empty: any.
+    networks = models.JSONField(
+        default=list, db_default=models.Value([], models.JSONField()), blank=True
+    )
+    # The room's codes are derived from it (`rooms.codes`), so raising it replaces them.
+    code_version = models.PositiveIntegerField(default=0, db_default=0, editable=False)
     opens_at = models.DateTimeField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
     closes_at = models.DateTimeField(null=True, blank=True)

@@ -20,7 +20,7 @@ from django.db.models import QuerySet
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
-from academy.quizzes.models.schedules import Aggregate, When
+from academy.quizzes.models.schedules import Aggregate, Mode, When
 from academy.quizzes.schedules import embargoes, late_penalty, placements
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
@@ -46,6 +46,7 @@ GENEROUS: dict[str, Callable[[Any, Any], Any]] = {
 class Policy:
     """Moments are in UTC, and None means that there is no such limit."""
 
+    mode: str = Mode.TAKE_HOME
     opens_at: datetime | None = None
     due_at: datetime | None = None
     closes_at: datetime | None = None
@@ -161,6 +162,7 @@ def of_schedule(
         last_due_at = postpone(last_due_at or schedule.due_at, placement.extra_s_max)
         last_closes_at = postpone(last_closes_at or schedule.closes_at, placement.extra_s_max)
     return Policy(
+        mode=schedule.mode,
         opens_at=chosen("opens_at", placed, override),
         due_at=due_at,
         closes_at=closes_at,

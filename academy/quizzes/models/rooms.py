@@ -1,0 +1,31 @@
+"""Who came into an exam's room, and who was turned away."""
+
+from __future__ import annotations
+
+from django.conf import settings
+from django.db import models
+
+from academy.quizzes.models.schedules import QuizSchedule
+
+
+class RoomEvent(models.Model):
+    class Kind(models.TextChoices):
+        BEGAN = "began", "Began"
+        MOVED = "moved", "Changed device"
+        OUTSIDE = "outside", "Tried from outside the network"
+        LOCKED = "locked", "Entered too many wrong codes"
+        ADMITTED = "admitted", "Admitted without the code"
+        REVIEWED = "reviewed", "Answers from another device reviewed"
+
+    schedule = models.ForeignKey(QuizSchedule, on_delete=models.CASCADE, related_name="room_events")
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    kind = models.CharField(max_length=8, choices=Kind.choices)
+    at = models.DateTimeField()
+    address = models.GenericIPAddressField(null=True, blank=True)  # none for what staff did
+
+    class Meta:
+        ordering = ["at", "pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"{self.user}: {self.kind} in {self.schedule}"

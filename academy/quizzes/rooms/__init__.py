@@ -1,0 +1,1 @@
+"""Exams in a room: who may begin, which device writes, and what else the account may open."""

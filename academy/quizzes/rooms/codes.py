@@ -1,0 +1,28 @@
+"""The code that an instructor projects.
+
+Students for whom the exam opens at the same moment are one sitting, and each sitting has its own
+code. So a make-up, a section with its own dates and next term's copy never share one.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.utils.crypto import constant_time_compare, salted_hmac
+
+from academy.quizzes.models import QuizSchedule
+
+DIGITS = 6
+
+
+def derive_code(schedule: QuizSchedule, opens_at: datetime | None) -> str:
+    """The class's own code stays when its instructor opens the exam a little earlier or later."""
+    sitting = "class" if opens_at == schedule.opens_at else opens_at and opens_at.timestamp()
+    source = f"{schedule.pk}:{schedule.code_version}:{sitting}"
+    number = int(salted_hmac("room code", source, algorithm="sha256").hexdigest(), 16)
+    return f"{number % 10**DIGITS:0{DIGITS}}"
+
+
+def is_right(typed: str, code: str) -> bool:
+    digits = "".join(str(int(sign)) for sign in typed[:50] if sign.isdecimal())
+    return constant_time_compare(digits, code)

@@ -1,0 +1,67 @@
+"""One device writes an attempt in a room. It is known by a random cookie of its own, which a login
+leaves alone. The site stores only the cookie's hash, and nothing else about the browser.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
+from datetime import timedelta
+
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+
+from academy.quizzes.models import Attempt
+
+COOKIE = "academy_device"
+COOKIE_AGE = timedelta(days=7)
+DISPLACED = (
+    "This exam has moved to another device. What you sent from this one is kept, but it counts "
+    "only if your instructor accepts it."
+)
+
+_cookies: ContextVar[Mapping[str, str] | None] = ContextVar("device_cookies", default=None)
+
+
+def identify(cookies: Mapping[str, str]) -> str:
+    """Empty for a browser that has no such cookie."""
+    secret = cookies.get(COOKIE)
+    return hashlib.sha256(secret.encode()).hexdigest()[:32] if secret else ""
+
+
+def ensure_device(request: HttpRequest) -> str:
+    """A browser without the cookie gets one, which `remember` must then send."""
+    request.COOKIES[COOKIE] = request.COOKIES.get(COOKIE) or secrets.token_urlsafe(24)
+    return identify(request.COOKIES)
+
+
+def remember(request: HttpRequest, response: HttpResponse) -> HttpResponse:
+    ensure_device(request)
+    response.set_cookie(
+        COOKIE,
+        request.COOKIES[COOKIE],
+        max_age=COOKIE_AGE,
+        secure=settings.SESSION_COOKIE_SECURE,
+        httponly=True,
+        samesite="Lax",
+    )
+    return response
+
+
+@contextmanager
+def recognise(request: HttpRequest) -> Iterator[None]:
+    """In the block, `is_displaced` is about the device that sent this request."""
+    before = _cookies.set(request.COOKIES)
+    try:
+        yield
+    finally:
+        _cookies.reset(before)
+
+
+def is_displaced(attempt: Attempt) -> bool:
+    """Whether the present request comes from another device than the one that writes."""
+    cookies = _cookies.get()
+    return bool(attempt.device) and cookies is not None and identify(cookies) != attempt.device
