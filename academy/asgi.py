@@ -21,6 +21,7 @@ from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E40
 from academy.quizzes.attempts import heartbeat  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.quizzes.preparation.demand import SimulateOnWorkers  # noqa: E402
+from academy.quizzes.urls import websocket_urlpatterns as clocks  # noqa: E402
 from academy.runtime import open_files, struct_types  # noqa: E402
 from academy.web.conversions import WatchConversions  # noqa: E402
 from academy.web.handler import Handler  # noqa: E402
@@ -40,7 +41,7 @@ application = ProtocolTypeRouter(
             PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload
         ),
         "lifespan": Lifespan(heartbeat.keep_beating, crashes.begin_web_process),
-        "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures]))),
+        "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures, *clocks]))),
     }
 )
 

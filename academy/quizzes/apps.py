@@ -12,6 +12,7 @@ class QuizzesConfig(AppConfig):
     def ready(self) -> None:
         # These need the models. Importing `requests` registers the job of a regrade.
         from academy.quizzes import tasks
+        from academy.quizzes.attempts import changes
         from academy.quizzes.marking import jobs
         from academy.quizzes.preparation import demand
         from academy.quizzes.regrades import enforcement, requests  # noqa: F401
@@ -22,6 +23,7 @@ class QuizzesConfig(AppConfig):
         pre_save.connect(embargoes.remember, sender=Quiz)
         versions_changing.connect(kept_questions.follow_changes)
         post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
+        post_save.connect(changes.announce_notice, sender="quizzes.Notice")
         sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.answers_marked.connect(enforcement.prepare_marks)

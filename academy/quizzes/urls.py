@@ -2,6 +2,7 @@ from django.urls import path
 
 from academy.quizzes.inline.views import answer_question
 from academy.quizzes.pages import attempts, checks, clock, drafts, files, labs, quizzes, replays
+from academy.quizzes.pages.clock_socket import ClockConsumer
 
 app_name = "quizzes"
 
@@ -32,3 +33,5 @@ urlpatterns = [
         name="replay",
     ),
 ]
+
+websocket_urlpatterns = [path("ws/attempts/<uuid:pk>/", ClockConsumer.as_asgi())]

@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.quiz_management import notices, scheduling
-from academy.quizzes.attempts import deadlines
+from academy.quizzes.attempts import changes, deadlines
 from academy.quizzes.models import Attempt, Notice, State
 from lessons.models import Question
 from lessons.publishing import revisions
@@ -51,13 +51,24 @@ def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
     timer = alice.get_by_role("timer")
     expect(timer).to_contain_text("left")
     give_time(scheduled, 80)
-    alice.clock.fast_forward("00:05")
     expect(timer).to_contain_text(re.compile(r"^1:19:\d\d left"))
     alice.clock.fast_forward("02:00:00")  # the browser's clock has run out, but not the site's
     alice.get_by_label("Three", exact=True).check()
     saved(alice)
     expect(timer).to_contain_text(re.compile(r"^1:1\d:\d\d left"))
     assert Attempt.objects.get().state == State.IN_PROGRESS
+
+
+def test_a_poll_makes_up_for_a_lost_signal(alice, live_site, scheduled, monkeypatch):
+    monkeypatch.setattr(changes, "publish", lambda topics: None)
+    alice.clock.install()
+    begin(alice, live_site)
+    timer = alice.get_by_role("timer")
+    expect(timer).to_contain_text("left")
+    for minutes, wait in ((80, "00:10"), (90, "01:30")):
+        give_time(scheduled, minutes)
+        alice.clock.fast_forward(wait)
+        expect(timer).to_contain_text(re.compile(rf"^1:{minutes - 61}:"))
 
 
 @pytest.mark.slow
@@ -68,15 +79,12 @@ def test_the_site_ends_the_attempt_after_the_grace(alice, live_site, scheduled):
     alice.get_by_label("Three", exact=True).check()
     saved(alice)
     let_pass(scheduled, 3600)
-    alice.clock.fast_forward("00:05")
     expect(alice.locator("[data-said]")).to_contain_text("Time is up")
     expect(alice.locator("form#attempt")).to_have_attribute("inert", "")
     give_time(scheduled, 80)
-    alice.clock.fast_forward("00:05")
     saved(alice)
     alice.get_by_label("One vote a term").check()
     let_pass(scheduled, 3600)
-    alice.clock.fast_forward("00:05")
     expect(alice.get_by_text("Time ran out, so")).to_be_visible()
     assert Attempt.objects.get().items.get(slot=1).responses.get(kind="final").answer == "b"
 
@@ -93,7 +101,6 @@ def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, schedule
     field, announced = alice.locator("#q4").get_by_role("textbox"), alice.locator(".new-notices")
     field.press_sequentially("Major")
     notice = reword(scheduled, "q-word", "Name more than half.")
-    alice.clock.fast_forward("00:05")
     expect(announced.locator("[aria-live]")).to_contain_text("Question 4 was corrected")
     expect(announced).to_be_in_viewport()
     expect(field).to_have_accessible_name(re.compile("Name more than half"))
@@ -108,7 +115,6 @@ def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, schedule
     expect(alice.locator("[data-notices]")).to_contain_text("Name more than half.")
     expect(announced).to_be_hidden()
     notices.withdraw(notice)
-    alice.clock.fast_forward("00:05")
     expect(alice.get_by_text("Name more than half.")).to_have_count(0)
 
 
@@ -121,7 +127,6 @@ def test_a_correction_reaches_the_lab_the_code_editor_and_the_board(alice, live_
     for item, place in zip(items, ("lab", "code", "design"), strict=True):
         alice.goto(f"{address}{item.slot}/{place}/")
         reword(scheduled, item.question_version.question.uid, f"New words for the {place}.")
-        alice.clock.fast_forward("00:05")
         expect(alice.locator(".new-notices")).to_contain_text(f"New words for the {place}.")
         if place != "code":  # which shows the exercise's handbook instead of the question
             expect(alice.locator("[data-prompt]")).to_contain_text("New words")

@@ -19,7 +19,7 @@ from typing import Any
 from django.db import connection, transaction
 from django.db.models import Q
 
-from academy.quizzes.attempts import endings, locks
+from academy.quizzes.attempts import changes, endings, locks
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import PRACTICE, Policy
@@ -147,6 +147,7 @@ def date(held: Iterable[Attempt], deadlines: Iterable[datetime | None]) -> None:
         if one.deadline_at != deadline
     ]
     if changed:
+        changes.announce_attempts(pk for pk, _ in changed)
         with connection.cursor() as cursor:
             sql = (
                 "UPDATE quizzes_attempt SET deadline_at = at FROM unnest(%s::uuid[], "

@@ -17,6 +17,7 @@ from typing import Any
 from django.db import connection, transaction
 
 from academy.quizzes import signals
+from academy.quizzes.attempts import changes
 from academy.quizzes.attempts.locks import items_of, lock
 from academy.quizzes.models import Attempt, AttemptItem, EndReason, Receipt, ResponseEvent, State
 from academy.quizzes.schedules import policy
@@ -49,6 +50,7 @@ def end_if_due(attempt: Attempt, at: datetime) -> bool:
     if deadline != attempt.deadline_at:  # extra time was given, or taken back
         attempt.deadline_at = deadline
         attempt.save(update_fields=["deadline_at"])
+        changes.announce_attempts([attempt.pk])
     if not rules.is_over(attempt.started_at, at):
         return False
     if select_settled({attempt: rules}, at):
@@ -167,6 +169,7 @@ def write_ends(endings: Iterable[Ending]) -> None:
     ResponseEvent.objects.bulk_create(finals)
     write_states(ended)
     Receipt.objects.bulk_create(receipts)
+    changes.announce_attempts(attempt.pk for attempt in ended if not attempt.practice)
 
 
 def sealed(item: AttemptItem, ending: Ending) -> Any:

@@ -44,11 +44,15 @@ EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNOR
 
 def own(request: HttpRequest, pk: uuid.UUID) -> Attempt:
     """An attempt of the asker. Raises `not_yours` for any other."""
-    found = take_first(_list_own(pk, request.user.pk))
+    found = find_own(pk, request.user.pk)
     if found is None:
         raise not_yours(request, pk)
     found.user = request.user  # type: ignore[assignment]
     return found
+
+
+def find_own(pk: uuid.UUID, user_id: int | None) -> Attempt | None:
+    return take_first(_list_own(pk, user_id))
 
 
 @compile_once

@@ -1,5 +1,5 @@
-"""The time that an attempt has left. Its open pages ask every few seconds, because staff can change
-it and only the server decides that it is up.
+"""The time that an attempt has left. Staff can change it, and only the server decides that it is
+up. So open pages ask when `clock_socket` tells them to, and poll in case a signal was lost.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from academy.classes.templatetags.class_dates import class_time
-from academy.quizzes.attempts import deadlines
+from academy.quizzes.attempts import contact, deadlines, devices
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.pages import notices
 from academy.quizzes.pages.attempts import own
@@ -34,7 +34,9 @@ def clock(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
         deadlines.end_alone(pk)
         found.refresh_from_db(fields=["state", "deadline_at"])
         left = time_left(found)
-    over = found.state != State.IN_PROGRESS
+    over = found.state != State.IN_PROGRESS or devices.is_displaced(found)
+    if not (over or found.practice):
+        contact.note_contacts([found])
     reply = {"over": over, **left, "csrf": get_token(request)}
     if not over and (current := notices.of(found)).ids != request.GET.get("notices", ""):
         reply["notices"] = current.render_update()

@@ -16,7 +16,7 @@ const clock = startCountdown(document.querySelector("[data-clock]"), async (stat
   await Promise.race([answers.flush(), new Promise((done) => setTimeout(done, LAST_SAVE_MS))]);
   if (state === "over" && !answers.isSubmitting) answers.open(location.pathname);
 });
-new Submission(answers, document.querySelector("[data-submitting]"), () => clock.ask());
+new Submission(answers, document.querySelector("[data-submitting]"), () => clock.isSiteUp());
 answers.start();
 
 addEventListener("pageshow", (event) => {

@@ -1,15 +1,17 @@
-// How long an attempt has left. Display only: the page asks the site every few seconds, because
-// staff can change the deadline, and only the site says that the time is up. The same replies
-// bring the instructor's notices.
+// How long an attempt has left. Display only: staff can change the deadline, and only the site says
+// that the time is up. The page fetches the clock when its socket signals a change, and polls in
+// case a signal was lost. The same replies bring the instructor's notices.
 
 import { el, setText } from "../../player/dom.js";
+import { Connection } from "../../player/run/connection.js";
 import { askForLogin, loggedIn } from "../login.js";
 import { Notices } from "./notices.js";
+import { ALERT_MS, choosePollInterval } from "./poll_interval.js";
 
 const TOLD_AT_S = [600, 300, 60, 30];
 const COUNTED_S = 24 * 3600; // while more is left, the page shows the moment of the end
 const LAST_CALL_S = 2;
-const ASK_MS = 5000;
+const SPREAD_MS = 1000; // a whole class gets a signal at the same moment
 const ANSWER_MS = 10000;
 const CHANGED_MS = 30000; // a smaller difference may be the network's, and is not announced
 
@@ -22,6 +24,9 @@ export function startCountdown(element, onTime = () => {}) {
 }
 
 class Countdown {
+  pollAt = Infinity;
+  hasFailed = false;
+
   constructor(element, onTime) {
     Object.assign(this, { element, onTime, state: "running", told: Infinity, asking: null });
     this.left = element.querySelector("[data-left]");
@@ -35,9 +40,41 @@ class Countdown {
     if (!("follows" in element.dataset)) return; // practice has no deadline that could change
     const list = document.querySelector("[data-notices]");
     this.notices = list && new Notices(list, element.dataset.url);
-    const follow = () => document.hidden || this.state === "over" || this.ask();
-    setInterval(follow, ASK_MS);
-    document.addEventListener("visibilitychange", follow);
+    this.listen();
+    this.pollWithin(ALERT_MS);
+    document.addEventListener("visibilitychange", () => this.poll());
+  }
+
+  listen() {
+    const url = location.origin.replace("http", "ws") + this.element.dataset.socket;
+    this.connection?.close();
+    this.connection = new Connection(url, () => ({ kind: "hello" }));
+    // A socket that has just opened or closed may have missed a signal.
+    this.connection.addEventListener("status", () => this.pollWithin(ALERT_MS));
+    this.connection.addEventListener("frame", ({ detail }) => {
+      if (detail.kind === "changed") this.pollWithin(SPREAD_MS * Math.random());
+    });
+  }
+
+  /** Never postpones a poll that is already planned. */
+  pollWithin(ms) {
+    if (performance.now() + ms >= this.pollAt) return;
+    clearTimeout(this.pollTimer);
+    this.pollAt = performance.now() + ms;
+    this.pollTimer = setTimeout(() => this.poll(), ms);
+  }
+
+  async poll() {
+    clearTimeout(this.pollTimer);
+    this.pollAt = Infinity;
+    await this.asking; // its reply may be older than the signal
+    if (!document.hidden && this.state !== "over") this.ask();
+  }
+
+  planPoll() {
+    const left_ms = this.end - performance.now();
+    const hasSocket = this.connection.status === "live";
+    this.pollWithin(choosePollInterval({ left_ms, hasSocket, hasFailed: this.hasFailed }));
   }
 
   tick() {
@@ -67,17 +104,24 @@ class Countdown {
     this.told = mark;
   }
 
+  /** A site that begins to stop drops its sockets first, so a working one saves a request. */
+  async isSiteUp() {
+    return ["live", "gone"].includes(this.connection?.status) || this.ask();
+  }
+
   /** Resolves to whether the site has answered. A busy site's refusal is an answer too. */
   ask() {
     this.asking ??= this.fetch()
       .catch(() => false) // the next question may get through
       .finally(() => {
         this.asking = null;
+        if (this.connection) this.planPoll();
       });
     return this.asking;
   }
 
   async fetch() {
+    this.hasFailed = true; // until `follow` gets a reply
     const shown = this.notices?.ids ? `?notices=${this.notices.ids}` : "";
     const reply = await fetch(this.element.dataset.url + shown, {
       headers: { Accept: "application/json" },
@@ -90,7 +134,9 @@ class Countdown {
   }
 
   follow({ over, left_ms, ends, csrf, notices }) {
+    this.hasFailed = false;
     loggedIn(csrf);
+    if (!over && this.connection?.status === "gone") this.listen(); // the student has logged in again
     if (notices) this.notices?.update(notices);
     const end = performance.now() + (over ? 0 : (left_ms ?? Infinity));
     const changed = !over && left_ms !== 0 && Math.abs(end - this.end) > CHANGED_MS;
