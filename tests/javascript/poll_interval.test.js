@@ -1,3 +1,4 @@
+// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { choosePollInterval } from "../../static/js/quiz/poll_interval.js";

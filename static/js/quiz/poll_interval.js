@@ -1,3 +1,4 @@
+// @ts-check
 // How long an attempt's page waits before it fetches the clock again without a signal.
 
 const CALM_MS = 90_000;
