@@ -49,6 +49,9 @@ class Exam(models.Model):
     quiz = models.ForeignKey("lessons.Quiz", null=True, on_delete=models.PROTECT, related_name="+")
     title = models.CharField(max_length=120)
     minutes = models.PositiveSmallIntegerField()
+    # While the exam is published, those of its schedule hold instead.
+    instructions = models.TextField(blank=True, default="", db_default="")
+    shuffle = models.BooleanField(default=True, db_default=True)
     parts = models.JSONField(default=list)
     slots = models.JSONField(default=list)
     rejected = models.JSONField(default=list)  # ids of questions that were swapped out or removed

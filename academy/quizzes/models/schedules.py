@@ -112,6 +112,11 @@ class QuizSchedule(models.Model):
         default=dict, db_default=models.Value({}, models.JSONField()), blank=True, editable=False
     )
     kept_slots = models.JSONField(null=True, blank=True, editable=False)
+    # The class's order and points for the quiz of a lesson (`schedules.layouts`).
+    layout = models.JSONField(
+        default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
+    )
+    instructions = models.TextField(blank=True, default="", db_default="")  # plain text
     # The plan no longer grades it. The row stays for its attempts, but it sets no deadline, imposes
     # no embargo and takes no new attempts.
     ungraded_at = models.DateTimeField(null=True, blank=True, editable=False)
