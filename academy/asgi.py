@@ -17,6 +17,7 @@ django.setup(set_prefix=False)
 
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
+from academy.invigilation.socket_holds import HoldSockets  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.quizzes.attempts import heartbeat  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
@@ -41,7 +42,9 @@ application = ProtocolTypeRouter(
             PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload
         ),
         "lifespan": Lifespan(heartbeat.keep_beating, crashes.begin_web_process),
-        "websocket": SameOrigin(with_user(URLRouter([*websocket_urlpatterns, *lectures, *clocks]))),
+        "websocket": SameOrigin(
+            with_user(HoldSockets(URLRouter([*websocket_urlpatterns, *lectures, *clocks])))
+        ),
     }
 )
 

@@ -386,6 +386,7 @@ ACCOUNT_RATE_LIMITS = {
     "class_link": "600/m/ip",
     "mail_reset": "20/m/ip,200/h/ip",
     "export_data": "3/m/user,20/h/user",
+    "room_code": "5/m/user,30/h/user",  # wrong ones; never by address, which a room shares
     "upload_code": "20/m/user,120/h/user",
 }
 # how many proxies in front write X-Forwarded-For
@@ -410,6 +411,8 @@ ACCOUNTS_STUDENTS_OF = "academy.classes.access.students_of"
 ACCOUNTS_CLASS_STAFF = "academy.classes.login_policy.select_staff"
 ACCOUNTS_FIND_INVITATION = "academy.classes.login_policy.find_invitation"
 ACCOUNTS_HAS_LMS_LOGIN = "academy.lti.login_policy.has_lms_login"  # nor lti
+ACCOUNTS_SELECT_WRITING = "academy.quizzes.rooms.writers.select_writing"  # nor quizzes
+ACCOUNTS_HOLD_WRITERS = "academy.invigilation.holds.hold_writers"
 WEB_FIND_LOGIN_HOLD = "academy.accounts.policy.find_hold"  # web may not import accounts
 AUDITLOG_LOGENTRY_MODEL = "audit.Entry"
 # its own table would stay empty, and its foreign keys would be in everybody's way

@@ -6,24 +6,29 @@ from allauth.account.auth_backends import AuthenticationBackend
 from django.conf import settings
 from django.contrib.auth.hashers import check_password
 from django.core.exceptions import PermissionDenied
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.http import HttpRequest
+from django.utils.module_loading import import_string
 
 from academy.accounts import policy
 from academy.accounts.models import User
 from labs.queries import compile_once, take_first
 
 
-@compile_once
-def _list_active(pk: int) -> QuerySet[User]:
-    return User.objects.filter(pk=pk, is_active=True)
+def _select_active(pk: int) -> QuerySet[User]:
+    """`writing` saves the hold of an exam a query on every page."""
+    writing = import_string(settings.ACCOUNTS_SELECT_WRITING)().filter(user=OuterRef("pk"))
+    return User.objects.filter(pk=pk, is_active=True).annotate(writing=Subquery(writing[:1]))
+
+
+_list_active = compile_once(_select_active)
 
 
 @compile_once
 def _list_active_with_role(pk: int) -> QuerySet[User]:
     """Saves `policy.needs_second_factor` a query on every page of a student."""
     enrolments = policy.select_class_staff().filter(user=OuterRef("pk"))
-    return User.objects.filter(pk=pk, is_active=True).annotate(is_class_staff=Exists(enrolments))
+    return _select_active(pk).annotate(is_class_staff=Exists(enrolments))
 
 
 @compile_once

@@ -1,4 +1,4 @@
-"""Keeps a session that `policy` holds away from the rest of the site."""
+"""Keeps a session that `policy` or an exam holds away from the rest of the site."""
 
 from collections.abc import Callable
 
@@ -7,6 +7,7 @@ from django.contrib import messages
 from django.contrib.auth import logout
 from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest, HttpResponse
+from django.utils.module_loading import import_string
 
 from academy.accounts import policy, redirects
 from academy.accounts.policy import Hold
@@ -34,12 +35,22 @@ OPEN_PATHS = {
     Hold.SCHOOL_LOGIN: (*ALWAYS_OPEN, "/accounts/connect/", "/accounts/sso/"),
     Hold.SECOND_FACTOR: (*ALWAYS_OPEN, "/accounts/2fa/set-up/"),
 }
+OPEN_IN_EXAMS = (
+    *OPEN_PATHS[Hold.SCHOOL_LOGIN],
+    "/accounts/login/",
+    "/accounts/password/",
+    "/accounts/2fa/",
+    "/admin/login/",
+    "/admin/logout/",
+)
 STEPS = {Hold.SCHOOL_LOGIN: "connect_school_login", Hold.SECOND_FACTOR: "mfa_activate_totp"}
 UNFINISHED = "Your login needs one more step. Open the site in another tab to finish it."
 NEEDS_CODE = "Log in again, with the code from your authenticator app."
 
 
 def enforce_policy(get_response: View) -> View:
+    get_response = import_string(settings.ACCOUNTS_HOLD_WRITERS)(get_response)
+
     def middleware(request: HttpRequest) -> HttpResponse:
         has_session = settings.SESSION_COOKIE_NAME in request.COOKIES
         hold = policy.find_hold(request.user, request.session) if has_session else None

@@ -68,7 +68,9 @@ def list_needed(user: Any) -> set[str]:
 
 def list_answered(attempts: QuerySet[Attempt]) -> set[str]:
     """The modules that a mark, a regrade or the acceptance of a late answer can need."""
-    kinds = Q(kind=ResponseEvent.Kind.FINAL) | Q(kind=ResponseEvent.Kind.LATE)
+    kinds = Q(
+        kind__in=(ResponseEvent.Kind.FINAL, ResponseEvent.Kind.LATE, ResponseEvent.Kind.ASIDE)
+    )
     events = ResponseEvent.objects.filter(kinds, item__attempt__in=attempts)
     items = AttemptItem.objects.filter(attempt__in=attempts)
     return find_named(events, KT("answer__source")) | find_named(items, KT("draft__source"))

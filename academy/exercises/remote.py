@@ -39,6 +39,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, AttemptItem, Receipt, State
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.available_quizzes import Offer
+from academy.quizzes.rooms import writers
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from labs.exercises import report
@@ -46,6 +47,7 @@ from labs.exercises.verdicts import ExerciseVerdict
 from lessons.content.route_lines import Line
 
 PRACTICE = "practice"
+IN_EXAM = "Tokens do not work while you write an exam in a room. Answer on the page of the exam."
 UNKNOWN = "The site does not know this token. It may have been revoked. Create another at"
 
 
@@ -65,6 +67,8 @@ def with_token(view: View) -> View:
         if token is None:
             text = f"{UNKNOWN} {request.build_absolute_uri(reverse('exercises:tokens'))}"
             return JsonResponse({"text": text}, status=401, headers={"WWW-Authenticate": "Bearer"})
+        if writers.find_writing(token.user):
+            return JsonResponse({"text": IN_EXAM}, status=423)
         Token.objects.filter(pk=token.pk).update(used_at=timezone.now())
         request.user = token.user
         try:

@@ -117,7 +117,8 @@ def attach_variant(draft: HelpRequest, item: AttemptItem) -> None:
     draft.question_version, draft.dealt = item.question_version, item.dealt
     draft.answer, draft.typed = item.draft, item.typed
     if item.pk and item.attempt.is_over:
-        responses = ResponseEvent.objects.filter(item=item).exclude(kind=ResponseEvent.Kind.LATE)
+        uncounted = (ResponseEvent.Kind.LATE, ResponseEvent.Kind.ASIDE)
+        responses = ResponseEvent.objects.filter(item=item).exclude(kind__in=uncounted)
         if last := responses.order_by("pk").last():
             draft.answer, draft.typed = last.answer, last.typed
 

@@ -407,7 +407,7 @@ SHAPES: dict[str, ExportedColumns] = {
         left={"id": OURS, "client_event_id": OURS, "waited": OURS},
     ),
     "quizzes.RoomEvent": ExportedColumns(
-        told=("schedule", "kind", "at", "address"), left={"id": OURS}
+        told=("schedule", "kind", "at", "address", "silent_since"), left={"id": OURS}
     ),
     "mfa.Authenticator": ExportedColumns(
         told=("type", "created_at", "last_used_at"), left={"id": OURS, "data": OPENS}

@@ -21,7 +21,7 @@ from academy.classes.models import Membership, Role, SchoolClass
 from academy.gradebook import cell_values
 from academy.gradebook.models import Column
 from academy.quizzes.attempts import deadlines
-from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
+from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
 from academy.quizzes.schedules import placements, policy
 from academy.site.refusals import Refused
 from lessons.models import Quiz
@@ -79,6 +79,9 @@ def change(
     )
     weigh(column, points, weight)
     deadlines.redate(held)
+    if held.mode != Mode.ROOM:  # nobody could enter a code any more
+        attempts = Attempt.objects.filter(quiz=held.quiz_id, school_class=held.school_class_id)
+        attempts.exclude(device="").update(device="")
     if counts:
         cell_values.repost_quiz(held)
     return held

@@ -22,6 +22,7 @@ class RoomEvent(models.Model):
     kind = models.CharField(max_length=8, choices=Kind.choices)
     at = models.DateTimeField()
     address = models.GenericIPAddressField(null=True, blank=True)  # none for what staff did
+    silent_since = models.DateTimeField(null=True, blank=True)  # of the device before a change
 
     class Meta:
         ordering = ["at", "pk"]

@@ -27,7 +27,8 @@ from academy.quizzes.attempts import endings, lifecycle, refusals
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
-from academy.quizzes.pages import available_quizzes, feedback, lost_session, presentation
+from academy.quizzes.pages import available_quizzes, door, feedback, lost_session, presentation
+from academy.quizzes.rooms import devices
 from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
 from academy.web import page_queue
@@ -105,6 +106,8 @@ def answering(
     status: int = 200,
     **more: Any,
 ) -> HttpResponse:
+    if devices.is_displaced(found):
+        return door.offer_move(request, found)
     embargo = policy.embargo_of(found)
     if embargo is not None and embargo.hides:
         return paused(request, found, embargo)

@@ -16,7 +16,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.pages import assignments, available_quizzes
+from academy.quizzes.pages import assignments, available_quizzes, door
 from academy.quizzes.pages.attempts import whole
 from academy.quizzes.preparation import demand
 from academy.site.refusals import Refused
@@ -88,6 +88,8 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
         school_class = get_object_or_404(
             SchoolClass, pk=whole(request.POST["class"]), memberships__user=request.user
         )
+    if response := door.take_code(request, found, school_class):
+        return response
     user: Any = import_string(settings.LABS_ENSURE_USER)(request)
     try:
         made = lifecycle.begin(user, found, school_class)

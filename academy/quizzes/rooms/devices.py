@@ -33,21 +33,20 @@ def identify(cookies: Mapping[str, str]) -> str:
 
 
 def ensure_device(request: HttpRequest) -> str:
-    """A browser without the cookie gets one, which `remember` must then send."""
-    request.COOKIES[COOKIE] = request.COOKIES.get(COOKIE) or secrets.token_urlsafe(24)
+    """Has `send_cookie` renew the cookie, or give the browser one."""
+    secret = request.COOKIES.get(COOKIE, "")
+    if not (secret.isascii() and secret.isalnum()):
+        secret = secrets.token_hex(16)
+    request.COOKIES[COOKIE] = request.META[COOKIE] = secret
     return identify(request.COOKIES)
 
 
-def remember(request: HttpRequest, response: HttpResponse) -> HttpResponse:
-    ensure_device(request)
-    response.set_cookie(
-        COOKIE,
-        request.COOKIES[COOKIE],
-        max_age=COOKIE_AGE,
-        secure=settings.SESSION_COOKIE_SECURE,
-        httponly=True,
-        samesite="Lax",
-    )
+def send_cookie(request: HttpRequest, response: HttpResponse) -> HttpResponse:
+    if secret := request.META.get(COOKIE):
+        secure = settings.SESSION_COOKIE_SECURE
+        response.set_cookie(
+            COOKIE, secret, COOKIE_AGE, secure=secure, httponly=True, samesite="Lax"
+        )
     return response
 
 

@@ -1,5 +1,5 @@
-// The page of an attempt whose time ran out. Answers that this browser still holds are sent now,
-// because the site keeps them as late answers, which an instructor can accept.
+// The page of an attempt whose time ran out, or that moved to another device. Answers that this
+// browser still holds are sent now, because the site keeps them for an instructor to accept.
 
 import { post } from "../autosave.js";
 import { LocalCopy } from "../local_copy.js";

@@ -1,0 +1,41 @@
+"""The student's way into an exam in a room."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+
+from academy.classes.models import SchoolClass
+from academy.quizzes.models import Attempt, Mode, QuizSchedule
+from academy.quizzes.rooms import entry
+from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
+from labs.queries import compile_once, take_first
+from lessons.models import Quiz
+
+
+@compile_once
+def _list_rooms(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+    return QuizSchedule.objects.filter(quiz=quiz, school_class=school_class, mode=Mode.ROOM)
+
+
+def take_code(
+    request: HttpRequest, quiz: Quiz, school_class: SchoolClass | None
+) -> HttpResponse | None:
+    """None without a code or a room. Beginning in the ordinary way never opens a room."""
+    schedule = take_first(_list_rooms(quiz, school_class)) if "code" in request.POST else None
+    if schedule is None or school_class is None:
+        return None
+    schedule.quiz, schedule.school_class = quiz, school_class
+    try:
+        return redirect("quizzes:attempt", entry.enter(request, schedule).pk)
+    except Refused as refused:
+        messages.error(request, str(refused))
+        return redirect("quizzes:quiz", quiz.name)
+
+
+def offer_move(request: HttpRequest, attempt: Attempt) -> HttpResponse:
+    page = {"attempt": attempt, "schedule": policy.schedule_of(attempt)}
+    return render(request, "quizzes/other_device.html", page)

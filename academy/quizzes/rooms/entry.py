@@ -1,0 +1,97 @@
+"""Lets a device into an exam in a room, to begin or to take over from another one.
+
+It needs the code and an allowed address, or else an admission by the staff, which works once. The
+address is checked only here, because a laptop may change it at any time afterwards.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Max
+from django.db.models.functions import Now
+from django.http import HttpRequest
+from redis.exceptions import RedisError
+
+from academy.accounts import rate_limits
+from academy.quizzes.attempts import changes, contact, lifecycle, locks
+from academy.quizzes.models import Attempt, QuizSchedule, RoomEvent, State
+from academy.quizzes.rooms import codes, devices, networks
+from academy.quizzes.schedules import policy
+from academy.site.refusals import Refused
+
+Kind = RoomEvent.Kind
+ENTRIES = (Kind.ADMITTED, Kind.BEGAN, Kind.MOVED)
+REFUSALS: dict[str, str] = {
+    Kind.OUTSIDE: "This device is not in the school's network. Connect to it and turn off any VPN, "
+    "or ask the invigilator to admit you.",
+    Kind.LOCKED: "You have entered too many wrong codes. Wait a while, or ask the invigilator to "
+    "admit you.",
+    "blank": "Enter the code that is shown in the room.",
+    "wrong": "That is not the code of your sitting. Check the one that is shown in the room.",
+}
+
+
+def enter(request: HttpRequest, schedule: QuizSchedule) -> Attempt:
+    """The attempt that this device writes from now on. Raises Refused."""
+    device, address = devices.ensure_device(request), networks.read_address(request)
+    obstacle = find_obstacle(request, schedule, address)
+    where = (request.user, schedule.quiz, schedule.school_class)
+    if obstacle and not is_admitted(schedule, request.user):
+        if not lifecycle.in_progress(*where):
+            lifecycle.may_begin(*where)  # a closed exam says so, whatever the code
+        if obstacle in Kind.values:
+            schedule.room_events.filter(user=request.user.pk, kind=obstacle).delete()
+            record(schedule, request.user, obstacle, address=address)
+        raise Refused(REFUSALS[obstacle])
+    attempt = lifecycle.begin(*where, device=device)
+    if attempt.device == device:
+        record(schedule, request.user, Kind.BEGAN, address=address)
+    else:
+        move(schedule, attempt, device, address)
+    return attempt
+
+
+def find_obstacle(request: HttpRequest, schedule: QuizSchedule, address: str) -> str:
+    """A key of REFUSALS, or "". A try is counted first, so parallel guesses gain nothing."""
+    typed = request.POST.get("code", "").strip()
+    if not networks.is_inside(address, schedule.networks):
+        return Kind.OUTSIDE
+    if not typed:
+        return "blank"
+    try:
+        usage = rate_limits.consume(request, action="room_code")
+    except RedisError:  # an exam can be written without Redis, so its absence must not stop a room
+        usage = rate_limits.Usage()
+    if usage is None:
+        return Kind.LOCKED
+    opens_at = policy.for_user(schedule, request.user).opens_at
+    if not codes.is_right(typed, codes.derive_code(schedule, opens_at)):
+        return "wrong"
+    usage.rollback()
+    return ""
+
+
+def is_admitted(schedule: QuizSchedule, user: Any) -> bool:
+    entries = schedule.room_events.filter(user=user, kind__in=ENTRIES)
+    return entries.values_list("kind", flat=True).last() == Kind.ADMITTED
+
+
+@transaction.atomic
+def move(schedule: QuizSchedule, attempt: Attempt, device: str, address: str) -> None:
+    """Under the attempt's lock, so every save is either before the move or set aside."""
+    heard_at = contact.load_contacts(schedule).get(attempt.pk)
+    held = locks.lock(attempt.pk)
+    if held.state != State.IN_PROGRESS or held.device == device:
+        return
+    held.device = device
+    held.save(update_fields=["device"])
+    saved_at = held.items.aggregate(at=Max("drafted_at"))["at"]
+    since = heard_at and max(heard_at, saved_at or heard_at)
+    record(schedule, held.user, Kind.MOVED, address=address, silent_since=since)
+    changes.announce_attempts([held.pk])
+
+
+def record(schedule: QuizSchedule, user: Any, kind: str, **details: Any) -> None:
+    schedule.room_events.create(user=user, kind=kind, at=Now(), **details)

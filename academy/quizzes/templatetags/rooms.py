@@ -1,0 +1,17 @@
+from typing import Any
+
+from django import template
+
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.rooms import devices, entry
+
+register = template.Library()
+
+
+@register.inclusion_tag("quizzes/parts/code_form.html", takes_context=True)
+def ask_for_code(context: Any, schedule: QuizSchedule, button: str) -> dict[str, Any]:
+    """The cookie comes with the form, so that a second press is from the same device."""
+    request = context["request"]
+    devices.ensure_device(request)
+    is_admitted = entry.is_admitted(schedule, request.user)
+    return {"schedule": schedule, "button": button, "is_admitted": is_admitted}
