@@ -1,4 +1,4 @@
-"""More time for one attempt in progress, as an extension of its student's rules."""
+"""More time for attempts in progress, as an extension of their students' rules."""
 
 from __future__ import annotations
 
@@ -8,18 +8,23 @@ from typing import Any
 
 from django import forms
 from django.db import transaction
+from django.db.models.functions import Greatest, Now
 
+from academy.audit.models import Entry, record
 from academy.formats.plurals import counted
+from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quizzes.attempts import deadlines
-from academy.quizzes.marking import interventions
-from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.marking import interventions, late_answers
+from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
 from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import placements, policy
+from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 
 MINUTES_MAX = 600
+GAVE_ALL = "added time for all"
 
 
 class ExtraTimeForm(forms.Form):
@@ -67,20 +72,56 @@ def extend(
         running.save(update_fields=["reopened_until"])
         deadlines.redate(held, running.user)
     else:
-        own = plan_extension(held, running, deadline, until)
+        rules, before = policy.for_user(held, running.user), policy.override_of(held, running.user)
+        own = plan_extension(rules, before, running, until, policy.now())
         scheduling.override(held, running.user, actor=actor, reason=reason, **own)
 
 
+@transaction.atomic
+def give_all(schedule: QuizSchedule, *, minutes: int, reason: str, actor: Any, seen_at: datetime) -> int:
+    """Extends every attempt in progress, in a fixed number of statements, and returns how many. The
+    class's rules stay, because a later sitting was not disturbed. Raises Refused.
+    """
+    held, time = scheduling.lock(schedule), timedelta(minutes=minutes)
+    if Entry.objects.get_for_object(held).filter(did=GAVE_ALL, timestamp__gt=seen_at).exists():
+        raise Refused("Time was added for all a moment ago. Send this again to add more.")
+    rows = late_answers.select_attempts(held).filter(state=State.IN_PROGRESS)
+    rows = rows.exclude(deadline_at=None).exclude(user=actor)
+    running = list(rows.select_for_update(no_key=True).order_by("pk"))
+    if not running:
+        raise Refused("Nobody is writing against a deadline now.")
+    overrides = plan_extensions(held, [one for one in running if not one.reopened_until], time)
+    for override in overrides:
+        override.actor, override.reason = actor, reason
+    PolicyOverride.objects.bulk_create(overrides)
+    rows.exclude(reopened_until=None).update(reopened_until=Greatest("deadline_at", Now()) + time)
+    deadlines.redate(held)
+    cell_values.repost_quiz(held)
+    record(held, GAVE_ALL, {"minutes": ["None", str(minutes)], "reason": ["None", reason]})
+    return len(running)
+
+
+def plan_extensions(held: QuizSchedule, running: list[Attempt], time: timedelta) -> list[PolicyOverride]:
+    newest = {override.user_id: override for override in held.overrides.order_by("pk")}
+    placed, at, planned = placements.of([held]), policy.now(), []
+    for attempt in running:
+        before = newest.get(attempt.user_id)
+        placement = placed.get((held.pk, attempt.user_id), placements.USUAL)
+        until = max(attempt.deadline_at or at, at) + time
+        own = plan_extension(policy.of_schedule(held, before, placement), before, attempt, until, at)
+        is_exact = own.pop("exact")
+        planned.append(scheduling.proposed(placement.applied(held), before, own, is_exact))
+        planned[-1].user_id = attempt.user_id
+    return planned
+
+
 def plan_extension(
-    schedule: QuizSchedule, attempt: Attempt, deadline: datetime, until: datetime
+    rules: Policy, before: PolicyOverride | None, attempt: Attempt, until: datetime, at: datetime
 ) -> dict[str, Any]:
     """The student's own rules, with every limit moved that would end the attempt before `until`. A
     due date that the student could still meet moves too, so the extra time makes no work late.
     """
-    rules, before = (
-        policy.for_user(schedule, attempt.user),
-        policy.override_of(schedule, attempt.user),
-    )
+    deadline = rules.deadline(attempt.started_at) or until
     own = {name: getattr(before, name, None) for name in scheduling.OVERRIDABLE}
     own["exact"] = bool(before and before.exact)
     needed_s = math.ceil((until - attempt.started_at).total_seconds())
@@ -90,6 +131,6 @@ def plan_extension(
         own |= {"time_limit_s": needed_s, "time_factor": None}
     if rules.closes_at and rules.closes_at < until:
         own["closes_at"] = until
-    if rules.due_at and min(deadline, policy.now()) <= rules.due_at < until:
+    if rules.due_at and min(deadline, at) <= rules.due_at < until:
         own["due_at"] = min(rules.due_at + (until - deadline), until)
     return own

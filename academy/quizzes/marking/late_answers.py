@@ -135,6 +135,15 @@ def accept(
     if not found:
         return None
     late = {event.item.slot: event for event in found[0].answers}
+    assert ended.submitted_at
+    until = ended.submitted_at + min(limit.within, limit.seen_at - ended.submitted_at)
+    return hand_in_again(ended, late, until, actor=actor, reason=reason)
+
+
+def hand_in_again(
+    ended: Attempt, late: dict[int, ResponseEvent], until: datetime, *, actor: Any, reason: str
+) -> Attempt:
+    """`late` is by slot. The caller holds the rules and the attempt."""
     made, items = reopening.continue_attempt(ended, None, ACCEPTED, actor=actor, reason=reason)
     for item in items:
         take_over(ended.items.get(slot=item.slot), item, late.get(item.slot))
@@ -146,7 +155,7 @@ def accept(
             items=items,
             why=ended.finalize_reason,
             at=ended.submitted_at,
-            until=ended.submitted_at + min(limit.within, limit.seen_at - ended.submitted_at),
+            until=until,
             sealed=dict(finals.exclude(item__slot__in=late).values_list("item__slot", "answer")),
         )
     )
@@ -156,14 +165,20 @@ def accept(
 def take_over(was: AttemptItem, item: AttemptItem, accepted: ResponseEvent | None) -> None:
     """The accepted answer becomes the draft. Those that came even later can still be accepted."""
     if accepted:
-        item.draft, item.drafted_at = accepted.answer, accepted.received_at
-        item.typed, item.draft_rev = accepted.typed, item.draft_rev + 1
-        item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at"])
-        answer_log.log(item, Kind.DRAFT, item.draft, accepted.received_at, typed=item.typed)
-    if accepted and files.takes_file(item):
-        AnswerFile.objects.update_or_create(item=item, defaults={"data": files.read_late(was)})
-        LateFile.objects.filter(item=was).delete()
+        adopt(item, accepted)
     LateFile.objects.filter(item=was).update(item=item)
     for event in was.responses.filter(kind=Kind.LATE):
         if item.drafted_at is None or event.received_at > item.drafted_at:
             answer_log.log(item, Kind.LATE, event.answer, event.received_at, typed=event.typed)
+
+
+def adopt(item: AttemptItem, accepted: ResponseEvent) -> None:
+    """An open page finds its own answer outdated afterwards, and offers both."""
+    item.draft, item.drafted_at = accepted.answer, accepted.received_at
+    item.typed, item.draft_rev, item.draft_event = accepted.typed, item.draft_rev + 1, None
+    item.save(update_fields=["draft", "typed", "draft_rev", "drafted_at", "draft_event"])
+    answer_log.log(item, Kind.DRAFT, item.draft, accepted.received_at, typed=item.typed)
+    if files.takes_file(item):
+        data = files.read_late(accepted.item)
+        AnswerFile.objects.update_or_create(item=item, defaults={"data": data})
+        LateFile.objects.filter(item=accepted.item).delete()

@@ -15,10 +15,15 @@ from academy.quizzes.models import QuizSchedule
 DIGITS = 6
 
 
-def derive_code(schedule: QuizSchedule, opens_at: datetime | None) -> str:
+def name_sitting(schedule: QuizSchedule, opens_at: datetime | None) -> str:
     """The class's own code stays when its instructor opens the exam a little earlier or later."""
-    sitting = "class" if opens_at == schedule.opens_at else opens_at and opens_at.timestamp()
-    source = f"{schedule.pk}:{schedule.code_version}:{sitting}"
+    if opens_at == schedule.opens_at:
+        return "class"
+    return f"{opens_at.timestamp():.6f}".removesuffix(".000000") if opens_at else "open"
+
+
+def derive_code(schedule: QuizSchedule, opens_at: datetime | None) -> str:
+    source = f"{schedule.pk}:{schedule.code_version}:{name_sitting(schedule, opens_at)}"
     number = int(salted_hmac("room code", source, algorithm="sha256").hexdigest(), 16)
     return f"{number % 10**DIGITS:0{DIGITS}}"
 

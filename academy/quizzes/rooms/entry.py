@@ -78,6 +78,14 @@ def is_admitted(schedule: QuizSchedule, user: Any) -> bool:
     return entries.values_list("kind", flat=True).last() == Kind.ADMITTED
 
 
+def withdraw_admission(schedule: QuizSchedule, user: Any) -> None:
+    """One that was used stays in the student's history."""
+    for event in schedule.room_events.filter(user=user, kind__in=ENTRIES).reverse():
+        if event.kind != Kind.ADMITTED:
+            break
+        event.delete()
+
+
 @transaction.atomic
 def move(schedule: QuizSchedule, attempt: Attempt, device: str, address: str) -> None:
     """Under the attempt's lock, so every save is either before the move or set aside."""

@@ -1,0 +1,83 @@
+"""The page that shows a room its code. It names no student, and shows one sitting at a time."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from academy.audit.models import record
+from academy.classes.staff_views import managed
+from academy.invigilation import seats
+from academy.invigilation.seats import Seat
+from academy.quiz_management.views import schedule_of, taught
+from academy.quizzes.models import Mode, QuizSchedule
+from academy.quizzes.rooms import codes
+
+
+@dataclass(frozen=True, slots=True)
+class Sitting:
+    key: str
+    opens_at: datetime | None
+    seats: list[Seat]
+
+    @property
+    def begun(self) -> int:
+        return sum(seat.attempt is not None and not seat.make_up_at for seat in self.seats)
+
+    @property
+    def order(self) -> tuple[bool, float]:
+        """The sitting that opens closest to now comes first, unless it is over."""
+        waiting = [seat for seat in self.seats if seat.may_enter]
+        distance = waiting and self.opens_at and abs(self.opens_at - waiting[0].at)
+        return not waiting, distance.total_seconds() if distance else 0
+
+
+def list_sittings(schedule: QuizSchedule) -> list[Sitting]:
+    grouped = defaultdict(list)
+    for seat in seats.load_seats(schedule, seats.select_students(schedule)):
+        if seat.is_writing or not seat.is_excused:
+            grouped[seat.rules.opens_at].append(seat)
+    sittings = [
+        Sitting(codes.name_sitting(schedule, opens_at), opens_at, members)
+        for opens_at, members in (grouped or {schedule.opens_at: []}).items()
+    ]
+    return sorted(sittings, key=lambda sitting: sitting.order)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def show_code(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """A POST replaces the codes. The page refreshes with its own `sitting`, so one that is left on
+    the projector never moves on to the code of the make-up.
+    """
+    school_class, may = taught(request, pk)
+    held = schedule_of(school_class, schedule)
+    if held.mode != Mode.ROOM:
+        raise Http404("This assessment is not taken in a room, so it has no code.")
+    if request.method == "POST":
+        managed(request, pk)
+        QuizSchedule.objects.filter(pk=held.pk).update(code_version=held.code_version + 1)
+        record(held, "replaced the room's code")
+        return redirect(request.get_full_path())
+    sittings = list_sittings(held)
+    key = request.GET.get("sitting", sittings[0].key)
+    sitting = next((sitting for sitting in sittings if sitting.key == key), None)
+    page = {
+        "schedule": held,
+        "may": may,
+        "key": key,
+        "sitting": sitting,
+        "others": [other for other in sittings if other is not sitting],
+        "code": sitting and codes.derive_code(held, sitting.opens_at),
+        "address": request.get_host() + reverse("quizzes:quiz", args=[held.quiz.name]),
+    }
+    return render(request, "invigilation/code.html", page)

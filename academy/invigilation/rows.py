@@ -1,0 +1,193 @@
+"""A seat in words, as one row of Live. Those who need the staff come first."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import lru_cache
+
+from django.template.loader import render_to_string
+
+from academy.classes.access import Access
+from academy.formats.plurals import counted
+from academy.invigilation import student_actions
+from academy.invigilation.seats import MINUTE, Kind, Seat
+from academy.quizzes.models import Mode
+
+LATE = timedelta(minutes=5)  # after the opening; from then on, an empty seat needs the staff
+AT_THE_DOOR = timedelta(minutes=10)  # for which a refusal does
+WRITING, WAITING, SUBMITTED, EXCUSED = GROUPS = ("writing", "waiting", "submitted", "excused")
+
+
+@dataclass(frozen=True, slots=True)
+class Need:
+    rank: int  # lower is more urgent
+    text: str
+    action: str = ""  # a key of `student_actions.ACTIONS`
+    button: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Row:
+    id: int
+    name: str
+    section: str
+    search: str
+    group: str
+    state: str
+    notes: str
+    need: Need | None
+    has_button: bool
+    answered: int
+    size: int
+    left: str
+    extra: str
+    contact: str
+
+    @property
+    def order(self) -> tuple[bool, int, str]:
+        rank = self.need.rank if self.need else GROUPS.index(self.group)
+        return self.need is None, rank, self.name.casefold()
+
+
+@lru_cache(maxsize=1024)
+def render_row(row: Row, live_url: str) -> str:
+    """Most rows change only once a minute, so a poll renders few of them."""
+    return render_to_string("invigilation/row.html", {"row": row, "live_url": live_url})
+
+
+def build_row(seat: Seat, may: Access) -> Row:
+    member, needs = seat.enrolment, list(list_needs(seat))
+    group, state = describe_state(seat)
+    action = student_actions.ACTIONS.get(needs[0].action) if needs else None
+    texts = list(dict.fromkeys([*([need.text for need in needs] or [state]), *list_notes(seat)]))
+    if needs and group == SUBMITTED:
+        texts.insert(1, state)
+    section = member.section.name if member.section else ""
+    return Row(
+        id=member.pk,
+        name=member.name,
+        section=section,
+        search=f"{member.name} {member.user.username} {member.student_number} {section}",
+        group=group,
+        state=texts[0],
+        notes=" · ".join(text[0].lower() + text[1:] for text in texts[1:]),
+        need=needs[0] if needs else None,
+        has_button=action is not None and action.is_offered(seat, may),
+        answered=seat.answered,
+        size=seat.size,
+        left=describe_time_left(seat),
+        extra=describe_extra_time(seat) if group in (WRITING, WAITING) else "",
+        contact=describe_contact(seat),
+    )
+
+
+def describe_state(seat: Seat) -> tuple[str, str]:
+    attempt, opens_at = seat.attempt, seat.rules.opens_at
+    if seat.is_writing:
+        return WRITING, "Writing"
+    if seat.is_excused:
+        return EXCUSED, "Excused"
+    if seat.make_up_at and seat.rules.goes_on(seat.at):
+        return WAITING, f"Make-up {format_when(seat.make_up_at, seat)}"
+    if attempt and attempt.submitted_at:
+        ending = "Time ran out" if attempt.has_timed_out else "Submitted"
+        return SUBMITTED, f"{ending} {format_when(attempt.submitted_at, seat)}"
+    if seat.schedule.mode == Mode.PAPER:
+        return WAITING, "On paper"
+    if opens_at and seat.at < opens_at:
+        return WAITING, f"Opens {format_when(opens_at, seat)}"
+    return WAITING, "Not begun" if seat.rules.goes_on(seat.at) else "Missed"
+
+
+def list_needs(seat: Seat) -> Iterator[Need]:
+    refusal, lost = seat.refusal, seat.lost_minutes
+    add_time = ("time", f"Add {lost} min") if lost else ()
+    if refusal and seat.may_enter and seat.at - refusal.at < AT_THE_DOOR:
+        yield Need(0, describe_refusal(seat), "admit", "Admit")
+    if seat.asked and (item := seat.asked[0].item):
+        yield Need(1, f"Asks about question {item.slot}", "reply", "Reply")
+    if seat.is_silent and seat.contact_at:
+        yield Need(2, f"No contact for {format_span(seat.at - seat.contact_at)}", *add_time)
+    elif lost:
+        yield Need(2, f"Lost {lost} min", *add_time)
+    if seat.displaced:
+        answers = counted(len(seat.displaced), "answer")
+        yield Need(3, f"{answers} from another device", "review", "Review")
+    if is_absent(seat):
+        text = "Not begun" if seat.rules.goes_on(seat.at) else "Missed"
+        yield Need(4, text, "make_up", "Set a make-up")
+
+
+def is_absent(seat: Seat) -> bool:
+    if seat.attempt or seat.is_excused or seat.schedule.mode == Mode.PAPER:
+        return False
+    is_in_room = seat.schedule.mode == Mode.ROOM
+    if not seat.rules.goes_on(seat.at):
+        return is_in_room or seat.schedule.quiz.is_exam
+    is_late = seat.at - (seat.rules.opens_at or seat.at) > LATE
+    return is_in_room and is_late and not seat.is_admitted
+
+
+def list_notes(seat: Seat) -> Iterator[str]:
+    if seat.refusal:
+        yield describe_refusal(seat)
+    if seat.is_admitted and seat.may_enter:
+        yield "Admitted without the code"
+    if moves := [event.at for event in seat.events if event.kind == Kind.MOVED]:
+        times = f" {len(moves)} times, last" if moves[1:] else ""
+        yield f"Changed device{times} {format_when(moves[-1], seat)}"
+    if not (seat.attempt and seat.is_writing):
+        return
+    if seat.is_excused:
+        yield "Excused"
+    if seat.attempt.reopened_until:
+        yield "Reopened"
+    elif seat.ends_at and seat.rules.time_limit_s:
+        short = seat.attempt.started_at + timedelta(seconds=seat.rules.time_limit_s) - seat.ends_at
+        if short >= MINUTE:
+            yield f"Began late, {format_span(short)} short"
+
+
+def describe_refusal(seat: Seat) -> str:
+    assert seat.refusal
+    return f"{seat.refusal.get_kind_display()} {format_when(seat.refusal.at, seat)}"
+
+
+def describe_time_left(seat: Seat) -> str:
+    if seat.ends_at is None:
+        return "no limit" if seat.is_writing else ""
+    return format_span(seat.ends_at - seat.at) if seat.at < seat.ends_at else "time is up"
+
+
+def describe_extra_time(seat: Seat) -> str:
+    own_s, usual_s = seat.rules.time_limit_s, seat.schedule.time_limit_s
+    if not (own_s and usual_s and own_s > usual_s):
+        return ""
+    factor = (seat.override and seat.override.time_factor) or seat.enrolment.time_factor
+    if factor and own_s == int(usual_s * factor):
+        return f"\N{MULTIPLICATION SIGN} {factor.normalize():f}"
+    return f"+ {format_span(timedelta(seconds=own_s - usual_s))}"
+
+
+def describe_contact(seat: Seat) -> str:
+    if not (seat.is_writing and seat.contact_at):
+        return ""
+    silence = seat.at - seat.contact_at
+    return "just now" if silence < MINUTE else f"{format_span(silence)} ago"
+
+
+def format_span(span: timedelta) -> str:
+    minutes = span // MINUTE
+    if minutes < 180:
+        return f"{minutes} min" if minutes else "under 1 min"
+    return f"{minutes // 60} h" if span.days < 2 else f"{span.days} days"
+
+
+def format_when(at: datetime, seat: Seat) -> str:
+    """On the class's clock, and with the date unless it is today's."""
+    zone = seat.schedule.school_class.zone
+    local = at.astimezone(zone)
+    day = "" if local.date() == seat.at.astimezone(zone).date() else f"on {local.day} {local:%b} "
+    return f"{day}at {local:%H:%M}"

@@ -1,0 +1,192 @@
+"""Live, for all the staff of a class. A script shows its panels in a dialog, and without the script
+each is a page.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied
+from django.db.models import F
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.cache import never_cache
+from django.views.decorators.gzip import gzip_page
+from django.views.decorators.http import require_http_methods, require_safe
+
+from academy.accounts.redirects import is_from_script
+from academy.classes.access import Access
+from academy.classes.staff_views import managed
+from academy.formats.plurals import counted
+from academy.invigilation import rows, seats
+from academy.invigilation.student_actions import ACTIONS, NO_LONGER
+from academy.quiz_management import extra_time, lost_time, marking, notices, waiting
+from academy.quiz_management.fields import ReasonField, WholeField
+from academy.quiz_management.views import schedule_of, taught
+from academy.quizzes.marking import late_answers
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import policy, rule_warnings
+from academy.site.refusals import Refused
+
+
+class TimeForAllForm(forms.Form):
+    minutes = WholeField(1, extra_time.MINUTES_MAX, "minutes", label="Extra minutes", initial=5)
+    reason = ReasonField(initial="Everybody was given extra time.")
+    seen_at = forms.DateTimeField()
+
+
+@login_required
+@require_safe
+@never_cache
+def show_live(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    school_class, may = taught(request, pk)
+    held = schedule_of(school_class, schedule)
+    page = {"class": school_class, "may": may, "schedule": held, "board": build_board(held, may)}
+    return render(request, "invigilation/live.html", page)
+
+
+@login_required
+@require_safe
+@never_cache
+@gzip_page
+def refresh_live(request: HttpRequest, pk: int, schedule: int) -> JsonResponse:
+    school_class, may = taught(request, pk)
+    return JsonResponse(build_board(schedule_of(school_class, schedule), may))
+
+
+def build_board(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
+    """`figures` are texts by name, `alerts` is HTML, and `rows` are pairs of an id and HTML."""
+    found = seats.load_seats(schedule, seats.select_students(schedule))
+    listed = sorted((rows.build_row(seat, may) for seat in found), key=lambda row: row.order)
+    counts = Counter(row.group for row in listed)
+    last = max((seat.ends_at for seat in found if seat.ends_at), default=None)
+    day, _, clock = rows.format_when(last, found[0]).rpartition("at ") if last else ("", "", "")
+    figures = {
+        **{group: counts[group] for group in rows.GROUPS},
+        "needs": sum(row.need is not None for row in listed),
+        "end": clock or "\N{EN DASH}",
+        "day": day,
+    }
+    url = reverse("invigilation:live", args=[schedule.school_class_id, schedule.pk])
+    return {
+        "figures": figures,
+        "alerts": render_alerts(schedule),
+        "rows": [(row.id, rows.render_row(row, url)) for row in listed],
+    }
+
+
+def render_alerts(schedule: QuizSchedule) -> str:
+    late = late_answers.select_events(schedule).filter(
+        received_at__lte=F("item__attempt__submitted_at") + waiting.LATE_WINDOW
+    )
+    page = {
+        "schedule": schedule,
+        "late": late.values("item__attempt").distinct().count(),
+        "losses": len(lost_time.find(schedule, policy.now())),
+    }
+    return render_to_string("invigilation/alerts.html", page)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
+    """`do` names the action that is unfolded, or that a POST carries out."""
+    school_class, may = taught(request, pk)
+    held = schedule_of(school_class, schedule)
+    found = seats.load_seats(held, seats.select_students(held).filter(pk=enrolment))
+    if not found:
+        raise Http404("This student is not in the class.")
+    seat, key, data = found[0], request.GET.get("do", ""), read_data(request)
+    is_own = seat.enrolment.user_id == request.user.pk
+    if data is not None and key in ACTIONS and not (may.manage or ACTIONS[key].is_for_assistants):
+        raise PermissionDenied
+    actions = {
+        name: action(seat, may, request.user, data if name == key else None)
+        for name, action in ACTIONS.items()
+        if action.is_offered(seat, may) and not is_own
+    }
+    chosen = actions.get(key)
+    if chosen and (response := carry_out(request, held, chosen.form, chosen.apply)):
+        return response
+    page = {
+        "seat": seat,
+        "row": rows.build_row(seat, may),
+        "actions": actions.values(),
+        "chosen": chosen,
+        "refusal": NO_LONGER if key and not chosen else "",
+        "may": may,
+    }
+    return show_panel(request, held, "student", seat.enrolment.name, page)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    held, form = schedule_of(managed(request, pk), schedule), TimeForAllForm(read_data(request))
+
+    def give(data: dict[str, Any]) -> str:
+        students = counted(extra_time.give_all(held, actor=request.user, **data), "student")
+        return f"Added {counted(data['minutes'], 'minute')} for {students}."
+
+    page = {"form": form, "seen_at": timezone.now()}
+    done = carry_out(request, held, form, give)
+    return done or show_panel(request, held, "time_for_all", "Add time for all", page)
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def send_notice(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    held = schedule_of(managed(request, pk), schedule)
+    form = notices.NoticeForm(marking.published_versions(held), read_data(request))
+
+    def send(data: dict[str, Any]) -> str:
+        notices.send(held, form.notice(), author=request.user)
+        return "The notice was sent. Open pages show it within seconds."
+
+    done = carry_out(request, held, form, send)
+    return done or show_panel(request, held, "notice", "Send a notice", {"form": form})
+
+
+def read_data(request: HttpRequest) -> Any:
+    return request.POST if request.method == "POST" else None
+
+
+def carry_out(
+    request: HttpRequest, schedule: QuizSchedule, form: forms.Form, apply: Callable[[Any], str]
+) -> HttpResponse | None:
+    """None if the form has to be shown, perhaps with what is wrong."""
+    if not form.is_valid():
+        return None
+    try:
+        text = apply(form.cleaned_data)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+        return None
+    if form.fields.keys() & {"minutes", "closes_at"}:  # somebody may now write after keys appear
+        text = f"{text} {rule_warnings.others_still_answer(schedule, policy.now()) or ''}".strip()
+    if is_from_script(request):
+        return JsonResponse({"done": text})
+    messages.success(request, text)
+    return redirect("invigilation:live", schedule.school_class_id, schedule.pk)
+
+
+def show_panel(
+    request: HttpRequest, schedule: QuizSchedule, name: str, title: str, page: dict[str, Any]
+) -> HttpResponse:
+    panel, status = f"invigilation/{name}.html", 422 if request.method == "POST" else 200
+    page |= {"class": schedule.school_class, "schedule": schedule, "title": title, "panel": panel}
+    if is_from_script(request):
+        html = render_to_string(panel, page, request)
+        return JsonResponse({"title": title, "html": html}, status=status)
+    return render(request, "invigilation/panel.html", page, status=status)
