@@ -14,7 +14,16 @@ from academy.help_requests.models import HelpRequest
 from academy.quizzes.attempts import contact
 from academy.quizzes.marking import displaced_answers, late_answers
 from academy.quizzes.marking.displaced_answers import Displaced
-from academy.quizzes.models import Attempt, AttemptItem, AttemptRun, Mode, PolicyOverride, QuizSchedule, RoomEvent, State
+from academy.quizzes.models import (
+    Attempt,
+    AttemptItem,
+    AttemptRun,
+    Mode,
+    PolicyOverride,
+    QuizSchedule,
+    RoomEvent,
+    State,
+)
 from academy.quizzes.rooms import entry
 from academy.quizzes.schedules import placements, policy
 from academy.quizzes.schedules.policy import Policy
@@ -106,13 +115,17 @@ def select_students(schedule: QuizSchedule) -> QuerySet[Membership]:
 def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[Seat]:
     enrolments = {one.user_id: one for one in students.select_related("user", "section")}
     at, placed = policy.now(), placements.of([schedule], enrolments)
-    overrides = schedule.overrides.filter(user__in=enrolments).order_by("user", "-pk").distinct("user")
+    overrides = (
+        schedule.overrides.filter(user__in=enrolments).order_by("user", "-pk").distinct("user")
+    )
     newest = {override.user_id: override for override in overrides}
     seats = {}
     for user, enrolment in enrolments.items():
         override, placement = newest.get(user), placed.get((schedule.pk, user), placements.USUAL)
         rules = policy.of_schedule(schedule, override, placement)
-        seats[user] = Seat(schedule=schedule, enrolment=enrolment, rules=rules, override=override, at=at)
+        seats[user] = Seat(
+            schedule=schedule, enrolment=enrolment, rules=rules, override=override, at=at
+        )
     for add in (add_attempts, add_progress, add_events, add_requests, add_excuses):
         add(schedule, seats)
     return list(seats.values())
@@ -144,7 +157,9 @@ def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     for event in schedule.room_events.filter(user__in=seats):
         seats[event.user_id].events.append(event)
-    moved = {seat.attempt: seat for seat in seats.values() if seat.attempt and seat.find_last(Kind.MOVED)}
+    moved = {
+        seat.attempt: seat for seat in seats.values() if seat.attempt and seat.find_last(Kind.MOVED)
+    }
     by_attempt = {attempt.pk: seat for attempt, seat in moved.items()}
     for answer in displaced_answers.find(schedule, moved):
         by_attempt[answer.item.attempt_id].displaced.append(answer)

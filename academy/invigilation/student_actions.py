@@ -44,7 +44,11 @@ class Action:
 
     def __init__(self, seat: Seat, may: Access, actor: Any, data: Any = None) -> None:
         self.seat, self.may, self.actor = seat, may, actor
-        self.schedule, self.student, self.name = seat.schedule, seat.enrolment.user, seat.enrolment.name
+        self.schedule, self.student, self.name = (
+            seat.schedule,
+            seat.enrolment.user,
+            seat.enrolment.name,
+        )
         self.form = self.build_form(data)
         self.form.auto_id = f"{self.key}-%s"
 
@@ -132,7 +136,9 @@ class Review(Action):
 
     def apply(self, data: dict[str, Any]) -> str:
         accepted, seen_at = set(data["accept"]), min(data["seen_at"], self.seat.at)
-        displaced_answers.decide(self.schedule, self.attempt, accepted, seen_at=seen_at, actor=self.actor)
+        displaced_answers.decide(
+            self.schedule, self.attempt, accepted, seen_at=seen_at, actor=self.actor
+        )
         if not accepted:
             return f"The saved answers of {self.name} stay as they are."
         advice = " Ask them to reload the page." if self.seat.is_writing else ""
@@ -142,15 +148,16 @@ class Review(Action):
 class AddTime(Action):
     key, title, form_class = "time", "Add time", extra_time.ExtraTimeForm
     hint = "The student's clock changes within seconds, even past the closing time."
+    template = "invigilation/add_time.html"
 
     @staticmethod
     def fits(seat: Seat) -> bool:
         return seat.ends_at is not None
 
     def suggest(self) -> dict[str, Any]:
-        lost, ends_at = min(self.seat.lost_minutes, extra_time.MINUTES_MAX), self.seat.ends_at
+        lost = min(self.seat.lost_minutes, extra_time.MINUTES_MAX)
         reason = "Time was lost to a technical problem." if lost else "Extra time was given."
-        return {"minutes": lost or 5, "reason": reason, "seen": ends_at and ends_at.isoformat()}
+        return {"minutes": lost or 5, "reason": reason}
 
     def apply(self, data: dict[str, Any]) -> str:
         extra_time.give(self.schedule, self.attempt, actor=self.actor, **data)

@@ -78,7 +78,9 @@ def extend(
 
 
 @transaction.atomic
-def give_all(schedule: QuizSchedule, *, minutes: int, reason: str, actor: Any, seen_at: datetime) -> int:
+def give_all(
+    schedule: QuizSchedule, *, minutes: int, reason: str, actor: Any, seen_at: datetime
+) -> int:
     """Extends every attempt in progress, in a fixed number of statements, and returns how many. The
     class's rules stay, because a later sitting was not disturbed. Raises Refused.
     """
@@ -101,14 +103,18 @@ def give_all(schedule: QuizSchedule, *, minutes: int, reason: str, actor: Any, s
     return len(running)
 
 
-def plan_extensions(held: QuizSchedule, running: list[Attempt], time: timedelta) -> list[PolicyOverride]:
+def plan_extensions(
+    held: QuizSchedule, running: list[Attempt], time: timedelta
+) -> list[PolicyOverride]:
     newest = {override.user_id: override for override in held.overrides.order_by("pk")}
     placed, at, planned = placements.of([held]), policy.now(), []
     for attempt in running:
         before = newest.get(attempt.user_id)
         placement = placed.get((held.pk, attempt.user_id), placements.USUAL)
         until = max(attempt.deadline_at or at, at) + time
-        own = plan_extension(policy.of_schedule(held, before, placement), before, attempt, until, at)
+        own = plan_extension(
+            policy.of_schedule(held, before, placement), before, attempt, until, at
+        )
         is_exact = own.pop("exact")
         planned.append(scheduling.proposed(placement.applied(held), before, own, is_exact))
         planned[-1].user_id = attempt.user_id

@@ -24,7 +24,7 @@ PARTS = {
     "Questions": (f"{OWN}:content", "exams"),
     "Settings": (f"{OWN}:change", f"{OWN}:students", f"{OWN}:student", "exams:set"),
     "Live": (
-        f"{OWN}:attempts",
+        "invigilation:live",
         "invigilation",
         *(f"{OWN}:{name}" for name in ("notices", "wording", "late", "accept_late", "give_back")),
     ),

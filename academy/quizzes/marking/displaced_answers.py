@@ -12,7 +12,14 @@ from django.db.models import Exists, OuterRef
 
 from academy.quizzes.attempts import locks
 from academy.quizzes.marking import interventions, late_answers
-from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, ResponseEvent, RoomEvent, State
+from academy.quizzes.models import (
+    Attempt,
+    AttemptItem,
+    QuizSchedule,
+    ResponseEvent,
+    RoomEvent,
+    State,
+)
 from academy.site.refusals import Refused
 
 REASON = "Answers from another device were accepted."
@@ -51,7 +58,12 @@ def find(schedule: QuizSchedule, attempts: Collection[Attempt]) -> list[Displace
 
 @transaction.atomic
 def decide(
-    schedule: QuizSchedule, attempt: Attempt, accepted: Collection[int], *, seen_at: datetime, actor: Any
+    schedule: QuizSchedule,
+    attempt: Attempt,
+    accepted: Collection[int],
+    *,
+    seen_at: datetime,
+    actor: Any,
 ) -> None:
     """Accepts these events, and declines the others that the actor saw. Raises Refused."""
     locks.keep_rules(schedule.quiz, schedule.school_class)

@@ -98,6 +98,7 @@ def move(schedule: QuizSchedule, attempt: Attempt, device: str, address: str) ->
     saved_at = held.items.aggregate(at=Max("drafted_at"))["at"]
     since = heard_at and max(heard_at, saved_at or heard_at)
     record(schedule, held.user, Kind.MOVED, address=address, silent_since=since)
+    contact.note_contacts([held])
     changes.announce_attempts([held.pk])
 
 

@@ -11,7 +11,8 @@ const FIRST_CONTROL = ":is(input:not([type=hidden]), textarea, button):enabled";
  * @param {(text: string) => void} onDone
  */
 export function connectDialog(dialog, onDone) {
-  const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (dialog.querySelector(selector));
+  const find = (/** @type {string} */ selector) =>
+    /** @type {HTMLElement} */ (dialog.querySelector(selector));
   const [title, failure, panel] = ["h2", "[data-failure]", ".live-panel"].map(find);
   /** @type {HTMLAnchorElement | null} */
   let opener = null;

@@ -11,5 +11,10 @@ const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase(
  */
 export function matches({ groups = "", words = "" }, group, typed) {
   const isInGroup = !group || groups.split(" ").includes(group);
-  return isInGroup && fold(typed).split(/[\s,]+/).every((word) => fold(words).includes(word));
+  return (
+    isInGroup &&
+    fold(typed)
+      .split(/[\s,]+/)
+      .every((word) => fold(words).includes(word))
+  );
 }

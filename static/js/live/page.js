@@ -11,7 +11,8 @@ const NEWS_MS_PER_CHARACTER = 150;
 
 const board = /** @type {HTMLElement} */ (document.querySelector("[data-live]"));
 /** @param {string} selector */
-const findAll = (selector) => /** @type {HTMLElement[]} */ (Array.from(board.querySelectorAll(selector)));
+const findAll = (selector) =>
+  /** @type {HTMLElement[]} */ (Array.from(board.querySelectorAll(selector)));
 /** @param {string} selector */
 const find = (selector) => findAll(selector)[0];
 const search = /** @type {HTMLInputElement} */ (find("[data-find]"));
@@ -24,7 +25,8 @@ let newsTimer = 0;
 function applyFilter() {
   const rows = findAll("tbody tr");
   for (const row of rows) row.hidden = !matches(row.dataset, group, search.value);
-  for (const tile of findAll("[data-filter]")) tile.ariaPressed = `${tile.dataset.filter === group}`;
+  for (const tile of findAll("[data-filter]"))
+    tile.ariaPressed = `${tile.dataset.filter === group}`;
   find("[data-empty]").hidden = rows.some((row) => !row.hidden);
 }
 

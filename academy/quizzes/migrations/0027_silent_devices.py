@@ -1,7 +1,0 @@
-from django.db import migrations, models
-
-
-class Migration(migrations.Migration):
-    dependencies = [("quizzes", "0026_rooms")]
-
-    operations = [migrations.AddField(model_name="roomevent", name="silent_since", field=models.DateTimeField(blank=True, null=True))]

@@ -1,0 +1,124 @@
+"""What staff see and do on Live."""
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.utils import timezone
+
+from academy.classes import members
+from academy.classes.models import JoinMethod, Role
+from academy.gradebook import cell_values
+from academy.help_requests.models import HelpRequest
+from academy.quizzes.schedules import policy
+from tests.web.rooms.room_steps import (
+    JSON,
+    MINUTE,
+    act,
+    enter,
+    fall_silent,
+    hand_in,
+    locate,
+    read_row,
+    save,
+)
+
+
+def ask(client, attempt, text="<i>Half</i> of what?"):
+    client.post(f"/ask/?place=attempt:{attempt.pk}:2", {"text": text})
+
+
+def test_live_lists_everybody_with_the_absent_first(exam, attempt, laptop, ines, alice, bob):
+    save(laptop, attempt, "most")
+    assert read_row(ines, exam, alice) == "alice Writing 1 of 3 44 min just now ···"
+    assert read_row(ines, exam, bob) == "bob Not begun Set a make-up ···"
+    bob.memberships.update(listed_as="Z<i>")
+    page = ines.get(locate(exam)).text
+    assert "Z<i>" not in page and page.index("Z&lt;i&gt;") < page.index(">alice")
+    hand_in(laptop, attempt, "most", 1)
+    act(ines, exam, bob, "excuse", reason="Ill.")
+    assert cell_values.load_cells(exam.school_class)[bob.pk, exam.column.pk].exempt
+    figures = ines.get(f"{locate(exam)}rows/").json()["figures"]
+    assert [figures[name] for name in ("needs", "writing", "submitted", "waiting")] == [0, 0, 1, 0]
+
+
+def test_the_time_lost_to_a_dead_laptop_is_offered_once(exam, attempt, as_user, ines, alice):
+    fall_silent(exam, attempt, 4)
+    assert "No contact for 4 min 0 of 3 40 min 4 min ago Add 4 min" in read_row(ines, exam, alice)
+    enter(as_user(alice), exam)
+    assert "Lost 4 min · changed device" in read_row(ines, exam, alice)
+    for status in (200, 422):
+        reply = act(ines, exam, alice, "time", minutes=4, reason="Flat.", seen=attempt.deadline_at)
+        assert reply.status_code == status
+    assert read_row(ines, exam, alice).endswith("44 min (+ 4 min) just now ···")
+
+
+def test_a_reply_goes_to_the_message_that_was_read(exam, attempt, laptop, ines, alice):
+    ask(laptop, attempt)
+    ask(laptop, attempt, "And why?")
+    assert "Asks about question 2" in read_row(ines, exam, alice)
+    assert "&lt;i&gt;Half" in ines.get(locate(exam, alice)).text
+    fields = {"request": HelpRequest.objects.first().pk, "text": "Of five.", "audience": "quiz"}
+    assert [act(ines, exam, alice, "reply", **fields).status_code for _ in "12"] == [200, 422]
+    assert [asked.reply for asked in HelpRequest.objects.all()] == ["Of five.", ""]
+    assert exam.notices.count() == 1
+
+
+def test_time_for_all_is_added_once_to_each_deadline(
+    exam, attempt, laptop, as_user, ines, alice, bob
+):
+    bob.memberships.update(time_factor=1.5)
+    enter(as_user(bob), exam)
+    assert "1.5)" in read_row(ines, exam, bob)
+    hand_in(laptop, attempt)
+    act(ines, exam, alice, "reopen", minutes=5, reason="Too early.")
+    running = exam.school_class.attempts.filter(state="in_progress")
+    before = {one.pk: one.deadline_at for one in running.all()}
+    fields = {"minutes": 30, "reason": "Alarm.", "seen_at": timezone.now()}
+    assert [ines.post(f"{locate(exam)}time/", fields).status_code for _ in "12"] == [302, 422]
+    assert [one.deadline_at - before[one.pk] for one in running.all()] == [30 * MINUTE] * 2
+    assert policy.for_user(exam, bob).due_at >= bob.attempts.get().deadline_at
+
+
+def test_queries_do_not_grow_with_the_class(exam, person, as_user, ines):
+    def add_student_and_count(name):
+        student = person(name)
+        members.enrol(exam.school_class, student, JoinMethod.CODE)
+        first, second = as_user(student), as_user(student)
+        enter(first, exam)
+        enter(second, exam)
+        save(first, student.attempts.get(), "most")
+        ask(second, student.attempts.get())
+        fields = {"minutes": 1, "reason": "Alarm.", "seen_at": timezone.now()}
+        with CaptureQueriesContext(connection) as queries:
+            assert ines.post(f"{locate(exam)}time/", fields, headers=JSON).status_code == 200
+            assert name in ines.get(locate(exam)).text
+        return len(queries)
+
+    _, few, _, more = map(add_student_and_count, ("carol", "dave", "erin", "frank"))
+    assert few == more
+
+
+@pytest.mark.parametrize(("who", "status"), [("student", 403), ("stranger", 404), ("visitor", 302)])
+def test_live_is_only_for_staff(exam, laptop, as_user, person, client, bob, who, status):
+    asker = {"student": laptop, "stranger": as_user(person("charlie")), "visitor": client}[who]
+    forms = [locate(exam) + path for path in ("code/", "time/", "notice/")]
+    forms.append(f"{locate(exam, bob)}?do=admit")
+    pages = [locate(exam), f"{locate(exam)}rows/", *forms]
+    assert {reply.status_code for reply in (*map(asker.get, pages), *map(asker.post, forms))} == {
+        status
+    }
+
+
+def test_an_assistant_admits_but_changes_no_rules(
+    exam, attempt, as_user, alice, bob, person, taught
+):
+    bob.memberships.update(role=Role.ASSISTANT)
+    assistant, outsider = as_user(bob), person("charlie")
+    taught(outsider, name="Other")
+    assert assistant.get(f"{locate(exam)}code/").status_code == 200
+    assert act(assistant, exam, alice, "admit").status_code == 200
+    assert act(assistant, exam, outsider, "admit").status_code == 404
+    for action in ("time", "review", "make_up", "excuse", "unexcuse"):
+        assert act(assistant, exam, alice, action).status_code == 403
+    for path in ("code/", "time/", "notice/"):
+        assert assistant.post(locate(exam) + path).status_code == 403
