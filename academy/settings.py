@@ -265,6 +265,11 @@ CELERY_BEAT_SCHEDULE = {
         "schedule": 10.0,
         "options": {"expires": 60},
     },
+    "order-papers": {
+        "task": "academy.quizzes.preparation.tasks.order_papers",
+        "schedule": 30,
+        "options": {"expires": 60},
+    },
     "stock-bank": {
         "task": "academy.quizzes.preparation.tasks.stock_bank",
         "schedule": 600,  # an interval, so it leaves a new site's first minutes alone

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from typing import Any
@@ -18,6 +18,8 @@ from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.template import SHOWN
 from lessons.questions.variants.variant import ARITHMETIC_VERSION
 from lessons.questions.workers import NotReady as NotReady
+
+Used = Mapping[str, Sequence[str]]  # the ids of variants by the id of their question, oldest first
 
 
 def get_variant_id(dealt: Mapping[str, Any]) -> str:
@@ -38,23 +40,48 @@ def prepare(versions: Iterable[QuestionVersion], runs: int = trials.SURVEY_RUNS)
 
 
 def deal_paper(
-    seeds: Mapping[QuestionVersion, str], purpose: Purpose, seen: Sequence[str] = ()
+    seeds: Mapping[QuestionVersion, str],
+    purpose: Purpose,
+    seen: Sequence[str] = (),
+    used: Used | None = None,
 ) -> dict[QuestionVersion, dict[str, Any]]:
     """For a caller that stores the result, because the same seeds may later give other runs. It
-    avoids the runs that were `seen`, oldest first. Raises LabError, and NotReady without waiting.
+    avoids the runs that were `seen`, oldest first, and the variants that classmates have `used`.
+    Raises LabError, and NotReady without waiting.
     """
     simulated = {version: seed for version, seed in seeds.items() if is_simulated(version)}
-    picked = variant_picks.pick_variants(simulated, purpose, seen)
+    taken = {version: (used or {}).get(version.question.uid, ()) for version in seeds}
+    runs = [*(run for version in simulated for run in taken[version]), *seen]
+    picked = variant_picks.pick_variants(simulated, purpose, [*dict.fromkeys(runs[::-1])][::-1])
     paper = {}
     for version, seed in seeds.items():
         with suppress(NotReady):  # so that workers are asked about all challenges at once
-            paper[version] = picked.get(version) or deal(version, seed, purpose)
+            paper[version] = picked.get(version) or deal_unused(
+                version, seed, purpose, taken[version]
+            )
     if len(paper) < len(seeds):
         raise NotReady
     return paper
 
 
-def deal(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any]:
+def deal_unused(
+    version: QuestionVersion, seed: str, purpose: Purpose, used: Sequence[str]
+) -> dict[str, Any]:
+    """Repeats a variant only if the template's draws find no other. Many repeats show that none is
+    left, and then the search is skipped.
+    """
+    distinct = set(used)
+    template = registry.find_template(question_store.load_question(version)) if used else None
+    if template and len(used) < 1.25 * len(distinct):
+        dealt = deal(version, seed, purpose, distinct)
+        if get_variant_id(dealt) != template.sample.id:  # which is what a failed search gives
+            return dealt
+    return deal(version, seed, purpose)
+
+
+def deal(
+    version: QuestionVersion, seed: str, purpose: Purpose, avoided: Collection[str] = ()
+) -> dict[str, Any]:
     """Always the same for a seed. `question_store.load_question` turns it into the question asked.
     Raises LabError, which is NotReady if it has waited for a run in vain.
     """
@@ -64,9 +91,11 @@ def deal(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any
     question = question_store.load_question(version)
     template = registry.find_template(question)
     if template is None or version.has_fixed_key:
-        return deal_question(question, seed)
+        return deal_question(question, seed, lambda variant_id: variant_id not in avoided)
 
     def wants(variant_id: str) -> bool:
+        if variant_id in avoided:
+            return False
         if purpose == Purpose.MARKS and variant_id == template.sample.id:
             return False  # a lecture may have shown it
         return find_purpose(version.question, variant_id) == purpose

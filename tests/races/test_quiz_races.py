@@ -16,7 +16,7 @@ from academy.classes.models import Membership
 from academy.gradebook import cell_values
 from academy.gradebook.models import Column, GradebookEvent
 from academy.quiz_management import scheduling
-from academy.quizzes.attempts import deadlines, endings, lifecycle, locks
+from academy.quizzes.attempts import deadlines, endings, lifecycle, locks, papers
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import AttemptOver, Conflict
 from academy.quizzes.marking import interventions, marks
@@ -30,6 +30,7 @@ from academy.quizzes.models import (
     RegradeRun,
     ResponseEvent,
 )
+from academy.quizzes.preparation import paper_stock
 from academy.quizzes.regrades import batches, requests
 from lessons.models import Question
 from lessons.publishing import revisions
@@ -268,6 +269,34 @@ def test_two_tabs_begin(course):
         assert one == attempt or (i % 4 == 0 and "1 of 1 attempts" in str(one))
         assert other == attempt or other.attempt_id == attempt.pk
     audit(made)
+
+
+def test_two_students_claim_the_last_paper_while_a_worker_discards_it(course):
+    made = course()
+    users = made.enrol(2 * CHANGES)
+    recipe = papers.read_recipe(made.schedule)
+    told = race(
+        CHANGES,
+        lambda i: lifecycle.begin(users[2 * i], made.quiz, made.school_class),
+        lambda i: lifecycle.begin(users[2 * i + 1], made.quiz, made.school_class),
+        lambda i: paper_stock.sweep([made.schedule] if i % 2 else []),
+        before=lambda i: papers.deal_paper(recipe, f"ahead-{i}"),
+    )
+    attempts = [attempt for *begun, _ in told for attempt in begun]
+    assert len({attempt.seed for attempt in attempts}) == len(users)
+    assert sum(attempt.seed.startswith("ahead") for attempt in attempts) >= CHANGES // 2
+    assert {attempt.items.count() for attempt in attempts} == {2}
+    audit(made)
+
+
+def test_who_begins_during_an_edit_gets_no_paper_from_before_it(course, eventually):
+    made = course()
+    [user] = made.enrol(1)
+    outdated = papers.deal_paper(papers.read_recipe(made.schedule), "ahead")
+    edit = {"rules": {"shuffle": not made.schedule.shuffle}, "points": 100, "weight": 1}
+    with Queue(lambda: scheduling.change(made.schedule, **edit), eventually) as line:
+        line.add(lambda: lifecycle.begin(user, made.quiz, made.school_class))
+    assert line.told[0].pk != outdated.pk
 
 
 def limit_of(made, i):

@@ -2,6 +2,7 @@
 
 import json
 import uuid
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -11,35 +12,57 @@ from labs.queries import fetch_rows
 
 LOGGED_DRAFTS_MAX = 300  # of one question; drafts beyond are saved and no longer logged one by one
 LOGGED_CHARACTERS_MAX = 500_000  # the same for long answers, such as code
+NEXT_SEQ = "(SELECT coalesce(max(seq), 0) + 1 FROM quizzes_responseevent WHERE item_id = new.item)"
+STORE_DRAFTS = f"""
+    WITH new AS (
+        SELECT * FROM jsonb_to_recordset(%(rows)s::jsonb)
+            AS (item bigint, draft jsonb, typed jsonb, rev integer, at timestamptz, event uuid,
+                is_logged boolean)
+    ), saved AS (
+        UPDATE quizzes_attemptitem
+        SET draft = new.draft, typed = new.typed, draft_rev = rev, drafted_at = at,
+            draft_event = event
+        FROM new WHERE id = new.item AND attempt_id = %(attempt)s
+    )
+    INSERT INTO quizzes_responseevent
+        (item_id, answer, typed, client_event_id, received_at, kind, seq, waited)
+    SELECT item, draft, typed, event, at, 'draft', {NEXT_SEQ}, %(waited)s
+    FROM new WHERE is_logged
+    RETURNING id
+"""  # noqa: S608 - built of a constant
+LOG_FINALS = f"""
+    INSERT INTO quizzes_responseevent (item_id, answer, typed, received_at, kind, seq, waited)
+    SELECT item, answer, typed, %s, 'final', {NEXT_SEQ}, %s
+    FROM jsonb_to_recordset(%s::jsonb) AS new (item bigint, answer jsonb, typed jsonb)
+    RETURNING id
+"""  # noqa: S608 - built of a constant
 
 
-def store_draft(item: AttemptItem, seq: int) -> None:
-    """Saves and logs it in one statement, since Django's two would be a third of the request."""
-    sql = """
-        WITH saved AS (
-            UPDATE quizzes_attemptitem
-            SET draft = %(draft)s, typed = %(typed)s, draft_rev = %(rev)s, drafted_at = %(at)s,
-                draft_event = %(event)s
-            WHERE id = %(item)s
-            RETURNING id, draft, typed, draft_event, drafted_at
-        )
-        INSERT INTO quizzes_responseevent
-            (item_id, answer, typed, client_event_id, received_at, kind, seq, waited)
-        SELECT saved.*, 'draft', %(seq)s, %(waited)s FROM saved WHERE %(is_logged)s
-        RETURNING id
-    """
-    given = {
-        "item": item.pk,
-        "draft": None if item.draft is None else json.dumps(item.draft),
-        "typed": None if item.typed is None else json.dumps(item.typed),
-        "rev": item.draft_rev,
-        "at": item.drafted_at,
-        "event": item.draft_event,
-        "seq": seq,
-        "waited": arrivals.measure_wait(),
-        "is_logged": item.draft_rev <= compute_log_limit(item.typed or item.draft),
-    }
-    fetch_rows(sql, given=given)
+def store_drafts(changed: Sequence[AttemptItem], confirmed: Sequence[AttemptItem]) -> None:
+    """Saves the drafts of one attempt, and logs those that have `changed`, in one statement."""
+    items = [*changed, *confirmed]
+    rows = [
+        {
+            "item": item.pk,
+            "draft": item.draft,
+            "typed": item.typed,
+            "rev": item.draft_rev,
+            "at": item.drafted_at and item.drafted_at.isoformat(),
+            "event": item.draft_event and str(item.draft_event),
+            "is_logged": item in changed
+            and item.draft_rev <= compute_log_limit(item.typed or item.draft),
+        }
+        for item in items
+    ]
+    if rows:
+        given = {"rows": json.dumps(rows), "attempt": items[0].attempt_id}
+        fetch_rows(STORE_DRAFTS, given=given | {"waited": arrivals.measure_wait()})
+
+
+def log_finals(answers: Iterable[tuple[AttemptItem, Any]], at: datetime) -> None:
+    """In one statement, for any number of attempts."""
+    rows = [{"item": item.pk, "answer": answer, "typed": item.typed} for item, answer in answers]
+    fetch_rows(LOG_FINALS, given=[at, arrivals.measure_wait(), json.dumps(rows)])
 
 
 def compute_log_limit(answer: Any) -> int:
@@ -71,7 +94,7 @@ def log(
 
 def inspect_log(item: AttemptItem, client_event_id: uuid.UUID | None = None) -> tuple[int, bool]:
     """The number of the last line of an item's log, 0 where there is none, and whether it has this
-    answer of a browser's. Asked with every answer, so Django does not write the statement.
+    answer of a browser's.
     """
     sql = (
         "SELECT coalesce(max(seq), 0), coalesce(bool_or(client_event_id = %s::uuid), false) "

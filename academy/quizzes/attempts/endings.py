@@ -17,14 +17,16 @@ from typing import Any
 from django.db import connection, transaction
 
 from academy.quizzes import signals
-from academy.quizzes.attempts import changes
+from academy.quizzes.attempts import answer_log, changes
 from academy.quizzes.attempts.locks import items_of, lock
-from academy.quizzes.models import Attempt, AttemptItem, EndReason, Receipt, ResponseEvent, State
+from academy.quizzes.models import Attempt, AttemptItem, EndReason, Receipt, State
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
 from lessons.item_bank import question_store
+from lessons.questions import registry
+from lessons.questions.model import QuestionType
 
 CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
 # An answer that names no attempt waits under its sender. Each of these functions takes some users,
@@ -45,6 +47,8 @@ def end_if_due(attempt: Attempt, at: datetime) -> bool:
     """Whether the deadline and the grace after it had passed at this moment. If so, the attempt
     ends unless answers to it are waiting. The caller holds the row.
     """
+    if attempt.surely_runs_at(at):
+        return False
     rules = policy.of_attempt(attempt)
     deadline = rules.deadline(attempt.started_at)
     if deadline != attempt.deadline_at:  # extra time was given, or taken back
@@ -149,15 +153,11 @@ def write_ends(endings: Iterable[Ending]) -> None:
     """Write down what is graded, the receipts and the states, in as many statements for one attempt
     as for many. The caller holds the attempts and their items, and asks for the marks.
     """
-    written, finals, receipts, ended = policy.now(), [], [], []
-    waited = arrivals.measure_wait()
+    written, receipts, ended = policy.now(), [], []
+    finals: list[tuple[AttemptItem, Any]] = []
     for one in endings:
         answers = [sealed(item, one) for item in one.items]
-        final = {"kind": ResponseEvent.Kind.FINAL, "received_at": written, "waited": waited}
-        finals += [
-            ResponseEvent(item=item, answer=answer, typed=item.typed, **final)
-            for item, answer in zip(one.items, answers, strict=True)
-        ]
+        finals += zip(one.items, answers, strict=True)
         lines = list(map(line, one.items, answers))
         receipts.append(
             Receipt(attempt=one.attempt, code=new_code(), lines=lines, created_at=written)
@@ -165,8 +165,7 @@ def write_ends(endings: Iterable[Ending]) -> None:
         one.attempt.state = State.SUBMITTED
         one.attempt.submitted_at, one.attempt.finalize_reason = one.at, one.why
         ended.append(one.attempt)
-    number(finals)
-    ResponseEvent.objects.bulk_create(finals)
+    answer_log.log_finals(finals, written)
     write_states(ended)
     Receipt.objects.bulk_create(receipts)
     changes.announce_attempts(attempt.pk for attempt in ended if not attempt.practice)
@@ -177,23 +176,10 @@ def sealed(item: AttemptItem, ending: Ending) -> Any:
     if item.slot in ending.sealed:
         return ending.sealed[item.slot]
     item.attempt = ending.attempt
-    question = question_store.load_question(item.question_version)
-    return question_store.get_question_type(question).seal(
-        question, sealing(item, ending.until), item.draft
-    )
-
-
-def number(finals: Iterable[ResponseEvent]) -> None:
-    """Each is the next line of its item's log."""
-    with connection.cursor() as cursor:
-        sql = (
-            "SELECT item_id, max(seq) FROM quizzes_responseevent WHERE item_id = ANY(%s) "
-            "GROUP BY item_id"
-        )
-        cursor.execute(sql, [[final.item_id for final in finals]])
-        last = dict(cursor.fetchall())
-    for final in finals:
-        final.seq = last.get(final.item_id, 0) + 1
+    kind, dealt = registry.type_of(item.question_version.question.type), sealing(item, ending.until)
+    if type(kind).seal is QuestionType.seal:  # it adds nothing, so the question need not be parsed
+        return item.draft
+    return kind.seal(question_store.load_question(item.question_version), dealt, item.draft)
 
 
 def write_states(ended: Iterable[Attempt]) -> None:

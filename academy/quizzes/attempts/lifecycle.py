@@ -20,16 +20,22 @@ from django.db.models import BigIntegerField, Exists, F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.quizzes.attempts import question_selection, tries
+from academy.quizzes.attempts import papers, question_selection, tries
 from academy.quizzes.attempts.answer_log import (
     LOGGED_DRAFTS_MAX,
     compute_log_limit,
     inspect_log,
     log,
-    store_draft,
+    store_drafts,
 )
 from academy.quizzes.attempts.endings import end, end_if_due, finalize, handed_in
-from academy.quizzes.attempts.locks import items_of, keep_rules, lock, lock_enrolment, lock_item
+from academy.quizzes.attempts.locks import (
+    keep_rules,
+    lock,
+    lock_enrolment,
+    lock_item,
+    lock_slots,
+)
 from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
 from academy.quizzes.models import (
     Attempt,
@@ -55,6 +61,7 @@ NO_CLASS = 0  # stands for practice in a compiled query, where None matches no r
 TOO_LATE = "The attempt is over. The answer that you sent just now is kept, but it does not count."
 
 Kind = ResponseEvent.Kind
+Outcome = AttemptItem | Conflict | AttemptOver  # of saving one answer
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -254,6 +261,7 @@ def _list_used_up(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, 
 
 
 @question_selection.wait_for_runs
+@prepare_throughout
 @transaction.atomic
 def _begin(
     user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str, device: str = ""
@@ -274,7 +282,7 @@ def _begin(
         raise Refused("To begin, enter the code that is shown in the room.")
     number = take_first(_list_last_number(user, quiz, getattr(school_class, "pk", NO_CLASS))) or 0
     at = policy.now()
-    attempt = Attempt.objects.create(
+    attempt = Attempt(
         quiz=quiz,
         school_class=school_class,
         user=user,
@@ -285,7 +293,12 @@ def _begin(
         deadline_at=rules.deadline(at),
     )
     try:
-        AttemptItem.objects.bulk_create(question_selection.items(attempt, quiz, rules))
+        if school_class and (schedule := policy.schedule_of(attempt)):
+            schedule.quiz = quiz
+            papers.save_with_paper(attempt, schedule)
+        else:
+            attempt.save(force_insert=True)
+            AttemptItem.objects.bulk_create(question_selection.items(attempt, quiz, rules))
     except LookupError as error:
         raise Refused(
             f"This quiz cannot be taken at the moment: {error} Tell your instructor."
@@ -298,31 +311,44 @@ def save(pk: uuid.UUID, user: Any, slot: int, sent: Sent) -> AttemptItem:
     return save_read(pk, user, slot, lambda item: sent)
 
 
-@prepare_throughout
 def save_read(
     pk: uuid.UUID, user: Any, slot: int, read: Callable[[AttemptItem], Sent]
 ) -> AttemptItem:
     """Keep an answer that only its question can read. Raises AttemptOver, Conflict, Refused,
     Attempt.DoesNotExist, AttemptItem.DoesNotExist, and what `read` raises.
+    """
+    outcome = save_many(pk, user, [slot], read)[slot]
+    if isinstance(outcome, Exception):
+        raise outcome
+    return outcome
 
-    A conflict shows both answers with their question. Where that is under embargo the attempt
+
+@prepare_throughout
+@transaction.atomic
+def save_many(
+    pk: uuid.UUID, user: Any, slots: Collection[int] | None, read: Callable[[AttemptItem], Sent]
+) -> dict[int, Outcome]:
+    """The same for several answers or all, each of which is stored or refused on its own."""
+    attempt = lock(pk, user)
+    at = read_arrival_time()
+    items = lock_slots(attempt, slots)
+    # A repeated answer has counted, even if the attempt has ended since.
+    sent = {slot: new for slot, item in items.items() if not is_repeated(item, new := read(item))}
+    if sent and _ended(attempt, sent, at):
+        return {**items, **dict.fromkeys(sent, _refuse_as_over(attempt))}
+    return {**items, **{item.slot: _refuse_as_stale(item) for item in _keep_all(items, sent, at)}}
+
+
+def _refuse_as_over(attempt: Attempt) -> AttemptOver:
+    return AttemptOver(devices.DISPLACED if devices.is_displaced(attempt) else TOO_LATE)
+
+
+def _refuse_as_stale(item: AttemptItem) -> Outcome:
+    """A conflict shows both answers with their question. Where that is under embargo the attempt
     pauses instead, and the page keeps its answer.
     """
-    with transaction.atomic():
-        attempt = lock(pk, user)
-        at = read_arrival_time()
-        item = lock_item(attempt, slot)
-        sent = read(item)
-        if is_repeated(item, sent):  # it has counted, even if the attempt has ended since
-            return item
-        if not _ended(attempt, {slot: sent}, at):
-            try:
-                return _keep(item, sent, at)
-            except Conflict as conflict:
-                if (embargo := policy.embargo_of(attempt)) and embargo.hides:
-                    raise AttemptPaused(str(embargo)) from conflict
-                raise
-    raise AttemptOver(devices.DISPLACED if devices.is_displaced(attempt) else TOO_LATE)
+    embargo = policy.embargo_of(item.attempt)
+    return AttemptPaused(str(embargo)) if embargo and embargo.hides else Conflict([item])
 
 
 def read_arrival_time() -> datetime:
@@ -333,25 +359,29 @@ def is_repeated(item: AttemptItem, sent: Sent) -> bool:
     return sent.client_event_id is not None and sent.client_event_id == item.draft_event
 
 
-def _keep(item: AttemptItem, sent: Sent, at: datetime) -> AttemptItem:
-    """The caller holds the attempt and the item."""
-    if item.was_dealt_since(sent.base_rev):  # it answers another variant
-        return item
-    if sent.means(item.draft, item.typed) and (sent.is_stale(item) or item.typed == sent.typed):
-        if sent.client_event_id and sent.follows and not sent.is_stale(item):
-            # A save that this one has overtaken may still arrive, and must find itself outdated.
-            item.draft_rev, item.draft_event = item.draft_rev + 1, sent.client_event_id
-            item.save(update_fields=["draft_rev", "draft_event"])
-        return item
-    last_seq, is_logged = inspect_log(item, sent.client_event_id)
-    if is_logged:
-        return item
-    if sent.is_stale(item):
-        raise Conflict([item])
-    item.draft, item.draft_rev, item.drafted_at = sent.answer, item.draft_rev + 1, at
-    item.typed, item.draft_event = sent.typed, sent.client_event_id
-    store_draft(item, last_seq + 1)
-    return item
+def _keep_all(
+    items: Mapping[int, AttemptItem], sent: Mapping[int, Sent], at: datetime
+) -> list[AttemptItem]:
+    """Returns the items that are in conflict. The caller got them from `lock_slots`."""
+    changed, confirmed, conflicts = [], [], []
+    for item, new in ((item, sent[slot]) for slot, item in items.items() if slot in sent):
+        if item.was_dealt_since(new.base_rev):  # it answers another variant
+            continue
+        if new.means(item.draft, item.typed) and (new.is_stale(item) or item.typed == new.typed):
+            if new.client_event_id and new.follows and not new.is_stale(item):
+                # A save that this one has overtaken may yet arrive, and must find itself outdated.
+                item.draft_rev, item.draft_event = item.draft_rev + 1, new.client_event_id
+                confirmed.append(item)
+        elif new.client_event_id in item.logged_events:
+            continue
+        elif new.is_stale(item):
+            conflicts.append(item)
+        else:
+            item.draft, item.draft_rev, item.drafted_at = new.answer, item.draft_rev + 1, at
+            item.typed, item.draft_event = new.typed, new.client_event_id
+            changed.append(item)
+    store_drafts(changed, confirmed)
+    return conflicts
 
 
 def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:
@@ -402,33 +432,35 @@ def submit(pk: uuid.UUID, user: Any, submit_key: uuid.UUID, sent: Mapping[int, S
     """Hand in, with what the page held. The same receipt again for whoever asks again. Raises
     Conflict, Refused, Attempt.DoesNotExist.
     """
+    return submit_read(pk, user, submit_key, lambda items: sent)
+
+
+@prepare_throughout
+def submit_read(
+    pk: uuid.UUID,
+    user: Any,
+    submit_key: uuid.UUID,
+    read: Callable[[Mapping[int, AttemptItem]], Mapping[int, Sent]],
+) -> Receipt:
+    """The same for answers that only their questions can read. Also raises what `read` does."""
     with transaction.atomic():
         attempt = lock(pk, user)
+        at = read_arrival_time()
+        items = lock_slots(attempt)
+        sent = read(items)
         if attempt.submit_key != submit_key:
             raise Refused(
                 "This page does not belong to your attempt. Open the attempt again; your saved "
                 "answers are there."
             )
-        at = read_arrival_time()
         if not _ended(attempt, sent, at):
-            items = items_of([attempt])[attempt.pk]
-            _keep_all({item.slot: item for item in items}, sent, at)
-            end(handed_in(attempt, items, at))
+            if conflicts := _keep_all(items, sent, at):
+                raise Conflict(conflicts)
+            end(handed_in(attempt, list(items.values()), at))
+            return attempt.receipt
     if attempt.state == State.IN_PROGRESS:  # it ends when its earlier answers are stored
-        raise AttemptOver(devices.DISPLACED if devices.is_displaced(attempt) else TOO_LATE)
+        raise _refuse_as_over(attempt)
     return receipt_of(pk)
-
-
-def _keep_all(items: Mapping[int, AttemptItem], sent: Mapping[int, Sent], at: datetime) -> None:
-    conflicts = []
-    for slot, one in sorted(sent.items()):
-        if slot in items:
-            try:
-                _keep(items[slot], one, at)
-            except Conflict as conflict:
-                conflicts += conflict.items
-    if conflicts:
-        raise Conflict(conflicts)
 
 
 def receipt_of(pk: uuid.UUID) -> Receipt:

@@ -7,26 +7,26 @@ locks its schedule, shared with all who begin, and then the student's enrolment.
 from __future__ import annotations
 
 import uuid
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any
 
-from django.db import connection
-from django.db.models import QuerySet
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef, QuerySet
 
 from academy.classes.models import Membership, SchoolClass
-from academy.quizzes.models import Attempt, AttemptItem
-from labs.queries import compile_once, match_any
+from academy.quizzes.attempts.prerendering import select_prepared
+from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
+from academy.quizzes.schedules.earliest_end import EARLIEST_END
+from labs.queries import compile_once, fetch_rows, match_any
 from lessons.models import Quiz
+
+SLOT_MAX = 32_767
 
 
 def keep_rules(quiz: Quiz, school_class: SchoolClass) -> None:
     """Nobody changes them until the transaction ends; others may keep them as well."""
-    with connection.cursor() as cursor:
-        sql = (
-            "SELECT id FROM quizzes_quizschedule WHERE quiz_id = %s AND school_class_id = %s "
-            "FOR SHARE"
-        )
-        cursor.execute(sql, [quiz.pk, school_class.pk])
+    sql = "SELECT id FROM quizzes_quizschedule WHERE quiz_id = %s AND school_class_id = %s"
+    fetch_rows(f"{sql} FOR SHARE", given=[quiz.pk, school_class.pk])
 
 
 def lock_enrolment(school_class: SchoolClass, user: Any) -> None:
@@ -65,21 +65,33 @@ def _lock_attempt(pk: uuid.UUID) -> QuerySet[Attempt]:
 
 @compile_once
 def _lock_own_attempt(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
-    return _select_attempts().filter(pk=pk, user=user)
+    return _select_attempts().filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
 
 def lock_item(attempt: Attempt, slot: int) -> AttemptItem:
     """With its question. The caller holds the attempt. Raises AttemptItem.DoesNotExist."""
-    found = _lock_item(attempt, slot)
-    if not found:
+    return lock_slots(attempt, [slot])[slot]
+
+
+def lock_slots(attempt: Attempt, slots: Collection[int] | None = None) -> dict[int, AttemptItem]:
+    """The same for several items or all, with everything that reading and storing an answer needs.
+    The query takes a range, because PostgreSQL would plan one with a list anew each time.
+    """
+    first, last = (min(slots), max(slots)) if slots else (0, SLOT_MAX)
+    items = {item.slot: item for item in _lock_range(attempt, first, last)}
+    if not items.keys() >= set(slots or ()):
         raise AttemptItem.DoesNotExist
-    found[0].attempt = attempt
-    return found[0]
+    for item in items.values():
+        item.attempt = attempt
+    return items if slots is None else {slot: items[slot] for slot in sorted(slots)}
 
 
 @compile_once
-def _lock_item(attempt: uuid.UUID, slot: int) -> QuerySet[AttemptItem]:
-    return _select_items().filter(attempt=attempt, slot=slot).order_by()
+def _lock_range(attempt: uuid.UUID, first: int, last: int) -> QuerySet[AttemptItem]:
+    events = ResponseEvent.objects.filter(item=OuterRef("pk"), client_event_id__isnull=False)
+    logged = ArraySubquery(events.order_by().values("client_event_id"))
+    rows = _select_items().filter(attempt=attempt, slot__gte=first, slot__lte=last)
+    return rows.annotate(parsed=select_prepared("parsed"), logged_events=logged).order_by("slot")
 
 
 def items_of(attempts: Iterable[Attempt]) -> dict[uuid.UUID, list[AttemptItem]]:

@@ -58,7 +58,9 @@ def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, A
     ]
 
 
-def items(attempt: Attempt, quiz: Quiz, rules: Policy) -> list[AttemptItem]:
+def items(
+    attempt: Attempt, quiz: Quiz, rules: Policy, used: dealing.Used | None = None
+) -> list[AttemptItem]:
     """Not saved yet. Raises LookupError if the quiz asks a question that is not stored."""
     if attempt.practice:
         slots = list_practice_slots(quiz, attempt.user, attempt.started_at)
@@ -69,7 +71,7 @@ def items(attempt: Attempt, quiz: Quiz, rules: Policy) -> list[AttemptItem]:
     found = question_store.load_versions(uids, rules.kept_versions)
     if missing := sorted(set(uids) - set(found)):
         raise LookupError(f"The bank has no question {missing[0]}.")
-    made = deal_items(attempt, [found[uid] for uid in uids])
+    made = deal_items(attempt, [found[uid] for uid in uids], used)
     if not (rules.shuffle or rules.shuffle_choices):
         for one in made:
             fix_choices(one)
@@ -103,12 +105,15 @@ def deal_again(item: AttemptItem) -> bool:
     return False
 
 
-def deal_items(attempt: Attempt, versions: Sequence[QuestionVersion]) -> list[AttemptItem]:
+def deal_items(
+    attempt: Attempt, versions: Sequence[QuestionVersion], used: dealing.Used | None = None
+) -> list[AttemptItem]:
     """Not saved yet."""
     seeds = {
         version: derive_seed(attempt.seed, "item", version.question.uid) for version in versions
     }
-    dealt = dealing.deal_paper(seeds, Purpose.PRACTICE if attempt.practice else Purpose.MARKS)
+    purpose = Purpose.PRACTICE if attempt.practice else Purpose.MARKS
+    dealt = dealing.deal_paper(seeds, purpose, used=used)
     return [
         AttemptItem(
             attempt=attempt, slot=slot, question_version=version, seed=seed, dealt=dealt[version]

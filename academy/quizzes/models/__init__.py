@@ -17,6 +17,7 @@ from academy.quizzes.models.attempts import (
 )
 from academy.quizzes.models.notices import Notice
 from academy.quizzes.models.outages import Heartbeat, Outage
+from academy.quizzes.models.papers import PreparedItem, PreparedPaper
 from academy.quizzes.models.regrades import RegradeDelta, RegradeRun
 from academy.quizzes.models.rooms import RoomEvent
 from academy.quizzes.models.schedules import Mode, PolicyOverride, QuizSchedule
@@ -38,6 +39,8 @@ __all__ = [
     "Notice",
     "Outage",
     "PolicyOverride",
+    "PreparedItem",
+    "PreparedPaper",
     "QuizSchedule",
     "Receipt",
     "RegradeDelta",

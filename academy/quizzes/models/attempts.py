@@ -103,6 +103,8 @@ class Attempt(models.Model):
     # In a room, the only device that may write it (`rooms.devices`). Empty everywhere else.
     device = models.CharField(max_length=32, blank=True, default="", db_default="")
 
+    earliest_end: datetime | None = None  # an annotation: see `schedules.earliest_end`
+
     class Meta:
         ordering = ["-started_at"]
         default_permissions = ()
@@ -189,6 +191,10 @@ class Attempt(models.Model):
         """The moment that decides whether it was late. Reopening does not move it."""
         return self.submitted_at and (self.first_submitted_at or self.submitted_at)
 
+    def surely_runs_at(self, at: datetime) -> bool:
+        """If not, only its rules can tell."""
+        return self.state == State.IN_PROGRESS and at < (self.earliest_end or at)
+
     def time_used(self, now: datetime) -> timedelta:
         return max(timedelta(0), (self.submitted_at or now) - self.started_at - self.closed_for)
 
@@ -219,6 +225,11 @@ class AttemptItem(models.Model):
     draft_event = models.UUIDField(null=True, blank=True)  # the browser's id for the draft
     # In practice, the checks of the present variant: see `attempts.tries`.
     tries = models.JSONField(default=dict, db_default=models.Value({}, models.JSONField()))
+
+    # Annotations: see `attempts.prerendering` and `attempts.locks`.
+    parsed: str | None = None
+    blank_html: str | None = None
+    logged_events: list[uuid.UUID]
 
     class Meta:
         ordering = ["attempt", "slot"]

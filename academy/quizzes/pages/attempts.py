@@ -8,7 +8,7 @@ import re
 import uuid
 from collections.abc import Callable, Mapping
 from datetime import timedelta
-from functools import wraps
+from functools import partial, wraps
 from typing import Any
 
 from django.contrib import messages
@@ -30,6 +30,7 @@ from academy.quizzes.models import Attempt, AttemptItem, Outage, State
 from academy.quizzes.pages import available_quizzes, door, feedback, lost_session, presentation
 from academy.quizzes.rooms import devices
 from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.earliest_end import EARLIEST_END
 from academy.site.refusals import Refused
 from academy.web import page_queue
 from labs.queries import compile_once, take_first
@@ -58,7 +59,8 @@ def find_own(pk: uuid.UUID, user_id: int | None) -> Attempt | None:
 
 @compile_once
 def _list_own(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
-    return Attempt.objects.select_related("quiz__lesson", "school_class").filter(pk=pk, user=user)
+    rows = Attempt.objects.select_related("quiz__lesson", "school_class")
+    return rows.filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
 
 def not_yours(request: HttpRequest, pk: uuid.UUID) -> Http404:
@@ -77,7 +79,8 @@ def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
         request.POST = form  # type: ignore[assignment]
         if trouble := save_all(request, found, in_form(request, items_of(found))):
             return trouble
-    if found.state == State.IN_PROGRESS and endings.finalize(pk):
+    may_be_due = found.state == State.IN_PROGRESS and not found.surely_runs_at(policy.now())
+    if may_be_due and endings.finalize(pk):
         found = own(request, pk)
     if found.state == State.IN_PROGRESS:
         rows = presentation.rows(found)
@@ -241,40 +244,51 @@ def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     """The whole form of a page without JavaScript: saved, or handed in. Nothing of what was typed
     is lost, whatever is wrong with it.
     """
+    if try_to_hand_in(request, pk):
+        return redirect("quizzes:attempt", pk)
     found = own(request, pk)
     items = items_of(found)
     sent = in_form(request, items)
     blank = presentation.doubts(items, sent)
-    if try_to_hand_in(request, found, sent, blank):
-        return redirect("quizzes:attempt", pk)
     if trouble := save_all(request, found, sent):
         return trouble
     if blank and request.POST.get("do") == "submit":
         return answering(request, found, presentation.rows(found), blank=blank)
-    tell_saved(request, sent)
+    tell_saved(request, [slot for slot in sent if sent[slot].is_unreadable])
     return redirect("quizzes:attempt", pk)
 
 
-def try_to_hand_in(
-    request: HttpRequest, found: Attempt, sent: Mapping[int, Sent], blank: list[presentation.Doubt]
-) -> bool:
-    """False if the answers are only to be saved, or if the student must decide something first."""
-    is_sure = bool(request.POST.get("sure"))
+class Undecided(Exception):
+    """The student only wants to save, or has yet to see the doubts about their answers."""
+
+
+def read_submission(request: HttpRequest, items: Mapping[int, AttemptItem]) -> dict[int, Sent]:
+    """Raises Undecided."""
+    sent, is_sure = in_form(request, items), bool(request.POST.get("sure"))
     action = request.POST.get("do", "submit" if is_sure else "save")
-    is_wanted = action == "submit" and (is_sure or not blank)
-    if found.state == State.IN_PROGRESS and not is_wanted:
-        return False
+    is_wanted = action == "submit" and (is_sure or not presentation.doubts(items, sent))
+    if not is_wanted and all(item.attempt.state == State.IN_PROGRESS for item in items.values()):
+        raise Undecided
+    return sent
+
+
+def try_to_hand_in(request: HttpRequest, pk: uuid.UUID) -> bool:
+    """False if the answers are only to be saved, or if the student must decide something first."""
+    if not request.user.is_authenticated:
+        raise not_yours(request, pk)
     try:
-        lifecycle.submit(found.pk, request.user, key_of(request), sent)
-    except Conflict:
+        lifecycle.submit_read(pk, request.user, key_of(request), partial(read_submission, request))
+    except Attempt.DoesNotExist as error:
+        raise not_yours(request, pk) from error
+    except (Conflict, Undecided):
         return False
     except Refused as refused:
         messages.error(request, str(refused))
     return True
 
 
-def tell_saved(request: HttpRequest, sent: Mapping[int, Sent]) -> None:
-    if slots := [str(slot) for slot, one in sorted(sent.items()) if one.is_unreadable]:
+def tell_saved(request: HttpRequest, unreadable: list[int]) -> None:
+    if slots := [str(slot) for slot in unreadable]:
         which = f"question{pluralize(slots)} {', '.join(slots)}"
         messages.warning(request, f"Your answers are saved, but the site cannot read {which}.")
     else:
@@ -308,15 +322,14 @@ def save_all(request: HttpRequest, found: Attempt, sent: Mapping[int, Sent]) -> 
     conflict: list[Any] = []
     lost: list[int] = []
     too_late = None
-    for slot, one in sorted(sent.items()):
-        try:
-            lifecycle.save(found.pk, request.user, slot, one)
-        except Conflict as clash:
-            conflict += clash.items
-        except refusals.AttemptPaused:
+    outcomes = lifecycle.save_many(found.pk, request.user, sent, lambda item: sent[item.slot])
+    for slot, outcome in outcomes.items():
+        if isinstance(outcome, Conflict):
+            conflict += outcome.items
+        elif isinstance(outcome, refusals.AttemptPaused):
             lost.append(slot)
-        except refusals.AttemptOver as refused:  # the other answers belong in the log too
-            too_late = refused
+        elif isinstance(outcome, refusals.AttemptOver):
+            too_late = outcome
     if too_late:
         messages.error(request, str(too_late))
         return redirect("quizzes:attempt", found.pk)
@@ -337,7 +350,7 @@ def conflicted(
     for row in presentation.rows(found):
         slot = row.item.slot
         if slot in stored:
-            theirs = row
+            theirs = presentation.asked(row.item)
             row = presentation.asked(row.item, sent[slot], conflict=theirs)
             theirs.locked = True
         rows.append(row)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any
 
@@ -42,7 +42,7 @@ def draft(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
     """Fields of one question, its `rev`, `event`, which is the browser's id for this save, and
     `follows`, the ids of the page's earlier saves that got no reply.
     """
-    outcome = save_answer(request, pk, slot)
+    outcome = save_answers(request, pk, [slot])[slot]
     status = outcome.pop("status")
     return JsonResponse(outcome, status=status)
 
@@ -54,8 +54,6 @@ def save_together(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
     browser for a free connection.
     """
     slots = sorted(int(found[1]) for found in map(REVISION.fullmatch, request.POST) if found)
-    if not slots:
-        own(request, pk)
     return JsonResponse({"answers": save_answers(request, pk, slots)})
 
 
@@ -67,25 +65,31 @@ def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     """
     if request.headers.get("Accept") != "application/json":
         return attempts.submit(request, pk)
-    found, url = own(request, pk), reverse("quizzes:attempt", args=[pk])
-    items = attempts.items_of(found)
-    sent = attempts.in_form(request, items)
-    if attempts.try_to_hand_in(request, found, sent, presentation.doubts(items, sent)):
+    url = reverse("quizzes:attempt", args=[pk])
+    if attempts.try_to_hand_in(request, pk):
         return JsonResponse({"url": url})
-    answers = save_answers(request, pk, items)
+    answers = save_answers(request, pk, None)
     if any(outcome["status"] != 200 for outcome in answers.values()):
         return JsonResponse({"answers": answers})
     if request.POST.get("do") == "submit":
         return JsonResponse({"url": f"{url}?{attempts.CONFIRM}"})
-    attempts.tell_saved(request, sent)
+    attempts.tell_saved(request, [slot for slot in answers if answers[slot]["unreadable"]])
     return JsonResponse({"url": url})
 
 
-def save_answers(request: HttpRequest, pk: uuid.UUID, slots: Iterable[int]) -> dict[int, Any]:
-    return {slot: save_answer(request, pk, slot) for slot in slots}
+def save_answers(
+    request: HttpRequest, pk: uuid.UUID, slots: Collection[int] | None
+) -> dict[int, Any]:
+    if not request.user.is_authenticated:
+        raise not_yours(request, pk)
+    try:
+        saved = lifecycle.save_many(pk, request.user, slots, partial(attempts.read_sent, request))
+    except ObjectDoesNotExist as error:
+        raise not_yours(request, pk) from error
+    return {slot: describe_outcome(request, outcome) for slot, outcome in saved.items()}
 
 
-def save_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> dict[str, Any]:
+def describe_outcome(request: HttpRequest, outcome: lifecycle.Outcome) -> dict[str, Any]:
     """The outcome has a `status`, and with it:
 
     200 {rev, answered, unreadable, heard}: it is stored; `heard` says how it was read, or why not.
@@ -93,28 +97,21 @@ def save_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> dict[str, Any
     go on with and to look at.
     410 {text}: the attempt is over.
     """
-    if not request.user.is_authenticated:
-        raise not_yours(request, pk)
-    try:
-        kept = lifecycle.save_read(pk, request.user, slot, partial(attempts.read_sent, request))
-    except ObjectDoesNotExist as error:
-        raise not_yours(request, pk) from error
-    except Conflict as conflict:
-        stored = AttemptItem.objects.select_related("question_version__question").get(
-            pk=conflict.items[0].pk
-        )
+    if isinstance(outcome, Conflict):
+        stored = outcome.items[0]
         row = presentation.asked(stored)
         html = render_to_string(row.template, part(row), request)
         shown = render_to_string(
             row.template, part(row) | {"locked": True, "name": f"{row.name}-stored"}, request
         )
-        both = {"status": 409, "text": str(conflict), "html": html, "stored": shown}
+        both = {"status": 409, "text": str(outcome), "html": html, "stored": shown}
         return both | describe_draft(stored)
-    except AttemptOver as over:
-        return {"status": 410, "text": str(over)}
-    if kept.was_dealt_since(rev := attempts.whole(request.POST.get(f"q{slot}-rev", ""))):
-        return {"status": 200} | describe_draft(kept) | {"rev": rev, "heard": OUTDATED}
-    return {"status": 200} | describe_draft(kept)
+    if isinstance(outcome, AttemptOver):
+        return {"status": 410, "text": str(outcome)}
+    rev = attempts.whole(request.POST.get(f"q{outcome.slot}-rev", ""))
+    if outcome.was_dealt_since(rev):
+        return {"status": 200} | describe_draft(outcome) | {"rev": rev, "heard": OUTDATED}
+    return {"status": 200} | describe_draft(outcome)
 
 
 def describe_draft(item: AttemptItem) -> dict[str, Any]:

@@ -16,12 +16,13 @@ from django.utils.safestring import SafeString, mark_safe
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, Notice
+from labs.queries import fetch_rows
 from lessons.item_bank import question_store
 from lessons.questions import registry
 from lessons.questions.model import VARIANT
 from lessons.questions.variants.errors import FormulaError
 
-# One statement, written in SQL, because every open page of an exam asks for it every few seconds.
+# One statement, written in SQL, because a whole class asks for it when a notice is sent.
 OF_ATTEMPT = f"""
 SELECT n.*, i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
        about.source AS about_source, i.dealt ->> '{VARIANT}' AS variant
@@ -35,6 +36,10 @@ LEFT JOIN (
 WHERE s.quiz_id = %s AND s.school_class_id = %s AND (q.id IS NULL OR i.id IS NOT NULL)
 ORDER BY n.id
 """  # noqa: S608 - built of a constant
+ANY = """
+SELECT 1 FROM quizzes_notice n JOIN quizzes_quizschedule s ON s.id = n.schedule_id
+WHERE s.quiz_id = %s AND s.school_class_id = %s LIMIT 1
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,8 +79,8 @@ class Notices:
 
 
 def of(attempt: Attempt) -> Notices:
-    """From one query, and from none for practice."""
-    if attempt.practice:
+    """Most sittings have none, and the query that says so is far cheaper than the full one."""
+    if attempt.practice or not fetch_rows(ANY, given=[attempt.quiz_id, attempt.school_class_id]):
         return Notices()
     values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
     found: list[Any] = list(Notice.objects.raw(OF_ATTEMPT, values))

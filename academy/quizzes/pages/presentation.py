@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
-from academy.quizzes.attempts import challenges
+from academy.quizzes.attempts import challenges, prerendering
 from academy.quizzes.attempts.challenges import ChallengeRun
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import corrected_keys, judges, marks, rubric_versions
@@ -44,6 +44,7 @@ class Row:
     item: AttemptItem
     question: Question
     view: Mapping[str, Any] = field(default_factory=dict)
+    blank_html: str = ""  # stands for that template, if it was rendered with the paper
     locked: bool = False
     note: str = ""  # how the answer was read, or why it cannot be read
     is_unreadable: bool = False
@@ -126,14 +127,14 @@ def read_fields(posted: Any, question_name: str) -> dict[str, list[str]]:
 
 def read(item: AttemptItem, fields: Mapping[str, Sequence[str]]) -> Any:
     """The answer in a question's fields. Raises Unreadable."""
-    question = question_store.load_unanswered(item.question_version, item.dealt)
+    question = prerendering.load_question(item)
     kind = question_store.get_question_type(question)
     return kind.read(question, item.dealt, fields) if kind.has_fields else item.draft
 
 
 def read_sent(item: AttemptItem, fields: Mapping[str, Sequence[str]], **ids: Any) -> Sent:
     """The answer in a question's fields, whether it can be read or not. `ids`: the rest of Sent."""
-    question = question_store.load_unanswered(item.question_version, item.dealt)
+    question = prerendering.load_question(item)
     kind = question_store.get_question_type(question)
     try:
         answer = read(item, fields)
@@ -157,7 +158,7 @@ def limit_fields(fields: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
 
 def show_answer(item: AttemptItem, answer: Any, typed: Any) -> dict[str, Any]:
     """The parts of a row that show an answer as its student typed it."""
-    question = question_store.load_unanswered(item.question_version, item.dealt)
+    question = prerendering.load_question(item)
     kind = question_store.get_question_type(question)
     if typed is None:
         return {"question": question, "view": kind.view(question, item.dealt, answer)}
@@ -210,7 +211,14 @@ def missing_half(item: AttemptItem, answer: Any, played: bool) -> str:
 
 
 def rows(attempt: Attempt) -> list[Row]:
-    return [asked(item) for item in list_items(attempt)]
+    return [show_prepared(item) or asked(item) for item in list_items(attempt)]
+
+
+def show_prepared(item: AttemptItem) -> Row | None:
+    if not item.blank_html or item.draft is not None or item.typed is not None:
+        return None
+    html = mark_safe(item.blank_html)  # noqa: S308 - made by the site's own template
+    return Row(item=item, question=prerendering.load_question(item), blank_html=html)
 
 
 def list_items(attempt: Attempt) -> list[AttemptItem]:
@@ -224,7 +232,8 @@ def list_items(attempt: Attempt) -> list[AttemptItem]:
 @compile_once
 def _list_items(attempt: Attempt) -> QuerySet[AttemptItem]:
     rows = AttemptItem.objects.select_related("question_version__question")
-    return rows.filter(attempt=attempt).order_by("slot")
+    prepared = {name: prerendering.select_prepared(name) for name in ("parsed", "blank_html")}
+    return rows.filter(attempt=attempt).annotate(**prepared).order_by("slot")
 
 
 def releases(attempt: Attempt) -> dict[str, bool]:

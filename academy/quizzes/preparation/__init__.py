@@ -1,1 +1,1 @@
-"""Has workers simulate the runs of predictions: `demand` asks for them, and `tasks` does it."""
+"""Has workers simulate the runs of predictions, and deal papers before an exam opens."""

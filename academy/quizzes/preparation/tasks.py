@@ -4,6 +4,7 @@ it occupies at most one worker process, and lets other jobs go first after each 
 
 from __future__ import annotations
 
+import logging
 import time
 from importlib import import_module
 from typing import Any
@@ -13,6 +14,8 @@ from django.utils import timezone
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
+from academy.quizzes.preparation import paper_stock
+from labs.engine.errors import LabError
 from labs.live import crashes
 from labs.runs import workers
 from lessons.item_bank import variant_stock
@@ -20,6 +23,7 @@ from lessons.item_bank.purposes import Purpose
 from lessons.models import QuestionVersion, Quiz
 from lessons.questions.trials import SURVEY_RUNS
 
+logger = logging.getLogger(__name__)
 TASK_S_MAX = 120
 TURN_S = 0.5
 MODULES = ("labs.runs.posters", "lessons.authoring.recorder")  # which register their functions
@@ -33,6 +37,26 @@ def fill_stocks(job: Job) -> Again | None:
     while variant_stock.is_short(stock) and time.monotonic() < until_s:
         variant_stock.add_run(stock)
     return Again()
+
+
+@job_kind("papers", queue="default")
+def deal_papers(job: Job) -> Again | None:
+    try:
+        return Again() if paper_stock.take_turn(int(job.key)) else None
+    except (LookupError, LabError) as error:  # Begin reports the same fault
+        logger.warning("Cannot deal the papers of schedule %s: %s", job.key, error)
+        return None
+
+
+@shared_task
+def order_papers() -> None:
+    """Periodic, so it follows edits, enrolments, dates and upgrades alike."""
+    upcoming = list(paper_stock.select_upcoming())
+    paper_stock.sweep(upcoming)
+    queued = set(deal_papers.jobs.values_list("key", flat=True))
+    for schedule in upcoming:
+        if str(schedule.pk) not in queued and paper_stock.count_missing(schedule):
+            deal_papers.enqueue(schedule.pk, sender=f"class:{schedule.school_class_id}")
 
 
 def start_filling() -> None:
