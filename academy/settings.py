@@ -279,6 +279,10 @@ CELERY_BEAT_SCHEDULE = {
         "task": "academy.lti.tasks.sweep_grades",
         "schedule": crontab(minute="*/5"),
     },
+    "remind-of-releases": {
+        "task": "academy.mail.tasks.send_release_reminders",
+        "schedule": crontab(minute="*/5"),
+    },
     "sync-lms-rosters": {
         "task": "academy.lti.tasks.sync_rosters",
         "schedule": crontab(hour=4, minute=0),

@@ -23,7 +23,7 @@ from academy.insight.first_attempts import EFFECTIVE, FIRST_CHECK, LISTED_ANSWER
 from academy.planning.catalogue import Course
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quizzes.models import OVER
-from academy.quizzes.schedules import embargoes
+from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.concepts import own_concepts
 from lessons.course.outlines import Shape
 from lessons.item_bank import question_store
@@ -192,7 +192,9 @@ def list_questions(
         return
     versions = QuestionVersion.objects.select_related("question").in_bulk([pk for _, pk in missed])
     taught = {one.slug: (one.lesson, one.section) for one in own_concepts.list_concepts()}
-    hidden = find_hidden({version.question.uid for version in versions.values()}, viewer, at)
+    hidden = Viewer(viewer, at).find_hidden(
+        Use.STATISTICS, {version.question.uid for version in versions.values()}
+    )
     for quiz, pk in missed:
         version, entry = versions[pk], quizzes[quiz]
         if version.question.uid in hidden:
@@ -209,20 +211,6 @@ def list_questions(
                 figure=find_figure(places, shapes),
                 question=question,
             )
-
-
-def find_hidden(uids: set[str], viewer: Any, at: datetime) -> set[str]:
-    """The questions that are under embargo for the viewer, who may be a student elsewhere."""
-    held = embargoes.embargoed(at)
-    by_cause = defaultdict(set)
-    for uid in uids & held.keys():
-        by_cause[*held[uid], *held.exams_with([uid])].add(uid)
-    return {
-        uid
-        for group in by_cause.values()
-        if (embargo := embargoes.of(group, viewer, at, held)) and embargo.hides
-        for uid in group
-    }
 
 
 def spell_answers(question: Question, given: Sequence[tuple[bool, str]]) -> list[Answer]:

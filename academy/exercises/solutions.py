@@ -12,7 +12,7 @@ from django.db.models import Q
 
 from academy.exercises import progress
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import closing, policy
 from labs.exercises.definition import Exercise
 from labs.exercises.solutions import list_related, read_annotations
 from lessons.models import Question
@@ -37,7 +37,7 @@ def is_graded(slug: str) -> bool:
     current = schedules.filter(
         Q(school_class__closes_on=None)
         | Q(school_class__closes_on__gte=now.date())
-        | Q(pk__in=embargoes.select_open(schedules, now).values("pk"))
+        | Q(pk__in=closing.select_open(schedules, now).values("pk"))
     )
     return bool(uids) and any(
         uids & schedule.quiz.uids.union(schedule.former)

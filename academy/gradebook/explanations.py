@@ -93,11 +93,6 @@ class CellExplanation:
     words: str = field(default="")
 
     @property
-    def hides_feedback(self) -> bool:
-        """From the student. A regrade's reason waits with it, because it may name the key."""
-        return self.rules is not None and not self.rules.shows("feedback", policy.now())
-
-    @property
     def word(self) -> str:
         return grid.WORDS.get(self.sign, "")
 

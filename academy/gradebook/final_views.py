@@ -65,11 +65,22 @@ def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     ]
     if not outdated:  # the form was sent twice, or there are no students
         return redirect("gradebook:final", pk)
-    form = FinaliseForm(request.POST if request.method == "POST" else None, is_update=is_final)
+    unreleased = open_work.check_releases(grid.list_columns(school_class))
+    form = FinaliseForm(
+        request.POST if request.method == "POST" else None,
+        is_update=is_final,
+        has_unreleased=bool(unreleased.links),
+    )
     if form.is_valid():
         finalise_grades(request, school_class, form.cleaned_data.get("reason", ""))
         return redirect("gradebook:final", pk)
-    page = {"class": school_class, "is_final": is_final, "outdated": outdated, "form": form}
+    page = {
+        "class": school_class,
+        "is_final": is_final,
+        "outdated": outdated,
+        "unreleased": unreleased,
+        "form": form,
+    }
     return render(request, "gradebook/finalise.html", page, status=422 if form.errors else 200)
 
 

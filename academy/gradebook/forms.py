@@ -181,8 +181,13 @@ class ReasonForm(forms.Form):
 class FinaliseForm(ReasonForm):
     """Confirms final grades. Only an update of released grades needs a reason."""
 
-    def __init__(self, data: Any, *, is_update: bool) -> None:
+    def __init__(self, data: Any, *, is_update: bool, has_unreleased: bool) -> None:
         super().__init__(data)
+        if has_unreleased:
+            self.fields["despite_unreleased"] = forms.BooleanField(
+                label="Finalise without releasing these exams",
+                error_messages={"required": "Release the exams first, or tick this box."},
+            )
         if not is_update:
             del self.fields["reason"]
 

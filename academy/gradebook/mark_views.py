@@ -23,7 +23,7 @@ from academy.gradebook.grid import ClassCells
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
 from academy.gradebook.total import compute_shares
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
 
 
@@ -111,7 +111,11 @@ def find_unreleased(
         pk: policy.within(school_class, student_rules[schedule.pk])
         for pk, schedule in of_quizzes.items()
     }
-    return {pk: quiz_rules for pk, quiz_rules in rules.items() if not quiz_rules.shows("score", at)}
+    return {
+        pk: quiz_rules
+        for pk, quiz_rules in rules.items()
+        if not visibility.disclose(quiz_rules, at)["total"]
+    }
 
 
 def build_mark(
@@ -151,8 +155,15 @@ def show_mark(request: HttpRequest, pk: int, column: int) -> HttpResponse:
     explanation = explanations.explain_cell(
         record, enrolment, [other for other in columns if other.pk not in hidden]
     )
-    return render(
-        request,
-        "gradebook/mark.html",
-        {"class": school_class, "column": record, "explanation": explanation, "own": True},
-    )
+    attempts = [tried.attempt for tried in explanation.tries if tried.lines]
+    page = {
+        "class": school_class,
+        "column": record,
+        "explanation": explanation,
+        "own": True,
+        "is_total_only": explanation.rules and not visibility.disclose(explanation.rules)["score"],
+        "hides_reasons": not all(
+            visibility.disclose_attempt(attempt)["feedback"] for attempt in attempts
+        ),
+    }
+    return render(request, "gradebook/mark.html", page)

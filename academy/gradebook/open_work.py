@@ -18,7 +18,7 @@ from academy.quizzes.marking import late_answers
 from academy.quizzes.models import RegradeRun, State
 from academy.quizzes.regrades import reach
 from academy.quizzes.regrades import requests as regrade_requests
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.curves import read_curve
 from academy.tables.notes import listed
 
@@ -46,11 +46,24 @@ def run_checks(school_class: SchoolClass, table: Grid) -> list[Check]:
         *check_cells(table),
         check_running_attempts(school_class, table),
         check_late_answers(table),
+        check_releases(table.columns),
         check_regrades(school_class),
         check_unreached(school_class),
         *check_scheme(school_class, table),
         *(check for _, check in answers if check),
     ]
+
+
+def check_releases(columns: Sequence[Column]) -> Check:
+    return Check(
+        title="Unreleased exams",
+        consequence="They count in the final grade, from which students can work out their marks.",
+        links=[
+            link_quiz(column, "results")
+            for column in columns
+            if column.schedule and column.schedule.withholds_marks
+        ],
+    )
 
 
 def check_cells(table: Grid) -> Iterator[Check]:
@@ -192,11 +205,13 @@ def check_scheme(school_class: SchoolClass, table: Grid) -> Iterator[Check]:
 
 
 def is_hidden(column: Column) -> bool:
-    """Checks whether a column is hidden, or its quiz still withholds the scores."""
-    if column.hidden_from_students or column.schedule is None:
+    """Checks whether a column is hidden, or its quiz still withholds the scores. An unreleased exam
+    has a check of its own.
+    """
+    if column.hidden_from_students or column.schedule is None or column.schedule.withholds_marks:
         return column.hidden_from_students
     rules = policy.of_schedule(column.schedule, None)
-    return not rules.shows("score", timezone.now())
+    return not visibility.disclose(rules, timezone.now())["total"]
 
 
 def list_names(rows: Sequence[Row]) -> str:

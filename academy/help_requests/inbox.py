@@ -12,9 +12,9 @@ from academy.classes.models import Membership, SchoolClass
 from academy.gradebook.open_work import Check, Link
 from academy.gradebook.section_filter import ALL, EVERYBODY, MINE, SectionFilter
 from academy.help_requests.models import HelpRequest
-from academy.quizzes.inline.questions import find_held
 from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import presentation
+from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.item_bank import question_store
 
 URGENT = Q(item__attempt__state=State.IN_PROGRESS, item__attempt__school_class__isnull=False)
@@ -65,7 +65,9 @@ def build_row(asked: HelpRequest, reader: Any) -> presentation.Row | None:
     hidden from them here whenever a lesson would hide it.
     """
     version = asked.question_version
-    if version is None or (not asked.graded_attempt and find_held(reader, [version.question.uid])):
+    if version is None or (
+        not asked.graded_attempt and Viewer(reader).find_hidden(Use.PAGE, [version.question.uid])
+    ):
         return None
     item = asked.item or AttemptItem(slot=1)
     item.question_version, item.dealt = version, asked.dealt

@@ -34,7 +34,8 @@ from academy.learning.plan_route import (
 from academy.learning.results import Results
 from academy.planning.terms import Entry, Term, list_terms
 from academy.quizzes.pages import available_quizzes
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.visibility import Viewer
 from labs.queries import compile_once, take_first
 from lessons.access import readers
 from lessons.concepts import own_concepts
@@ -199,12 +200,12 @@ class Path:
     # --- what comes next ---
 
     @cached_property
-    def embargoed(self) -> embargoes.Embargoed:
-        return embargoes.embargoed(self.now)
+    def viewer(self) -> Viewer:
+        return Viewer(self.user, self.now)
 
     def may_practise(self, name: str) -> bool:
         if name not in self.practice:
-            found = available_quizzes.open_quizzes(self.user, self.now, self.embargoed, name)
+            found = available_quizzes.open_quizzes(self.viewer, name)
             self.practice[name] = bool(found)
         return self.practice[name]
 

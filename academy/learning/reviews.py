@@ -19,18 +19,17 @@ from academy.learning.review_schedule import QUESTIONS_MAX, Candidate, Due
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import Attempt, AttemptItem, State
-from academy.quizzes.pages import available_quizzes, presentation
+from academy.quizzes.pages import presentation
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.visibility import Viewer
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
 from lessons.concepts import own_concepts
 from lessons.course import outlines
 from lessons.item_bank import question_store, selection
-from lessons.models import Question, Quiz
+from lessons.models import Question
 from lessons.questions import registry
-
-BEING_GRADED = (State.IN_PROGRESS, State.SUBMITTED, State.NEEDS_REVIEW)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,22 +111,10 @@ def list_pages_read(results: Results) -> set[str]:
 
 
 def select_reviewable(user: Any) -> QuerySet[Question]:
-    """The questions that a review may ask now. It shows no fixed key of a quiz that the student's
-    class is still taking or grading, even where the instructor allows practice.
-    """
-    at = policy.now()
-    own = Attempt.objects.filter(user=user.pk, state__in=BEING_GRADED).exclude(school_class=None)
-    quizzes = list(Quiz.objects.filter(pk__in=own.values("quiz")))
-    running = policy.asked_now(user) if quizzes else set()
-    schedules = available_quizzes.schedules_of(user)
-    quizzes += [one.quiz for one in schedules if policy.for_user(one, user).goes_on(at)]
-    for_marks = {uid for quiz in quizzes for uid in quiz.uids}
-    return (
-        selection.select_public(user)
-        .filter(type__in=list(filter(registry.is_quick, registry.types())), current__isnull=False)
-        .exclude(uid__in=running.union(embargoes.embargoed(at)))
-        .exclude(uid__in=for_marks, current__has_fixed_key=True)
-    )
+    """The questions that a review may ask now."""
+    quick = list(filter(registry.is_quick, registry.types()))
+    public = selection.select_public(user).filter(type__in=quick, current__isnull=False)
+    return Viewer(user).keep_reviewable(public)
 
 
 def begin(user: Any, early: bool = False) -> Attempt:

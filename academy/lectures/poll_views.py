@@ -15,7 +15,7 @@ from academy.lectures import polls
 from academy.lectures.poll_forms import PollForm
 from academy.lectures.views import require_member, taught
 from academy.question_bank import tryouts
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.engine.errors import LabError
 from lessons.models import QuestionVersion
 from lessons.questions.positions import Places
@@ -135,4 +135,4 @@ def describe_poll(request: HttpRequest, pk: int) -> dict[str, Any]:
 def find_open_version(poll: polls.Poll) -> QuestionVersion | None:
     """None if the question has come under embargo since it was drawn."""
     versions = QuestionVersion.objects.filter(pk=poll.version_id).select_related("question")
-    return versions.exclude(question__uid__in=list(embargoes.embargoed(policy.now()))).first()
+    return versions.exclude(question__uid__in=Viewer().find_hidden(Use.PUBLIC)).first()

@@ -12,7 +12,7 @@ from academy.gradebook.models import Column, GradebookEvent
 from academy.lti.models import LineItem, Score
 from academy.quizzes.models import Attempt
 from academy.quizzes.models.schedules import Aggregate
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 
 State = Score.State
 
@@ -68,7 +68,11 @@ def find_unreleased(column: Column, users: Iterable[int]) -> set[int]:
         return set()
     rules, now = policy.of_students(column.schedule), policy.now()
     found = column.school_class
-    return {user for user in users if not policy.within(found, rules(user)).shows("score", now)}
+    return {
+        user
+        for user in users
+        if not visibility.disclose(policy.within(found, rules(user)), now)["total"]
+    }
 
 
 def find_hand_in(column: Column, user_id: int) -> datetime | None:

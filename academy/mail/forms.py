@@ -29,7 +29,8 @@ class PreferencesForm(forms.Form):
     )
     receipts = forms.BooleanField(label="A receipt for each quiz that I submit", required=False)
     announcements = forms.BooleanField(
-        label="The announcements of my classes, and replies to my messages", required=False
+        label="The announcements of my classes, replies to my messages, and reminders",
+        required=False,
     )
 
     def __init__(self, user: User, *args: Any, **kwargs: Any) -> None:

@@ -19,6 +19,7 @@ from academy.accounts import one_time_links
 from academy.classes import members
 from academy.classes.models import Invitation, Membership, SchoolClass
 from academy.mail.models import Announcement, Message
+from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
 
 
@@ -134,6 +135,20 @@ def write_reply_alert(message: Message) -> Letter | None:
     )
 
 
+def write_release_reminder(message: Message) -> Letter | None:
+    schedule = releases.select_unreleased().filter(pk=message.about).first()
+    if schedule is None:
+        return None
+    school_class = schedule.school_class
+    return Letter(
+        to=address_in(school_class, message),
+        subject=f"[{school_class}] {schedule.quiz} is waiting for its release",
+        path=reverse("quiz_management:results", args=[school_class.pk, schedule.pk]),
+        details={"turnout": releases.count_turnout(schedule)},
+        is_optional=True,
+    )
+
+
 def local_time(at: datetime, school_class: SchoolClass) -> str:
     local = at.astimezone(school_class.zone)
     return f"{local.day} {local:%B %Y at %H:%M:%S} ({school_class.time_zone})"
@@ -145,4 +160,5 @@ WRITERS: dict[str, Callable[[Message], Letter | None]] = {
     Message.Kind.RECEIPT: receipt,
     Message.Kind.ANNOUNCEMENT: announcement,
     Message.Kind.REPLY: write_reply_alert,
+    Message.Kind.RELEASE: write_release_reminder,
 }

@@ -14,10 +14,11 @@ from django.utils import timezone
 from academy.accounts.models import User
 from academy.audit.models import record
 from academy.classes import matching, members, names
-from academy.classes.models import Invitation, Membership, SchoolClass
+from academy.classes.models import Invitation, Membership, Role, SchoolClass
 from academy.formats.plurals import counted
 from academy.mail import letters, outbox
 from academy.mail.models import Announcement, Message, Preferences, Recipient
+from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
 from academy.site.refusals import Refused
 
@@ -140,6 +141,22 @@ def announce_reply(school_class: SchoolClass, user_id: int) -> None:
         outbox.queue([message], f"user:{user_id}")
 
 
+def send_release_reminders() -> None:
+    """Tells instructors once that an exam's last sitting has ended, and again after a make-up."""
+    for turnout in releases.list_ready(releases.select_unreminded()) if outbox.is_on() else ():
+        schedule = turnout.schedule
+        instructors = subscribers("announcements").filter(
+            school_class=schedule.school_class_id, role=Role.INSTRUCTOR
+        )
+        messages = [
+            Message(kind=Kind.RELEASE, user_id=instructor.user_id, about=str(schedule.pk))
+            for instructor in instructors
+        ]
+        with transaction.atomic():
+            if releases.claim_reminder(schedule):
+                outbox.queue(messages, f"class:{schedule.school_class_id}")
+
+
 def count_mailings(school_class: SchoolClass, sent: QuerySet[Announcement]) -> float:
     """A message to some students counts only as their share of the class."""
     to_some = Recipient.objects.filter(announcement__in=sent).count()
@@ -167,7 +184,7 @@ def send_again(chosen: QuerySet[Message]) -> int:
         | Q(Exists(preferences.filter(receipts=False)), kind=Kind.RECEIPT)
         | Q(
             Exists(preferences.filter(announcements=False)),
-            kind__in=[Kind.ANNOUNCEMENT, Kind.REPLY],
+            kind__in=[Kind.ANNOUNCEMENT, Kind.REPLY, Kind.RELEASE],
         )
     ).update(state=State.DROPPED, answer="")
     wanted = list(unsent.exclude(state=State.DROPPED).values_list("pk", flat=True))

@@ -15,6 +15,7 @@ class Message(models.Model):
         RECEIPT = "receipt"
         ANNOUNCEMENT = "announcement"
         REPLY = "reply"
+        RELEASE = "release", "Reminder to release"
 
     class State(models.TextChoices):
         WAITING = "waiting", "waiting to be sent"
@@ -25,7 +26,8 @@ class Message(models.Model):
     kind = models.CharField(max_length=12, choices=Kind.choices)
     # None for an invitation, whose person has no account yet.
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, related_name="+")
-    # The primary key of the invitation, the attempt, the announcement, or a reply's class.
+    # The primary key of the invitation, the attempt, the announcement, the schedule, or a
+    # reply's class.
     about = models.CharField(max_length=36, blank=True)
     state = models.CharField(max_length=8, choices=State.choices, default=State.WAITING)
     answer = models.CharField("last error", max_length=ANSWER_LENGTH_MAX, blank=True)

@@ -23,7 +23,7 @@ from academy.oncall.models import SOLVED, Shift
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.lost_session import LoginNeeded
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
 from labs import runs
 from labs.catalog.studio import LAB, board
@@ -39,7 +39,7 @@ LISTED_MAX = 10  # of a student's nights with one incident
 def check_attempt(user: Any, attempt: Attempt, or_staff: bool) -> None:
     """The staff of its class can look at an attempt that is over."""
     if attempt.user_id == user.pk:
-        if (embargo := policy.embargo_of(attempt)) and embargo.hides:
+        if (embargo := visibility.embargo_of(attempt)) and embargo.hides:
             raise Http404(str(embargo))
         return
     if not is_somebody(user):

@@ -168,6 +168,7 @@ def copy_quizzes(
             released_at=None,
             marks_released_at=None,
             reminded_at=None,
+            holds_results=schedule.quiz.is_exam,
             former=[],
             hides_variants=False,
             extends_dates=schedule.quiz.is_exam,

@@ -49,7 +49,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.pages import notices, presentation
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.studio.models import Judgement
 from labs.models import Run
 from lessons.item_bank import question_store
@@ -201,7 +201,7 @@ def cell_log(user: User) -> Rows:
         schedule = event.column.schedule
         if schedule is not None and schedule.pk not in rules:
             rules[schedule.pk] = policy.for_user(schedule, user)
-        if schedule is None or rules[schedule.pk].shows("score", at):
+        if schedule is None or visibility.disclose(rules[schedule.pk], at)["score"]:
             yield row(event)
         elif schedule.pk not in held:
             held.add(schedule.pk)
@@ -273,8 +273,7 @@ def attempt(one: Attempt) -> dict[str, Any]:
         | ({"seed": one.seed} if shows["key"] else {})
         | {"withheld": [what for what in presentation.SHOWN if not shows[what]]}
     )
-    embargo = policy.embargo_of(one)
-    hidden = embargo is not None and embargo.hides
+    hidden = bool(visibility.why_closed(one))
     told["withheld"] += ["questions"] if hidden else []
     receipt = getattr(one, "receipt", None)
     graded = marks.graded([one])[one.pk]
@@ -331,7 +330,8 @@ def asked(item: AttemptItem, hides_ids: bool) -> dict[str, Any]:
 
 def grade(event: GradeEvent, graded: marks.Graded, shows: dict[str, bool]) -> dict[str, Any]:
     told = row(event) | {"counts": event is graded.grade}
-    told["reason"] = event.reason or (event.regrade.reason if event.regrade else "")
+    if event.regrade:  # its reason may name the key
+        told["reason"] = (event.reason or event.regrade.reason) if shows["feedback"] else ""
     if shows["feedback"]:
         told["feedback"] = event.feedback
     if shows["feedback"] and shows["key"]:  # what was measured in a run is the key of a prediction

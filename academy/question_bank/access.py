@@ -6,8 +6,7 @@ from django.db.models import Q, QuerySet
 from django.shortcuts import get_object_or_404
 
 from academy.classes.access import managed_by
-from academy.classes.models import Membership, Role
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.item_bank import selection
 from lessons.item_bank.standalone import select_quizzes
 from lessons.models import Question
@@ -27,11 +26,5 @@ def find_question(user: Any, uid: str) -> Question:
 
 def hide_embargoed(user: Any, wanted: Q) -> QuerySet[Question]:
     """An instructor can be a student in another class, whose embargoes then apply to them."""
-    enrolments = Membership.objects.agreed().filter(user=user, role=Role.STUDENT)
-    studies_in = set(enrolments.values_list("school_class", flat=True))
-    hidden = [
-        uid
-        for uid, schedules in (embargoes.embargoed(policy.now()).items() if studies_in else ())
-        if any(schedule.school_class_id in studies_in for schedule in schedules)
-    ]
+    hidden = Viewer(user).find_hidden(Use.BANK)
     return Question.objects.filter((wanted & ~Q(uid__in=hidden)) | Q(owner=user))

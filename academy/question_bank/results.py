@@ -18,7 +18,7 @@ from academy.insight import answer_counts
 from academy.insight.first_attempts import EFFECTIVE, FIRST_CHECK, LISTED_ANSWER, Answer
 from academy.insight.statistics import N_MIN
 from academy.quizzes.models import OVER, QuizSchedule, ResponseEvent
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import closing, policy
 from lessons.models import QuestionVersion
 from lessons.questions.value_answers import LINE
 
@@ -63,7 +63,7 @@ class Result:
 
 def summarise_results(version: QuestionVersion, user: Any) -> list[Result]:
     others = QuizSchedule.objects.exclude(school_class__in=managed_by(user))
-    still_open = embargoes.select_open(others.filter(school_class__archived_at=None), policy.now())
+    still_open = closing.select_open(others.filter(school_class__archived_at=None), policy.now())
     hidden = list(still_open.values_list("pk", flat=True))
     results = []
     for title, is_practice in (("For marks", False), ("In practice", True)):

@@ -1,5 +1,4 @@
-"""The quizzes of a class: set one, change its rules, release what is held back, take it
-away; other rules for one student.
+"""The quizzes of a class: set one, change its rules, take it away; other rules for one student.
 
 Each is one transaction, and with it goes what follows from the rules: the deadlines of attempts in
 progress and the cells of the gradebook. Locks in this order: the schedule, attempts (in `redate`),
@@ -49,6 +48,7 @@ def set_quiz(
         raise Refused(f"No published lesson contains {quiz} any more, so it cannot be set.")
     schedule = QuizSchedule(school_class=school_class, quiz=quiz, **rules)
     schedule.extends_dates = quiz.is_exam
+    schedule.holds_results = rules.get("holds_results", quiz.is_exam)
     check(schedule)
     try:
         with transaction.atomic():
@@ -84,15 +84,6 @@ def change(
         attempts.exclude(device="").update(device="")
     if counts:
         cell_values.repost_quiz(held)
-    return held
-
-
-@transaction.atomic
-def release(schedule: QuizSchedule, shown: bool) -> QuizSchedule:
-    """Show now what waits for a date or for this, or hold it back again."""
-    held = lock(schedule)
-    held.released_at = (held.released_at or policy.now()) if shown else None
-    held.save(update_fields=["released_at"])
     return held
 
 

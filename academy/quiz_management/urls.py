@@ -6,6 +6,7 @@ from academy.quiz_management import (
     late_views,
     marking_views,
     notice_views,
+    release_views,
     views,
 )
 
@@ -15,7 +16,7 @@ urlpatterns = [
     path("<int:pk>/quizzes/", views.quizzes, name="quizzes"),
     path("<int:pk>/quizzes/set/", views.set_quiz, name="set"),
     path("<int:pk>/quizzes/<int:schedule>/", views.change, name="change"),
-    path("<int:pk>/quizzes/<int:schedule>/release/", views.release, name="release"),
+    path("<int:pk>/quizzes/<int:schedule>/release/", release_views.release, name="release"),
     path("<int:pk>/quizzes/<int:schedule>/content/", marking_views.questions, name="content"),
     path("<int:pk>/quizzes/<int:schedule>/results/", curve_views.change_curve, name="results"),
     path("<int:pk>/quizzes/<int:schedule>/curve/", curve_views.change_curve, name="curve"),

@@ -24,7 +24,6 @@ from academy.quiz_management import overview, scheduling
 from academy.quiz_management.forms import OverrideForm, ReasonForm, ScheduleForm
 from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules import exposure, policy, rule_warnings
 from academy.site.refusals import Refused
 
@@ -162,41 +161,6 @@ def rules_page(
     return render(
         request, "quizzes/staff/rules_form.html", page, status=422 if form.errors else 200
     )
-
-
-@login_required
-@require_POST
-def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    """Show what waits, or hold it back again."""
-    found = managed(request, pk)
-    shown = request.POST.get("do") == "release"
-    try:
-        held = scheduling.release(schedule_of(found, schedule), shown)
-    except Refused as refused:
-        messages.error(request, str(refused))
-        return redirect("quiz_management:quizzes", pk)
-    if not shown:
-        messages.success(
-            request,
-            f"The results of {held.quiz} are hidden again until their date. Students may have "
-            "seen them already.",
-        )
-    else:
-        never = [
-            words
-            for words, when in (
-                ("marks", held.score_when),
-                ("feedback", held.feedback_when),
-                ("key", held.key_when),
-            )
-            if when == When.NEVER
-        ]
-        messages.success(
-            request,
-            f"{held.quiz} is released{', except ' + ' and '.join(never) if never else ''}.",
-        )
-        warn(request, held, [])
-    return redirect("quiz_management:quizzes", pk)
 
 
 @login_required

@@ -15,7 +15,8 @@ from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import AttemptItem, State
-from academy.quizzes.schedules import embargoes
+from academy.quizzes.schedules import closing, visibility
+from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.catalog.studio import LAB
 from labs.catalog.studio.brief import Brief
 from labs.models import Run
@@ -93,14 +94,14 @@ def why_embargoed(user: Any, slug: str) -> str:
     if running.exists():
         return IN_ATTEMPT
     asking = Question.objects.filter(versions__spec__studio_brief=slug)
-    embargo = embargoes.of(set(asking.values_list("uid", flat=True)), user, timezone.now())
-    return FOR_MARKS if embargo and embargo.hides else ""
+    uids = set(asking.values_list("uid", flat=True))
+    return FOR_MARKS if Viewer(user, timezone.now()).find_hidden(Use.PRACTICE, uids) else ""
 
 
 def why_gallery_is_closed(user: Any, school_class: SchoolClass, slug: str) -> str:
     """A brief that the plan grades stays public, but the class does not show its own solutions."""
     graded = school_class.quiz_schedules.filter(quiz__task=f"brief {slug}", ungraded_at=None)
-    if not school_class.archived and embargoes.select_open(graded, timezone.now()).exists():
+    if not school_class.archived and closing.select_open(graded, timezone.now()).exists():
         return IN_THIS_CLASS
     return why_embargoed(user, slug)
 
@@ -110,4 +111,4 @@ def why_run_is_embargoed(run: Run) -> str:
     slug = run.parameters.get("brief", {}).get("slug") if run.lab == LAB.slug else None
     if slug and (why := why_embargoed(run.owner, slug)):
         return f"{why} {NOT_PASSED_ON}"
-    return embargoes.of_run(run)
+    return visibility.why_no_sharing(run)

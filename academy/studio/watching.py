@@ -19,7 +19,7 @@ from msgspec.structs import replace
 
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, AttemptItem
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import visibility
 from academy.studio import briefs, judgements, workspaces
 from academy.studio.workspaces import Workspace, in_workspace
 from labs import runs
@@ -50,7 +50,7 @@ def of_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     attempt = get_object_or_404(items, attempt=pk, slot=slot).attempt
     if attempt.user_id != request.user.pk:
         back = workspaces.handed_in(request.user, pk, slot).url
-    elif policy.of_attempt(attempt).shows("feedback", policy.now()):
+    elif visibility.disclose_attempt(attempt)["feedback"]:
         back = reverse("quizzes:attempt", args=[pk])
     else:
         raise Http404(NO_SUCH_DAY)

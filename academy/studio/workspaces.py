@@ -17,7 +17,7 @@ from academy.classes.access import access, is_somebody
 from academy.quizzes.models import OVER, AttemptItem, State
 from academy.quizzes.pages.assignments import Work
 from academy.quizzes.pages.lost_session import LoginNeeded
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
 from academy.studio import briefs
 from academy.studio.models import Design
@@ -88,7 +88,7 @@ def own(user: Any, id: uuid.UUID) -> Workspace:
         if design.item and not is_somebody(user):
             raise LoginNeeded(design.item.attempt_id)
         raise Http404("This design does not exist, or it is not yours.")
-    if design.item and (embargo := policy.embargo_of(design.item.attempt)) and embargo.hides:
+    if design.item and (embargo := visibility.embargo_of(design.item.attempt)) and embargo.hides:
         raise Http404(str(embargo))
     return Workspace(user, design, design.get_absolute_url(), is_own=True)
 
@@ -138,6 +138,10 @@ def in_workspace(view: View) -> View:
     @never_cache
     @wraps(view)
     def found(request: HttpRequest, opened: Callable[..., Workspace], **names: Any) -> HttpResponse:
-        return view(request, opened(request.user, **names))
+        workspace = opened(request.user, **names)
+        item = workspace.design.item if workspace.is_own and request.method != "POST" else None
+        if item and visibility.find_seal(item.attempt):
+            raise Http404(visibility.SEALED)
+        return view(request, workspace)
 
     return found

@@ -17,7 +17,7 @@ from academy.learning.finals.evidence import Answer
 from academy.learning.finals.papers import Final
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.item_bank import question_store
 from lessons.questions.model import VARIANT
 
@@ -45,7 +45,7 @@ def collect_answers(final: Final) -> Sample:
             attempts.append(attempt)
             items |= fresh[attempt.pk]
     # The mark of a question under embargo would tell whether an answer to it is right.
-    withheld = policy.asked_now(user).union(embargoes.embargoed(policy.now()))
+    withheld = Viewer(user).find_hidden(Use.REVIEW)
     answers = [
         Answer(
             lesson=final.find_lesson(version.question),

@@ -15,7 +15,7 @@ from django.utils.text import Truncator
 from academy.learning.summaries import Summary
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import embargoes
+from academy.quizzes.schedules import closing
 from academy.studio.models import Judgement
 from labs.catalog.studio.design import Component, Design, read_design
 
@@ -30,7 +30,7 @@ def find_judgement(summary: Summary) -> Judgement | None:
     once its mark is released and no class can submit to that quiz any more.
     """
     path = summary.path
-    still_open = embargoes.select_open(
+    still_open = closing.select_open(
         QuizSchedule.objects.filter(school_class__archived_at=None, ungraded_at=None), path.now
     )
     is_released = Q(kind=Judgement.Kind.MARK, item__attempt__in=mastery.seen(path.user))

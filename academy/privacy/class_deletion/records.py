@@ -47,6 +47,7 @@ MAIL_SUBJECTS = {
     Message.Kind.ANNOUNCEMENT: "mail.Announcement",
     Message.Kind.INVITATION: "classes.Invitation",
     Message.Kind.RECEIPT: "quizzes.Attempt",
+    Message.Kind.RELEASE: "quizzes.QuizSchedule",
     Message.Kind.REPLY: "classes.SchoolClass",
 }
 

@@ -50,6 +50,7 @@ def quiz_needs(school_class: SchoolClass, may: Access) -> dict[str, Any]:
     return {
         "class": school_class,
         "waiting": [*waiting.find_unmarked(school_class), *late],
+        "is_instructor": may.manage,
         "unreadable": waiting.count_unreadable(school_class) if may.manage else [],
     }
 

@@ -48,7 +48,7 @@ from academy.quizzes.models import (
 )
 from academy.quizzes.models.attempts import NOT_USED_UP
 from academy.quizzes.rooms import aside, devices
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
@@ -239,7 +239,7 @@ def may_practise(user: Any, quiz: Quiz, at: datetime) -> Policy:
     """Practice shows the key. Nobody sees it during an attempt that counts, nor where a class takes
     the quiz for marks. Raises Refused.
     """
-    if why := policy.why_no_practice(user, quiz, at):
+    if why := visibility.why_no_practice(user, quiz, at):
         raise Refused(why)
     return policy.PRACTICE
 
@@ -347,7 +347,7 @@ def _refuse_as_stale(item: AttemptItem) -> Outcome:
     """A conflict shows both answers with their question. Where that is under embargo the attempt
     pauses instead, and the page keeps its answer.
     """
-    embargo = policy.embargo_of(item.attempt)
+    embargo = visibility.embargo_of(item.attempt)
     return AttemptPaused(str(embargo)) if embargo and embargo.hides else Conflict([item])
 
 
@@ -406,7 +406,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
             raise Refused(
                 "You can get another variant only in practice, while the attempt is in progress."
             )
-        if why := policy.why_no_feedback(attempt, policy.now()):
+        if why := visibility.why_no_feedback(attempt, policy.now()):
             raise Refused(why)
         is_fresh = question_selection.deal_again(item)
         item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
@@ -514,7 +514,7 @@ def abandon(pk: uuid.UUID, user: Any) -> None:
     attempt = lock(pk, user)
     if not attempt.practice:
         raise Refused("An attempt in a class cannot be discarded. Submit it instead.")
-    if attempt.final_of and not policy.embargo_of(attempt):  # or one could pick an easy draw
+    if attempt.final_of and not visibility.embargo_of(attempt):  # or one could pick an easy draw
         raise Refused("A final cannot be discarded. Submit it, and then you can take another.")
     if attempt.state == State.IN_PROGRESS:
         attempt.state = State.ABANDONED

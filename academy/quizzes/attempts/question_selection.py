@@ -12,8 +12,9 @@ from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
 from academy.quizzes.models import Attempt, AttemptItem
-from academy.quizzes.schedules import embargoes, kept_questions
+from academy.quizzes.schedules import kept_questions
 from academy.quizzes.schedules.policy import Policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from lessons.content import course_files
@@ -48,7 +49,7 @@ def wait_for_runs(deal: Callable[Arguments, Result]) -> Callable[Arguments, Resu
 
 def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, Any]]:
     """Without the questions that are under embargo, or whose own lesson is closed to the user."""
-    hidden = embargoes.list_hidden(quiz, user, at)
+    hidden = Viewer(user, at).find_hidden(Use.PRACTICE, quiz.uids)
     if borrowed := quiz.borrowed_uids:
         hidden |= borrowed.difference(select_public(user).values_list("uid", flat=True))
     return [

@@ -18,7 +18,7 @@ from django.utils.crypto import salted_hmac
 from academy.quizzes.attempts.question_selection import DEALS_MAX
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import feedback, presentation
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.queries import compile_once, match_any
 from lessons.item_bank import dealing, quiz_places, selection, variant_picks
 from lessons.item_bank.purposes import Purpose
@@ -106,7 +106,7 @@ def _list_newest_items(user: int, quizzes: list[int]) -> QuerySet[AttemptItem]:
 def list_questions(user: Any, quizzes: Sequence[Quiz]) -> list[PageQuestion]:
     """For blocks on pages that the user may read. The queries do not grow with the questions."""
     readable = load_readable(user, {uid for quiz in quizzes for uid in quiz.uids})
-    held = find_held(user, readable)
+    held = Viewer(user).find_hidden(Use.PAGE, readable)
     items = _list_newest_items(user.pk, [quiz.pk for quiz in quizzes]) if user.pk else []
     newest = {(item.attempt.quiz_id, item.attempt.page_slot): item for item in items}
     questions = []
@@ -138,15 +138,6 @@ def load_readable(user: Any, uids: Collection[str]) -> dict[str, QuestionVersion
         public = set(selection.select_public(user).values_list("pk", flat=True))
         versions = [version for version in versions if version.question_id in public]
     return {version.question.uid: version for version in versions}
-
-
-def find_held(user: Any, uids: Collection[str]) -> set[str]:
-    """Those under embargo, and those of a quiz that the user is taking for marks right now."""
-    at = policy.now()
-    known = embargoes.embargoed(at)
-    embargo = embargoes.of(uids, user, at, known)
-    held = set(known) if embargo and embargo.hides else set()
-    return held.union(policy.asked_now(user) if user.pk else ()).intersection(uids)
 
 
 def find_item(

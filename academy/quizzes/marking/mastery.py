@@ -24,7 +24,8 @@ from django.db.models.fields.json import KeyTextTransform, KeyTransform
 
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, GradeEvent, ResponseEvent
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import policy, visibility
+from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.queries import compile_once
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
@@ -109,8 +110,7 @@ def answers(user: Any) -> list[Result]:
     submitted = {attempt.pk: attempt.submitted_at for attempt in seen(user) if attempt.submitted_at}
     if not submitted:
         return []
-    being_taken = {uid for uid, by in embargoes.embargoed(policy.now()).items() if by}
-    withheld = policy.asked_now(user) | being_taken
+    withheld = Viewer(user).find_hidden(Use.MASTERY)
     shown, results = find_unsubmitted_checks(user), []
     for grade in drop_repeats_in_pages(list_grades(submitted)):
         at = submitted[grade.attempt]
@@ -190,5 +190,9 @@ def seen(user: Any) -> list[Attempt]:
     at = policy.now()
     # one policy for each quiz and class
     in_class = {(one.quiz_id, one.school_class_id): one for one in own if not one.practice}
-    shown = {key for key, one in in_class.items() if policy.of_attempt(one).shows("score", at)}
+    shown = {
+        key
+        for key, one in in_class.items()
+        if visibility.disclose(policy.of_attempt(one), at)["score"]
+    }
     return [one for one in own if one.practice or (one.quiz_id, one.school_class_id) in shown]

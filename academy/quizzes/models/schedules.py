@@ -159,6 +159,19 @@ class QuizSchedule(models.Model):
     def __str__(self) -> str:
         return f"{self.quiz} in {self.school_class}"
 
+    @property
+    def is_sealed(self) -> bool:
+        return self.holds_results and self.released_at is None
+
+    @property
+    def withholds_marks(self) -> bool:
+        return self.is_sealed and self.marks_released_at is None
+
+    def get_when(self, what: str) -> str:
+        """The rule in force for the "score", the "feedback" or the "key"."""
+        when: str = getattr(self, f"{what}_when")
+        return When.RELEASED if self.holds_results and when != When.NEVER else when
+
 
 class PolicyOverride(models.Model):
     """What is different for one student: the newest row counts, whole. An empty field: as for

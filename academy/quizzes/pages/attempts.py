@@ -12,7 +12,6 @@ from functools import partial, wraps
 from typing import Any
 
 from django.contrib import messages
-from django.core.cache import cache
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -29,17 +28,16 @@ from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
 from academy.quizzes.pages import available_quizzes, door, feedback, lost_session, presentation
 from academy.quizzes.rooms import devices
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
+from academy.quizzes.schedules.visibility import Viewer
 from academy.site.refusals import Refused
-from academy.web import page_queue
 from labs.queries import compile_once, take_first
 from lessons.item_bank import quiz_places
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
 SAVED = "Your answers are saved. You can continue the attempt."
 REOPENING_AWAITED_FOR = timedelta(hours=1)
-DEFERRAL_MAX = timedelta(minutes=10)  # of results, after the hand-in
 CONFIRM = "confirm"  # in the attempt's address: ask whether to submit in spite of doubts
 EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 
@@ -111,7 +109,7 @@ def answering(
 ) -> HttpResponse:
     if devices.is_displaced(found):
         return door.offer_move(request, found)
-    embargo = policy.embargo_of(found)
+    embargo = visibility.embargo_of(found)
     if embargo is not None and embargo.hides:
         return paused(request, found, embargo)
     feedback.restore_checks(found, rows)
@@ -122,22 +120,19 @@ def answering(
 def paused(
     request: HttpRequest,
     found: Attempt,
-    embargo: embargoes.Embargo,
+    embargo: visibility.Embargo,
     unsaved: Mapping[int, str] | None = None,
 ) -> HttpResponse:
     """Practice whose questions are under embargo meanwhile: what was answered stays. `unsaved`:
     what was typed and could not be kept.
     """
-    at = policy.now()
     page: dict[str, Any] = {
         "attempt": found,
         "embargo": embargo,
         "unsaved": unsaved or {},
         "size": found.items.count(),
         "answered": found.items.exclude(draft=None).count(),
-        "remains": available_quizzes.remains(
-            request.user, found.quiz.lesson, at, embargoes.embargoed(at)
-        ),
+        "remains": available_quizzes.remains(Viewer(request.user), found.quiz.lesson),
     }
     page["can_begin_anew"] = not found.is_review and found.quiz in page["remains"].get(
         "quizzes", ()
@@ -146,14 +141,13 @@ def paused(
 
 
 def asks(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """For pages about one question of an attempt: while it is under embargo they lead to the
-    attempt, which says why.
+    """For pages about one question of an attempt: while its student must not see it, they lead to
+    the attempt, which says why. A sealed exam still takes the answers that arrive late.
     """
 
     @wraps(view)
     def guarded(request: HttpRequest, pk: uuid.UUID, *args: Any, **kwargs: Any) -> HttpResponse:
-        embargo = policy.embargo_of(own(request, pk))
-        if embargo is None or not embargo.hides:
+        if not visibility.why_closed(own(request, pk), is_saving=request.method == "POST"):
             return view(request, pk, *args, **kwargs)
         place = reverse("quizzes:attempt", args=[pk])
         return HttpResponseClientRedirect(place) if request.htmx else redirect(place)  # type: ignore[attr-defined]
@@ -162,36 +156,31 @@ def asks(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
 
 def over(request: HttpRequest, found: Attempt) -> HttpResponse:
-    embargo, receipt = policy.embargo_of(found), getattr(found, "receipt", None)
-    page = {
-        "attempt": found,
+    if schedule := visibility.find_seal(found):
+        page = describe_ending(found)
+        if not schedule.withholds_marks and found.is_over:
+            page |= describe_result(found, hides_rows=True)
+        return render(request, "quizzes/receipt.html", page)
+    embargo = visibility.embargo_of(found)
+    page = describe_ending(found) | {
         "rows": [],
-        "receipt": receipt,
         "embargo": embargo,
-        "waits": presentation.waits(found) or defer_results_once(found),
-        "late": find_late_slots(found) if found.has_timed_out else [],
-        "may_get_time": may_get_time_back(found),
-        "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
+        "waits": presentation.waits(found),
     }
     if not page["waits"]:
         page |= describe_result(found, hides_rows=embargo is not None and embargo.hides)
     return render(request, "quizzes/over.html", page)
 
 
-def should_defer_results(found: Attempt) -> bool:
-    """Results cost several times as much as a receipt. Once a class's receipts had waited for
-    longer than its marking takes, they would all come with results, and wait longer still.
-    """
-    is_marked = found.state in (State.GRADED, State.NEEDS_REVIEW)
-    if not (is_marked and found.submitted_at and page_queue.has_backlog()):
-        return False
-    return policy.now() - found.submitted_at < DEFERRAL_MAX
-
-
-def defer_results_once(found: Attempt) -> bool:
-    """Only once, or a poll of an idle process could keep reloading the page from a busy one."""
-    key = f"deferred-results:{found.pk}"
-    return should_defer_results(found) and cache.add(key, True, DEFERRAL_MAX.seconds)
+def describe_ending(found: Attempt) -> dict[str, Any]:
+    receipt = getattr(found, "receipt", None)
+    return {
+        "attempt": found,
+        "receipt": receipt,
+        "late": find_late_slots(found) if found.has_timed_out else [],
+        "may_get_time": may_get_time_back(found),
+        "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
+    }
 
 
 def may_get_time_back(found: Attempt) -> bool:
@@ -204,8 +193,8 @@ def may_get_time_back(found: Attempt) -> bool:
 
 
 def describe_result(found: Attempt, hides_rows: bool) -> dict[str, Any]:
-    rules = policy.of_attempt(found)
-    shows = presentation.released(rules)
+    rules = visibility.restrict_rules(found)
+    shows = visibility.disclose(rules)
     rows, score = presentation.looked_back(found, shows)
     credit = rules.credit(found.counts_as_of) if found.counts_as_of else None
     return {
@@ -233,7 +222,7 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     if "reopened" in request.GET:  # the page of the result waits for time that is given back
         refresh = {} if may_get_time_back(found) else {"HX-Refresh": "true"}
         return HttpResponse(status=204, headers=refresh)
-    waits = presentation.waits(found) or should_defer_results(found)
+    waits = presentation.waits(found)
     response = render(request, "quizzes/parts/status.html", {"attempt": found, "waits": waits})
     if not waits:
         response["HX-Refresh"] = "true"
@@ -333,7 +322,7 @@ def save_all(request: HttpRequest, found: Attempt, sent: Mapping[int, Sent]) -> 
     if too_late:
         messages.error(request, str(too_late))
         return redirect("quizzes:attempt", found.pk)
-    embargo = policy.embargo_of(found)
+    embargo = visibility.embargo_of(found)
     if embargo is not None and embargo.hides and lost:
         return paused(request, found, embargo, {slot: typed(request, slot) for slot in lost})
     return conflicted(request, found, Conflict(conflict), sent) if conflict else None

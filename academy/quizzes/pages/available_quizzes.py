@@ -15,8 +15,9 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.pages import presentation
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
+from academy.quizzes.schedules.visibility import Use, Viewer
 from academy.site.refusals import Refused
 from lessons.access import readers
 from lessons.course import embeds
@@ -82,8 +83,8 @@ def past(found: list[Attempt]) -> list[PastAttempt]:
     for one in found:
         score, percent = scores.get(one.pk), None
         if score is not None and not score.open:
-            rules = policy.of_attempt(one)
-            if presentation.released(rules)["score"]:
+            rules = visibility.restrict_rules(one)
+            if visibility.disclose(rules)["total"]:
                 percent = presentation.percent(score, rules.curve)
         rows.append(PastAttempt(attempt=one, percent=percent))
     return rows
@@ -130,14 +131,13 @@ def attempts_of(user: Any, **where: Any) -> list[Attempt]:
 
 
 def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
-    at = policy.now()
-    known = embargoes.embargoed(at)
-    embargo = embargoes.of_quiz(quiz, user, at, known)
+    viewer = Viewer(user)
+    embargo = viewer.find_embargo(quiz)
     page: dict[str, Any] = {"offers": [], "practice": [], "running": None, "embargo": embargo}
     if embargo is not None and embargo.hides:
-        page["remains"] = remains(user, quiz.lesson, at, known)
+        page["remains"] = remains(viewer, quiz.lesson)
     else:
-        page["left_out"] = len(embargoes.list_hidden(quiz, user, at, known))
+        page["left_out"] = len(viewer.find_hidden(Use.PRACTICE, quiz.uids))
     if not user.is_authenticated:
         return page
     own = attempts_of(user, quiz=quiz, is_review=False)
@@ -155,34 +155,29 @@ def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     }
 
 
-def open_quizzes(
-    user: Any, at: datetime, known: embargoes.Embargoed, name: str | None = None
-) -> list[Quiz]:
+def open_quizzes(viewer: Viewer, name: str | None = None) -> list[Quiz]:
     """Those that this user can practise, or only the one with this name."""
-    asked = [quiz for quiz in question_store.list_quizzes(user, name) if name or quiz.is_listed]
-    embargo = {quiz.pk: embargoes.of_quiz(quiz, user, at, known) for quiz in asked}
-    return [quiz for quiz in asked if (held := embargo[quiz.pk]) is None or not held.hides]
+    asked = question_store.list_quizzes(viewer.user, name)
+    return [quiz for quiz in asked if (name or quiz.is_listed) and viewer.may_practise(quiz)]
 
 
-def remains(
-    user: Any, lesson: Lesson | None, at: datetime, known: embargoes.Embargoed
-) -> dict[str, Any]:
+def remains(viewer: Viewer, lesson: Lesson | None) -> dict[str, Any]:
     """What a lesson has to practise while a quiz of it is closed: its other quizzes, and its labs
     as (title, block).
     """
+    user = viewer.user
     if lesson is None or not readers.may_read(user, lesson):
         return {}
     shown = load_open_shape(user, lesson).labs if lesson.published is not None else ()
     labs = [(info["title"], name) for name, slug in shown if (info := embeds.find_lab_info(slug))]
     return {
         "lesson": lesson,
-        "quizzes": [one for one in open_quizzes(user, at, known) if one.lesson_id == lesson.pk],
+        "quizzes": [one for one in open_quizzes(viewer) if one.lesson_id == lesson.pk],
         "labs": labs,
     }
 
 
 def of_user(user: Any) -> dict[str, Any]:
-    at = policy.now()
     own = attempts_of(user, page_slot=None)
     found = [
         offer(
@@ -200,5 +195,5 @@ def of_user(user: Any) -> dict[str, Any]:
     return {
         "offers": found,
         "practice": past(practice),
-        "quizzes": open_quizzes(user, at, embargoes.embargoed(at)),
+        "quizzes": open_quizzes(Viewer(user)),
     }

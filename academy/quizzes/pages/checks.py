@@ -21,7 +21,7 @@ from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import attempts, feedback, presentation
 from academy.quizzes.pages.drafts import OUTDATED, item_of, part
 from academy.quizzes.pages.labs import seen
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from labs.models import Run
@@ -57,7 +57,7 @@ def check(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
 
 def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
     """`refused`, why nothing is said; `waits`, while a worker finds out; or `row`."""
-    if item.attempt.practice and (why := policy.why_no_feedback(item.attempt, policy.now())):
+    if item.attempt.practice and (why := visibility.why_no_feedback(item.attempt, policy.now())):
         return {"refused": why}
     if not (
         item.attempt.practice

@@ -15,7 +15,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import presentation
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from lessons.concepts.published_concepts import load_readable_concepts
 from lessons.item_bank import question_store
 from lessons.questions import rendering
@@ -70,6 +70,6 @@ def restore_checks(attempt: Attempt, rows: list[Row]) -> None:
         for row in rows
         if row.item.tries and row.item.tries["answer"] == row.item.draft and not row.conflict
     ]
-    if checked and not policy.why_no_feedback(attempt, policy.now()):
+    if checked and not visibility.why_no_feedback(attempt, policy.now()):
         for row in checked:
             row.last_check = build_row(row.item)

@@ -12,7 +12,8 @@ from academy.classes.models import Membership
 from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import visibility
+from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.content.media import address_of, names_in
 from lessons.content.quiz_display import Display
 from lessons.item_bank import question_store
@@ -42,8 +43,8 @@ def may_see(user: Any, name: str) -> bool:
 def is_asked_in_page(user: Any, versions: Collection[QuestionVersion]) -> bool:
     """A page shows a question before its reader has an attempt."""
     inline = Quiz.objects.filter(display=Display.INLINE, is_asked=True)
-    uids = {uid for quiz in inline for uid in quiz.uids} - policy.asked_now(user)
-    uids.difference_update(embargoes.embargoed(policy.now()))
+    uids = {uid for quiz in inline for uid in quiz.uids}
+    uids -= Viewer(user).find_hidden(Use.REVIEW)
     return select_public(user).filter(uid__in=uids, current__in=versions).exists()
 
 
@@ -55,7 +56,7 @@ def can_be_practised(versions: Collection[QuestionVersion]) -> bool:
         question__lesson__audience=Audience.EVERYONE,
     )
     uids = set(published.values_list("question__uid", flat=True))
-    return bool(uids and uids.difference(embargoes.embargoed(policy.now())))
+    return bool(uids and uids - Viewer().find_hidden(Use.PUBLIC))
 
 
 def teaches(user: Any, uids: set[str]) -> bool:
@@ -71,7 +72,7 @@ def teaches(user: Any, uids: set[str]) -> bool:
 def shows(item: AttemptItem, name: str) -> bool:
     """Whether the student's attempt shows the file now."""
     attempt, address = item.attempt, address_of(name)
-    if (embargo := policy.embargo_of(attempt)) and embargo.hides:
+    if visibility.why_closed(attempt):
         return False
     is_named = name in names_in(item.question_version.source)
     if is_named and not is_only_in_feedback(

@@ -17,7 +17,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import corrected_keys, judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import visibility
 from academy.quizzes.schedules.curves import NO_CURVE, Curve
 from labs.queries import compile_once
 from lessons.item_bank import question_store
@@ -238,13 +238,7 @@ def _list_items(attempt: Attempt) -> QuerySet[AttemptItem]:
 
 def releases(attempt: Attempt) -> dict[str, bool]:
     """What the student sees of a graded attempt now."""
-    return released(policy.of_attempt(attempt))
-
-
-def released(rules: policy.Policy) -> dict[str, bool]:
-    """The same, by these rules."""
-    at = policy.now()
-    return {what: rules.shows(what, at) for what in SHOWN}
+    return visibility.disclose_attempt(attempt)
 
 
 def looked_back(attempt: Attempt, shows: Mapping[str, bool]) -> tuple[list[Row], Score]:

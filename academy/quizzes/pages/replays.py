@@ -16,7 +16,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import feedback, presentation
 from academy.quizzes.pages.drafts import item_of
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from labs import runs
 from labs.engine.errors import LabError
 from labs.models import Run
@@ -33,7 +33,7 @@ def find_feedback(item: AttemptItem) -> tuple[presentation.Row | None, Mapping[s
         [graded] = (row for row in marks.graded([attempt])[attempt.pk] if row.item.pk == item.pk)
         row = presentation.reviewed(graded, presentation.releases(attempt))
         return row, row.facts
-    if not item.tries or policy.why_no_feedback(attempt, policy.now()):
+    if not item.tries or visibility.why_no_feedback(attempt, policy.now()):
         return None, {}
     row = feedback.build_row(item)
     return row, row.grade.facts if row.grade and row.show_key else {}

@@ -13,7 +13,7 @@ from academy.quizzes import signals
 from academy.quizzes.marking import accepted_answers, corrected_keys, marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule, RegradeRun, State
 from academy.quizzes.regrades import announcements, effects, modes, question_changes, rules
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import closing, policy
 from lessons.item_bank import dealing, question_store
 from lessons.models import Question, QuestionVersion
 from lessons.questions import rendering
@@ -164,7 +164,7 @@ def list_gaps(school_class: SchoolClass) -> Iterator[Gap]:
             items__question_version__question=batch.question, started_at__lt=batch.applied_at
         )
         schedules = school_class.quiz_schedules.filter(quiz__in=begun.values("quiz"))
-        still_open = set(embargoes.select_open(schedules, policy.now()))
+        still_open = set(closing.select_open(schedules, policy.now()))
         for schedule in schedules.exclude(pk__in=adopted).select_related("quiz"):
             items = select_items(schedule, batch.question).exclude(
                 pk__in=batch.deltas.values("item")

@@ -6,8 +6,9 @@ unless the instructor opens practice. It covers the text, choices, key and feedb
 every quiz that asks it. A question with variants needs none, because practice never deals those for
 marks. The private questions of an exam are under embargo whether a class has set it or not, except
 for attempts in a class, which follow its rules. That lasts while a lesson or a class that is not
-archived has the exam. A graded lab, exercise or brief is public work and imposes none. `policy`
-says what follows for one attempt.
+archived has the exam. A graded lab, exercise or brief is public work and imposes none. If an
+exam holds its results, the embargo that its instructor chose lasts until the solutions are
+released. `visibility` says what follows for one person.
 """
 
 from __future__ import annotations
@@ -16,13 +17,11 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
-from decimal import Decimal
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from django.contrib.auth.models import AnonymousUser
-from django.db.models import DateTimeField, Exists, F, Func, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from academy.classes.access import STAFF
@@ -31,11 +30,9 @@ from academy.classes.time_zones import format_moment
 from academy.quizzes.models import (
     Attempt,
     AttemptItem,
-    PolicyOverride,
     QuizSchedule,
-    SectionDates,
-    State,
 )
+from academy.quizzes.schedules import closing
 from labs.models import Run
 from labs.queries import compile_once, fetch_rows
 from lessons.access.rights import may_write
@@ -97,49 +94,6 @@ class Embargo:
         return f"{taken} They are under embargo until {until}, so you cannot practise them."
 
 
-def select_open(rows: QuerySet[QuizSchedule], at: datetime) -> QuerySet[QuizSchedule]:
-    """Those that have not closed for everybody, also if only one student or section has time."""
-    own = PolicyOverride.objects.filter(schedule=OuterRef("schedule"), user=OuterRef("user"))
-    newest = PolicyOverride.objects.filter(pk=Subquery(own.order_by("-pk").values("pk")[:1]))
-    longer = newest.filter(schedule=OuterRef("pk"), closes_at__gt=at)
-    reopened = Attempt.objects.filter(
-        quiz=OuterRef("quiz"),
-        school_class=OuterRef("school_class"),
-        state=State.IN_PROGRESS,
-        reopened_until__gt=at,
-    )
-    is_open = Q(closes_at=None) | Q(closes_at__gt=at)
-    sections = SectionDates.objects.filter(is_open, schedule=OuterRef("pk"))
-    not_over = is_open | Exists(longer) | Exists(reopened) | Exists(sections)
-    extended = Q(extends_dates=True, time_limit_s__isnull=False, extra_time_ends_at__gt=at)
-    last = Subquery(sections.order_by("-closes_at").values("closes_at")[:1])
-    rows = rows.annotate(section_closes_at=last)
-    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(extended | not_over)
-
-
-def express_last_closing(overrides: QuerySet[PolicyOverride]) -> Func:
-    """When a schedule's last section closes, plus the longest extra time that anybody has."""
-
-    def find_largest(rows: QuerySet[Any], value: Any) -> Subquery:
-        ordered = rows.annotate(value=value).order_by(F("value").desc(nulls_last=True))
-        return Subquery(ordered.values("value")[:1])
-
-    members = Membership.objects.filter(school_class=OuterRef("school_class"))
-    own_s = Coalesce("time_limit_s", "schedule__time_limit_s") * Coalesce("time_factor", Decimal(1))
-    longest_s = Greatest(
-        find_largest(members, F("time_factor")) * F("time_limit_s"),
-        find_largest(overrides.filter(schedule=OuterRef("pk")), own_s),
-    )
-    sections = SectionDates.objects.filter(schedule=OuterRef("pk"))
-    return Func(
-        Greatest("closes_at", find_largest(sections, F("closes_at"))),
-        longest_s - F("time_limit_s"),
-        template="(%(expressions)s * interval '1 second')",
-        arg_joiner=" + ",
-        output_field=DateTimeField(),
-    )
-
-
 @compile_once
 def schedules(at: datetime) -> QuerySet[QuizSchedule]:
     """Those that impose an embargo now."""
@@ -150,7 +104,12 @@ def schedules(at: datetime) -> QuerySet[QuizSchedule]:
         ungraded_at=None,
         quiz__task="",
     )
-    return select_open(rows, at).select_related("quiz", "school_class").order_by("pk")
+    unreleased = Q(holds_results=True, released_at=None, practice_open=False)
+    return (
+        closing.select_open(rows, at, also=unreleased)
+        .select_related("quiz", "school_class")
+        .order_by("pk")
+    )
 
 
 @compile_once
@@ -208,13 +167,6 @@ def of_quiz(quiz: Quiz, user: Any, at: datetime, known: Embargoed | None = None)
     if quiz.is_exam:
         return embargo_for(imposing(quiz.uids, held), user, at, [quiz])
     return of(quiz.uids, user, at, held) if quiz.uids <= held.keys() else None
-
-
-def list_hidden(quiz: Quiz, user: Any, at: datetime, known: Embargoed | None = None) -> set[str]:
-    """The questions that the user's practice of this quiz must leave out."""
-    held = embargoed(at) if known is None else known
-    embargo = of(quiz.uids, user, at, held)
-    return quiz.uids & held.keys() if embargo and embargo.hides else set()
 
 
 def imposing(uids: Iterable[str], held: Embargoed, but: int | None = None) -> list[QuizSchedule]:
@@ -292,7 +244,9 @@ def embargo_for(
 
 
 def announced_end(schedule: QuizSchedule) -> datetime | None:
-    """When a schedule from `schedules` closes for its last section."""
+    """When a schedule from `schedules` closes for its last section. A release has no date."""
+    if schedule.is_sealed and not schedule.practice_open:
+        return None
     of_section = getattr(schedule, "section_closes_at", None)
     return schedule.closes_at and max(schedule.closes_at, of_section or schedule.closes_at)
 

@@ -19,19 +19,16 @@ from typing import Any
 from django.db.models import QuerySet
 
 from academy.classes.models import SchoolClass
-from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, State
+from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import Aggregate, Mode, When
-from academy.quizzes.schedules import embargoes, late_penalty, placements
+from academy.quizzes.schedules import late_penalty, placements
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
 from academy.web import arrivals
 from labs.queries import compile_once, fetch_rows, take_first
-from lessons.course.outlines import may_read_quiz
-from lessons.models import Quiz
 
 ALL = Decimal(1)
 NOTHING = Decimal(0)
-HAND_IN_FIRST = "Practice shows the right answers. Submit your attempt in class first."
 # Of two values of a rule, the one that is better for the student. No limit is better than any.
 GENEROUS: dict[str, Callable[[Any, Any], Any]] = {
     "opens_at": min,
@@ -67,6 +64,7 @@ class Policy:
     feedback_when: str = When.AT_ONCE
     key_when: str = When.AT_ONCE
     released_at: datetime | None = None
+    marks_released_at: datetime | None = None  # of the total alone
     reason: str = ""  # why these rules differ from the class's
     has_section_dates: bool = False
     # Feedback and key wait for the last section, and for the longest extra time in an exam.
@@ -105,9 +103,12 @@ class Policy:
         return late_penalty.cut_offs(self.due_at, self.late, self.late_zone) if self.due_at else []
 
     def shows(self, what: str, at: datetime) -> bool:
-        """Whether `what` (score, feedback, key) of a graded attempt is shown. A bound that is not
-        set is not reached.
+        """Whether the time has come for `what`, one of `visibility.PARTS`. A date that is not set
+        is never reached.
         """
+        if what == "total":
+            is_early = self.marks_released_at is not None and self.score_when != When.NEVER
+            return is_early or self.shows("score", at)
         when = getattr(self, f"{what}_when")
         if when == When.AT_ONCE:
             return True
@@ -125,7 +126,6 @@ class Policy:
 
 
 PRACTICE = Policy()
-SHOWS_NOTHING = Policy(score_when=When.NEVER, feedback_when=When.NEVER, key_when=When.NEVER)
 
 _stopped_at: ContextVar[datetime | None] = ContextVar("stopped_at", default=None)
 
@@ -177,10 +177,11 @@ def of_schedule(
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         curve=read_curve(schedule),
-        score_when=schedule.score_when,
-        feedback_when=schedule.feedback_when,
-        key_when=schedule.key_when,
+        score_when=schedule.get_when("score"),
+        feedback_when=schedule.get_when("feedback"),
+        key_when=schedule.get_when("key"),
         released_at=schedule.released_at,
+        marks_released_at=schedule.marks_released_at,
         reason=f"{placement.reason(schedule)} {override.reason if override else ''}".strip(),
         has_section_dates=placement.has_dates,
         last_due_at=last_due_at,
@@ -289,15 +290,10 @@ def _list_schedules(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
 
 
 def of_attempt(attempt: Attempt) -> Policy:
-    """Practice has no rules but that it shows nothing while its answers are under embargo. A class
-    without a schedule any more keeps its attempts: nothing more is discounted or hidden. An
-    archived class is closed.
+    """Practice has no rules. A class without a schedule any more keeps its attempts, and nothing
+    more is discounted. To learn what the attempt shows, ask `visibility`.
     """
-    if attempt.school_class is None:
-        why = why_no_feedback(attempt, now())
-        return replace(SHOWS_NOTHING, reason=why) if why else PRACTICE
-    rules = of_class(attempt, attempt.school_class)
-    return stricter(rules, attempt) if attempt.is_over else rules
+    return of_class(attempt, attempt.school_class) if attempt.school_class else PRACTICE
 
 
 def of_class(attempt: Attempt, school_class: SchoolClass) -> Policy:
@@ -320,87 +316,3 @@ def within(
         last_closes_at=rules.last_closes_at and min(rules.last_closes_at, archived_at),
         reopened_until=reopened_until and min(reopened_until, archived_at),
     )
-
-
-def stricter(rules: Policy, attempt: Attempt) -> Policy:
-    """Where other classes are asked the same questions for marks, no more is told than they tell
-    their own students now, and by a class that is done with them nothing. Where `keeps_feedback`
-    says so, only the key is lost.
-    """
-    at = now()
-    embargo = embargoes.of_attempt(attempt, at)
-    if embargo is None or not embargo.hides:
-        return rules
-    others = [of_schedule(one, None) for one in embargo.schedules]
-    open_still = rules.goes_on(at)
-    held = [
-        what
-        for what in (("key",) if keeps_feedback(attempt, embargo) else ("feedback", "key"))
-        if not (open_still and all(one.shows(what, at) for one in others))
-    ]
-    if not held:
-        return rules
-    return replace(
-        rules,
-        elsewhere=True,
-        feedback_when=When.NEVER if "feedback" in held else rules.feedback_when,
-        key_when=When.NEVER if "key" in held else rules.key_when,
-    )
-
-
-def keeps_feedback(attempt: Attempt, embargo: embargoes.Embargo) -> bool:
-    """Feedback gives answers away, so a former student waits for it like everybody else. The
-    exception is an ordinary quiz that never closes, which would take it for a whole term.
-    """
-    is_archived = attempt.school_class is not None and attempt.school_class.archived
-    is_guarded = any(one.closes_at or one.quiz.is_exam for one in embargo.schedules)
-    return is_archived and embargo.school_class is None and not is_guarded
-
-
-def embargo_of(attempt: Attempt) -> embargoes.Embargo | None:
-    """The embargo that hides the questions of an attempt even from its student: others are asked
-    them for marks, and the class in which it was made is done with them. Only where `hides` says
-    so; staff see them all the same. It does not stop an answer that arrived in time.
-    """
-    at = now()
-    if attempt.school_class is not None:
-        rules = of_class(attempt, attempt.school_class)
-        grace = timedelta(seconds=rules.grace_s if attempt.state == State.IN_PROGRESS else 0)
-        if rules.goes_on(at - arrivals.measure_wait() - grace):
-            return None
-    embargo = embargoes.of_attempt(attempt, at)
-    return None if embargo and keeps_feedback(attempt, embargo) else embargo
-
-
-def why_no_feedback(attempt: Attempt, at: datetime) -> str:
-    """Why an attempt in practice must not tell right from wrong now; nothing where it may."""
-    if attempt.final_of and not attempt.is_over:
-        return "A final shows its feedback after you have submitted it."
-    shared = attempt.items.filter(question_version__question__uid__in=asked_now(attempt.user))
-    return HAND_IN_FIRST if shared.exists() else refusal(embargoes.of_attempt(attempt, at))
-
-
-def asked_now(user: Any) -> set[str]:
-    """The questions of the quizzes that the user is taking for marks at this moment."""
-    return {uid for quiz in _list_running(user.pk) for uid in quiz.uids}
-
-
-@compile_once
-def _list_running(user: int) -> QuerySet[Quiz]:
-    return Quiz.objects.filter(
-        attempts__user=user, attempts__state=State.IN_PROGRESS, attempts__school_class__isnull=False
-    ).order_by()
-
-
-def why_no_practice(user: Any, quiz: Any, at: datetime) -> str:
-    """Why this user must not practise this quiz now; nothing where they may."""
-    found = quiz if isinstance(quiz, Quiz) else Quiz.objects.get(pk=quiz)
-    if not may_read_quiz(user, found):
-        return "The lesson of this quiz is not open to you, so you cannot practise it."
-    if found.uids & asked_now(user):
-        return HAND_IN_FIRST
-    return refusal(embargoes.of_quiz(found, user, at))
-
-
-def refusal(embargo: embargoes.Embargo | None) -> str:
-    return str(embargo) if embargo is not None and embargo.hides else ""

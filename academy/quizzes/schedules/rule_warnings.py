@@ -37,7 +37,7 @@ def of(schedule: QuizSchedule, at: datetime) -> list[str]:
 
 def key_while_open(schedule: QuizSchedule, at: datetime) -> str:
     closes = schedule.closes_at
-    if schedule.key_when == When.NEVER or (closes is not None and closes <= at):
+    if schedule.get_when("key") == When.NEVER or (closes is not None and closes <= at):
         return ""
     open_still = "while the quiz is still open" if closes else "and the quiz never closes"
     if schedule.released_at is not None:
@@ -45,13 +45,13 @@ def key_while_open(schedule: QuizSchedule, at: datetime) -> str:
             f"The right answers are released {open_still}: students who have not answered yet "
             "can read them."
         )
-    if schedule.key_when == When.AT_ONCE:
+    if schedule.get_when("key") == When.AT_ONCE:
         return (
             f"The right answers are shown as soon as an attempt is graded, {open_still}: "
             "students who have not answered yet can read them."
         )
     if (
-        schedule.key_when == When.DUE
+        schedule.get_when("key") == When.DUE
         and schedule.due_at
         and (closes is None or closes > schedule.due_at)
     ):
@@ -116,7 +116,7 @@ def feedback_between_attempts(schedule: QuizSchedule, at: datetime) -> str:
     many = schedule.attempts_max is None or schedule.attempts_max > 1
     same = repeated(schedule.quiz, list_fixed(schedule))
     if (
-        schedule.feedback_when != When.AT_ONCE
+        schedule.get_when("feedback") != When.AT_ONCE
         or not many
         or same < REPEATED_MAX * schedule.quiz.size
     ):
@@ -152,13 +152,13 @@ def repeated(quiz: Quiz, fixed: Collection[str]) -> Fraction:
 def waits_for_nothing(schedule: QuizSchedule, at: datetime) -> str:
     if schedule.released_at is not None:
         return ""
-    bounds = {
+    bounds: dict[str, tuple[datetime | None, str]] = {
         When.DUE: (schedule.due_at, "the due date"),
         When.CLOSED: (schedule.closes_at, "the closing"),
     }
     found = []
     for what, words in WORDS.items():
-        bound, name = bounds.get(getattr(schedule, f"{what}_when"), (at, ""))
+        bound, name = bounds.get(schedule.get_when(what), (at, ""))
         if bound is None:
             found.append(f"{words} shown after {name}, and this date is not set.")
     return " ".join([*found, "Set this date, or release by hand when it is time."]) if found else ""
@@ -184,9 +184,7 @@ def less_time_than_said(schedule: QuizSchedule, at: datetime) -> str:
 def others_still_answer(schedule: QuizSchedule, at: datetime) -> str:
     """Somebody has more time than the others, who are shown the answers meanwhile."""
     closes = schedule.closes_at
-    shown = [
-        what for what in ("feedback", "key") if getattr(schedule, f"{what}_when") == When.CLOSED
-    ]
+    shown = [what for what in ("feedback", "key") if schedule.get_when(what) == When.CLOSED]
     if closes is None or not shown or not schedule.pk:
         return ""
     later = [

@@ -21,7 +21,7 @@ from academy.quizzes.attempts import challenges, deadlines, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import interventions, marks, reopening
 from academy.quizzes.models import Attempt, State
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from academy.studio.models import Design
 from lessons.models import Quiz
@@ -91,7 +91,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     made = Attempt.objects.get(continues=ended)
     assert timedelta(minutes=20) < made.deadline_at - now < timedelta(minutes=25)
     assert 'value="most"' in as_user(alice).get(f"/attempts/{ended.pk}/", follow=True).text
-    assert policy.why_no_practice(bob, held.quiz, policy.now())
+    assert visibility.why_no_practice(bob, held.quiz, policy.now())
     deadlines.redate(held)
     assert deadlines.end_together([made.pk]) == []
 
@@ -99,7 +99,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     assert points(held) == 2
     assert lifecycle.counted(alice, held.quiz, held.school_class) == 1
     assert ended.receipt.code in as_user(alice).get(f"/attempts/{ended.pk}/").text
-    assert not policy.why_no_practice(bob, held.quiz, policy.now())
+    assert not visibility.why_no_practice(bob, held.quiz, policy.now())
     with pytest.raises(Refused, match="attempt 2 counts in its place"):
         interventions.restore(ended.pk, actor=instructor, reason="Both")
 

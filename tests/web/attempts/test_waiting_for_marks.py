@@ -9,7 +9,6 @@ from django.db.models import F
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt
-from academy.web import page_queue
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import WORD, quiz_of
@@ -33,25 +32,6 @@ def test_practice_waits_for_its_marks_without_a_receipt(handed_in, alice, as_use
     assert client.get(f"{path}status/")["HX-Refresh"] == "true"
     marked = client.get(path).text
     assert "Receipt" not in marked and "100 %" in marked
-
-
-def test_results_wait_until_the_backlog_is_gone(handed_in, alice, as_user, monkeypatch):
-    path, client = f"/attempts/{handed_in.pk}/", as_user(alice)
-    marks.grade_answers(handed_in.pk, one_replay=False)
-    with monkeypatch.context() as patch:
-        patch.setattr(page_queue, "has_backlog", lambda: True)
-        for reply in (client.get(path), client.get(f"{path}status/")):
-            assert "Submitted. The site is busy" in reply.text and f"{path}status/" in reply.text
-            assert "100 %" not in reply.text and "HX-Refresh" not in reply
-        assert "100 %" in client.get(path).text  # a reload is never deferred again
-    assert client.get(f"{path}status/")["HX-Refresh"] == "true"
-
-
-def test_old_results_are_not_deferred(handed_in, alice, as_user, monkeypatch):
-    marks.grade_answers(handed_in.pk, one_replay=False)
-    Attempt.objects.update(submitted_at=F("submitted_at") - datetime.timedelta(hours=1))
-    monkeypatch.setattr(page_queue, "has_backlog", lambda: True)
-    assert "100 %" in as_user(alice).get(f"/attempts/{handed_in.pk}/").text
 
 
 @pytest.mark.parametrize(("waited_s", "delay_ms"), [(-60, 700), (60, 5000)])

@@ -13,7 +13,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks, mastery
 from academy.quizzes.models import Attempt, QuizSchedule
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from academy.studio.models import Judgement
 from labs.exercises import registry
@@ -354,9 +354,9 @@ def test_a_review_that_was_begun_tells_nothing_about_a_quiz_that_is_set_later(
     page = as_user(alice).get(f"/attempts/{review.pk}/").text
     assert "paused" in page and "How many votes" not in page
     QuizSchedule.objects.update(practice_open=True)
-    assert policy.why_no_feedback(review, policy.now()) == ""
+    assert visibility.why_no_feedback(review, policy.now()) == ""
     lifecycle.begin(alice, long_quiz, schedule.school_class)
-    assert policy.why_no_feedback(review, policy.now()) == policy.HAND_IN_FIRST
+    assert visibility.why_no_feedback(review, policy.now()) == visibility.HAND_IN_FIRST
 
 
 def test_a_review_belongs_to_its_student(as_user, client, alice, bob, quiz):

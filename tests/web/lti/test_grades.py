@@ -24,7 +24,7 @@ from academy.lti.models import Course, LineItem, Member, Platform, Score
 from academy.lti.protocol import services
 from academy.planning import copies
 from academy.privacy import erasure, export
-from academy.quiz_management import curving
+from academy.quiz_management import curving, releases
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.curves import Curve
@@ -86,6 +86,17 @@ def test_a_quizs_grade_goes_out_only_when_it_is_released(lms, set_quiz, committe
     committed(tasks.sweep_grades)
     assert lms.grade(QUIZ, "u-jane") == (0, 10)
     assert ("POST", "/items") not in lms.requests
+
+
+def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed):
+    column = set_quiz(holds_results=True)
+    open_quiz_link(lms)
+    committed(lambda: hand_in(column, "jane", "a"))
+    QuizSchedule.objects.update(closes_at=policy.now())
+    committed(tasks.sweep_grades)
+    assert lms.scores == {}
+    committed(lambda: releases.release_marks(column.schedule))
+    assert lms.grade(QUIZ, "u-jane") == (0, 10)
 
 
 def test_next_term_gets_no_connection_and_archiving_sends_the_last_grades(

@@ -13,7 +13,7 @@ from academy.classes.models import JoinMethod
 from academy.gradebook import cell_values, consistency
 from academy.jobs.models import Job
 from academy.privacy import erasure, export
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import interventions, marks, reopening
 from academy.quizzes.models import AnswerFile, Attempt, QuizSchedule, RegradeRun
@@ -357,7 +357,7 @@ def test_an_added_criterion_is_previewed_and_goes_back_to_the_markers(
     interventions.mark(essays[1], Decimal(8), actor=instructor, reason="Read aloud.")
     assert points(essays) == [(7, 9), (8, 9), (0, 9)]
     assert consistency.check_class(school).differences == []
-    scheduling.release(schedule, True)
+    releases.release(schedule, True)
     assert "divide the vote" in as_user(alice).get(f"/attempts/{essays[0].attempt_id}/").text
 
 

@@ -17,7 +17,7 @@ from academy.learning.paths import Path
 from academy.planning import copies, section_dates
 from academy.planning.models import Item
 from academy.planning.shifts import Shift
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
@@ -306,7 +306,7 @@ def test_a_copy_has_the_rules_and_no_people(school, evening, scheduled, instruct
     rules = {"late": [[1, 80]], "late_zone": "Europe/Berlin", "time_limit_s": 600}
     schedule = scheduled(due_at=berlin(2025, 1, 13, 18), **rules)
     section_dates.change(schedule, evening, dates(due_at=berlin(2025, 1, 14, 18)))
-    scheduling.release(schedule, True)
+    releases.release(schedule, True)
     handed_in(bob, schedule)
     essay = columns.add_column(school, title="Essay", points=Decimal(50), weight=Decimal(2))
     columns.remove_column(

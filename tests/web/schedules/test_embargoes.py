@@ -2,12 +2,14 @@
 
 import datetime
 import html
+import re
 from decimal import Decimal
 from http.cookies import SimpleCookie
 from itertools import product
 
 import pytest
 from django.contrib.auth.models import AnonymousUser
+from django.core.cache import cache
 from django.db import transaction
 from django.test import Client
 from django.urls import NoReverseMatch, reverse
@@ -15,19 +17,33 @@ from django.utils import timezone
 from django.utils.html import strip_tags
 
 from academy.classes.models import Membership
+from academy.learning import reviews
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
-from academy.quizzes.schedules import embargoes, exposure, policy
+from academy.quizzes.schedules import embargoes, exposure, policy, visibility
 from academy.site.refusals import Refused
 from labs import runs
 from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.search import indexing, queries
-from tests.quiz_source import CAUSE, ELECT, LONG, ORDER, PAIRS, RIGHT, VOTES, WHICH, WORD, quiz_of
+from tests import rule_cases
+from tests.quiz_source import (
+    CAUSE,
+    ELECT,
+    LONG,
+    ORDER,
+    PAIRS,
+    RIGHT,
+    VOTES,
+    WHICH,
+    WORD,
+    quiz_of,
+    write_inline,
+)
 from tests.web.site.addresses import list_url_patterns
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -39,15 +55,16 @@ def ahead(**time):
     return timezone.now() + datetime.timedelta(**time)
 
 
-def texts():
+def texts(name="check-9-1", only_feedback=False):
     """All that the questions say: prompts, choices, feedback, explanations."""
     found = set()
-    for version in Quiz.objects.get(name="check-9-1").uids:
+    for version in Quiz.objects.get(name=name).uids:
         question = question_store.load_question(
             question_store.Question.objects.get(uid=version).current
         )
-        found |= {question.prompt_html, question.why_html}
-        found |= {part for item in question.items for part in (item.html, item.feedback_html)}
+        found |= {question.why_html, *(item.feedback_html for item in question.items)}
+        if not only_feedback:
+            found |= {question.prompt_html, *(item.html for item in question.items)}
     words = {" ".join(html.unescape(strip_tags(str(one))).split()) for one in found}
     return {one for one in words if len(one) >= LETTERS_MIN}
 
@@ -128,7 +145,7 @@ def values(own):
         "pk": [*held, schedule.school_class_id],
         "slot": [1, challenge],
         "attempt": held,
-        "name": ["check-9-1"],
+        "name": list(Quiz.objects.values_list("name", flat=True)),
         "number": ["9.1"],
         "page_id": ["quorum"],
         "slug": ["raft", "majority", "echo"],
@@ -241,6 +258,75 @@ def test_the_search_knows_no_question(people):
         )
 
 
+# --- the same pages during an exam from the bank ---
+
+IN_PAGE = """\
+:::{question} q-in-page
+:type: single
+:points: 1
+:concepts: majority
+:why: Two of three servers always overlap.
+How many of three servers make a quorum?
+
+- [ ] {a} One | A single server can miss a write.
+- [x] {b} Two | Any two of them intersect.
+:::
+"""
+# Tokens, ids and times, which differ between two requests.
+FLEETING = re.compile(r"[\w-]{22,}|\d\d:\d\d(:[\d.]+)?")
+
+
+@pytest.fixture
+def sitting(db, lesson_source, person, taught):
+    """By name, the user and their attempts. Each had a final with the exam's questions before it
+    was set, and one of those questions is asked in a page.
+    """
+    revisions.take_file(lesson_source(number="8.5"))
+    revisions.take_file(lesson_source(extra=QUIZ + write_inline(IN_PAGE)))
+    early, writing, guest = person("early"), person("writing"), person("guest", is_guest=True)
+    own = {}
+    for user in (early, writing, guest):
+        final = reviews.ask_questions(user, ["q-votes", "q-in-page"], final_of="essentials")
+        own[user] = [rule_cases.finish(final, votes="a")]
+    own[guest].append(handed_in(guest, Quiz.objects.get(name="check-9-1")))
+    assert told_by(Client().get("/lessons/9.1/"), texts("here"))
+    exam = rule_cases.set_exam(
+        taught(early, writing), holds_results=True, attempts_max=1, closes_at=ahead(days=3)
+    )
+    exam.quiz.slots.append({"ask": "q-in-page"})
+    exam.quiz.save()
+    own[early].append(rule_cases.finish(rule_cases.begin(exam, early), votes="a", long="150"))
+    own[writing].append(rule_cases.begin(exam, writing))
+    return {user.username: (user, attempts) for user, attempts in own.items()}
+
+
+@pytest.mark.parametrize("who", [pytest.param("guest", marks=pytest.mark.full), "early", "writing"])
+def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
+    user, own = sitting[who]
+    everything, feedback = texts("midterm"), texts("midterm", only_feedback=True)
+    leaks = {}
+    for place, response in responses(user, own):
+        has_paper = str(own[-1].pk) in place or place.endswith(reverse("privacy:export"))
+        leaks[place] = told_by(response, feedback if who == "writing" and has_paper else everything)
+    assert {place: found for place, found in leaks.items() if found} == {}
+
+
+def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
+    """This finds a result in whatever form: a total, a level of mastery, a button or a reason."""
+
+    def read_pages():
+        cache.clear()
+        return {
+            place: set(FLEETING.sub("", response.getvalue().decode(errors="replace")).splitlines())
+            for place, response in responses(*sitting["early"])
+        }
+
+    exam, before = QuizSchedule.objects.get(), read_pages()
+    rule_cases.apply(rule_cases.plan_rule(exam, "votes", "full_credit"))
+    changes = {place: lines ^ before[place] for place, lines in read_pages().items()}
+    assert {place: lines for place, lines in changes.items() if lines} == {}
+
+
 # --- when, and from whom ---
 
 
@@ -311,9 +397,9 @@ def test_of_two_classes_the_stricter_wins(schedule, quiz, alice, bob, instructor
 def test_a_class_shows_no_key_before_another_does(schedule, quiz, alice, bob, as_user):
     early = schedule(alice, name="Early", key_when="at_once", feedback_when="at_once")
     made = handed_in(alice, quiz, early.school_class)
-    assert policy.of_attempt(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
+    assert visibility.restrict_rules(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
     late = schedule(bob, name="Late", key_when="closed", closes_at=ahead(days=1))
-    rules = policy.of_attempt(Attempt.objects.get(pk=made.pk))
+    rules = visibility.restrict_rules(Attempt.objects.get(pk=made.pk))
     assert [rules.shows(what, policy.now()) for what in ("score", "feedback", "key")] == [
         True,
         True,
@@ -323,7 +409,7 @@ def test_a_class_shows_no_key_before_another_does(schedule, quiz, alice, bob, as
     assert "How many votes make a leader" in shown, "her own class goes on"
     assert "Another class is answering the same questions" in shown
     closed(late)
-    assert policy.of_attempt(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
+    assert visibility.restrict_rules(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
 
 
 def test_a_question_is_closed_wherever_it_stands(schedule, quiz, alice, bob, lesson_source):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from academy.classes import members
 from academy.learning import reviews
 from academy.privacy import export
+from academy.quiz_management import releases
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import Attempt, QuizSchedule
@@ -62,6 +63,8 @@ def test_a_class_takes_it_and_it_stays_private_afterwards(publish, taught, as_us
     set_for_class(school_class, exam)
     attempt = take_quiz(alice, exam, school_class)
     QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(minutes=1))
+    assert ASKED not in hers.get(f"/attempts/{attempt.pk}/").text
+    releases.release(QuizSchedule.objects.get(), True)
     assert "Two candidates could" in hers.get(f"/attempts/{attempt.pk}/").text
     assert "belong to an exam" in hers.post("/quizzes/check-9-1/begin/", follow=True).text
     assert as_user(bob).get("/quizzes/check-9-1/").status_code == 404

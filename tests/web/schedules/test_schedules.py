@@ -15,7 +15,7 @@ from academy.classes import members, time_zones
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.gradebook import cell_values
 from academy.gradebook.models import Column, GradebookEvent
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quiz_management.forms import ScheduleForm
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
@@ -742,7 +742,7 @@ def test_an_archived_class_is_read_and_not_changed(ines, paths, school):
     assert statuses(ines, paths([*POSTING, "set/", "{held}/"]), "post") == {404}
     assert "Set a quiz" not in page(ines.get(at(school)))
     with pytest.raises(Refused, match="archived"):
-        scheduling.release(QuizSchedule.objects.get(), True)
+        releases.release(QuizSchedule.objects.get(), True)
 
 
 def test_buttons_answer_to_post_alone_and_ids_that_are_none_to_nobody(ines, paths, school):

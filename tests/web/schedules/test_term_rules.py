@@ -14,7 +14,7 @@ from academy.classes.models import SchoolClass
 from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.models import PolicyOverride, QuizSchedule
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import policy, visibility
 from tests.web.schedules.quiz_steps import EMPTY, override_address, submit_right_answer
 
 FORM = {
@@ -173,6 +173,8 @@ def test_a_quiz_of_a_later_term_takes_no_feedback_away(
     said = ines.post(f"/classes/{later.pk}/quizzes/set/", FORM | typed, follow=True).text
     assert ("may not see their feedback" in said) != stays
     assert ("Right." in as_user(alice).get(f"/attempts/{made.pk}/").text) == stays
-    assert policy.why_no_practice(alice, held.quiz, policy.now()), "practice is closed in any case"
+    assert visibility.why_no_practice(alice, held.quiz, policy.now()), (
+        "practice is closed in any case"
+    )
     QuizSchedule.objects.filter(school_class=later).update(opens_at=timezone.now())
     assert "Right." not in as_user(alice).get(f"/attempts/{made.pk}/").text

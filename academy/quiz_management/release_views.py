@@ -1,0 +1,91 @@
+"""The buttons that release results. They ask first if somebody has yet to sit the exam."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_POST
+
+from academy.classes.staff_views import managed
+from academy.quiz_management import releases
+from academy.quiz_management.views import schedule_of, warn
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models.schedules import When
+from academy.site.refusals import Refused
+
+
+class Step(NamedTuple):
+    apply: Callable[[QuizSchedule], QuizSchedule]
+    success: str
+    label: str = ""  # only a step that reveals something has these two
+    risk: str = ""
+
+
+STEPS = {
+    "marks": Step(
+        releases.release_marks,
+        "The marks of {quiz} are released.",
+        "Release marks",
+        "Each student will see their total, but no question. Later marks appear as they are given.",
+    ),
+    "release": Step(
+        partial(releases.release, shown=True),
+        "{quiz} is released{exceptions}.",
+        "Release solutions",
+        "Those who have submitted will see the questions and their answers, and can pass them on.",
+    ),
+    "dates": Step(
+        partial(releases.hold_results, holds=False),
+        "{quiz} now shows its results by date.",
+        "Show results by date",
+        "Students will see their questions after submitting, and the rest as the settings say.",
+    ),
+    "hold": Step(
+        partial(releases.hold_results, holds=True),
+        "{quiz} now gives only a receipt until you release it.",
+    ),
+    "back": Step(
+        partial(releases.release, shown=False),
+        "The results of {quiz} are hidden again{until}. Students may have seen them already.",
+    ),
+}
+
+
+@login_required
+@require_POST
+@never_cache
+def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    school_class = managed(request, pk)
+    held = schedule_of(school_class, schedule)
+    step = STEPS.get(request.POST.get("do", ""), STEPS["back"])
+    if step.risk and held.is_sealed and not request.POST.get("sure"):
+        turnout = releases.count_turnout(held)
+        if not turnout.is_complete:
+            page = {"class": school_class, "schedule": held, "turnout": turnout, "step": step}
+            return render(request, "quizzes/staff/release_confirm.html", page)
+    try:
+        held = step.apply(held)
+    except Refused as refused:
+        messages.error(request, str(refused))
+    else:
+        messages.success(request, describe_success(step, held))
+        if held.released_at and not held.holds_results:
+            warn(request, held, [])
+    return redirect("quiz_management:results", pk, schedule)
+
+
+def describe_success(step: Step, schedule: QuizSchedule) -> str:
+    names = {"score": "marks", "feedback": "feedback", "key": "key"}
+    never = [name for part, name in names.items() if schedule.get_when(part) == When.NEVER]
+    return step.success.format(
+        quiz=schedule.quiz,
+        exceptions=f", except {' and '.join(never)}" if never else "",
+        until="" if schedule.holds_results else " until their date",
+    )

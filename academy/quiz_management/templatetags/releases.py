@@ -1,0 +1,45 @@
+"""The release of results, on an assessment's page and in the overview of its class."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import template
+
+from academy.classes.access import Access
+from academy.classes.models import SchoolClass
+from academy.quiz_management import releases
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import policy
+from academy.tables.notes import listed
+
+register = template.Library()
+register.filter("listed", listed)
+
+
+@register.inclusion_tag("quizzes/staff/release_panel.html")
+def release_panel(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
+    return reveal_statement(schedule) | {
+        "class": schedule.school_class,
+        "may_release": may.manage and not schedule.school_class.archived,
+        "turnout": releases.count_turnout(schedule) if schedule.is_sealed else None,
+    }
+
+
+@register.inclusion_tag("quizzes/staff/release_statement.html")
+def reveal_statement(schedule: QuizSchedule) -> dict[str, Any]:
+    """What an exam reveals if it does not wait for a release."""
+    return {"schedule": schedule, "rules": policy.of_schedule(schedule, None)}
+
+
+@register.inclusion_tag("quizzes/staff/release_reminders.html")
+def release_reminders(school_class: SchoolClass) -> dict[str, Any]:
+    own = releases.select_unreleased().filter(school_class=school_class)
+    return {"class": school_class, "turnouts": releases.list_ready(own)}
+
+
+@register.filter
+def release_state(schedule: QuizSchedule) -> str:
+    if schedule.is_sealed:
+        return "results not released" if schedule.withholds_marks else "marks released"
+    return "results released" if schedule.released_at else ""

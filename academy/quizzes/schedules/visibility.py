@@ -1,0 +1,285 @@
+"""Decides what a person may see of a question and of its result. Every page, export and message for
+students asks here, and an import contract keeps them from reading `embargoes` themselves.
+
+Three things can withhold something:
+
+- An embargo, which a class imposes on everybody while it takes a question for marks.
+- The person's own attempt in progress, whose answers they must not look up elsewhere.
+- The rules of their class. An exam that holds its results is *sealed* until its solutions are
+  released: a finished attempt shows a receipt, and its total once the marks are released.
+
+Ask a `Viewer` about questions outside an attempt, `why_closed` about those inside one, and
+`disclose_attempt` or `disclose` about a result.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import datetime, timedelta
+from enum import Enum, auto
+from functools import cached_property
+from typing import Any
+
+from django.contrib.auth.models import AnonymousUser
+from django.db.models import QuerySet
+
+from academy.classes.access import is_somebody
+from academy.classes.models import Membership, Role
+from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.models.schedules import When
+from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules.embargoes import Embargo as Embargo
+from academy.quizzes.schedules.policy import Policy
+from academy.web import arrivals
+from labs.models import Run
+from labs.queries import compile_once
+from lessons.course.outlines import may_read_quiz
+from lessons.models import Question, Quiz
+
+# Of a result. "score" is the points of each question, and "feedback" includes regrades' reasons.
+PARTS = ("total", "score", "feedback", "key")
+BEING_GRADED = (State.IN_PROGRESS, State.SUBMITTED, State.NEEDS_REVIEW)
+SHOWS_NOTHING = Policy(score_when=When.NEVER, feedback_when=When.NEVER, key_when=When.NEVER)
+HAND_IN_FIRST = "Practice shows the right answers. Submit your attempt in class first."
+SEALED = "You can see this again when your instructor releases the solutions of the exam."
+
+
+# --- Questions outside an attempt ---
+
+
+class Use(Enum):
+    """The purpose for which a question would be shown."""
+
+    PRACTICE = auto()  # a quiz of a lesson, which staff can try in spite of an embargo
+    PAGE = auto()  # a question in a lesson's page
+    REVIEW = auto()  # whatever the site picks or reports by itself: reviews, retries and finals
+    MASTERY = auto()  # only the mark is used, so an exam's private question counts afterwards
+    PUBLIC = auto()  # shown to others, such as a poll in a lecture
+    BANK = auto()  # an instructor's search; they may be a student in another class
+    STATISTICS = auto()  # what a class got wrong, for its staff
+
+
+class Viewer:
+    """One person at one moment. The embargoes are read once, when they are first needed."""
+
+    def __init__(self, user: Any = None, at: datetime | None = None) -> None:
+        self.user = user or AnonymousUser()
+        self._at = at
+
+    @cached_property
+    def at(self) -> datetime:
+        return self._at or policy.now()
+
+    @cached_property
+    def _held(self) -> embargoes.Embargoed:
+        return embargoes.embargoed(self.at)
+
+    def find_hidden(self, use: Use, among: Collection[str] | None = None) -> set[str]:
+        """The ids of the questions to leave out, of those in `among` or of all."""
+        match use:
+            case Use.PRACTICE:
+                hidden = self._hide_unless_staff(among)
+            case Use.PAGE:
+                hidden = self._hide_unless_staff(among) | list_being_written(self.user)
+            case Use.REVIEW:
+                hidden = list_being_written(self.user).union(self._held)
+            case Use.MASTERY:
+                being_taken = {uid for uid, schedules in self._held.items() if schedules}
+                hidden = being_taken | list_being_written(self.user)
+            case Use.PUBLIC:
+                hidden = set(self._held)
+            case Use.BANK:
+                hidden = self._hide_own_classes()
+            case Use.STATISTICS:
+                hidden = set().union(*map(self._hide_unless_staff, self._group_by_cause(among)))
+        return hidden if among is None else hidden.intersection(among)
+
+    def find_embargo(self, quiz: Quiz) -> Embargo | None:
+        """The embargo that closes a quiz's practice. For staff, it does not `hide`."""
+        return embargoes.of_quiz(quiz, self.user, self.at, self._held)
+
+    def may_practise(self, quiz: Quiz) -> bool:
+        return not explain(self.find_embargo(quiz))
+
+    def keep_reviewable(self, questions: QuerySet[Question]) -> QuerySet[Question]:
+        """A review also shows no fixed key of a quiz that the student's class is still taking or
+        marking, even where the instructor allows practice.
+        """
+        own = Attempt.objects.filter(user=self.user.pk, state__in=BEING_GRADED)
+        quizzes = list(Quiz.objects.filter(pk__in=own.exclude(school_class=None).values("quiz")))
+        hidden = self.find_hidden(Use.REVIEW) if quizzes else set(self._held)
+        schedules = QuizSchedule.objects.filter(
+            school_class__in=self._select_classes(),
+            school_class__archived_at=None,
+            ungraded_at=None,
+        )
+        quizzes += [
+            schedule.quiz
+            for schedule in schedules.select_related("quiz")
+            if policy.for_user(schedule, self.user).goes_on(self.at)
+        ]
+        for_marks = {uid for quiz in quizzes for uid in quiz.uids}
+        return questions.exclude(uid__in=hidden).exclude(
+            uid__in=for_marks, current__has_fixed_key=True
+        )
+
+    def _keep_held(self, among: Collection[str] | None) -> set[str]:
+        return set(self._held) if among is None else self._held.keys() & among
+
+    def _hide_unless_staff(self, among: Collection[str] | None) -> set[str]:
+        uids = self._keep_held(among)
+        return uids if explain(embargoes.of(uids, self.user, self.at, self._held)) else set()
+
+    def _group_by_cause(self, among: Collection[str] | None) -> list[set[str]]:
+        groups = defaultdict(set)
+        for uid in self._keep_held(among):
+            groups[*self._held[uid], *self._held.exams_with([uid])].add(uid)
+        return list(groups.values())
+
+    def _hide_own_classes(self) -> set[str]:
+        classes = set(self._select_classes())
+        return {
+            uid
+            for uid, schedules in (self._held.items() if classes else ())
+            if any(schedule.school_class_id in classes for schedule in schedules)
+        }
+
+    def _select_classes(self) -> QuerySet[Membership, int]:
+        enrolments = Membership.objects.agreed().filter(user=self.user.pk, role=Role.STUDENT)
+        own = enrolments if is_somebody(self.user) else enrolments.none()
+        return own.values_list("school_class", flat=True)
+
+
+def list_being_written(user: Any) -> set[str]:
+    """The questions of the quizzes that the user is taking for marks at this moment."""
+    return {uid for quiz in _list_running(user.pk) for uid in quiz.uids} if user.pk else set()
+
+
+@compile_once
+def _list_running(user: int) -> QuerySet[Quiz]:
+    return Quiz.objects.filter(
+        attempts__user=user, attempts__state=State.IN_PROGRESS, attempts__school_class__isnull=False
+    ).order_by()
+
+
+def why_no_practice(user: Any, quiz: Any, at: datetime) -> str:
+    """Why this user must not practise this quiz now, or "" if they may."""
+    found = quiz if isinstance(quiz, Quiz) else Quiz.objects.get(pk=quiz)
+    if not may_read_quiz(user, found):
+        return "The lesson of this quiz is not open to you, so you cannot practise it."
+    if found.uids & list_being_written(user):
+        return HAND_IN_FIRST
+    return explain(embargoes.of_quiz(found, user, at))
+
+
+def why_no_sharing(run: Run) -> str:
+    """Why a run that answers a question must not be passed on now, or "" if it may."""
+    return embargoes.of_run(run)
+
+
+def explain(embargo: Embargo | None) -> str:
+    return str(embargo) if embargo is not None and embargo.hides else ""
+
+
+# --- Questions inside an attempt ---
+
+
+def why_closed(attempt: Attempt, *, is_saving: bool = False) -> str:
+    """Why its own student must not open the questions of an attempt now, or "" if they may. A seal
+    does not stop a save, because staff can accept late answers.
+    """
+    return SEALED if not is_saving and find_seal(attempt) else explain(embargo_of(attempt))
+
+
+def find_seal(attempt: Attempt) -> QuizSchedule | None:
+    """The schedule of the exam, if this attempt shows only a receipt. At most one query."""
+    if attempt.practice or attempt.state == State.IN_PROGRESS or not attempt.quiz.is_exam:
+        return None
+    schedule = policy.schedule_of(attempt)
+    return schedule if schedule and schedule.is_sealed else None
+
+
+def embargo_of(attempt: Attempt) -> Embargo | None:
+    """The embargo that hides the questions of an attempt even from its student: others are asked
+    them for marks, and the class in which it was made is done with them. Only where `hides` says
+    so; staff see them all the same. It does not stop an answer that arrived in time.
+    """
+    at = policy.now()
+    if attempt.school_class is not None:
+        rules = policy.of_class(attempt, attempt.school_class)
+        grace = timedelta(seconds=rules.grace_s if attempt.state == State.IN_PROGRESS else 0)
+        if rules.goes_on(at - arrivals.measure_wait() - grace):
+            return None
+    embargo = embargoes.of_attempt(attempt, at)
+    return None if embargo and keeps_feedback(attempt, embargo) else embargo
+
+
+# --- Results ---
+
+
+def disclose(rules: Policy, at: datetime | None = None) -> dict[str, bool]:
+    """Whether a student with these rules sees each of PARTS. The rules of their class are enough
+    for the total and the score, but feedback and key need those of `restrict_rules`.
+    """
+    at = at or policy.now()
+    return {part: rules.shows(part, at) for part in PARTS}
+
+
+def disclose_attempt(attempt: Attempt, at: datetime | None = None) -> dict[str, bool]:
+    return disclose(restrict_rules(attempt), at)
+
+
+def restrict_rules(attempt: Attempt) -> Policy:
+    """The rules of an attempt, less what embargoes and the student's other attempts withhold."""
+    if attempt.practice:
+        why = why_no_feedback(attempt, policy.now())
+        return replace(SHOWS_NOTHING, reason=why) if why else policy.PRACTICE
+    rules = policy.of_attempt(attempt)
+    return wait_for_other_classes(rules, attempt) if attempt.is_over else rules
+
+
+def wait_for_other_classes(rules: Policy, attempt: Attempt) -> Policy:
+    """Where other classes are asked the same questions for marks, no more is told than they tell
+    their own students now, and by a class that is done with them nothing. Where `keeps_feedback`
+    says so, only the key is lost.
+    """
+    at = policy.now()
+    embargo = embargoes.of_attempt(attempt, at)
+    if embargo is None or not embargo.hides:
+        return rules
+    others = [policy.of_schedule(one, None) for one in embargo.schedules]
+    open_still = rules.goes_on(at)
+    held = [
+        what
+        for what in (("key",) if keeps_feedback(attempt, embargo) else ("feedback", "key"))
+        if not (open_still and all(one.shows(what, at) for one in others))
+    ]
+    if not held:
+        return rules
+    return replace(
+        rules,
+        elsewhere=True,
+        feedback_when=When.NEVER if "feedback" in held else rules.feedback_when,
+        key_when=When.NEVER if "key" in held else rules.key_when,
+    )
+
+
+def keeps_feedback(attempt: Attempt, embargo: Embargo) -> bool:
+    """Feedback gives answers away, so a former student waits for it like everybody else. The
+    exception is an ordinary quiz that never closes, which would take it for a whole term.
+    """
+    is_archived = attempt.school_class is not None and attempt.school_class.archived
+    is_guarded = any(one.closes_at or one.quiz.is_exam for one in embargo.schedules)
+    return is_archived and embargo.school_class is None and not is_guarded
+
+
+def why_no_feedback(attempt: Attempt, at: datetime) -> str:
+    """Why an attempt in practice must not tell right from wrong now; nothing where it may."""
+    if attempt.final_of and not attempt.is_over:
+        return "A final shows its feedback after you have submitted it."
+    shared = attempt.items.filter(
+        question_version__question__uid__in=list_being_written(attempt.user)
+    )
+    return HAND_IN_FIRST if shared.exists() else explain(embargoes.of_attempt(attempt, at))
