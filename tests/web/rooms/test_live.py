@@ -29,8 +29,8 @@ def ask(client, attempt, text="<i>Half</i> of what?"):
 
 def test_live_lists_everybody_with_the_absent_first(exam, attempt, laptop, ines, alice, bob):
     save(laptop, attempt, "most")
-    assert read_row(ines, exam, alice) == "alice Writing 1 of 3 44 min just now ···"
-    assert read_row(ines, exam, bob) == "bob Not begun Set a make-up ···"
+    assert read_row(ines, exam, alice) == "alice Writing 1 of 3 44 min just now"
+    assert read_row(ines, exam, bob) == "bob Not begun Set a make-up"
     bob.memberships.update(listed_as="Z<i>")
     page = ines.get(locate(exam)).text
     assert "Z<i>" not in page and page.index("Z&lt;i&gt;") < page.index(">alice")
@@ -49,7 +49,7 @@ def test_the_time_lost_to_a_dead_laptop_is_offered_once(exam, attempt, as_user, 
     for status in (200, 422):
         reply = act(ines, exam, alice, "time", minutes=4, reason="Flat.", seen=attempt.deadline_at)
         assert reply.status_code == status
-    assert read_row(ines, exam, alice).endswith("44 min (+ 4 min) just now ···")
+    assert read_row(ines, exam, alice).endswith("44 min (+ 4 min) just now")
 
 
 def test_a_reply_goes_to_the_message_that_was_read(exam, attempt, laptop, ines, alice):
