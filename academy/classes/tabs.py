@@ -43,12 +43,10 @@ STAFF_TABS = {
         Page("Insight", "insight:class", ("insight",)),
         GALLERY,
     ],
-    "Grades": [
-        Page("Gradebook", "gradebook:grid", ("gradebook",)),
-        Page("Quizzes", "quiz_management:quizzes", ("quizzes",)),
-        Page("Exams", "exams:list", ("exams",), "manage"),
-        Page("Regrades", "class_regrades:regrades", ("regrades",), "change"),
+    "Assessments": [
+        Page("Assessments", "quiz_management:quizzes", ("quizzes", "exams", "regrades"))
     ],
+    "Grades": [Page("Gradebook", "gradebook:grid", ("gradebook",))],
     "People": [
         Page("Members", "classes:people", ("people", "members", "roster", "invitations")),
         Page("Sections", "classes:sections", ("sections",), "change"),

@@ -39,6 +39,16 @@ class Row:
     def uids(self) -> list[str]:
         return [candidate.uid for candidate in self.pool]
 
+    @property
+    def points(self) -> Decimal:
+        return Decimal((self.slot.get("points") or self.pool[0].version.points) if self.pool else 0)
+
+    def build_quiz_slot(self) -> dict[str, Any]:
+        points = {"points": self.slot["points"]} if self.slot.get("points") else {}
+        if len(self.pool) == 1:
+            return {"ask": self.uids[0], **points}
+        return {"pool": f"question-{self.number}", "pick": 1, "of": self.uids, **points}
+
 
 @dataclass(frozen=True, kw_only=True)
 class Draft:
@@ -57,11 +67,11 @@ class Draft:
 
     @property
     def points(self) -> Decimal:
-        return sum((candidate.version.points for candidate in self.sample), Decimal(0))
+        return sum((row.points for row in self.rows), Decimal(0))
 
     @property
     def memorisable_percent(self) -> int:
-        points = (asked.version.points for asked in self.sample if asked.can_be_memorised)
+        points = (row.points for row in self.rows if row.pool and row.pool[0].can_be_memorised)
         return round(100 * sum(points, Decimal(0)) / (self.points or 1))
 
     @property
@@ -72,6 +82,11 @@ class Draft:
     def limit_minutes(self) -> int:
         limit_s = self.schedule.time_limit_s if self.schedule else None
         return limit_s // 60 if limit_s else self.exam.minutes
+
+    @property
+    def settings(self) -> QuizSchedule | Exam:
+        """The one whose `instructions` and `shuffle` hold."""
+        return self.schedule or self.exam
 
     @property
     def is_short(self) -> bool:
@@ -106,7 +121,9 @@ class Draft:
     def digest(self) -> str:
         """Changes with any question that a paper may have."""
         pools = [[candidate.version.pk for candidate in row.pool] for row in self.rows]
-        return selection.derive_seed(str(pools))
+        points = [f"{row.number} {row.points}" for row in self.rows if row.slot.get("points")]
+        order = [] if self.exam.shuffle else ["in order"]
+        return selection.derive_seed(str(pools), *points, *order)
 
     def prepare_runs(self) -> None:
         """Has workers simulate the runs of its predictions, without waiting for them."""
@@ -119,12 +136,7 @@ class Draft:
             raise Refused("An exam needs at least one question.")
         if problems := [row.problem for row in self.rows if row.problem]:
             raise Refused(" ".join(problems))
-        return [
-            {"pool": f"question-{row.number}", "pick": 1, "of": row.uids}
-            if len(row.pool) > 1
-            else {"ask": row.uids[0]}
-            for row in self.rows
-        ]
+        return [row.build_quiz_slot() for row in self.rows]
 
 
 def load_draft(exam: Exam, user: Any, *, is_changed: bool = False) -> Draft:

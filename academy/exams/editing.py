@@ -4,7 +4,7 @@ schedule, and raises Refused. A change to a set exam reaches its quiz at once.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
 
@@ -16,7 +16,7 @@ from academy.exams import balance, candidates, setting
 from academy.exams.candidates import Candidate
 from academy.exams.drafts import Draft, Row, load_draft
 from academy.exams.models import EXAMS_MAX, SLOTS_MAX, Exam, Part, generate_seed, make_slot
-from academy.quiz_management import scheduling
+from academy.quiz_management import arranging
 from academy.site.refusals import Refused
 from lessons.item_bank.selection import Criteria
 
@@ -36,7 +36,9 @@ def create_exam(
 
 
 def fill_slots(exam: Exam, user: Any, rows: Sequence[Row]) -> None:
-    """Keeps the pinned rows and draws the rest."""
+    """Keeps the pinned rows and draws the rest. An exam without pages draws nothing."""
+    if not exam.parts:
+        return
     pinned = [row for row in rows if row.slot["is_pinned"] and row.pool]
     kept = candidates.describe_versions(exam, (row.pool[0].version for row in pinned))
     drawable = drop_rejected(exam, candidates.list_drawable(exam, user))
@@ -57,8 +59,8 @@ def change_exam(exam: Exam, user: Any) -> Iterator[Draft]:
     """Yields the exam as it is now, and stores what the block does to `exam`."""
     with transaction.atomic():
         schedule = setting.lock_exam(exam)
-        if schedule and scheduling.attempts_at(schedule):
-            raise Refused("Somebody has begun this exam, so its questions can no longer change.")
+        if schedule:
+            arranging.check_unbegun(schedule)
         yield load_draft(exam, user)
         if len(exam.slots) > SLOTS_MAX:
             raise Refused(f"An exam can have at most {SLOTS_MAX} questions.")
@@ -84,6 +86,33 @@ def change_outline(exam: Exam, user: Any, *, title: str, minutes: int, parts: li
         exam.title, exam.minutes, exam.parts = title, minutes, parts
         if needs_draw:
             fill_slots(exam, user, draft.rows)
+
+
+def arrange_slots(exam: Exam, user: Any, data: Mapping[str, str]) -> None:
+    """Takes the points and the order from the form of the Questions part."""
+    with change_exam(exam, user) as draft:
+        layout = arranging.read_layout(
+            data,
+            [(slot["id"], slot.get("points", "")) for slot in exam.slots],
+            {row.slot["id"]: row.pool[0].version.points for row in draft.rows if row.pool},
+        )
+        if arranging.find_moved(data):  # or draws that share candidates would trade questions
+            for row in draft.rows:
+                row.slot["candidates"] = row.uids or row.slot["candidates"]
+        exam.slots = [get_row(draft, key).slot for key, _ in layout]
+        for slot, (_, points) in zip(exam.slots, layout, strict=True):
+            slot["points"] = points
+        exam.shuffle = arranging.read_shuffle(data)
+        if draft.schedule:
+            arranging.save_layout(draft.schedule, [], shuffle=exam.shuffle)
+
+
+@transaction.atomic
+def save_instructions(exam: Exam, text: str) -> None:
+    if schedule := setting.lock_exam(exam):
+        arranging.save_instructions(schedule, text)
+    exam.instructions = text
+    exam.save(update_fields=["instructions"])
 
 
 def draw_again(exam: Exam, user: Any) -> None:
@@ -165,5 +194,5 @@ def add_draw(exam: Exam, user: Any, criteria: Criteria) -> None:
 @transaction.atomic
 def delete_exam(exam: Exam) -> None:
     if setting.lock_exam(exam):
-        raise Refused("This exam is set. Remove it from the class under “Rules” first.")
+        raise Refused("This exam is published. Unpublish it under Settings first.")
     exam.delete()

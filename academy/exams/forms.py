@@ -15,7 +15,8 @@ from academy.gradebook import categories
 from academy.gradebook.models import WEIGHT_MAX, Category
 from academy.question_bank.filters import FilterForm
 from academy.quiz_management.fields import ExactField, WholeField
-from academy.quiz_management.forms import POINTS_MAX, OnTheClassClock
+from academy.quiz_management.forms import POINTS_MAX, SittingForm
+from academy.quizzes.models import Mode
 from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.schedules import policy
 from lessons.item_bank.selection import Criteria
@@ -38,6 +39,7 @@ class OutlineForm(forms.Form):
 
     def __init__(self, school_class: SchoolClass, data: Any, draft: Draft | None = None) -> None:
         super().__init__(data)
+        self.needs_pages = bool(draft.exam.parts) if draft else "empty" not in self.data
         self.plan, self.course = scope.list_weeks(school_class), scope.list_lessons(school_class)
         offer_choices(self, "weeks", {week.title: "" for week in self.plan})
         offer_choices(self, "lessons", {lesson.title: "" for lesson in self.course})
@@ -63,7 +65,9 @@ class OutlineForm(forms.Form):
             for lesson in self.course
         ]
         data["parts"] = [part for part in parts if part["pages"]]
-        if not data["parts"]:
+        if "empty" in self.data:
+            data["parts"] = []
+        if self.needs_pages and not data["parts"]:
             self.add_error(None, "Choose at least one page, or a week that has pages.")
         return data
 
@@ -76,7 +80,11 @@ class SearchForm(forms.Form):
     source = forms.ChoiceField(
         label="From",
         required=False,
-        choices=[("", "The exam's pages"), ("bank", "The whole bank")],
+        choices=[
+            ("", "The exam's pages"),
+            ("own", "Your own questions"),
+            ("bank", "The whole bank"),
+        ],
     )
 
     def build_criteria(self, exam: Exam) -> Criteria:
@@ -89,7 +97,7 @@ class SearchForm(forms.Form):
         )
 
 
-class SetForm(OnTheClassClock):
+class SetForm(SittingForm):
     """The few rules that an exam needs. It is due when it closes."""
 
     time_limit = WholeField(1, TIME_LIMIT_S_MAX // 60, "minutes", label="Time limit in minutes")
@@ -116,7 +124,9 @@ class SetForm(OnTheClassClock):
     )
 
     def __init__(self, exam: Exam, data: Any) -> None:
-        super().__init__(data, initial={"time_limit": exam.minutes})
+        super().__init__(
+            data, initial={"time_limit": exam.minutes, "mode": Mode.ROOM, "category": "new"}
+        )
         self.begin(exam.school_class, None)
         del self.fields["due_at"]
         self.fields["opens_at"].required = self.fields["closes_at"].required = True
@@ -127,8 +137,7 @@ class SetForm(OnTheClassClock):
             for pk, category in self.categories.items()
         }
         others = {"new": "A new category", "none": "No category"}
-        prompt = {"": "Choose a category"} if existing else {}
-        offer_choices(self, "category", prompt | existing | others)
+        offer_choices(self, "category", existing | others)
         if category := categories.choose_category(exam.school_class, categories.EXAM, exam.title):
             self.initial.update(category=str(category.pk), category_name="")
 
@@ -150,6 +159,7 @@ class SetForm(OnTheClassClock):
         new = Category(school_class=self.school_class, name=data["category_name"])
         return {
             "rules": {
+                **self.read_mode(),
                 "opens_at": data["opens_at"],
                 "due_at": data["closes_at"],
                 "closes_at": data["closes_at"],

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterable
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from django.db import models
 
@@ -27,6 +27,7 @@ class Slot(TypedDict):
     id: str
     candidates: list[str]  # the best first; a pinned slot has one
     is_pinned: bool
+    points: NotRequired[str]  # in place of those of its questions
 
 
 def make_slot(candidates: Iterable[str], *, is_pinned: bool = False) -> Slot:

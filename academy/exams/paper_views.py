@@ -5,15 +5,17 @@ from __future__ import annotations
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.classes.invitation_views import number
+from academy.classes.staff_views import managed
 from academy.exams import papers
 from academy.exams.drafts import load_draft
 from academy.exams.forms import PrintForm
 from academy.exams.views import get_exam, render_exam, return_to_exam
+from academy.quiz_management.views import schedule_of
 from academy.site.refusals import Refused
 
 STUDENTS = (1, 2, 3)
@@ -70,5 +72,38 @@ def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> 
     if not chosen:
         raise Http404("The exam has no such version.")
     sheets = papers.lay_out(chosen, show_key=show_key, is_printed=True)
-    minutes = load_draft(exam, request.user).limit_minutes
-    return render_exam(request, "papers", exam, sheets=sheets, show_key=show_key, minutes=minutes)
+    draft = load_draft(exam, request.user)
+    return render_exam(
+        request,
+        "papers",
+        exam,
+        sheets=sheets,
+        show_key=show_key,
+        minutes=draft.limit_minutes,
+        instructions=draft.settings.instructions,
+    )
+
+
+@login_required
+@require_safe
+@never_cache
+def print_quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """`?count=` versions of the quiz of a lesson, or with `?key` their keys."""
+    assessment = schedule_of(managed(request, pk, archived=True), schedule)
+    count, show_key = number(request.GET.get("count", "1")), "key" in request.GET
+    if not 1 <= count <= papers.VERSIONS_MAX:
+        raise Http404(f"You can print 1 to {papers.VERSIONS_MAX} versions.")
+    try:
+        dealt = [papers.deal_lesson_paper(assessment, n + 1) for n in range(count)]
+    except Refused as refused:
+        messages.error(request, str(refused))
+        return redirect("quiz_management:content", pk, schedule)
+    page = {
+        "class": assessment.school_class,
+        "schedule": assessment,
+        "sheets": papers.lay_out(dealt, show_key=show_key, is_printed=True),
+        "show_key": show_key,
+        "minutes": (assessment.time_limit_s or 0) // 60,
+        "instructions": assessment.instructions,
+    }
+    return render(request, "exams/papers.html", page)

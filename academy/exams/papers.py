@@ -7,14 +7,19 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
+from django.utils.crypto import salted_hmac
+
 from academy.exams.drafts import Draft, load_draft
 from academy.exams.models import Exam, Paper
-from academy.quiz_management import scheduling
+from academy.quiz_management import marking, scheduling
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import derive_seed, draw_paper
 from lessons.models import QuestionVersion
+from lessons.questions import registry
 from lessons.questions.model import Question, QuestionType
 
 VERSIONS_MAX = 8  # of an exam as it is now
@@ -48,17 +53,32 @@ def fits_on_paper(kind: QuestionType) -> bool:
 
 def deal_paper(draft: Draft, number: int, use: str) -> Paper:
     """Not saved. Raises Refused."""
-    seed, items = derive_seed(draft.exam.seed, use, str(number)), []
-    shuffle = draft.schedule is None or draft.schedule.shuffle
-    for uid in draw_paper(draft.build_quiz_slots(), seed, shuffle):
-        asked, dealt = draft.questions[uid], {}
+    seed = derive_seed(draft.exam.seed, use, str(number))
+    versions = {uid: asked.version for uid, asked in draft.questions.items()}
+    items = deal_items(draft.build_quiz_slots(), versions, seed, draft.settings.shuffle)
+    return Paper(exam=draft.exam, number=number, items=items, digest=draft.digest)
+
+
+def deal_lesson_paper(schedule: QuizSchedule, number: int) -> Paper:
+    """For the quiz of a lesson. It is never saved, so it follows the lesson. Raises Refused."""
+    seed = salted_hmac("printed quiz", f"{schedule.pk} {number}", algorithm="sha256").hexdigest()
+    slots, versions = layouts.list_slots(schedule), marking.published_versions(schedule)
+    return Paper(number=number, items=deal_items(slots, versions, seed, schedule.shuffle))
+
+
+def deal_items(
+    slots: Sequence[layouts.Slot], versions: Mapping[str, QuestionVersion], seed: str, shuffle: bool
+) -> list[list[Any]]:
+    items = []
+    for uid in draw_paper(slots, seed, shuffle):
+        version, dealt = versions[uid], {}
         try:
-            if fits_on_paper(asked.kind):
-                dealt = dealing.deal(asked.version, derive_seed(seed, uid), dealing.Purpose.MARKS)
+            if fits_on_paper(registry.type_of(version.question.type)):
+                dealt = dealing.deal(version, derive_seed(seed, uid), dealing.Purpose.MARKS)
         except LabError as error:
             raise Refused(str(error)) from error
-        items.append([asked.version.pk, dealt])
-    return Paper(exam=draft.exam, number=number, items=items, digest=draft.digest)
+        items.append([version.pk, {**dealt, **layouts.deal_points(slots, uid)}])
+    return items
 
 
 def store_papers(exam: Exam, user: Any, count: int) -> None:

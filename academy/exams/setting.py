@@ -57,7 +57,7 @@ def set_exam(
     gets the weight. Raises Refused.
     """
     if lock_exam(exam):
-        raise Refused("This exam is already set. Change its rules instead.")
+        raise Refused("This exam is already published. Change its settings instead.")
     columns.check_title(exam.school_class, exam.title)
     if category and category.pk is None:
         categories.save_category(
@@ -67,7 +67,14 @@ def set_exam(
     schedule = scheduling.set_quiz(
         exam.school_class,
         store_quiz(load_draft(exam, user)),
-        rules={**RULES, "time_limit_s": 60 * exam.minutes, **rules},
+        rules={
+            **RULES,
+            "time_limit_s": 60 * exam.minutes,
+            "instructions": exam.instructions,
+            "shuffle": exam.shuffle,
+            "shuffle_choices": not exam.shuffle,
+            **rules,
+        },
         points=points,
         weight=weight,
     )

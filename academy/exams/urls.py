@@ -9,6 +9,7 @@ urlpatterns = [
     path("<int:pk>/exams/", views.list_exams, name="list"),
     path("<int:pk>/exams/new/", views.create_exam, name="new"),
     path("<int:pk>/quizzes/<int:schedule>/exam/", views.find_exam, name="find"),
+    path("<int:pk>/quizzes/<int:schedule>/print/", paper_views.print_quiz, name="print_quiz"),
     path(f"{EXAM}/", views.show_exam, name="exam"),
     path(f"{EXAM}/outline/", views.change_outline, name="outline"),
     path(f"{EXAM}/edit/", views.edit_exam, name="edit"),

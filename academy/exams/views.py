@@ -19,7 +19,7 @@ from academy.exams.drafts import load_draft
 from academy.exams.forms import OutlineForm, SearchForm, SetForm
 from academy.exams.models import Exam
 from academy.question_bank.filters import match_word
-from academy.quiz_management import scheduling
+from academy.quiz_management import arranging
 from academy.quiz_management.views import schedule_of, warn
 from academy.site.refusals import Refused
 
@@ -50,12 +50,8 @@ def return_to_exam(exam: Exam, slot_id: str = "") -> HttpResponse:
 @require_safe
 @never_cache
 def list_exams(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = managed(request, pk, archived=True)
-    schedules: dict[int | None, Any] = {
-        schedule.quiz_id: schedule for schedule in school_class.quiz_schedules.all()
-    }
-    exams = [(exam, schedules.get(exam.quiz_id)) for exam in school_class.exams.all()]
-    return render(request, "exams/list.html", {"class": school_class, "exams": exams})
+    managed(request, pk, archived=True)
+    return redirect("quiz_management:quizzes", pk)
 
 
 @login_required
@@ -74,6 +70,8 @@ def create_exam(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         if form.is_valid():
             exam = editing.create_exam(school_class, request.user, **form.cleaned_data)
+            if not exam.parts:
+                return redirect(reverse("exams:add", args=[pk, exam.pk], query={"source": "own"}))
             return return_to_exam(exam)
     except Refused as refused:
         form.add_error(None, str(refused))
@@ -101,7 +99,7 @@ def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id, archived=True)
     draft = load_draft(exam, request.user)
     draft.prepare_runs()
-    has_begun = draft.schedule and scheduling.attempts_at(draft.schedule)
+    has_begun = draft.schedule and arranging.has_begun(draft.schedule)
     may_edit = not (has_begun or exam.school_class.archived)
     return render_exam(request, "exam", exam, draft=draft, has_begun=has_begun, may_edit=may_edit)
 
@@ -111,10 +109,22 @@ def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 def edit_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     """Returns to the place on the page at which the button was pressed."""
     exam, user = get_exam(request, pk, exam_id), request.user
-    action, slot_id = request.POST.get("do", ""), request.POST.get("slot", "")
+    data = request.POST.dict()
+    action, slot_id = data.get("do", ""), data.get("slot") or request.GET.get("slot", "")
     before = [slot["id"] for slot in exam.slots]
     try:
-        if uid := request.POST.get("pin"):
+        if "layout" in data:
+            editing.arrange_slots(exam, user, data)
+        if moved := arranging.find_moved(data):
+            if "shuffle" in data:
+                messages.info(request, arranging.NOT_SHUFFLED)
+            return return_to_exam(exam, moved if moved in before else "")
+        if "instructions" in data:
+            editing.save_instructions(exam, arranging.read_instructions(data))
+            messages.success(request, "Saved the instructions.")
+        elif action == "save":
+            messages.success(request, "Saved the points and order.")
+        elif uid := data.get("pin"):
             slot_id = editing.pin_question(exam, user, uid)
         elif action in SLOT_ACTIONS:
             SLOT_ACTIONS[action](exam, user, slot_id)
@@ -125,7 +135,7 @@ def edit_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
         elif action == "delete":
             editing.delete_exam(exam)
             messages.success(request, f"Deleted the draft “{exam}”.")
-            return redirect("exams:list", pk)
+            return redirect("quiz_management:quizzes", pk)
     except Refused as refused:
         messages.error(request, str(refused))
         return return_to_exam(exam)
@@ -147,12 +157,18 @@ def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
             if "draw" in request.POST:
                 editing.add_draw(exam, user, form.build_criteria(exam))
                 return return_to_exam(exam, exam.slots[-1]["id"])
+            if "ticked" in request.POST:
+                for uid in request.POST.getlist("uids")[:RESULTS_PER_PAGE]:
+                    editing.add_question(exam, user, uid)
+                return return_to_exam(exam)
             editing.add_question(exam, user, request.POST.get("uid", ""))
             messages.success(request, f"Added it as question {len(exam.slots)}.")
         except Refused as refused:
             messages.error(request, str(refused))
         return redirect(request.get_full_path())
     allowed = candidates.select_allowed(exam.school_class, user)
+    if form.cleaned_data["source"] == "own":
+        allowed = allowed.filter(owner=user)
     questions = candidates.search_questions(allowed, user, form.build_criteria(exam))
     questions = questions.filter(*map(match_word, form.cleaned_data["words"].split()))
     ordered = questions.order_by("-is_private", "current__has_fixed_key", "pk")
@@ -174,11 +190,11 @@ def set_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id)
     draft, form = load_draft(exam, request.user), SetForm(exam, request.POST or None)
     if draft.schedule:
-        return return_to_exam(exam)
+        return redirect("quiz_management:change", pk, draft.schedule.pk)
     try:
         if form.is_valid():
             schedule = setting.set_exam(exam, request.user, **form.build_arguments())
-            messages.success(request, f"Set “{exam}” for this class.")
+            messages.success(request, f"Published “{exam}”.")
             warn(request, schedule, form.notes)
             return return_to_exam(exam)
     except Refused as refused:

@@ -19,11 +19,11 @@ from django.db.models import QuerySet
 
 from academy.classes import members
 from academy.classes.models import Membership, SchoolClass
-from academy.gradebook import categories, signals
+from academy.gradebook import categories, paper_marks, signals
 from academy.gradebook.models import COLUMNS_MAX, Column, GradebookEvent
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.marking import marks
-from academy.quizzes.models import Attempt, QuizSchedule
+from academy.quizzes.models import Attempt, Mode, QuizSchedule
 from academy.quizzes.models import State as AttemptState
 from academy.quizzes.models.schedules import Aggregate
 from academy.quizzes.schedules import policy
@@ -203,6 +203,11 @@ def compute_grades(
     column: Column, schedule: QuizSchedule, users: Collection[int]
 ) -> dict[int, tuple[Decimal | None, dict[str, Any]]]:
     """Returns each student's grade and its explanation, as plain data."""
+    if schedule.mode == Mode.PAPER:
+        scores = paper_marks.load_scores(schedule)
+        return {
+            user: paper_marks.compute_grade(column, schedule, scores.get(user)) for user in users
+        }
     attempts = list(select_attempts(schedule, users))
     rules, graded = policy.of_students(schedule, users), load_marks(attempts)
     by_user: dict[int, list[Attempt]] = {user: [] for user in users}

@@ -20,10 +20,11 @@ from academy.gradebook import cell_values, consistency, grid, total_explanations
 from academy.gradebook.cell_values import Cell, State, format_exact
 from academy.gradebook.models import Column, GradebookEvent
 from academy.gradebook.numbers import format_percent, format_precise
+from academy.gradebook.paper_marks import PAPER
 from academy.gradebook.total import compute_total
 from academy.quizzes.marking import marks
 from academy.quizzes.marking.marks import Graded, Score
-from academy.quizzes.models import Attempt, GradeEvent, PolicyOverride
+from academy.quizzes.models import Attempt, GradeEvent, Mode, PolicyOverride
 from academy.quizzes.models import State as AttemptState
 from academy.quizzes.models.schedules import Aggregate
 from academy.quizzes.schedules import policy
@@ -139,6 +140,9 @@ def explain_attempts(
     column: Column, enrolment: Membership, rules: Policy
 ) -> tuple[list[AttemptExplanation], tuple[Decimal | None, dict[str, Any]]]:
     """Explains the attempts at a column's quiz, and computes the grade from those that are over."""
+    if column.schedule and column.schedule.mode == Mode.PAPER:
+        user = enrolment.user_id
+        return [], cell_values.compute_grades(column, column.schedule, [user])[user]
     quiz = column.schedule.quiz_id if column.schedule else None
     attempts = list(
         Attempt.objects.filter(
@@ -261,6 +265,12 @@ def explain_grade(column: Column, computed: tuple[Decimal | None, Mapping[str, A
     points, why = computed
     if points is None:
         return []
+    if score := why.get(PAPER):
+        curve = f", and the curve {why['curve']}" if "curve" in why else ""
+        return [
+            f"The paper got {score[0]} of {score[1]} points{curve}. That makes "
+            f"{format_precise(points)} of {format_precise(column.points)}."
+        ]
     shares = [Decimal(attempt["counts"]) for attempt in why["attempts"]]
     chosen = format_precise(cell_values.aggregate_scores(why["aggregate"], shares))
     return [
@@ -365,6 +375,8 @@ def state_verdict(
 ) -> str:
     if column.schedule is None:
         return "This column is marked by hand, so there is nothing to compute."
+    if PAPER in computed[1] and agrees:
+        return "Calculated again from the mark of the paper. The log says the same."
     counted = [attempt for attempt in attempts if attempt.counted]
     if not counted and agrees:
         return "Calculated again: no attempt has a mark. The log says the same."

@@ -294,8 +294,8 @@ def reason(version: QuestionVersion, doubt: Doubt) -> str:
     said = question_store.get_question_type(asked).answer_in_words(asked, loads(doubt.said))
     (best, best_key), (weakest, weakest_key) = doubt.best, doubt.weakest
     return (
-        f"“{said}” counts as wrong, but students who gave this answer did better in the rest "
-        f"of the quiz than students who gave the right one. Of the {doubt.half} best students, "
+        f"“{said}” counts as wrong, but students who gave this answer did better in the other "
+        f"questions than students who gave the right one. Of the {doubt.half} best students, "
         f"{best} gave this answer and {best_key} the right one. Of the {doubt.half} weakest, "
         f"{weakest} gave this answer and {weakest_key} the right one."
     )

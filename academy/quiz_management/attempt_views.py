@@ -28,6 +28,7 @@ from academy.quizzes.marking import interventions, late_answers, marks, reopenin
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 
 PER_PAGE = 50
 INTERVENTIONS = {
@@ -129,6 +130,7 @@ def attempt_page(
         "class": found,
         "may": may,
         "schedule_pk": schedule,
+        "schedule": schedule_of(found, schedule),
         "attempt": held,
         "looked": looked,
         "score": score,
@@ -149,7 +151,12 @@ def attempt_page(
 
 
 def mark_form(item: AttemptItem, data: Any = None) -> MarkForm:
-    return MarkForm(rubric_versions.of(item).points, data, prefix=f"q{item.slot}", auto_id="id_%s")
+    return MarkForm(
+        question_store.get_points(rubric_versions.of(item), item.dealt),
+        data,
+        prefix=f"q{item.slot}",
+        auto_id="id_%s",
+    )
 
 
 @login_required

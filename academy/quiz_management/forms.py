@@ -19,7 +19,7 @@ from academy.formats.plurals import counted
 from academy.gradebook.models import WEIGHT_MAX, Column
 from academy.quiz_management import scheduling
 from academy.quiz_management.fields import ExactField, ReasonField, WholeField
-from academy.quizzes.models import PolicyOverride, QuizSchedule
+from academy.quizzes.models import Mode, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import (
     ATTEMPTS_MAX,
     GRACE_S,
@@ -28,6 +28,7 @@ from academy.quizzes.models.schedules import (
     Aggregate,
     When,
 )
+from academy.quizzes.rooms.networks import NetworksField
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
 
@@ -101,7 +102,21 @@ def seconds(minutes: int | None, before: int | None) -> int | None:
     return before if before is not None and before // 60 == minutes else minutes * 60
 
 
-class ScheduleForm(OnTheClassClock):
+class SittingForm(OnTheClassClock):
+    """How and when an assessment is taken."""
+
+    mode = forms.ChoiceField(
+        choices=Mode.choices, required=False, initial=Mode.TAKE_HOME, widget=forms.RadioSelect
+    )
+    networks = NetworksField()
+
+    def read_mode(self) -> dict[str, Any]:
+        """Fields of the schedule. A form that is sent without a mode changes neither."""
+        data = self.cleaned_data
+        return {"mode": data["mode"], "networks": data["networks"]} if data.get("mode") else {}
+
+
+class ScheduleForm(SittingForm):
     closes_now = False  # whether what was typed closes a quiz that is open
     quiz = forms.ChoiceField(
         label="Quiz",
@@ -111,7 +126,8 @@ class ScheduleForm(OnTheClassClock):
             "contains it. Choose another.",
         },
     )
-    close_now = forms.BooleanField(label="Close the quiz now", required=False)
+    close_now = forms.BooleanField(label="Close it now", required=False)
+    due_at_closing = forms.BooleanField(required=False, widget=forms.HiddenInput)
     time_limit = minutes_field(
         label="Time limit in minutes", help_text="For one attempt. Leave this empty for no limit."
     )
@@ -147,7 +163,7 @@ class ScheduleForm(OnTheClassClock):
         label="Everybody may practise its public questions with a fixed key before it closes",
         required=False,
         help_text="Practice shows the right answers to everybody who opens the site, not only to "
-        "this class. Without the tick, these questions are hidden until the quiz has closed. If "
+        "this class. Without the tick, these questions are hidden until it has closed. If "
         "it has no closing date, they stay hidden until you set one, open practice or archive "
         "the class.",
     )
@@ -156,7 +172,7 @@ class ScheduleForm(OnTheClassClock):
         choices=[("days", "calendar days"), ("hours", "hours")],
         required=False,
         initial="days",
-        help_text="A calendar day ends at the time of day at which the quiz is due, also when the "
+        help_text="A calendar day ends at the time of day at which the work is due, also when the "
         "clocks change.",
     )
     score_when = forms.ChoiceField(label="The mark", choices=When.choices, initial=When.AT_ONCE)
@@ -203,6 +219,7 @@ class ScheduleForm(OnTheClassClock):
             field.choices = [("", "Choose a quiz"), *named_quizzes]
         else:
             del self.fields["quiz"]
+            self.adapt_fields(schedule)
         in_days = self.data.get("late_unit") == "days" or (
             not self.data.get("late_unit") and schedule is not None and schedule.late_zone
         )
@@ -230,6 +247,16 @@ class ScheduleForm(OnTheClassClock):
                 label=f"Row {place}: percent of the mark that is kept",
             )
 
+    def adapt_fields(self, schedule: QuizSchedule) -> None:
+        if schedule.quiz.task:
+            del self.fields["mode"]
+        if schedule.quiz.is_exam and schedule.due_at and schedule.due_at == schedule.closes_at:
+            self.initial.update(due_at="", due_at_closing=True)
+            self.fields["due_at"].help_text = "If this is empty, the exam is due when it closes."
+        choices = dict(When.choices) | {When.CLOSED: f"after the {schedule.quiz.noun} closes"}
+        for name in ("score_when", "feedback_when", "key_when"):
+            cast(forms.ChoiceField, self.fields[name]).choices = list(choices.items())
+
     @property
     def late_rows(self) -> Iterator[tuple[Any, Any]]:
         """The two fields of each row, for the page."""
@@ -255,6 +282,8 @@ class ScheduleForm(OnTheClassClock):
         data["late_zone"] = self.school_class.time_zone if self.unit == "days" else ""
         if set(DATES) & set(self.errors):
             return data
+        if data["due_at_closing"]:
+            data["due_at"] = data["due_at"] or data["closes_at"]
         for name, text in scheduling.problems(
             {name: data.get(name) for name in (*DATES, "late", "late_zone")}
         ):
@@ -278,10 +307,9 @@ class ScheduleForm(OnTheClassClock):
             return
         self.closes_now = self.before.closes_at is None or self.before.closes_at > at
         if self.closes_now and not is_sure:
-            said = (
-                "This closes the quiz now: attempts in progress end, and everybody may "
-                "practise its questions with the right answers."
-            )
+            said = f"This closes the {self.before.quiz.noun} now: attempts in progress end"
+            practice = ", and everybody may practise its questions with the right answers."
+            said += "." if self.before.quiz.is_exam else practice
             self.add_error(
                 "closes_at",
                 f"{passed} {said} Tick “{self.fields['close_now'].label}” if you want that, or "
@@ -306,7 +334,8 @@ class ScheduleForm(OnTheClassClock):
             "key_when",
         )
         return {name: data[name] for name in same} | {
-            "time_limit_s": seconds(data["time_limit"], getattr(self.before, "time_limit_s", None))
+            **self.read_mode(),
+            "time_limit_s": seconds(data["time_limit"], getattr(self.before, "time_limit_s", None)),
         }
 
 
@@ -314,6 +343,8 @@ def initial_of(schedule: QuizSchedule | None, column: Column | None) -> dict[str
     if schedule is None:
         return {}
     names = (
+        "mode",
+        "networks",
         "grace_s",
         "attempts_max",
         "aggregate",

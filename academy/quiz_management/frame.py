@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 from django.urls import ResolverMatch, reverse
@@ -15,9 +16,12 @@ from django.urls import ResolverMatch, reverse
 from academy.classes.access import Access
 from academy.classes.tabs import Link
 from academy.formats.plurals import counted
-from academy.gradebook import grid, total
+from academy.gradebook import grid, paper_marks, total
+from academy.quiz_management import overview
 from academy.quizzes.models import Mode, QuizSchedule
+from academy.quizzes.schedules import layouts, policy
 
+LIVE_AHEAD = timedelta(hours=1)  # before the opening, when the room fills
 OWN = "quiz_management"
 # The view that opens each part, and then the other views and namespaces that belong to it.
 PARTS = {
@@ -50,15 +54,32 @@ def locate_part(schedule: QuizSchedule, part: str) -> str:
     return reverse(PARTS[part][0], args=[schedule.school_class_id, schedule.pk])
 
 
+def choose_part(schedule: QuizSchedule) -> str:
+    """The part that matters now."""
+    now, rules = policy.now(), policy.of_schedule(schedule, None)
+    numbers = overview.numbers(schedule.school_class).get(schedule.quiz_id, overview.NO_NUMBERS)
+    is_released = bool(schedule.released_at or schedule.marks_released_at)
+    if schedule.mode == Mode.PAPER:
+        if is_released:
+            return "Results"
+        is_ahead = rules.opens_at and now < rules.opens_at
+        return "Questions" if is_ahead and not paper_marks.load_scores(schedule) else "Marking"
+    if numbers["running"]:
+        return "Live"
+    if not numbers["made"] and rules.opens_at and now < rules.opens_at - LIVE_AHEAD:
+        return "Questions"
+    if rules.goes_on(now) and not (is_released or schedule.ungraded_at):
+        return "Live"
+    is_unchecked = schedule.holds_results and not is_released
+    return "Marking" if numbers["review"] or is_unchecked else "Results"
+
+
 def build_frame(schedule: QuizSchedule, may: Access, current: str) -> Frame:
-    shown = {
-        "Settings": may.manage and not schedule.school_class.archived,
-        "Live": schedule.mode != Mode.PAPER,
-    }
+    may_change = may.manage and not schedule.school_class.archived
     parts = [
         Link(label=part, url=locate_part(schedule, part), is_current=part == current)
         for part in PARTS
-        if shown.get(part, True)
+        if may_change or part != "Settings"
     ]
     facts = list(list_facts(schedule))
     return Frame(title=str(schedule.quiz), facts=facts, parts=parts, schedule=schedule)
@@ -83,7 +104,8 @@ def list_facts(schedule: QuizSchedule) -> Iterator[str]:
     if schedule.time_limit_s:
         yield counted(schedule.time_limit_s // 60, "minute")
     if not schedule.quiz.task:
-        yield counted(schedule.quiz.size, "question")
+        points = layouts.sum_points(schedule)
+        yield f"{points.normalize():f} point{'s' * (points != 1)}"
     columns = grid.list_columns(schedule.school_class)
     shares = total.compute_shares(columns)
     for column in columns:

@@ -14,7 +14,7 @@ from django.db.models import F, QuerySet
 from academy.quiz_management.fields import ExactField
 from academy.quizzes.marking import marks, rubric_versions
 from academy.quizzes.models import OVER, AttemptItem, GradeEvent, QuizSchedule, ResponseEvent
-from academy.quizzes.schedules import kept_questions
+from academy.quizzes.schedules import layouts
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import rubrics
@@ -65,7 +65,7 @@ def published_versions(schedule: QuizSchedule) -> dict[str, QuestionVersion]:
     """By id: the questions that the quiz asks, in its order, and then those that it asked the class
     before.
     """
-    slots = kept_questions.list_slots(schedule.quiz, schedule.kept_slots)
+    slots = layouts.list_slots(schedule)
     uids = [uid for slot in slots for uid in slot.get("of", [slot.get("ask")])] + schedule.former
     versions = question_store.load_versions(uids, schedule.kept_versions)
     return {uid: versions[uid] for uid in uids if uid in versions}

@@ -12,12 +12,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.form_drafts import store as form_drafts
-from academy.quiz_management import marking
+from academy.formats.plurals import counted
+from academy.quiz_management import marking, overview
 from academy.quiz_management.attempt_views import markable
+from academy.quiz_management.mark_sheet import MarkSheet
 from academy.quiz_management.marking import Answer, Progress, RubricForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.marking import interventions, marks
-from academy.quizzes.models import AttemptItem, GradeEvent, QuizSchedule
+from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
 
@@ -31,6 +33,8 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """What is left to mark, and the way to each question's regrade. A post hides or shows names."""
     found, may = taught(request, pk)
     held = schedule_of(found, schedule)
+    if held.mode == Mode.PAPER:
+        return enter_marks(request, held)
     if request.method == "POST":
         request.session[ANONYMOUS] = request.POST.get("names") == "hide"
         return redirect("quiz_management:questions", pk, schedule)
@@ -40,19 +44,30 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "may": may,
         "schedule": held,
         "questions": listed,
-        "rules": held.rules.filter(state="applied")
-        .select_related("question")
-        .order_by("applied_at"),
+        "numbers": overview.numbers(found).get(held.quiz_id, overview.NO_NUMBERS),
+        "to_mark": sum(question.waiting for question in listed),
         "by_hand": any(one.answers is not None for one in listed),
         "anonymous": request.session.get(ANONYMOUS, False),
     }
-    return render(request, "quizzes/staff/questions.html", page)
+    return render(request, "assessments/marking.html", page)
+
+
+def enter_marks(request: HttpRequest, schedule: QuizSchedule) -> HttpResponse:
+    form = MarkSheet(schedule, request.POST if request.method == "POST" else None)
+    try:
+        if form.is_valid():
+            messages.success(request, f"Saved {counted(form.save(request.user), 'mark')}.")
+            return redirect(request.path)
+    except Refused as refused:
+        form.add_error(None, str(refused))
+    page = {"class": schedule.school_class, "schedule": schedule, "form": form}
+    return render(request, "assessments/mark_sheet.html", page, status=422 if form.errors else 200)
 
 
 def progress_of(schedule: QuizSchedule, uid: str) -> tuple[Progress, list[Answer]]:
     found = next((one for one in marking.questions(schedule) if one.question.uid == uid), None)
     if found is None or found.answers is None:
-        raise Http404("This quiz has no such question to mark by hand.")
+        raise Http404("There is no such question to mark by hand.")
     return found, found.answers
 
 

@@ -14,7 +14,6 @@ from typing import Any
 from django.db.models import Case, Count, Q, QuerySet, Value, When, prefetch_related_objects
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.gradebook.models import Column
 from academy.quiz_management import scheduling, similarity
 from academy.quizzes.attempts import challenges
 from academy.quizzes.marking import interventions, marks
@@ -58,10 +57,8 @@ class ScheduledQuiz:
 
     schedule: QuizSchedule
     rules: Policy
-    column: Column | None
     numbers: Mapping[str, int]  # students, handed_in, running, review, made
     cautions: list[str]
-    overrides: int
     at: datetime
 
     @property
@@ -90,11 +87,9 @@ def sets(school_class: SchoolClass) -> list[ScheduledQuiz]:
         ScheduledQuiz(
             schedule=one,
             rules=policy.of_schedule(one, None),
-            column=getattr(one, "column", None),
             at=at,
             cautions=rule_warnings.of(one, at),
             numbers=found.get(one.quiz_id, NO_NUMBERS),
-            overrides=len(different(one)),
         )
         for one in rows
     ]

@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from academy.classes.models import Membership
 from academy.classes.names import by_last_name
+from academy.gradebook import paper_marks
 from academy.gradebook.models import GradebookEvent
 from academy.quiz_management import scheduling
 from academy.quizzes.models import OVER, Attempt, QuizSchedule, State
@@ -82,6 +83,7 @@ def count_turnout(schedule: QuizSchedule) -> Turnout:
     """The number of queries does not depend on the class. A mark by hand counts as a sitting."""
     students = Membership.objects.in_gradebook().filter(school_class=schedule.school_class_id)
     states, decisions = load_states(schedule), load_decisions(schedule)
+    papers = paper_marks.load_scores(schedule)
     rules_of, now, turnout = policy.of_students(schedule), policy.now(), Turnout(schedule=schedule)
     for student in by_last_name(students.select_related("user")):
         own, decision = states.get(student.user_id, []), decisions.get(student.user_id)
@@ -89,7 +91,7 @@ def count_turnout(schedule: QuizSchedule) -> Turnout:
             turnout.writing.append(student.name)
         elif decision == Decision.EXEMPT:
             continue
-        elif decision == Decision.OVERRIDE:
+        elif decision == Decision.OVERRIDE or student.user_id in papers:
             turnout.finished += 1
         elif can_begin(rules_of(student.user_id), len(own), now):
             turnout.expected.append(student.name)

@@ -17,7 +17,7 @@ from typing import Any
 from django.db import IntegrityError, transaction
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.gradebook import cell_values
+from academy.gradebook import cell_values, paper_marks
 from academy.gradebook.models import Column
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
@@ -68,6 +68,7 @@ def change(
 ) -> QuizSchedule:
     """Other rules, for attempts in progress and those handed in as well. Raises Refused."""
     held = lock(schedule)
+    check_mode(held, rules.get("mode", held.mode))
     before = {name: getattr(held, name) for name in COUNTS}
     for name, value in rules.items():
         setattr(held, name, value)
@@ -94,9 +95,10 @@ def remove(schedule: QuizSchedule) -> None:
     if made := attempts_at(held):
         raise Refused(
             f"{made} attempt{'s were' if made > 1 else ' was'} begun at {held.quiz}, so the "
-            "quiz and its answers are kept. To end the quiz, set “Closes” to a time in the "
+            f"{held.quiz.noun} and its answers are kept. To end it, set “Closes” to a time in the "
             "past."
         )
+    check_mode(held, Mode.TAKE_HOME)
     column = Column.objects.filter(schedule=held).first()
     if column is not None and column.events.exists():
         column.schedule, column.removed_at = None, policy.now()
@@ -165,6 +167,14 @@ def lock(schedule: QuizSchedule) -> QuizSchedule:
         raise Refused("Somebody removed this quiz from the class in the meantime.")
     check_open(held.school_class)
     return held
+
+
+def check_mode(schedule: QuizSchedule, mode: str) -> None:
+    """Grades come either from attempts or from papers, so a switch would lose those there are."""
+    if mode == Mode.PAPER != schedule.mode and attempts_at(schedule):
+        raise Refused("Somebody has begun on the site, so it can no longer be taken on paper.")
+    if mode != Mode.PAPER and paper_marks.load_scores(schedule):
+        raise Refused("Marks of papers have been entered. Clear them under Marking first.")
 
 
 def check_open(school_class: SchoolClass) -> None:
@@ -249,7 +259,7 @@ def problems(rules: Mapping[str, Any]) -> list[tuple[str, str]]:
         found.append(
             (
                 "due_at",
-                "The rules take marks off for late work, but the quiz has no due date. Expected: "
+                "The rules take marks off for late work, but there is no due date. Expected: "
                 "a due date, or nothing taken off.",
             )
         )

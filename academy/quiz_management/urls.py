@@ -2,11 +2,12 @@ from django.urls import path
 
 from academy.quiz_management import (
     attempt_views,
-    curve_views,
+    content_views,
     late_views,
     marking_views,
     notice_views,
     release_views,
+    result_views,
     views,
 )
 
@@ -17,9 +18,10 @@ urlpatterns = [
     path("<int:pk>/quizzes/set/", views.set_quiz, name="set"),
     path("<int:pk>/quizzes/<int:schedule>/", views.change, name="change"),
     path("<int:pk>/quizzes/<int:schedule>/release/", release_views.release, name="release"),
-    path("<int:pk>/quizzes/<int:schedule>/content/", marking_views.questions, name="content"),
-    path("<int:pk>/quizzes/<int:schedule>/results/", curve_views.change_curve, name="results"),
-    path("<int:pk>/quizzes/<int:schedule>/curve/", curve_views.change_curve, name="curve"),
+    path("<int:pk>/quizzes/<int:schedule>/content/", content_views.show_content, name="content"),
+    path("<int:pk>/quizzes/<int:schedule>/open/", views.open_assessment, name="assessment"),
+    path("<int:pk>/quizzes/<int:schedule>/results/", result_views.show_results, name="results"),
+    path("<int:pk>/quizzes/<int:schedule>/curve/", result_views.change_curve, name="curve"),
     path("<int:pk>/quizzes/<int:schedule>/remove/", views.remove, name="remove"),
     path("<int:pk>/quizzes/<int:schedule>/students/", views.students, name="students"),
     path(

@@ -20,7 +20,8 @@ from academy.classes.names import by_last_name
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.formats.plurals import counted
-from academy.quiz_management import overview, scheduling
+from academy.quiz_management import frame, overview, scheduling
+from academy.quiz_management.confirmations import ask_before_ending_attempts
 from academy.quiz_management.forms import OverrideForm, ReasonForm, ScheduleForm
 from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
@@ -58,13 +59,24 @@ def warn(request: HttpRequest, schedule: QuizSchedule, notes: list[str]) -> None
 @never_cache
 def quizzes(request: HttpRequest, pk: int) -> HttpResponse:
     found, may = taught(request, pk)
+    sets = overview.sets(found)
+    drafts = found.exams.exclude(quiz__in=[one.schedule.quiz_id for one in sets])
     page = {
         "class": found,
         "may": may,
-        "sets": overview.sets(found),
+        "drafts": drafts if may.manage else (),
+        "sets": sorted(sets, key=lambda one: not one.schedule.quiz.is_exam),
         "students": overview.students(found).count(),
     }
-    return render(request, "quizzes/staff/quizzes.html", page)
+    return render(request, "assessments/list.html", page)
+
+
+@login_required
+@require_safe
+@never_cache
+def open_assessment(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    assessment = schedule_of(taught(request, pk)[0], schedule)
+    return redirect(frame.locate_part(assessment, frame.choose_part(assessment)))
 
 
 @login_required
@@ -92,7 +104,7 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
             known = exposure.of(made.quiz, found)
             seen = (
                 f"Readers have already seen {len(known.seen)} of its "
-                f"{counted(known.size, 'question')}. The page of its rules says which."
+                f"{counted(known.size, 'question')}. Its settings say which."
             )
             warn(request, made, [*form.notes, *([seen] if known.seen else [])])
             return redirect("quiz_management:quizzes", pk)
@@ -101,6 +113,7 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
+@ask_before_ending_attempts
 def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """Its rules. They hold for attempts in progress and for those handed in as well."""
     found = managed(request, pk)
@@ -122,10 +135,13 @@ def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         else:
             messages.success(
                 request,
-                f"The rules of {held.quiz} are changed.{reached(before, scheduling.running(made))}",
+                f"Saved the settings of {held.quiz}.{reached(before, scheduling.running(made))}",
             )
-            warn(request, made, form.notes)
-            return redirect("quiz_management:quizzes", pk)
+            for note in filter(
+                None, [*form.notes, rule_warnings.hides_feedback(made, policy.now())]
+            ):
+                messages.warning(request, note)
+            return redirect("quiz_management:change", pk, schedule)
     return rules_page(request, found, form, held)
 
 
@@ -154,13 +170,12 @@ def rules_page(
     if held is not None:
         cautions = [*rule_warnings.of(held, policy.now()), describe_public_solutions([held.quiz])]
         page |= {
+            "rules": policy.of_schedule(held, None),
             "made": scheduling.attempts_at(held),
             "running": scheduling.running(held),
             "cautions": [text for text in cautions if text],
         }
-    return render(
-        request, "quizzes/staff/rules_form.html", page, status=422 if form.errors else 200
-    )
+    return render(request, "assessments/settings.html", page, status=422 if form.errors else 200)
 
 
 @login_required
@@ -174,6 +189,8 @@ def remove(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         messages.error(request, str(refused))
         return redirect("quiz_management:change", pk, schedule)
     messages.success(request, f"Removed {held.quiz} from this class.")
+    if exam := found.exams.filter(quiz=held.quiz).first():
+        return redirect("exams:exam", pk, exam.pk)
     return redirect("quiz_management:quizzes", pk)
 
 
@@ -210,6 +227,7 @@ def students(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
+@ask_before_ending_attempts
 def student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
     """One student's rules, what they were before, and others from now on."""
     found = managed(request, pk)
@@ -265,7 +283,7 @@ def told_rules(
     if newest is not None and newest.time_factor is not None and rules.time_limit_s is None:
         messages.warning(
             request,
-            "The quiz has no time limit now, so there is nothing to multiply until it gets one.",
+            "There is no time limit now, so there is nothing to multiply until you set one.",
         )
     if newest is not None and newest.stricter:
         messages.warning(request, f"These rules give {enrolment.name} less than the class has.")

@@ -81,8 +81,8 @@ def find_lost_time(school_class: SchoolClass) -> list[Waiting]:
     ]
 
 
-def count_unreadable(school_class: SchoolClass) -> list[tuple[str, str, int]]:
-    """By the question's id and the quiz's title: recent ones that nobody has decided about."""
+def count_unreadable(school_class: SchoolClass) -> list[tuple[str, str, str, int]]:
+    """By the question's id and text and the quiz's title: recent ones without a decision."""
     decided = GradeEvent.objects.filter(item=OuterRef("item")).exclude(kind=GradeEvent.Kind.AUTO)
     finals = ResponseEvent.objects.filter(
         ~Exists(decided.filter(Q(kind__in=marks.BY_HAND) | Q(points=F("points_max")))),
@@ -94,7 +94,8 @@ def count_unreadable(school_class: SchoolClass) -> list[tuple[str, str, int]]:
         typed__isnull=False,
     )
     uid, quiz = "item__question_version__question__uid", "item__attempt__quiz__title"
-    return list(finals.order_by(uid).values_list(uid, quiz).annotate(Count("pk")))
+    words = "item__question_version__question__words"
+    return list(finals.order_by(uid).values_list(uid, words, quiz).annotate(Count("pk")))
 
 
 def list_coming(school_class: SchoolClass) -> list[QuizSchedule]:

@@ -6,6 +6,7 @@ import hashlib
 import json
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from functools import lru_cache
 from typing import Any
 
@@ -25,6 +26,7 @@ from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.questions import model, registry, rendering
 from lessons.questions.variants.variant import remove_feedback
 
+OWN_POINTS = "own_points"  # in what is dealt, if the assessment sets the question's points
 INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 8_000  # in a process, at about 4 KB each; an exam for 300 has up to 6,000 variants
 # `changes`: by the id of each question, the keys of its former and its new current version
@@ -232,7 +234,7 @@ def load_question(
     stored = replace(
         question, spec=keyed.spec, key=keyed.key, rule=version.rule, points=version.points
     )
-    return load_variant(stored, dealt or {})
+    return apply_points(load_variant(stored, dealt or {}), dealt or {})
 
 
 def load_unanswered(version: QuestionVersion, dealt: Mapping[str, Any]) -> model.Question:
@@ -240,13 +242,21 @@ def load_unanswered(version: QuestionVersion, dealt: Mapping[str, Any]) -> model
     so it comes without its feedback, which takes two thirds of that time.
     """
     if source := dealt.get(model.VARIANT, {}).get("source"):
-        return parse_question(version.question.uid, remove_feedback(source))
-    return load_question(version)
+        return apply_points(parse_question(version.question.uid, remove_feedback(source)), dealt)
+    return apply_points(load_question(version), dealt)
 
 
 def load_variant(question: model.Question, dealt: Mapping[str, Any]) -> model.Question:
     source = dealt.get(model.VARIANT, {}).get("source")
     return parse_question(question.uid, source) if source else question
+
+
+def get_points(version: QuestionVersion, dealt: Mapping[str, Any]) -> Decimal:
+    return Decimal(dealt.get(OWN_POINTS, version.points))
+
+
+def apply_points(question: model.Question, dealt: Mapping[str, Any]) -> model.Question:
+    return replace(question, points=Decimal(dealt[OWN_POINTS])) if OWN_POINTS in dealt else question
 
 
 def extract_prompt(version: QuestionVersion) -> str:

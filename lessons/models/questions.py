@@ -136,6 +136,11 @@ class Quiz(models.Model):
         return f"{self.lesson.number} {self}" if self.lesson else str(self)
 
     @property
+    def noun(self) -> str:
+        """What the interface calls it."""
+        return "exam" if self.is_exam else "assignment" if self.task else "quiz"
+
+    @property
     def line(self) -> Line:
         """The step of a route that it grades."""
         return Line._make(self.task.split(" ", 1)) if self.task else Line("quiz", self.name)

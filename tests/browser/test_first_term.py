@@ -72,6 +72,12 @@ class Person:
         self.page.locator(".bar summary .who").click()
         self.choose("Your classes", "Distributed Systems")
 
+    def open_the_quiz(self, part):
+        self.choose("Assessments", QUIZ_TITLE)
+        self.labels.add(part)
+        with self.page.expect_navigation():
+            self.page.get_by_label("Parts of the assessment").get_by_text(part).click()
+
     def week(self, number):
         return self.page.locator(f"#week-{number}")
 
@@ -162,6 +168,7 @@ def grade_a_quiz(instructor):
     expect(instructor.item(QUIZ_TITLE)).to_contain_text("graded")
     instructor.choose(QUIZ_TITLE, "Points, attempts and late work")
     instructor.fill({"Closes": f"{day(FIRST_DAY + 22)}T23:59", "Time limit in minutes": "20"})
+    instructor.choose("More settings")
     instructor.sees("Points for late work")
     instructor.fill(
         {
@@ -169,7 +176,7 @@ def grade_a_quiz(instructor):
             "Row 1: percent of the mark that is kept": "80",
         }
     )
-    instructor.choose("Save the rules")
+    instructor.choose("Save the settings")
 
 
 def skip_a_holiday(instructor):
@@ -258,7 +265,8 @@ def give_a_lecture(instructor, student, photograph):
 
 
 def give_extra_time(instructor):
-    instructor.choose("Grades", "Quizzes", "For one student")
+    instructor.open_the_quiz("Settings")
+    instructor.choose("For one student")
     instructor.select("Student", "Student 01")
     instructor.choose("Choose")
     instructor.fill({"Time limit multiplied by": "1.5", "Reason": "Agreed extra time"})
@@ -293,18 +301,19 @@ def take_the_quiz(student):
 
 
 def review_the_results(instructor, photograph):
-    instructor.choose("Grades", "Quizzes")
-    photograph(instructor.page, "quizzes", 662)
+    instructor.choose("Assessments")
+    photograph(instructor.page, "quizzes", 330)
+    instructor.open_the_quiz("Marking")
     instructor.choose("Attempts", "Student 01")
     instructor.sees("Log and mark by hand")
     instructor.choose("Progress", "Insight", QUIZ_TITLE)
     instructor.sees("Facility")
 
-    instructor.choose("Grades", "Quizzes", "Rules")
+    instructor.open_the_quiz("Settings")
     instructor.fill({"Due": f"{day(0)}T00:00", "Closes": f"{day(0)}T00:00"})
-    instructor.choose("Save the rules")
-    instructor.field("Close the quiz now").check()
-    instructor.choose("Save the rules")
+    instructor.choose("Save the settings")
+    instructor.field("Close it now").check()
+    instructor.choose("Save the settings")
 
 
 def keep_the_gradebook(instructor, student, photograph):

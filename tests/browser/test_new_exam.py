@@ -39,10 +39,10 @@ def test_a_midterm_is_set_from_the_plan(page, live_site):
     press(page, "Student 3", "link")
     expect(page.locator(".question")).to_have_count(4)
     press(page, "Back to the exam", "link")
-    press(page, "Set the exam", "link")
+    press(page, "Choose dates and publish", "link")
     page.get_by_label("Opens").fill(f"{today.year + 1}-06-01T09:00")
     page.get_by_label("Closes").fill(f"{today.year + 1}-06-01T10:00")
-    press(page, "Set the exam")
+    press(page, "Publish")
     assert school.columns.get().category.name == "Exams"
     press(page, "Print", "link")
     press(page, "Make the versions")

@@ -101,7 +101,7 @@ def test_an_exam_is_written_without_markup_taken_and_marked(page, live_site):
 
     log_in(page, live_site, ines)
     page.goto(f"{live_site}/classes/{made.pk}/quizzes/")
-    page.get_by_role("link", name="Questions and marking").click()
+    page.get_by_role("link", name="waiting for review").click()
     page.get_by_role("button", name="Hide names").click()
     expect(page.get_by_role("button", name="Show names")).to_be_visible()
     for number, scores in (

@@ -61,12 +61,10 @@ def points(school):
 def choose(page, live_site, school):
     """From the class's page to the dry run."""
     page.goto(f"{live_site}/classes/{school.pk}/")
-    page.get_by_role("link", name="Grades", exact=True).click()
+    page.get_by_role("link", name="Assessments", exact=True).click()
     page.get_by_role("link", name="Regrades").click()
-    expect(
-        page.get_by_text("The key of q-votes changed since 5 answers were marked.")
-    ).to_be_visible()
-    page.get_by_role("link", name="Regrade q-votes").click()
+    expect(page.get_by_text("The key changed since 5 answers were marked.")).to_be_visible()
+    page.get_by_role("link", name=re.compile("^Regrade ")).click()
     page.get_by_label("The better of old and new").check()
     page.get_by_role("button", name="See the effect").click()
     expect(page.get_by_text("This is a dry run. No mark was changed.")).to_be_visible()

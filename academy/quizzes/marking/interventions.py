@@ -21,6 +21,7 @@ from academy.quizzes.attempts import endings, locks
 from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.questions.model import Mark
 
 ENDED = "ended an attempt"
@@ -37,7 +38,7 @@ def mark(item: AttemptItem, points: Decimal, *, actor: Any, reason: str) -> Grad
     """So many of the question's points. It stands above any mark that is not by hand, and over one
     by hand before it. Raises Refused.
     """
-    most = rubric_versions.of(item).points
+    most = question_store.get_points(rubric_versions.of(item), item.dealt)
     if not 0 <= points <= most:
         raise Refused(f"Expected points from 0 to {most.normalize():f}; got {points}.")
     with transaction.atomic():

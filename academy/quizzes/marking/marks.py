@@ -194,7 +194,7 @@ def event_of(
 ) -> GradeEvent:
     """Not saved. The points are those of the item's version, unless `fields` says otherwise."""
     version = fields.pop("question_version", item.question_version)
-    points_max = fields.pop("points_max", version.points)
+    points_max = fields.pop("points_max", question_store.get_points(version, item.dealt))
     return GradeEvent(
         item=item,
         response=response,

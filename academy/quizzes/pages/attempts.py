@@ -113,7 +113,8 @@ def answering(
     if embargo is not None and embargo.hides:
         return paused(request, found, embargo)
     feedback.restore_checks(found, rows)
-    page = {"attempt": found, "rows": rows, "embargo": embargo, **more}
+    schedule = None if found.practice else policy.schedule_of(found)
+    page = {"attempt": found, "rows": rows, "embargo": embargo, "schedule": schedule, **more}
     return render(request, "quizzes/attempt.html", page, status=status)
 
 

@@ -14,6 +14,7 @@ from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.pages import assignments, available_quizzes, door
@@ -55,6 +56,11 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     taken = Quiz.objects.exclude(is_asked=False, schedules=None)
     found = known(request, taken | Quiz.objects.exclude(task=""), name)
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
+    if found.is_from_bank and not page["offers"]:
+        staff = Membership.objects.agreed().filter(user=request.user.pk, role__in=STAFF)
+        taught = found.schedules.filter(school_class__in=staff.values("school_class")).last()
+        if taught:
+            return redirect("quiz_management:assessment", taught.school_class_id, taught.pk)
     if found.is_from_bank:
         return render(request, "quizzes/exam.html", page)
     if not found.task:

@@ -7,17 +7,19 @@ good does not depend on its date.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
-from typing import Any
+from statistics import mean
+from typing import Any, NamedTuple
 
 from academy.quizzes.marking import marks
 from academy.quizzes.marking.marks import Graded
-from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeRun
+from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeDelta, RegradeRun
 from academy.quizzes.regrades import enforcement
 from academy.quizzes.regrades.deltas import pass_flip
 from academy.quizzes.regrades.modes import METHODS, Marks, ProposedMark, judge, standing_of
 from academy.quizzes.regrades.rules import is_quick
+from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from lessons.models import Question, QuestionVersion
 
 CHUNK = 50  # attempts read at once
@@ -48,6 +50,42 @@ def means(mode: str, *, by_hand: bool) -> str:
     return (RUBRIC_MEANS if by_hand else MEANS).get(mode, MEANS[mode])
 
 
+class Shift(NamedTuple):
+    """The percentage of a whole attempt, with the curve but before any late penalty."""
+
+    before: Decimal
+    after: Decimal
+
+
+def shift_score(rows: Sequence[Graded], item: int, new: marks.Score, curve: Curve) -> Shift:
+    """What becomes of the attempt if this item gets a new mark."""
+    rest = marks.score([row for row in rows if row.item.pk != item])
+    after = marks.Score(points=rest.points + new.points, max=rest.max + new.max)
+    return Shift(100 * marks.score(rows).apply_curve(curve), 100 * after.apply_curve(curve))
+
+
+def average_shifts(shifts: Sequence[Shift]) -> Shift | None:
+    return Shift(*map(mean, zip(*shifts, strict=True))) if shifts else None
+
+
+def preview_shifts(run: RegradeRun, deltas: Sequence[RegradeDelta]) -> dict[int, Shift]:
+    """By the id of the delta, for a regrade that is not applied yet."""
+    if run.state != RegradeRun.State.PREVIEWED:
+        return {}
+    curve = read_curve(run.schedule) if run.schedule else NO_CURVE
+    papers = marks.graded(delta.item.attempt for delta in deltas)
+    return {
+        delta.pk: shift_score(
+            papers[delta.item.attempt_id],
+            delta.item_id,
+            marks.Score(points=delta.new_points, max=delta.new_max),
+            curve,
+        )
+        for delta in deltas
+        if not delta.new.get("waits")
+    }
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Move:
     """One item: points of how many, before and after. `left`: it is left alone. `flip`: +1 passes
@@ -62,6 +100,7 @@ class Move:
     flip: int = 0
     waited: bool = False
     waits: bool = False
+    shift: Shift | None = None
 
     @property
     def change(self) -> int:
@@ -95,6 +134,7 @@ class Effect:
     before: Spread
     after: Spread
     mode: str = ""
+    shift: Shift | None = field(default=None, compare=False)  # the mean
 
 
 def effect(moves: Iterable[Move], mode: str = "") -> Effect:
@@ -116,6 +156,7 @@ def effect(moves: Iterable[Move], mode: str = "") -> Effect:
         before=spread([(one.old, one.old_max) for one in found if not one.waited]),
         after=spread([(one.new, one.new_max) for one in found if not one.waits]),
         mode=mode,
+        shift=average_shifts([one.shift for one in found if one.shift and not one.waits]),
     )
 
 
@@ -173,9 +214,11 @@ def of_modes(question: Question, school_class: Any, to: QuestionVersion) -> list
     return [effect(found, mode) for mode, found in moves.items()]
 
 
-def moves_of(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> Iterator[Move]:
+def moves_of(
+    rows: Sequence[Graded], found: Mapping[int, ProposedMark], curve: Curve = NO_CURVE
+) -> Iterator[Move]:
     flip = pass_flip(rows, found)
-    for one in found.values():
+    for item, one in found.items():
         old, old_max = one.standing.points, one.standing.points_max
         yield Move(
             old=old,
@@ -186,6 +229,9 @@ def moves_of(rows: Sequence[Graded], found: Mapping[int, ProposedMark]) -> Itera
             flip=0 if one.left else flip,
             waited=not one.standing.kind,
             waits=one.waits,
+            shift=shift_score(
+                rows, item, marks.Score(points=one.points, max=one.points_max), curve
+            ),
         )
 
 
@@ -249,8 +295,9 @@ def compare_rules(drafts: Sequence[RegradeRun]) -> list[Effect]:
     if not is_quick(first.to_version) or len(ids) > EFFECTS_ATTEMPTS_MAX:
         return []
     moves: dict[str, list[Move]] = {draft.mode: [] for draft in drafts}
+    curve = read_curve(first.schedule) if first.schedule else NO_CURVE
     for case in read_cases(first.question, ids):
         for draft in drafts:
             if step := case.preview(draft):
-                moves[draft.mode] += moves_of(case.paper, {case.row.item.pk: step})
+                moves[draft.mode] += moves_of(case.paper, {case.row.item.pk: step}, curve)
     return [effect(found, mode) for mode, found in moves.items()]

@@ -175,7 +175,10 @@ def standing_of(row: Graded, mode: str) -> GradeEvent | None:
         return row.grade
     version = row.item.question_version
     return GradeEvent(
-        question_version=version, fraction=NOTHING, points=NOTHING, points_max=version.points
+        question_version=version,
+        fraction=NOTHING,
+        points=NOTHING,
+        points_max=question_store.get_points(version, row.item.dealt),
     )
 
 
@@ -231,10 +234,13 @@ def judge(row: Graded, mode: str, to: QuestionVersion, known: Marks | None = Non
 
     try:
         if has_rubric(row) and mode not in FOR_EVERYBODY:
-            return by_rubric(standing, to, by, mode)
-        return MODES[mode](standing, to, by)
+            proposed = by_rubric(standing, to, by, mode)
+        else:
+            proposed = MODES[mode](standing, to, by)
     except CannotMark as cannot:
         return left(standing, UNJUDGED, str(cannot))
+    worth = question_store.get_points(to, row.item.dealt)
+    return replace(proposed, points_max=worth) if proposed.points_max else proposed
 
 
 def left(standing: GradeEvent, why: str, note: str) -> ProposedMark:

@@ -176,7 +176,7 @@ def apply_key(
     others = [modes.judge(row, Mode.NEW_KEY, version, known) for version in old]
     if old and standing.kind == Kind.AUTO:  # by the key that was stored with the attempt
         others.append(modes.judge(row, Mode.BEST_OF, new, known))
-    marked = (replace(other, points_max=new.points) for other in others if not other.left)
+    marked = (replace(other, points_max=best.points_max) for other in others if not other.left)
     return max([best, *marked], key=lambda proposed: proposed.points)
 
 

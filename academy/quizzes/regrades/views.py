@@ -232,9 +232,12 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         ),
     )
     page = Paginator(deltas, PER_PAGE).get_page(request.GET.get("page"))
-    row = looked(held.to_version)
+    row, shifts = looked(held.to_version), effects.preview_shifts(held, deltas)
     told = {
         "class": found,
+        "schedule": held.schedule,
+        "shift": effects.average_shifts(list(shifts.values())),
+        "deltas": [(delta, shifts.get(delta.pk)) for delta in page],
         "run": held,
         "row": row,
         "effect": effects.of_deltas(held),
@@ -340,6 +343,8 @@ def discard(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         messages.error(request, str(refused))
         return redirect("class_regrades:regrade", pk, run)
     messages.success(request, "Discarded the dry run. No mark was changed.")
+    if held.schedule_id:
+        return redirect("quiz_management:questions", pk, held.schedule_id)
     return redirect(reverse("class_regrades:regrades", args=[pk]))
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from academy.classes.models import SchoolClass
@@ -57,20 +58,31 @@ def list_groups(
     """The most frequent first. Where each student has a key of their own, only unreadable answers
     are listed. Answers that staff have marked by hand are not.
     """
-    found: dict[str, list[Graded]] = defaultdict(list)
-    for _, rows in effects.read(question, effects.attempts_of(question, school_class, schedule)):
-        for row in rows:
-            if row.item.question_version.question_id == question.pk and is_listed(row):
-                key = accepted_answers.describe_text_key(row) if schedule else ""
-                found[accepted_answers.compute_fingerprint(row, key)].append(row)
-    found.pop("", None)  # blanks
-    listed = [row for rows in found.values() for row in rows]
+    papers = effects.read(question, effects.attempts_of(question, school_class, schedule))
+    answers = (
+        row
+        for _, rows in papers
+        for row in rows
+        if row.item.question_version.question_id == question.pk
+    )
+    groups = group_answers(answers, across_variants=schedule is not None)
+    listed = [row for group in groups for row in group.rows]
     ids = [row.item.attempt_id for row in listed]
     attempts = Attempt.objects.select_related("user").in_bulk(ids)
     for row in listed:
         row.item.attempt = attempts[row.item.attempt_id]
-    groups = [Group(fingerprint=fingerprint, rows=rows) for fingerprint, rows in found.items()]
     return sorted(groups, key=lambda group: (-len(group.rows), not group.is_unreadable, group.text))
+
+
+def group_answers(answers: Iterable[Graded], *, across_variants: bool) -> list[Group]:
+    """The wrong ones among the answers to one question, the most frequent first."""
+    found: dict[str, list[Graded]] = defaultdict(list)
+    for row in filter(is_listed, answers):
+        key = accepted_answers.describe_text_key(row) if across_variants else ""
+        found[accepted_answers.compute_fingerprint(row, key)].append(row)
+    found.pop("", None)  # blanks
+    groups = [Group(fingerprint=fingerprint, rows=rows) for fingerprint, rows in found.items()]
+    return sorted(groups, key=lambda group: (-len(group.rows), not group.is_unreadable))
 
 
 def is_listed(row: Graded) -> bool:

@@ -56,6 +56,7 @@ class Policy:
     # as in QuizSchedule
     kept_versions: Mapping[str, int] = field(default_factory=dict, compare=False)
     kept_slots: list[dict[str, Any]] | None = field(default=None, compare=False)
+    layout: list[list[str]] = field(default_factory=list, compare=False)
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
     curve: Curve = NO_CURVE
@@ -174,6 +175,7 @@ def of_schedule(
         shuffle_choices=schedule.shuffle_choices,
         kept_versions=schedule.kept_versions,
         kept_slots=schedule.kept_slots,
+        layout=schedule.layout,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         curve=read_curve(schedule),

@@ -167,17 +167,23 @@ def waits_for_nothing(schedule: QuizSchedule, at: datetime) -> str:
 def due_without_effect(schedule: QuizSchedule, at: datetime) -> str:
     if schedule.due_at is None:
         return ""
+    noun = schedule.quiz.noun
     if schedule.late and schedule.closes_at is not None and schedule.closes_at <= schedule.due_at:
-        return "The quiz closes when it is due, so no work is late and nothing is ever taken off."
+        return (
+            f"The {noun} closes when it is due, so no work is late and nothing is ever taken off."
+        )
     if not schedule.late and (schedule.closes_at is None or schedule.closes_at > schedule.due_at):
-        return "The quiz stays open after the due date, and nothing is taken off for late work."
+        return f"The {noun} stays open after the due date, and nothing is taken off for late work."
     return ""
 
 
 def less_time_than_said(schedule: QuizSchedule, at: datetime) -> str:
     opens, closes, limit = schedule.opens_at, schedule.closes_at, schedule.time_limit_s
     if opens and closes and limit and closes - opens < timedelta(seconds=limit):
-        return "The time limit is longer than the quiz is open, so nobody can use all of it."
+        return (
+            f"The time limit is longer than the {schedule.quiz.noun} is open, "
+            "so nobody can use all of it."
+        )
     return ""
 
 
@@ -218,7 +224,8 @@ def accommodation_cut_short(schedule: QuizSchedule, at: datetime) -> str:
     if not short:
         return ""
     return (
-        f"The quiz is not open long enough for the accommodation of {listed(short)}. Give them a "
+        f"The {schedule.quiz.noun} is not open "
+        f"long enough for the accommodation of {listed(short)}. Give them a "
         "later closing under “For one student”."
     )
 

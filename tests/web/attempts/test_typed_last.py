@@ -271,5 +271,5 @@ def test_marks_of_the_stricter_grader_stay_and_a_regrade_is_offered_where_it_hel
     assert requests.offered(schedule.school_class) == []
     page = hand_in_before_the_upgrade("alice", "Majority.")
     overview = desk.get(f"/classes/{schedule.school_class_id}/").text
-    assert re.search("The grader of q-word changed since 1 answer was marked", overview)
+    assert re.search("The grader of “.+” changed since 1 answer was marked", overview)
     assert page.points[1] == 0

@@ -27,11 +27,11 @@ STAFF_PAGES = {
     "Overview": [],
     "Plan": [],
     "Progress": ["Students", "Lecture topics", "Insight", "Gallery"],
-    "Grades": ["Gradebook", "Quizzes"],
+    "Assessments": [],
+    "Grades": [],
     "People": ["Members", "Announcements", "Inbox"],
 }
 INSTRUCTOR_PAGES = STAFF_PAGES | {
-    "Grades": ["Gradebook", "Quizzes", "Exams", "Regrades"],
     "People": ["Members", "Sections", "Accommodations", "Announcements", "Inbox"],
     "Settings": ["General", "LMS", "Copy for next term"],
 }
@@ -105,7 +105,7 @@ def test_each_role_has_the_tabs_that_it_can_open(as_user, school, instructor, as
 def test_an_archived_class_offers_only_what_still_opens(as_user, school, instructor):
     members.archive(school)
     pages = open_every_tab(as_user(instructor), school)
-    assert pages["Grades"] == [*STAFF_PAGES["Grades"], "Exams"]
+    assert pages.keys() == INSTRUCTOR_PAGES.keys()
     assert pages["People"] == STAFF_PAGES["People"]
     assert pages["Settings"] == INSTRUCTOR_PAGES["Settings"]
 
@@ -116,7 +116,7 @@ def test_deeper_pages_keep_their_tab(as_user, school, schedule, instructor, alic
         "lecture/": "Overview",
         f"insight/{schedule.pk}/": "Progress",
         "gallery/shop/": "Progress",
-        f"quizzes/{schedule.pk}/questions/": "Grades",
+        f"quizzes/{schedule.pk}/questions/": "Assessments",
         f"gradebook/students/{enrolment}/": "Grades",
         "roster/": "People",
         "invitations/mail/": "People",

@@ -351,7 +351,7 @@ def test_a_curve_is_previewed_shown_alike_and_removed(exam, school, students, de
     anna, dora, _ = students
     attempt = finish(begin(exam, anna), long="150")
     finish(begin(exam, dora), long="150", votes="b")
-    desk.open(f"/classes/{school.pk}/quizzes/").click("Curve")
+    desk.open(f"/classes/{school.pk}/quizzes/{exam.pk}/questions/").click("Results")
     for amount in "0", "-3", "NaN", "1e9", "":
         assert "Expected: a number" in desk.click("Preview", amount=amount).text
     desk.click("Preview", method="full", amount="75")

@@ -159,7 +159,7 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
         Decimal("2.5"),
         "9.1 Check clocks",
     )
-    listed = page(ines.get(at(school)))
+    listed = page(ines.get(at(school, f"{made.pk}/")))
     assert '80 % until <time datetime="2027-03-09T17:00:00Z"' in listed
     assert '50 % until <time datetime="2027-03-11T17:00:00Z"' in listed
     assert "20 points, weight 2.5" in listed
@@ -401,18 +401,18 @@ def test_who_changes_rules_is_told_how_many_attempts_are_in_progress(
 ):
     held = scheduled(time_limit_s=3600)
     path = at(school, f"{held.pk}/")
-    assert "Nobody has started yet." in page(ines.get(path))
+    assert "Nobody has started" in page(ines.get(path))
     assert "They also apply to" not in page(
         ines.post(path, RULES | {"time_limit": "60"}, follow=True)
     )
     handed_in(quiz, school, bob, right=True)
     assert "none in progress" in page(ines.get(path))
     running = [lifecycle.begin(user, quiz, school) for user in (alice, bob)]
-    assert "3 attempts so far, <b>2 in progress now</b>" in page(ines.get(path))
+    assert "3 attempts so far, <b>2 in progress now</b>" in " ".join(page(ines.get(path)).split())
     said = page(ines.post(path, RULES | {"time_limit": "120"}, follow=True))
     assert "They also apply to 2 attempts in progress." in said and "ended" not in said
     Attempt.objects.filter(pk=running[0].pk).update(started_at=ago(minutes=10))
-    said = page(ines.post(path, RULES | {"time_limit": "5"}, follow=True))
+    said = page(ines.post(path, RULES | {"time_limit": "5", "end_attempts": 1}, follow=True))
     assert (
         "They also apply to 2 attempts in progress. 1 of them ended: by these rules the time "
         "was up." in said
@@ -631,9 +631,9 @@ def test_the_list_says_how_many_handed_in_work_or_wait(ines, school, quiz, sched
     lifecycle.begin(bob, quiz, school)
     Attempt.objects.filter(pk=waits.pk).update(state=State.NEEDS_REVIEW)
     shown = page(ines.get(at(school)))
-    assert "<b>1</b> of 2 students submitted (2 attempts)" in shown
+    assert "<b>1</b> of 2 students submitted (2 attempts)" in " ".join(shown.split())
     assert "<b>1</b> in progress" in shown
-    assert f'/quizzes/{held.pk}/attempts/?show=review"><b>1</b> waiting for review' in shown
+    assert f'/quizzes/{held.pk}/questions/"><b>1</b> waiting for review' in shown
 
 
 def test_students_find_the_quiz_management_with_the_dates_that_hold_for_them(

@@ -1,4 +1,4 @@
-"""The page on which an instructor previews, applies and removes a curve."""
+"""The Results part of an assessment, where an instructor also previews and applies a curve."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.classes.staff_views import managed
 from academy.quiz_management import curving
 from academy.quiz_management.fields import ExactField, ReasonField
-from academy.quiz_management.views import schedule_of
+from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.site.refusals import Refused
 
@@ -46,11 +46,23 @@ class DecisionForm(forms.Form):
 
 
 @login_required
+@require_safe
+@never_cache
+def show_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    return render_results(request, pk, schedule)
+
+
+@login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """The query string holds the curve to preview, or `remove`. A POST to it applies that."""
-    school_class = managed(request, pk)
+    managed(request, pk)
+    return render_results(request, pk, schedule)
+
+
+def render_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    school_class, may = taught(request, pk)
     assessment = schedule_of(school_class, schedule)
     present = read_curve(assessment)
     initial = {"method": "full" if present and not present.added else "added"}
@@ -66,9 +78,10 @@ def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
             decision.add_error(None, str(refused))
         else:
             messages.success(request, f"The curve is {'applied' if wanted else 'removed'}.")
-            return redirect("quiz_management:curve", pk, schedule)
+            return redirect("quiz_management:results", pk, schedule)
     page = {
         "class": school_class,
+        "may": may,
         "schedule": assessment,
         "present": present,
         "wanted": wanted,
@@ -79,4 +92,4 @@ def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "history": curving.list_history(assessment),
     }
     status = 422 if form.errors or decision.errors else 200
-    return render(request, "quizzes/staff/curve.html", page, status=status)
+    return render(request, "assessments/results.html", page, status=status)

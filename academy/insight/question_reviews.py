@@ -1,0 +1,116 @@
+"""Each question's results for the Marking part of an assessment, with the doubtful ones first.
+
+Unlike the statistics, these cover every submitted attempt, however small the class is.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from academy.formats.plurals import counted
+from academy.insight import first_attempts, key_review, measures
+from academy.quiz_management import marking
+from academy.quizzes.marking import marks
+from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeRun
+from academy.quizzes.regrades import class_keys, effects, requests, wrong_answers
+from academy.quizzes.schedules import layouts
+from lessons.item_bank import question_store
+
+WRONG_SHOWN = 3
+ANSWERS_MIN = 3  # fewer equal mistakes say nothing about the key
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Review:
+    progress: marking.Progress
+    number: str  # such as "3.2" in a pool, and empty if it is no longer asked
+    points: Decimal
+    spread: effects.Spread
+    wrong: list[wrong_answers.Group]  # the most frequent
+    doubts: list[str]
+    regrades: list[RegradeRun]
+    can_correct: bool
+
+    @property
+    def words(self) -> str:
+        return question_store.summarise_prompt(self.progress.question, 300)
+
+
+def review_questions(schedule: QuizSchedule, questions: Sequence[marking.Progress]) -> list[Review]:
+    answers, doubts = load_answers(schedule), find_doubts(schedule)
+    slots, versions = layouts.list_slots(schedule), marking.published_versions(schedule)
+    numbers, rules = number_questions(slots), list(schedule.rules.order_by("pk"))
+    reviews = []
+    for progress in questions:
+        uid = progress.question.uid
+        grades = [row.grade for row in answers[uid] if row.grade]
+        spread = effects.spread([(grade.points, grade.points_max) for grade in grades])
+        wrong = wrong_answers.group_answers(answers[uid], across_variants=True)
+        regrades = [rule for rule in rules if rule.question_id == versions[uid].question_id]
+        if progress.answers is None and not any(rule.is_in_force for rule in regrades):
+            doubts[uid] += list_symptoms(spread, wrong)
+        reviews.append(
+            Review(
+                progress=progress,
+                number=numbers.get(uid, ""),
+                points=question_store.get_points(versions[uid], layouts.deal_points(slots, uid)),
+                spread=spread,
+                wrong=wrong[:WRONG_SHOWN],
+                doubts=doubts[uid],
+                regrades=regrades,
+                can_correct=class_keys.can_correct(versions[uid]),
+            )
+        )
+    return sorted(reviews, key=lambda review: (not review.doubts, not review.progress.waiting))
+
+
+def number_questions(slots: Sequence[layouts.Slot]) -> dict[str, str]:
+    return {
+        uid: f"{number}.{place}" if "of" in slot else str(number)
+        for number, slot in enumerate(slots, 1)
+        for place, uid in enumerate(layouts.list_uids(slot), 1)
+    }
+
+
+def load_answers(schedule: QuizSchedule) -> dict[str, list[marks.Graded]]:
+    """By the id of the question."""
+    attempts = Attempt.objects.filter(
+        quiz=schedule.quiz_id, school_class=schedule.school_class_id, state__in=OVER
+    )
+    rows = [row for paper in marks.graded(attempts).values() for row in paper]
+    versions = measures.versions_of(row.grade.question_version_id for row in rows if row.grade)
+    answers = defaultdict(list)
+    for row in rows:
+        if row.grade:
+            row.grade.question_version = versions[row.grade.question_version_id]
+        answers[row.item.question_version.question.uid].append(row)
+    return answers
+
+
+def find_doubts(schedule: QuizSchedule) -> dict[str, list[str]]:
+    """Keys that the statistics speak against, or that their author has changed since."""
+    papers = defaultdict(list)
+    for answer in first_attempts.answers(schedule):
+        papers[answer.attempt].append(answer)
+    versions = measures.versions_of(answer.version for paper in papers.values() for answer in paper)
+    doubts = defaultdict(list)
+    for pk, doubt in key_review.doubts(papers.values(), measures.kinds(versions)).items():
+        doubts[versions[pk].question.uid].append(measures.reason(versions[pk], doubt))
+    for offer in requests.offered(schedule.school_class):
+        if schedule.quiz_id in offer.quizzes:
+            doubts[offer.question.uid].append(
+                f"The {offer.what} changed after answers were {offer.since}, so regrade it."
+            )
+    return doubts
+
+
+def list_symptoms(spread: effects.Spread, wrong: Sequence[wrong_answers.Group]) -> Iterator[str]:
+    if spread.wrong >= ANSWERS_MIN and not (spread.right or spread.partly):
+        yield "Nobody got any points, so check the key."
+    elif wrong and len(wrong[0].rows) >= max(ANSWERS_MIN, spread.right + 1):
+        yield "One wrong answer is more common than the right one, so check the key."
+    if unreadable := sum(len(group.rows) for group in wrong if group.is_unreadable):
+        yield f"The site could not read {counted(unreadable, 'answer')}."

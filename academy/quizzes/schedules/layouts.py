@@ -1,0 +1,57 @@
+"""The order and the points that an instructor gives to the questions of an assessment.
+
+A slot's own `"points"` replace those of its questions. They are dealt with the question, so they
+also hold after a regrade. An exam from the bank has them in its quiz. Classes share the quiz of a
+lesson, so there the schedule has a layout: `[key of a slot, its points or ""]`, in order.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import kept_questions
+from lessons.item_bank import question_store
+from lessons.item_bank.question_store import OWN_POINTS
+
+Slot = dict[str, Any]
+Layout = Sequence[Sequence[str]]
+
+
+def get_key(slot: Slot) -> str:
+    return str(slot.get("ask") or f"pool:{slot['pool']}")
+
+
+def list_uids(slot: Slot) -> list[str]:
+    return list(slot.get("of", [slot.get("ask")]))
+
+
+def arrange(slots: Iterable[Slot], layout: Layout) -> list[Slot]:
+    """Slots that the lesson has gained since the layout was made come last."""
+    rest = list(slots)
+    arranged = [
+        slot | {"points": points} for key, points in layout for slot in rest if get_key(slot) == key
+    ]
+    keys = {key for key, _ in layout}
+    return arranged + [slot for slot in rest if get_key(slot) not in keys]
+
+
+def list_slots(schedule: QuizSchedule) -> list[Slot]:
+    return arrange(kept_questions.list_slots(schedule.quiz, schedule.kept_slots), schedule.layout)
+
+
+def deal_points(slots: Iterable[Slot], uid: str) -> Mapping[str, str]:
+    """What is added to the `dealt` of this question."""
+    points = next((slot.get("points") for slot in slots if uid in list_uids(slot)), None)
+    return {OWN_POINTS: points} if points else {}
+
+
+def sum_points(schedule: QuizSchedule) -> Decimal:
+    """The points of one paper."""
+    slots = list_slots(schedule)
+    uids = [uid for slot in slots for uid in list_uids(slot)[: slot.get("pick", 1)]]
+    versions = question_store.load_versions(uids, schedule.kept_versions)
+    points = (question_store.get_points(versions[uid], deal_points(slots, uid)) for uid in versions)
+    return sum(points, Decimal(0))
