@@ -1,5 +1,5 @@
-"""Settings: this one file, driven by the environment. `python3 manage.py up` sets what it needs;
-`.env.example` names every variable.
+"""Settings: this one file, driven by the environment. `python3 manage.py up` sets what it needs,
+and adds the data directory's `settings.env`. `.env.example` names every variable.
 """
 
 import json
@@ -14,7 +14,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.templatetags.static import static
 from django.urls import reverse_lazy
 
-from academy.runtime import mail_server, redis_addresses
+from academy.runtime import mail_server, redis_addresses, site_address
 from academy.runtime.paths import ROOT, data_directory, shipped
 from academy.site import logs
 from academy.site.database.reconnection import POOL_OPTIONS
@@ -23,6 +23,7 @@ from lessons.own_folders import lesson_folders
 BASE_DIR = ROOT
 YEAR_S = 365 * 24 * 3600
 env = environ.Env()
+env.ENVIRON = env.ENVIRON | site_address.derive_variables(env.ENVIRON)
 
 
 # What the site keeps on this machine: the servers' data, secrets, logs, backups, collected static
@@ -64,7 +65,7 @@ if not SECRET_KEY:
         "SECRET_KEY is not set. `python3 manage.py up` makes one; elsewhere set it to 50 or more "
         "random characters."
     )
-ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=["localhost", "127.0.0.1", "[::1]"])
+ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=[]) or list(site_address.LOOPBACK_HOSTS)
 CSRF_TRUSTED_ORIGINS = env.list("CSRF_TRUSTED_ORIGINS", default=[])
 # Behind TLS set HTTPS=1: cookies are then sent over TLS only and browsers are told to stay there.
 HTTPS = env.bool("HTTPS", False)
@@ -462,7 +463,7 @@ if OIDC_ISSUER and not (
     raise ImproperlyConfigured("OIDC_ISSUER must be an https address, and needs OIDC_CLIENT_ID.")
 SOCIALACCOUNT_ADAPTER = "academy.accounts.sso.provider.SocialAccountAdapter"
 
-SITE_URL = local("SITE_URL").rstrip("/")  # for links in mail, which no request may choose
+SITE_URL = local("SITE_URL").rstrip("/")  # for links, which no request may choose
 DEFAULT_FROM_EMAIL = local("EMAIL_FROM")
 EMAIL_HOST, EMAIL_PORT, EMAIL_HOST_USER, EMAIL_HOST_PASSWORD, _scheme = mail_server.parse(
     local("EMAIL_URL")

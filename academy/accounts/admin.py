@@ -21,6 +21,7 @@ from django.utils.html import format_html
 from unfold.admin import ModelAdmin
 from unfold.forms import AdminPasswordChangeForm, UserChangeForm, UserCreationForm
 
+from academy.web.public_address import build_public_url
 from academy.accounts import one_time_links, redirects, roles
 from academy.accounts.models import User
 from academy.accounts.recent_login import ask_for_login, require_recent_login
@@ -166,7 +167,7 @@ class UserAdmin(DjangoUserAdmin, RightsAdmin):
             request.user.pk, [user], CHANGE, "Made a one-time password link.", single_object=True
         )
         record(user, "made a one-time password link")
-        url = request.build_absolute_uri(one_time_links.reset_path(user))
+        url = build_public_url(request, one_time_links.reset_path(user))
         text = format_html(
             "Give this link to {} and to nobody else. It works once, within the next three "
             "days: <code>{}</code>",

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods
 
 from academy.accounts import logins, policy, recent_login, redirects
 from academy.accounts.second_factor import CodeForm
+from academy.audit.models import record
 
 
 class ConfirmationForm(CodeForm):
@@ -48,6 +49,8 @@ def confirm_login(request: HttpRequest) -> HttpResponse:
     if accepts_password(request):
         form = ConfirmationForm(request.POST or None, user=request.user)
         if form.is_valid():
+            if "code" in form.fields and form.authenticator.type == "recovery_codes":
+                record(form.user, "confirmed a login with a recovery code")
             logins.confirm(request.session)
             return redirect(request.get_full_path())
     page = {

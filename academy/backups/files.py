@@ -1,4 +1,4 @@
-"""The folder of nightly backups. A file gets a dated name only after it has passed its check, and
+"""The folder of nightly backups. A file is marked as unchecked until it has passed its check, and
 files with other names are never rotated.
 """
 
@@ -9,6 +9,7 @@ from pathlib import Path
 from django.conf import settings
 
 DATED_NAME = "nightly-%Y%m%d-%H%M%S.academy"
+UNCHECKED_NAME = "nightly-%Y%m%d-%H%M%S-unchecked.academy"
 
 
 def get_folder() -> Path:
@@ -16,11 +17,15 @@ def get_folder() -> Path:
 
 
 def list_checked(until: datetime) -> list[tuple[datetime, Path]]:
+    return list_dated(DATED_NAME, until)
+
+
+def list_dated(pattern: str, until: datetime) -> list[tuple[datetime, Path]]:
     """Newest first. Later dates come from a wrong clock, and must not displace real backups."""
     backups = []
     for path in get_folder().glob("*.academy"):
         with suppress(ValueError):
-            made_at = datetime.strptime(path.name, DATED_NAME).replace(tzinfo=UTC)
+            made_at = datetime.strptime(path.name, pattern).replace(tzinfo=UTC)
             if made_at <= until:
                 backups.append((made_at, path))
     return sorted(backups, reverse=True)

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
+from academy.web.public_address import build_public_url
 from academy.audit.models import record
 from academy.classes import matching, member_details, members, names
 from academy.classes.models import Invitation
@@ -26,7 +27,7 @@ HEAD = ("name", "username", "email", "link", "valid until", *member_details.EXPO
 
 
 def address(request: HttpRequest, token: str) -> str:
-    return request.build_absolute_uri(reverse("classes:invited", args=[token]))
+    return build_public_url(request, reverse("classes:invited", args=[token]))
 
 
 @never_cache

@@ -9,7 +9,8 @@ from platformdirs import user_data_path
 ROOT = Path(__file__).resolve().parents[2]  # the checkout, or the folder of installed packages
 INSTALLED = not (ROOT / "manage.py").exists()
 COMMAND = "academy" if INSTALLED else "manage.py"
-TYPED = "academy" if INSTALLED else "python3 manage.py"  # as somebody types it
+# As somebody types it. A site that `install` has set up has a command of its own.
+TYPED = os.environ.get("ACADEMY_COMMAND") or ("academy" if INSTALLED else "python3 manage.py")
 HERE = "this installation" if INSTALLED else "this checkout"
 OWN_FOLDERS = ("LABS_DIR", "LESSONS_DIR")  # environment variables, each several paths as in PATH
 

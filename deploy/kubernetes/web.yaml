@@ -58,11 +58,12 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: web
-  annotations: # for ingress-nginx; give any other controller the same limits
-    nginx.ingress.kubernetes.io/proxy-read-timeout: "330" # an answer may wait 300 s
-    nginx.ingress.kubernetes.io/proxy-send-timeout: "330"
-    nginx.ingress.kubernetes.io/proxy-body-size: 25m
+  annotations:
+    traefik.ingress.kubernetes.io/router.tls: "true"
 spec:
+  # Traefik limits neither an upload's size nor the wait for a reply. Any other controller must
+  # accept 25 MB and wait 330 s.
+  ingressClassName: traefik
   tls:
     - {hosts: [academy.example.org], secretName: academy-tls}
   rules:

@@ -166,13 +166,23 @@ def load_object(path: Path) -> Answer:
     return {}
 
 
+def ask_for_token() -> str:
+    """The classic console of Windows passes Ctrl+V on as a character instead of pasting."""
+    while True:
+        typed = getpass.getpass("Token: ")
+        token = typed.replace("\x16", "")
+        if token == typed or TOKEN.fullmatch(token.strip()):
+            return token
+        say("Ctrl+V does not paste here. Paste with a right click, and press Enter.", aside=True)
+
+
 def find_token(site: str, ask_again: bool) -> str:
     page = f"{site}/accounts/tokens/"
     token = os.environ.get("ACADEMY_TOKEN") or load_object(locate_tokens()).get(site, "")
     if ask_again or not token:
         say(f"Create a token at {page} and paste it here. It will not be shown.", aside=True)
         with suppress(EOFError):
-            token = getpass.getpass("Token: ") if sys.stdin.isatty() else sys.stdin.readline()
+            token = ask_for_token() if sys.stdin.isatty() else sys.stdin.readline()
     if not TOKEN.fullmatch(token.strip()):
         raise ClientError(f"You need a token, which begins with academy_. Create one at {page}")
     return token.strip()
@@ -249,6 +259,17 @@ class Transport(urllib.request.HTTPHandler, urllib.request.HTTPSHandler):
         return self.do_open(SecureConnection, req, context=context)
 
 
+def explain_tls_error(url: str, error: ssl.SSLError) -> str:
+    text = f"No secure connection to {url}: {error}"
+    if sys.platform == "darwin" and isinstance(error, ssl.SSLCertVerificationError):
+        folder = "/Applications/Python {}.{}".format(*sys.version_info)
+        text += (
+            "\nPython from python.org has no root certificates at first. "
+            f'Open "Install Certificates.command" in {folder}, and try again.'
+        )
+    return text
+
+
 def encode_form(fields: dict[str, str], files: Files, boundary: str) -> bytes:
     parts = [(f'name="{name}"', value.encode()) for name, value in fields.items()]
     for path, data in files:
@@ -315,8 +336,7 @@ class Site:
                 problem = f"{self.url} is busy."
             except (OSError, http.client.HTTPException) as error:
                 if isinstance(reason := getattr(error, "reason", None), ssl.SSLError):
-                    text = f"No secure connection to {self.url}: {reason}"
-                    raise ClientError(text, NO_ANSWER) from error
+                    raise ClientError(explain_tls_error(self.url, reason), NO_ANSWER) from error
                 problem = f"{self.url} does not answer."
             if wait_s is not None:
                 say(f"{problem} Trying again in {wait_s} s.", aside=True)

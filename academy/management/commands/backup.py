@@ -18,7 +18,7 @@ from academy.operations.launch.data_directory import DataDirectory
 
 class Command(BaseCommand):
     help = (
-        "Write the whole site (database and secret key) into one file. The site can keep running."
+        "Write the whole site into one file, with its own labs and settings. It can keep running."
     )
 
     def add_arguments(self, parser: CommandParser) -> None:
@@ -59,7 +59,7 @@ class Command(BaseCommand):
             file = DataDirectory().backups / stamped("backup")
             file.parent.mkdir(parents=True, exist_ok=True)
         try:
-            manifest = backup(file.absolute())
+            manifest = backup(file.absolute(), self.stderr.write)
         except ArchiveError as error:
             raise CommandError(str(error)) from error
         except OSError as error:

@@ -22,6 +22,7 @@ from academy.operations.archive.file import ArchiveError
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
+from academy.quizzes.preparation.tasks import stock_set_quizzes
 from academy.runtime.paths import COMMAND, HERE, command_line
 from academy.site.database.roles import grant_jail_rights
 from labs.runs.versions import archive_own_labs
@@ -60,6 +61,7 @@ class Command(BaseCommand):
             archive_own_labs()
             with nullcontext() if options["without_static"] else self.collect_meanwhile():
                 self.import_course(options["quick"])
+            stock_set_quizzes()
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)
 
@@ -74,7 +76,7 @@ class Command(BaseCommand):
             folder.mkdir(parents=True, exist_ok=True)
             kept = folder / stamped("before-upgrade")
             try:
-                backup(kept)
+                backup(kept, self.stdout.write)
             except (ArchiveError, OSError) as error:
                 raise CommandError(
                     f"The database needs an upgrade, and the backup before it failed, so nothing "

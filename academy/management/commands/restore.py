@@ -10,7 +10,7 @@ from academy.operations.archive.file import ArchiveError, member
 from academy.operations.archive.load import load
 from academy.operations.archive.restore import restore
 from academy.operations.launch.data_directory import DataDirectory
-from academy.runtime.paths import COMMAND
+from academy.runtime.paths import COMMAND, TYPED
 
 
 class Command(BaseCommand):
@@ -41,12 +41,15 @@ class Command(BaseCommand):
                 return
             if DataDirectory().holder() == "up":
                 raise CommandError(
-                    f"The site is running. Stop `{COMMAND} up` first, because a restore "
-                    "replaces its database."
+                    f"The site is running. Stop `{COMMAND} up` first, or its service, because a "
+                    "restore replaces its database."
                 )
             manifest = restore(file.absolute(), options["replace"], self.stdout.write)
         except (ArchiveError, psycopg.Error) as error:
             raise CommandError(str(error)) from error
+        self.stdout.write(
+            f"For a login link, start the site and run: {TYPED} login_link --administrator"
+        )
         self.stdout.write(
             f"Restored the site of {manifest.made_at}: {len(manifest.tables)} tables, "
             f"{manifest.rows} rows."

@@ -2,7 +2,8 @@
 
 A zip archive: `manifest.json` (written last: without it the file is not whole), `secret_key`, and
 each table as PostgreSQL's COPY text. It depends on no version of PostgreSQL and needs no program
-beside Python; the tables' shape comes from the migrations it names.
+beside Python; the tables' shape comes from the migrations it names. `own_files` and `own_settings`
+add what a site keeps outside its database.
 
 `pg_dump` would not do: it refuses newer servers, an older `pg_restore` refuses newer dumps, and
 neither program is in the image. COPY text is the same in all versions, and restoring it executes

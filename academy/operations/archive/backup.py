@@ -1,6 +1,7 @@
 """The site into a file: every table as it was at one moment, while the site goes on."""
 
 import re
+from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -8,13 +9,18 @@ from django.conf import settings
 from django.db import connection, transaction
 from psycopg import sql
 
-from academy.operations.archive import file
+from academy.operations.archive import file, own_files, own_settings
 from academy.operations.archive.file import ArchiveError, Manifest
+from academy.operations.launch.data_directory import DataDirectory
 
 TABLES = (
     "SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind IN "
     "('r', 'p') AND NOT relispartition ORDER BY 1"
 )
+UNREADABLE = """
+    SELECT relname FROM pg_class
+    WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p')
+      AND NOT has_table_privilege(oid, 'SELECT')"""
 COLUMNS = """
     SELECT attname FROM pg_attribute
     WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
@@ -25,7 +31,8 @@ SEQUENCES = """
     FROM information_schema.columns c
     JOIN pg_class t ON t.relname = c.table_name AND t.relnamespace = 'public'::regnamespace
     WHERE c.table_schema = 'public' AND t.relkind IN ('r', 'p')
-      AND pg_get_serial_sequence(format('public.%I', c.table_name), c.column_name) IS NOT NULL
+      AND has_sequence_privilege(
+        pg_get_serial_sequence(format('public.%I', c.table_name), c.column_name), 'SELECT')
     ORDER BY 1, 2"""
 
 
@@ -40,7 +47,22 @@ def tables() -> list[str]:
         return [name for (name,) in cursor.fetchall()]
 
 
-def backup(path: Path) -> Manifest:
+def list_site_tables() -> set[str]:
+    return {"django_migrations", *connection.introspection.django_table_names()}
+
+
+def choose_tables(cursor, say: Callable[[str], object]) -> list[str]:
+    """Another role's table is left out, but a backup without one of ours would be useless."""
+    cursor.execute(UNREADABLE)
+    unreadable = {name for (name,) in cursor.fetchall()}
+    if ours := sorted(unreadable & list_site_tables()):
+        raise ArchiveError(f"This PostgreSQL role may not read Academy's {', '.join(ours)}.")
+    for name in sorted(unreadable):
+        say(f"The table {name} belongs to another role, so it is not in the backup.")
+    return [name for name in tables() if name not in unreadable]
+
+
+def backup(path: Path, say: Callable[[str], object] = print) -> Manifest:
     """Write the whole site to `path`, which must not exist."""
     if path.exists():
         raise ArchiveError(
@@ -51,7 +73,7 @@ def backup(path: Path) -> Manifest:
     with file.writing(path) as archive, transaction.atomic(), connection.cursor() as cursor:
         # One snapshot for all tables.
         cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY")
-        copied = {table: copy_out(cursor, archive, table) for table in tables()}
+        copied = {table: copy_out(cursor, archive, table) for table in choose_tables(cursor, say)}
         cursor.execute("SELECT app, name FROM django_migrations ORDER BY id")
         manifest = Manifest(
             made_at=datetime.now(UTC).isoformat(timespec="seconds"),
@@ -60,6 +82,8 @@ def backup(path: Path) -> Manifest:
             tables=copied,
             sequences=sequences(cursor),
         )
+        own_files.write_files(archive, DataDirectory(), say)
+        own_settings.write_settings(archive, DataDirectory(), say)
         file.finish(archive, manifest, settings.SECRET_KEY)
     return manifest
 

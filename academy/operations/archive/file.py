@@ -66,6 +66,13 @@ def reading(path: Path) -> Iterator[tuple[zipfile.ZipFile, Manifest]]:
         archive = zipfile.ZipFile(path)
     except FileNotFoundError:
         raise ArchiveError(f"There is no file {path}.") from None
+    except PermissionError:
+        raise ArchiveError(
+            f"The site's account (user id {os.geteuid()}) may not read {path}. Put the file into "
+            f"a folder that it can enter, and run as root: chown {os.geteuid()} FILE"
+        ) from None
+    except IsADirectoryError:
+        raise ArchiveError(f"{path} is a folder. Name a backup in it.") from None
     except zipfile.BadZipFile:
         raise ArchiveError(
             f"{path} is not a backup made by `manage.py backup`, or its end is missing. Copy it "

@@ -12,7 +12,7 @@ from django.db.migrations.loader import MigrationLoader
 from psycopg import sql
 
 from academy.operations.archive import file
-from academy.operations.archive.backup import COLUMNS, names, tables
+from academy.operations.archive.backup import COLUMNS, list_site_tables, names, tables
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.site.database.roles import grant_jail_rights
 
@@ -44,10 +44,6 @@ def check_known(manifest: Manifest) -> None:
             f"{named(unknown)}. "
             "Update this checkout to the version that made it, or a newer one."
         )
-
-
-def list_site_tables() -> set[str]:
-    return {"django_migrations", *connection.introspection.django_table_names()}
 
 
 def load(path: Path) -> list[str]:

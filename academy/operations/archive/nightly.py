@@ -1,12 +1,14 @@
 """One nightly backup: write it, restore it into a scratch database, and only then delete old ones.
 
-A backup whose check failed stays as `unchecked.academy` until the next replaces it, because the
-fault may lie with the check. Temporary names are fixed, so a run removes what a killed one left.
+A backup whose check failed stays, marked as unchecked, because the fault may lie with the check.
+Such files are rotated among themselves, so they never displace a checked one. Temporary names are
+fixed, so a run removes what a killed one left.
 """
 
 import hashlib
 import os
 import shutil
+from datetime import datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -34,13 +36,37 @@ def make_nightly_backup(keep: int) -> Path:
         require_space(folder)
         made_at = timezone.now()
         backup(new)
-        unchecked = new.replace(folder / "unchecked.academy")
-        check_by_restoring(unchecked)
-        checked = unchecked.replace(folder / made_at.strftime(files.DATED_NAME))
+        unchecked = new.replace(folder / made_at.strftime(files.UNCHECKED_NAME))
+        try:
+            check_by_restoring(unchecked)
+            checked = unchecked.replace(folder / made_at.strftime(files.DATED_NAME))
+        except ArchiveError as error:
+            raise ArchiveError(f"{error}\nThe backup is kept as {unchecked.name}.") from error
+        finally:
+            rotate_unchecked(made_at, keep)
         if keep:
-            for _, path in files.list_checked(made_at)[keep:]:
-                path.unlink()
+            rotate_checked(made_at, keep)
     return checked
+
+
+def rotate_unchecked(now: datetime, keep: int) -> None:
+    """Keeps the last of each day, because a failed check is retried every two hours."""
+    backups = files.list_dated(files.UNCHECKED_NAME, now)
+    last_by_day = {made_at.date(): path for made_at, path in reversed(backups)}
+    kept = list(last_by_day.values())[-keep:]
+    for _, path in backups:
+        if keep and path not in kept:
+            path.unlink()
+
+
+def rotate_checked(now: datetime, keep: int) -> None:
+    """Unchecked backups expire too, once `keep` checked ones are as new."""
+    checked = files.list_checked(now)
+    if len(checked) >= keep:
+        oldest_at, _ = checked[keep - 1]
+        for _, path in checked[keep:] + files.list_dated(files.UNCHECKED_NAME, oldest_at):
+            path.unlink()
+        (files.get_folder() / "unchecked.academy").unlink(missing_ok=True)  # of release 0.4.0
 
 
 def require_space(folder: Path) -> None:
@@ -54,13 +80,13 @@ def require_space(folder: Path) -> None:
 
 
 def check_by_restoring(path: Path) -> None:
-    url = urlsplit(os.environ["DATABASE_URL"])
+    url = os.environ["DATABASE_URL"]
     # A hash, because PostgreSQL would cut a suffix off a long name and so leave the site's own.
-    scratch = f"backup_check_{hashlib.sha256(url.path.encode()).hexdigest()[:12]}"
-    with restore.maintenance(url.geturl()) as server:
+    scratch = f"backup_check_{hashlib.sha256(urlsplit(url).path.encode()).hexdigest()[:12]}"
+    with restore.maintenance(url) as server:
         restore.drop(server, scratch)
         try:
             restore.create_database(server, scratch)
-            restore.load_into(url._replace(path=f"/{scratch}").geturl(), path)
+            restore.load_into(restore.replace_database(url, scratch), path)
         finally:
             restore.drop(server, scratch)

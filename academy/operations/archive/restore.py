@@ -12,7 +12,7 @@ import subprocess
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 import psycopg
 import redis
@@ -20,8 +20,8 @@ from django.conf import settings
 from django.db import Error, connection
 from psycopg import sql
 
-from academy.operations.archive import file, load
-from academy.operations.archive.backup import backup, stamped, tables
+from academy.operations.archive import file, load, own_files, own_settings
+from academy.operations.archive.backup import backup, list_site_tables, stamped, tables
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.operations.launch.data_directory import DataDirectory, write_private
 from academy.operations.launch.processes import error_message
@@ -36,6 +36,8 @@ def restore(path: Path, replace: bool, say) -> Manifest:
     with file.reading(path) as (archive, manifest):
         load.check_known(manifest)
         secret_key = archive.read("secret_key").decode()
+        labs, lessons = (own_files.read_files(archive, folder) for folder in ("labs", "lessons"))
+        saved = own_settings.read_settings(archive)
     if not replace and tables():
         raise ArchiveError(
             "This site already has content. `restore FILE --replace` first makes a backup of "
@@ -47,6 +49,20 @@ def restore(path: Path, replace: bool, say) -> Manifest:
         with redis.Redis.from_url(url) as client:
             client.flushdb()
     keep_secret_key(secret_key, say)
+    data = DataDirectory()
+    try:
+        own_settings.restore_settings(saved, data, say)
+        own_files.restore_labs(labs, data, say)
+        own_files.restore_lessons(lessons, data, say)
+    except (ArchiveError, OSError) as error:
+        raise ArchiveError(
+            f"The database is restored, but not all settings, labs and lessons: {error}"
+        ) from error
+    if (saved or labs or lessons) and os.environ.get("ACADEMY_PYTHON") == "system":
+        say(
+            "Warning: containers do not read the restored settings, labs and lessons. Put them "
+            "into your environment and your image before you start the site."
+        )
     return manifest
 
 
@@ -56,10 +72,10 @@ def save_current_content(say: Callable[[str], object]) -> bool:
         if tables():
             kept = DataDirectory().backups / stamped("replaced")
             kept.parent.mkdir(parents=True, exist_ok=True)
-            backup(kept)
+            backup(kept, say)
             say(f"The content that was replaced is in {kept}")
         unknown = list_unknown_tables()
-    except (Error, psycopg.Error, OSError) as error:  # COPY raises psycopg's own errors
+    except (ArchiveError, Error, psycopg.Error, OSError) as error:  # COPY raises psycopg's own
         say(f"The current database could not be backed up: {error}")
         return False
     if unknown:
@@ -68,7 +84,7 @@ def save_current_content(say: Callable[[str], object]) -> bool:
 
 
 def list_unknown_tables() -> list[str]:
-    known = {("public", table) for table in load.list_site_tables()}
+    known = {("public", table) for table in list_site_tables()}
     with connection.cursor() as cursor:
         cursor.execute(ALL_TABLES)
         return [".".join(table) for table in cursor.fetchall() if table not in known]
@@ -76,14 +92,14 @@ def list_unknown_tables() -> list[str]:
 
 def exchange(path: Path, keep_old: bool = False, say: Callable[[str], object] = print) -> None:
     url = os.environ["DATABASE_URL"]
-    site = urlsplit(url).path.strip("/")
+    site = unquote(urlsplit(url).path.strip("/"))
     fresh = f"{site}_{secrets.token_hex(4)}"
     connection.close()
     connection.close_pool()  # type: ignore[attr-defined]
     with maintenance(url) as server:
         create_database(server, fresh)
         try:
-            notes = load_into(urlsplit(url)._replace(path=f"/{fresh}").geturl(), path)
+            notes = load_into(replace_database(url, fresh), path)
             swap(server, site, fresh)
         except BaseException:
             drop(server, fresh)
@@ -99,6 +115,12 @@ def exchange(path: Path, keep_old: bool = False, say: Callable[[str], object] = 
             )
         else:
             drop(server, old)
+
+
+def replace_database(url: str, name: str) -> str:
+    """`geturl` would drop the // of an address without a host, which libpq needs."""
+    parts = urlsplit(url)
+    return f"{parts.scheme}://{parts.netloc}/{quote(name)}?{parts.query}".removesuffix("?")
 
 
 def create_database(server: psycopg.Connection, name: str) -> None:
@@ -168,7 +190,7 @@ def maintenance(url: str) -> psycopg.Connection:
     for name in ("postgres", "template1"):
         with suppress(psycopg.OperationalError):
             return psycopg.connect(
-                urlsplit(url)._replace(path=f"/{name}").geturl(),
+                replace_database(url, name),
                 autocommit=True,
                 connect_timeout=10,
             )
@@ -187,5 +209,6 @@ def keep_secret_key(secret_key: str, say) -> None:
     else:
         say(
             "The SECRET_KEY in the environment differs from the one in the backup. So "
-            "everybody has to log in again, and links that were made earlier no longer work."
+            "everybody has to log in again, links that were made earlier no longer work, and "
+            "students need new personal tokens for their own editors."
         )

@@ -42,7 +42,7 @@ class Site:
     def __init__(self, local: Path) -> None:
         self.local, self.port = local, free_port()
         self.address = f"http://127.0.0.1:{self.port}"
-        names = ("DATABASE_URL", "REDIS_URL", "SECRET_KEY", "ALLOWED_HOSTS", "HTTPS")
+        names = ("DATABASE_URL", "SECRET_KEY", "SITE_URL", "EMAIL_URL", "ALLOWED_HOSTS", "HTTPS")
         kept = {
             name: value
             for name, value in os.environ.items()

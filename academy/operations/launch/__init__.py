@@ -1,6 +1,7 @@
 """Starts the site on one machine. Read `up.py` first, which does these steps in order:
 
-1. It locks the data directory (`data_directory`) and binds the site's port (`ports`).
+1. It reads the settings (`configuration/`), locks the data directory (`data_directory`) and binds
+   the site's port (`ports`).
 2. It starts PostgreSQL and Redis, or checks those that the environment names (`servers/`).
 3. It runs `manage.py prepare`, which migrates the database and imports the course.
 4. It starts the web processes and workers (`site_programs`) and waits for them (`readiness`).

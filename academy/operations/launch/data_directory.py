@@ -1,5 +1,8 @@
 """The directory in which the site keeps everything on this machine, and its lock.
 
+    settings.env          the operator's settings (`configuration/`)
+    last-start.json       the login policy and the own folders with which `up` last started
+    restored/             the labs and lessons that a restore has brought
     secret_key            signs sessions and links; made once
     env.json              how other commands reach the servers; exists only while they run
     lock                  held by the command that runs the servers, and by its watchdog
@@ -38,6 +41,10 @@ class DataDirectory:
         self.path = (path or data_directory()).absolute()
         self.secret_key_file = self.path / "secret_key"
         self.env_file = self.path / "env.json"
+        self.settings_file = self.path / "settings.env"
+        self.last_start_file = self.path / "last-start.json"
+        self.restored_labs = self.path / "restored" / "labs"
+        self.restored_lessons = self.path / "restored" / "lessons"
         self.lock_file = self.path / "lock"
         self.logs = self.path / "log"
         self.backups = self.path / "backups"
@@ -78,10 +85,10 @@ class DataDirectory:
 
     def running(self) -> dict[str, str]:
         """What the holder of the lock wrote down, empty before its servers are up."""
-        try:
-            return dict(json.loads(self.env_file.read_text()))
-        except (FileNotFoundError, ValueError):
-            return {}
+        return read_variables(self.env_file)
+
+    def read_last_start(self) -> dict[str, str]:
+        return read_variables(self.last_start_file)
 
     def locked(self) -> bool:
         """Whether someone runs the servers of this checkout now."""
@@ -134,6 +141,13 @@ class DataDirectory:
         )
 
 
+def read_variables(path: Path) -> dict[str, str]:
+    try:
+        return dict(json.loads(path.read_text()))
+    except (FileNotFoundError, ValueError):
+        return {}
+
+
 def try_lock(descriptor: int) -> bool:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -159,8 +173,8 @@ def write_private(path: Path, text: str, account: Account | None = None) -> None
     """Mode 0600 from the first byte, and never half a file."""
     new = path.with_name(f"{path.name}.new")
     new.unlink(missing_ok=True)
-    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as file:
-        file.write(text)
+    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+        file.write(text.encode(errors="surrogateescape"))
     if account:
         os.chown(new, account.uid, account.gid)
     new.replace(path)

@@ -8,6 +8,7 @@ import os
 import sys
 from pathlib import Path
 
+from academy.operations.launch.configuration.loading import load_settings
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.runtime.paths import HERE, command_line
@@ -38,11 +39,13 @@ WITHOUT_TABLES = {"makemigrations", "migrate", "prepare", "restore", "showmigrat
 
 def run(argv: list[str]) -> int:
     name = argv[1] if len(argv) > 1 else "help"
+    data = DataDirectory()
+    if os.access(data.path, os.X_OK):  # a container may have no data directory
+        load_settings(data, data.running() if is_running(data) else {})
     if os.environ.get("ACADEMY_PYTHON") == "system" or all(
         os.environ.get(needed) for needed in NEEDED
     ):
         return django(argv)
-    data = DataDirectory()
     data.wait_while_abandoned()
     if data.locked():
         return join(data, argv)
@@ -51,6 +54,10 @@ def run(argv: list[str]) -> int:
         os.environ.setdefault("SECRET_KEY", data.secret_key())
         return django(argv)
     return run_with_servers(data, name, argv)
+
+
+def is_running(data: DataDirectory) -> bool:
+    return os.access(data.lock_file, os.W_OK) and data.locked() and not data.abandoned()
 
 
 def run_with_servers(data: DataDirectory, name: str, argv: list[str]) -> int:

@@ -25,6 +25,8 @@ def work_as_owner(*places: Path) -> None:
         os.environ |= {"HOME": owner.pw_dir, "USER": name, "LOGNAME": name}
     os.setgid(gid)
     os.setuid(uid)
+    if not os.access(Path.cwd(), os.X_OK):  # no child could start in root's home
+        os.chdir("/")
     print(
         f"{there} belongs to {name}, so this command runs as {name}.", file=sys.stderr, flush=True
     )

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 
+from academy.operations.launch.configuration.variables import REAL_CLUSTERS_MAX
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes import Program, Supervisor
@@ -32,7 +33,6 @@ WORKERS = {
     # Marking can wait a few seconds, players cannot. One process may be waiting for a slow LMS.
     "background": ("default,grading", 2, 10),
 }
-REAL_CLUSTERS_MAX = 200
 WITH_JAILS = ("sandbox", "real")
 # Their values for the site's secrets. Some settings must not be empty.
 WITHHELD = {

@@ -6,11 +6,13 @@ import os
 import socket
 import tempfile
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from academy.operations.launch import readiness, reload, self_check, site_programs
+from academy.operations.launch import addresses, banner, readiness, reload, self_check, site_programs
+from academy.operations.launch.configuration import login_policy, settings_file
+from academy.operations.launch.configuration.loading import load_settings
 from academy.operations.launch.data_directory import DataDirectory, write_private
 from academy.operations.launch.errors import LaunchError, Stopped
 from academy.operations.launch.ports import listen
@@ -18,11 +20,10 @@ from academy.operations.launch.processes import Supervisor, error_message, open_
 from academy.operations.launch.processes.account import server_account
 from academy.operations.launch.servers import services
 from academy.operations.launch.terminal import say
-from academy.runtime.paths import COMMAND, ROOT, command_line
+from academy.runtime.paths import COMMAND, OWN_FOLDERS, ROOT, TYPED, command_line
+from academy.runtime.site_address import format_host
 from academy.version import VERSION
 from labs.sandbox.jail.profiles import unsupported
-
-EVERYWHERE = {"0.0.0.0": "127.0.0.1", "::": "::1"}  # noqa: S104 - and how this machine reaches it
 
 
 @dataclass(kw_only=True, slots=True)
@@ -33,11 +34,12 @@ class Site:
     host: str  # at which this machine reaches it
     port: int
     listener: socket.socket
+    public_address: str  # at which other people reach it
     first_login: str = ""  # the path of the instructor's one-time link, until it is used
 
     @property
     def address(self) -> str:
-        return f"http://{f'[{self.host}]' if ':' in self.host else self.host}:{self.port}"
+        return f"http://{format_host(self.host)}:{self.port}"
 
 
 def main(arguments: list[str]) -> int:
@@ -63,12 +65,17 @@ def main(arguments: list[str]) -> int:
     options = parser.parse_args(arguments)
     if options.check:
         return check()
+    data = DataDirectory()
+    overridden = load_settings(data, running={})
+    manager = os.environ.pop("NOTIFY_SOCKET", "")  # systemd's, and not for our children
     if options.reload:
         os.environ[reload.VARIABLE] = "1"
     snapshot = reload.take_snapshot() if options.reload else {}
-    with site(DataDirectory(), options.host, options.port) as running:
+    with site(data, options.host, options.port) as running:
         try:
-            welcome(running)
+            welcome(running, overridden, is_service=bool(manager))
+            if manager:
+                report_ready(manager)
             if options.reload:
                 reload.Reloader(
                     running.supervisor, running.environment, running.listener, snapshot
@@ -115,19 +122,21 @@ def site(
         children.remove_at_end(data.path if throwaway else data.env_file)
         supervisor = Supervisor(children)
         environment = services.start(data, supervisor, throwaway)
-        environment |= allowed_hosts(environment, host)
-        if not environment.get("ALLOWED_HOSTS"):  # so it serves only this machine
-            environment.setdefault("REAL_LABS_FOR_GUESTS", "1")
+        environment |= addresses.derive_variables(environment, host)
+        if not data.settings_file.exists():
+            settings_file.write_values(data.settings_file, {})
+        port = listener.getsockname()[1]
         running = Site(
             data=data,
             supervisor=supervisor,
             environment=environment,
-            host=EVERYWHERE.get(host, host),
-            port=listener.getsockname()[1],
+            host=addresses.EVERYWHERE.get(host, host),
+            port=port,
+            public_address=addresses.choose_address(environment, host, port),
             listener=listener,
         )
         shared = {name: environment[name] for name in services.SHARED if environment.get(name)}
-        write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.address}))
+        write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.public_address}))
         programs = site_programs.all_programs(data, environment, listener.fileno(), application)
         site_programs.start_programs(supervisor, programs, after=lambda: prepare(running, quick))
         readiness.wait_until(
@@ -169,13 +178,21 @@ def prepare(running: Site, quick: bool) -> None:
         )
 
 
-def welcome(running: Site) -> None:
-    say(f"\nAcademy is at {running.address}/")
-    if running.first_login:
+def welcome(running: Site, overridden: list[str], is_service: bool) -> None:
+    address, environment = running.public_address, running.environment
+    say(f"\nAcademy is at {address}/")
+    for line in banner.describe_reach(address, running.address, environment):
+        say(line)
+    if running.first_login and is_service:  # the link is a secret, and this goes to the journal
+        say(f"For a login link, run: {TYPED} login_link --administrator")
+    elif running.first_login:
         say(
             "Log in as the instructor with this link, which works once: "
-            f"{running.address}{running.first_login}"
+            f"{address}{running.first_login}"
         )
+    for line in banner.describe_settings(running.data, environment, overridden):
+        say(line)
+    record_start(running.data, environment)
     servers = running.data.servers(server_account())
     if servers != running.data.path:
         say(
@@ -187,20 +204,12 @@ def welcome(running: Site) -> None:
     say(f"This is version {VERSION}. Logs are in {running.data.logs}. Ctrl-C stops everything.")
 
 
-def allowed_hosts(environment: Mapping[str, str], host: str) -> dict[str, str]:
-    """A site that serves other machines answers to this machine's names, unless others are set."""
-    if environment.get("ALLOWED_HOSTS") or host in ("127.0.0.1", "localhost", "::1"):
-        return {}
-    names = ["localhost", "127.0.0.1", "[::1]", socket.gethostname(), host, *own_addresses()]
-    return {
-        "ALLOWED_HOSTS": ",".join(dict.fromkeys(name for name in names if name not in EVERYWHERE))
-    }
+def record_start(data: DataDirectory, environment: Mapping[str, str]) -> None:
+    values = {name: environment.get(name, "") for name in (*login_policy.STRICT, *OWN_FOLDERS)}
+    write_private(data.last_start_file, json.dumps(values))
 
 
-def own_addresses() -> list[str]:
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        try:
-            probe.connect(("192.0.2.1", 9))  # sends nothing; tells which address would be used
-        except OSError:
-            return []
-        return [probe.getsockname()[0]]
+def report_ready(manager: str) -> None:
+    """As sd_notify(3) does. A leading @ stands for the abstract namespace."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sender, suppress(OSError):
+        sender.sendto(b"READY=1", f"\0{manager[1:]}" if manager.startswith("@") else manager)

@@ -34,7 +34,10 @@ WITHOUT_SERVERS = (
 )
 CONTROLLER = "ACADEMY_TEST_CONTROLLER"  # the id of the process that owns the servers
 # What a running site, or a pytest that started this one, may have left in the environment.
-FOREIGN = ("REDIS_", "STATIC_ROOT", "PYTEST_XDIST_WORKER", "PYTEST_XDIST_TESTRUNUID")
+FOREIGN = (
+    *("REDIS_", "STATIC_ROOT", "SITE_URL", "EMAIL_URL"),
+    *("PYTEST_XDIST_WORKER", "PYTEST_XDIST_TESTRUNUID"),
+)
 SERVERS = pytest.StashKey[ThrowawayServers]()
 PROVIDED = pytest.StashKey[bool]()
 

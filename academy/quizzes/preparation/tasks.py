@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
+from academy.quizzes.models import QuizSchedule
 from academy.quizzes.preparation import paper_stock
 from labs.engine.errors import LabError
 from labs.live import crashes
@@ -97,6 +98,18 @@ def stock_bank() -> None:
     versions = variant_stock.select_simulated()
     in_bank = versions.exclude(question__lesson=None, question__stands_alone=False)
     variant_stock.order_runs(in_bank, SURVEY_RUNS)
+    stock_set_quizzes()
+
+
+def stock_set_quizzes() -> None:
+    """Also runs at each start, because an upgrade can outdate every prepared run."""
+    versions = variant_stock.select_simulated()
     uids = {uid for quiz in Quiz.objects.exclude(schedules=None) for uid in quiz.uids}
     variant_stock.order_runs(versions.filter(question__uid__in=uids), variant_stock.RUNS_MAX)
+    pinned = QuizSchedule.objects.values_list("kept_versions", flat=True)
+    kept = QuestionVersion.objects.filter(
+        pk__in={pk for by_uid in pinned for pk in by_uid.values()},
+        question__in=versions.values("question"),
+    )
+    variant_stock.order_runs(kept.select_related("question"), variant_stock.RUNS_MAX)
     start_filling()

@@ -48,6 +48,9 @@ def grant_jail_rights() -> None:
         cursor.execute(f"SELECT {JAIL_ROLE}")
         (role,) = cursor.fetchone()
         if role:
+            database = connection.ops.quote_name(cursor.connection.info.dbname)
+            cursor.execute(f"GRANT CONNECT ON DATABASE {database} TO {role}")
+            cursor.execute(f"GRANT USAGE ON SCHEMA public TO {role}")
             tables = connection.introspection.django_table_names(only_existing=True)
             cursor.execute(f"REVOKE ALL ON {', '.join(tables)} FROM {role}")
             for table, rights in GRANTS.items():

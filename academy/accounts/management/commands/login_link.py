@@ -17,6 +17,11 @@ class Command(UncheckedCommand):
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("username", nargs="?")
         parser.add_argument(
+            "--administrator",
+            action="store_true",
+            help="log in the site's first administrator, whatever their name is",
+        )
+        parser.add_argument(
             "--remove-second-factor",
             action="store_true",
             help="also remove the account's authenticator app and recovery codes",
@@ -34,12 +39,19 @@ class Command(UncheckedCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         name, removes_factor = options["username"], options["remove_second_factor"]
-        if bool(name) == options["first_instructor"] or (removes_factor and not name):
-            raise CommandError("Use either login_link USERNAME or login_link --first-instructor.")
+        ways = bool(name) + options["first_instructor"] + options["administrator"]
+        if ways != 1 or (removes_factor and not name):
+            raise CommandError(
+                "Use either login_link USERNAME, login_link --administrator or login_link "
+                "--first-instructor."
+            )
         if name:
             self.print_link(find_account(name), options["base"], removes_factor=removes_factor)
         elif path := one_time_links.first_login_path():
-            self.stdout.write(path)
+            base = options["base"].rstrip("/") if options["administrator"] else ""
+            self.stdout.write(base + path)
+        elif options["administrator"]:
+            self.print_link(find_administrator(), options["base"], removes_factor=False)
 
     @transaction.atomic
     def print_link(self, user: User, base: str, *, removes_factor: bool) -> None:
@@ -56,6 +68,13 @@ class Command(UncheckedCommand):
         self.stdout.write(base.rstrip("/") + one_time_links.make_login_path(user))
         if not base:
             self.stderr.write("Put your site's address before this path, or name it with --base.")
+
+
+def find_administrator() -> User:
+    user = User.objects.filter(is_superuser=True, is_active=True).order_by("pk").first()
+    if user is None:
+        raise CommandError("The site has no active administrator. Add one with createsuperuser.")
+    return user
 
 
 def find_account(name: str) -> User:

@@ -19,7 +19,7 @@ class Command(UncheckedCommand):
         parser.add_argument("username")
         parser.add_argument(
             "--base",
-            default=settings.ADDRESS,
+            default=settings.SITE_URL or settings.ADDRESS,
             help="address of the site, put before the path: https://academy.example.org",
         )
 

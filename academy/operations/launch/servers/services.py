@@ -13,13 +13,17 @@ from academy.runtime.paths import OWN_FOLDERS
 REDIS = ("REDIS_URL", "REDIS_BROKER_URL", "REDIS_CHUNKS_URL")
 # The variables that `up` writes to env.json, so that other commands can use its site.
 SHARED = ("DATABASE_URL", "SECRET_KEY", "BACKUP_KEEP", *REDIS, *OWN_FOLDERS)
+OF_A_REAL_SITE = (
+    *("DATABASE_URL", "JAIL_DATABASE_URL", "SECRET_KEY", "REDIS_"),
+    *("SITE_URL", "EMAIL_URL"),
+)
 
 
 def start(data: DataDirectory, supervisor: Supervisor, throwaway: bool = False) -> dict[str, str]:
     """Returns the environment for every process of the site. A `throwaway` site ignores the servers
     and the key that our own environment names, so it cannot touch a real site.
     """
-    ignored = ("DATABASE_URL", "JAIL_DATABASE_URL", "SECRET_KEY", "REDIS_") if throwaway else ()
+    ignored = OF_A_REAL_SITE if throwaway else ()
     environment = {
         name: value for name, value in os.environ.items() if not name.startswith(ignored)
     }
