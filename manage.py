@@ -334,8 +334,12 @@ def environment(wanted: str) -> None:
 
 
 def main() -> None:
-    work_as_owner()
     command = sys.argv[1] if len(sys.argv) > 1 else "help"
+    if command != "install":
+        work_as_owner()
+    elif VENV.exists() and VENV.stat().st_uid != os.geteuid() and not complete("site"):
+        # `install` stays root, so a child updates the environment as its owner.
+        subprocess.run([sys.executable, __file__, "--version"])
     if (
         Path(sys.prefix).resolve() != VENV.resolve()
         and os.environ.get("ACADEMY_PYTHON") != "system"

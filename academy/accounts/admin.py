@@ -21,12 +21,12 @@ from django.utils.html import format_html
 from unfold.admin import ModelAdmin
 from unfold.forms import AdminPasswordChangeForm, UserChangeForm, UserCreationForm
 
-from academy.web.public_address import build_public_url
 from academy.accounts import one_time_links, redirects, roles
 from academy.accounts.models import User
 from academy.accounts.recent_login import ask_for_login, require_recent_login
 from academy.audit.models import record
 from academy.runtime.paths import TYPED
+from academy.web.public_address import build_public_url
 
 LINKS_MAX = 20
 

@@ -12,7 +12,6 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from academy.web.public_address import build_public_url
 from academy.audit.models import record
 from academy.classes import matching, member_details, members, names
 from academy.classes.models import Invitation
@@ -20,6 +19,7 @@ from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from academy.web.public_address import build_public_url
 
 LINKS_MAX = 200  # on a page; the file has them all
 DIGITS_MAX = 19

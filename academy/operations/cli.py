@@ -15,6 +15,7 @@ from academy.version import VERSION
 
 OWN = {
     "up": "start the site on this machine; Ctrl-C stops it",
+    "install": "run the site as a service with HTTPS, on a Debian or Ubuntu server",
     "test": "run the tests, with throw-away servers",
     "start-lab": "write a small working lab into a new folder",
     "test-lab": "check the lab in a folder, and run its tests",
@@ -43,7 +44,7 @@ def main(argv: list[str]) -> int:
     try:
         argv = [*argv[:1], *take_data(argv[1:])]
         settle_own_folders()
-        if "".join(argv[1:2]) not in WITHOUT_A_SITE:
+        if "".join(argv[1:2]) not in (*WITHOUT_A_SITE, "install"):  # which needs root
             work_as_owner(data_directory())
     except LaunchError as error:
         complain(f"{COMMAND}: {error}")
@@ -80,6 +81,10 @@ def dispatch(name: str, rest: list[str], argv: list[str]) -> int:
         from academy.operations.launch import up
 
         return up.main(rest)
+    if name == "install":
+        from academy.operations.install import main as install
+
+        return install.main(rest)
     if name == "test":
         from academy.operations.testing import test_run
 

@@ -9,27 +9,16 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
+from django.urls import reverse
 
 from lessons.access import rights
+from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
-from lessons.content import line_ends, merge
+from lessons.content import merge
 from lessons.item_bank import quiz_changes
 from lessons.models import Lesson
 from lessons.publishing import page_uses, revisions
-
-
-def compare_with_file(lesson: Lesson) -> list[merge.Hunk]:
-    assert lesson.published is not None
-    assert lesson.pending is not None
-    texts = [
-        line_ends.plain(text)
-        for text in (
-            revisions.find_merge_base(lesson),
-            lesson.published.source,
-            lesson.pending.source,
-        )
-    ]
-    return merge.hunks(*texts)
+from lessons.publishing.revisions import compare_with_file
 
 
 def merge_with_file(lesson: Lesson) -> str:
@@ -48,7 +37,8 @@ def show_conflict(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespo
         return redirect("admin:lessons_lesson_change", lesson.pk)
     hunks = compare_with_file(lesson)
     context = build_lesson_context(admin, request, lesson, f"{lesson}: the file and the edit") | {
-        "hunks": hunks,
+        "edits": [hunk for hunk in hunks if hunk.kind in ("ours", "conflict")],
+        "updates": [hunk for hunk in hunks if hunk.kind in ("theirs", "both")],
         "conflicts": merge.conflicts(hunks),
         "pages": page_uses.describe_effects(lesson.pending.source, request.user),
     }
@@ -61,7 +51,7 @@ def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
         request.POST.get("choice"),
         [request.POST.get(name, "") for name in ("pending", "published")],
     )
-    if choice not in ("file", "ours") or not all(
+    if choice not in ("file", "ours", "merge") or not all(
         n.isdecimal() and len(n) < 10 for n in revision_numbers
     ):
         messages.error(request, "Choose the file or the edit.")
@@ -72,6 +62,8 @@ def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     )
     try:
         pending_n, published_n = map(int, revision_numbers)
+        if choice == "merge":
+            return publish_merge(request, lesson, pending_n, published_n)
         revisions.settle_conflict(lesson, pending_n, published_n, choice)  # type: ignore[arg-type]
     except revisions.Stale:
         messages.error(request, "One of the two texts changed while you were choosing. Look again.")
@@ -83,3 +75,29 @@ def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     )
     announce_publication(request, message, affected)
     return redirect("admin:lessons_lesson_change", lesson.pk)
+
+
+def publish_merge(
+    request: HttpRequest, lesson: Lesson, pending_n: int, published_n: int
+) -> HttpResponse:
+    """Publishes the file with the edits. Even without conflicts, the result can have mistakes, such
+    as a link to a heading that the file has removed. The editor then shows them.
+    """
+    pending, published = lesson.pending, lesson.published
+    if not pending or not published or (pending.n, published.n) != (pending_n, published_n):
+        raise revisions.Stale
+    editor = reverse("admin:lessons_lesson_change", args=[lesson.pk])
+    source, user = merge_with_file(lesson), request.user
+    if checklist.check_lesson(lesson, source, user).errors:
+        messages.error(request, "Nothing was published, because the merged text has mistakes.")
+        return redirect(f"{editor}?merge=file&checked")
+    affected = [
+        *page_uses.describe_effects(source, user).paragraphs,
+        *quiz_changes.describe_effects(source, user),
+    ]
+    note = "Merged with the course file"
+    revisions.publish_edit(
+        lesson, source, author=user, base=published_n, note=note, settles=pending_n
+    )
+    announce_publication(request, "The lesson is updated, and it keeps the edits.", affected)
+    return redirect(editor)

@@ -78,18 +78,7 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
     newest = dict(versions.order_by("n").values_list("question", "n"))
     wanted = {(rows[question.uid].pk, hash_question(question)): question for question in questions}
     QuestionVersion.objects.bulk_create(
-        QuestionVersion(
-            question_id=row,
-            n=newest.get(row, 0) + 1,
-            source=question.source,
-            spec=question.spec,
-            key=question.key,
-            rule=question.rule,
-            points=question.points,
-            concepts=list(question.concepts),
-            sha256=sha256,
-            has_fixed_key=has_fixed_key(question),
-        )
+        build_version(rows[question.uid], question, newest.get(row, 0) + 1)
         for (row, sha256), question in wanted.items()
         if (row, sha256) not in known
     )
@@ -109,6 +98,21 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
             row.current_id, row.lesson = stored[key], lesson
             changed.append(index_question(row, question))
     Question.objects.bulk_update(changed, ["current", "lesson", *INDEXED])
+
+
+def build_version(row: Question, question: model.Question, n: int = 0) -> QuestionVersion:
+    return QuestionVersion(
+        question=row,
+        n=n,
+        source=question.source,
+        spec=question.spec,
+        key=question.key,
+        rule=question.rule,
+        points=question.points,
+        concepts=list(question.concepts),
+        sha256=hash_question(question),
+        has_fixed_key=has_fixed_key(question),
+    )
 
 
 def has_fixed_key(question: model.Question) -> bool:

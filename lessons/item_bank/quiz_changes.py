@@ -5,6 +5,7 @@ Lessons know no classes, so the function that `LESSONS_QUIZ_USES` names says who
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Any
 
 from django.conf import settings
@@ -12,14 +13,19 @@ from django.utils.module_loading import import_string
 
 from lessons.content.text import Text, parse
 from lessons.item_bank import question_store
-from lessons.models import Question, Quiz
+from lessons.models import Question, QuestionVersion, Quiz
 
 REMOVED = (
     "is not in this text. It cannot be practised or set again, but it goes on where it is set, "
     "with the same questions and rules."
 )
-KEPT = "New attempts get the new text. Attempts that have begun keep their questions and marks."
-FAIR = "A question from the bank stays as it was if its points or concepts change."
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    summary: str  # the rest of a sentence about the quiz
+    slots: list[dict[str, Any]] | None = None  # None if the quiz leaves its lesson
+    versions: tuple[QuestionVersion, ...] = ()  # of its changed questions, not stored yet
 
 
 def describe_effects(source: str, asker: Any = None) -> list[str]:
@@ -33,27 +39,26 @@ def describe_effects(source: str, asker: Any = None) -> list[str]:
         f"“{exam}” is no longer an exam, so readers can practise it unless a class is taking it."
         for exam in Quiz.objects.filter(is_exam=True, name__in=opened)
     ] + [
-        f"The quiz “{quiz}” {change} {use}"
+        f"The quiz “{quiz}” {change.summary} {use}"
         for quiz in scheduled
-        if (change := describe_change(quiz, parse(source)))
-        for use in uses(quiz, asker)
+        if (change := find_change(quiz, parse(source)))
+        for use in uses(quiz, asker, change)
     ]
 
 
-def describe_change(quiz: Quiz, text: Text) -> str:
-    """Returns the rest of a sentence about the quiz, or "" if it stays as it is."""
+def find_change(quiz: Quiz, text: Text) -> Change | None:
     block = next((block for block in text.quizzes if block.name == quiz.name), None)
     is_here = quiz.lesson is not None and quiz.lesson.number == text.matter.number
     if block is None and quiz.is_asked and is_here:
-        return REMOVED
-    if block is not None and question_store.build_slots(block, text) != quiz.slots:
-        return f"gets other questions, pools or another order. {KEPT}"
-    asked = {
-        question.uid: question_store.hash_question(question)
-        for question in text.questions
-        if question.uid in quiz.uids
-    }
-    stored = Question.objects.filter(uid__in=asked).values_list("uid", "current__sha256")
-    changed = sorted(uid for uid, sha256 in stored if sha256 != asked[uid])
-    effect = f"{KEPT} {FAIR}" if quiz.borrowed_uids.intersection(changed) else KEPT
-    return f"changes in {', '.join(changed)}. {effect}" if changed else ""
+        return Change(REMOVED)
+    asked = {question.uid: question for question in text.questions if question.uid in quiz.uids}
+    versions = tuple(
+        question_store.build_version(row, asked[row.uid])
+        for row in Question.objects.filter(uid__in=asked).select_related("current").order_by("uid")
+        if row.current and row.current.sha256 != question_store.hash_question(asked[row.uid])
+    )
+    slots = quiz.slots if block is None else question_store.build_slots(block, text)
+    if slots != quiz.slots:
+        return Change("gets other questions, pools or another order.", slots, versions)
+    changed = ", ".join(version.question.uid for version in versions)
+    return Change(f"changes in {changed}.", slots, versions) if versions else None

@@ -14,7 +14,8 @@ from django.db.models import Max
 from django.utils import timezone
 
 from lessons.concepts import own_concepts
-from lessons.content.merge import hunks
+from lessons.content import line_ends
+from lessons.content.merge import Hunk, hunks
 from lessons.content.reader_text import minutes_of
 from lessons.content.splits import find_splits
 from lessons.content.text import Text, parse
@@ -169,6 +170,20 @@ def contains_all_edits(lesson: Lesson, source: str) -> bool:
         hunk.kind in ("same", "both", "theirs")
         for hunk in hunks(find_merge_base(lesson), ours, source)
     )
+
+
+def compare_with_file(lesson: Lesson) -> list[Hunk]:
+    assert lesson.published is not None
+    assert lesson.pending is not None
+    texts = [
+        line_ends.plain(text)
+        for text in (
+            find_merge_base(lesson),
+            lesson.published.source,
+            lesson.pending.source,
+        )
+    ]
+    return hunks(*texts)
 
 
 def find_merge_base(lesson: Lesson) -> str:

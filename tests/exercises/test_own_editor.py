@@ -6,6 +6,7 @@ import json
 import os
 import re
 import shlex
+import ssl
 import subprocess
 import sys
 import threading
@@ -346,3 +347,18 @@ def test_the_script_builds_go_if_its_folder_or_source_is_named(site, name, monke
     site.replies = [ACCEPTED]
     assert site_client.main(["submit", name, "--site", site.url], Path("echo")) == 0
     assert MODULE + b"new" in site.heard[0][2]
+
+
+def test_after_ctrl_v_in_a_classic_console_it_asks_again(monkeypatch, capsys):
+    typed = ["\x16", f"\x16{TOKEN}"]
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+    monkeypatch.setattr(site_client.getpass, "getpass", lambda prompt: typed.pop(0))
+    assert site_client.find_token("http://127.0.0.1", True) == TOKEN
+    assert capsys.readouterr().err.count("right click") == 1
+
+
+@pytest.mark.parametrize("platform", ["darwin", "linux"])
+def test_a_mac_without_root_certificates_is_told_where_they_are(monkeypatch, platform):
+    monkeypatch.setattr(sys, "platform", platform)
+    text = site_client.explain_tls_error("https://localhost", ssl.SSLCertVerificationError())
+    assert ("Install Certificates.command" in text) == (platform == "darwin")

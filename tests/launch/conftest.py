@@ -5,6 +5,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from unittest.mock import patch
 from urllib.parse import urlsplit
 
 import psycopg
@@ -26,6 +27,14 @@ def data(eventually):
         data = DataDirectory(Path(folder) / "local")
         yield data
         eventually("the end of its servers", lambda: not data.locked(), 60)
+
+
+@pytest.fixture
+def own_environment(data):
+    """For code that changes the environment of its process."""
+    data.create(None)
+    with patch.dict(os.environ, ACADEMY_LOCAL=str(data.path)):
+        yield
 
 
 @pytest.fixture

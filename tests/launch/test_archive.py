@@ -9,12 +9,15 @@ import shutil
 import stat
 import zipfile
 from functools import partial
+from unittest.mock import Mock
+from urllib.parse import urlencode
 
 import psycopg
 import pytest
 from django.core.management.base import CommandError
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
+from psycopg.conninfo import conninfo_to_dict
 
 from academy.management.commands.prepare import Command
 from academy.operations.archive import file
@@ -139,6 +142,37 @@ def test_a_database_that_no_backup_can_bring_back_is_kept(site, database, tmp_pa
         drop(server, kept)
 
 
+def test_a_nightly_backup_with_an_address_without_a_host_and_an_unreadable_table(
+    site, database, data, tmp_path
+):
+    with psycopg.connect(database) as server:
+        server.execute("CREATE TABLE theirs (id serial)")
+        server.execute("REVOKE ALL ON theirs, theirs_id_seq FROM CURRENT_USER")
+    (tmp_path / "9.1.md").write_text("Mine.")
+    data.settings_file.write_text(f"LESSONS_DIR={tmp_path}\nALLOW_SIGNUP=0")
+    parts = conninfo_to_dict(database)
+    url = f"postgresql:///{parts.pop('dbname')}?{urlencode(parts)}"
+    code, said = site("backup", "--nightly", DATABASE_URL=url)
+    assert code == 0, said
+    assert "The table theirs belongs to another role" in said
+    assert not data.restored_lessons.exists()
+
+    data.settings_file.unlink()
+    (nightly,) = (data.backups / "nightly").iterdir()
+    code, said = site("restore", nightly, "--replace", DATABASE_URL=url)
+    assert code == 0 and "login_link --administrator" in said, said
+    assert (data.restored_lessons / "9.1.md").read_text() == "Mine."
+    assert "\nALLOW_SIGNUP=0\n" in data.settings_file.read_text()
+    with psycopg.connect(database, autocommit=True) as server:
+        drop(server, re.search(r"is kept as (\w+)", said)[1])
+
+
+def test_a_file_of_another_account_gets_a_plain_message(archive, monkeypatch):
+    monkeypatch.setattr(zipfile, "ZipFile", Mock(side_effect=PermissionError))
+    with pytest.raises(ArchiveError, match=r"may not read .* chown"):
+        read(archive)
+
+
 def test_unknown_tables_are_found_in_every_schema(db):
     with connection.cursor() as cursor:
         cursor.execute("CREATE TABLE notes (); CREATE SCHEMA own; CREATE TABLE own.auth_group ()")
@@ -155,6 +189,7 @@ def test_a_secret_key_that_the_environment_sets_is_not_replaced(data, monkeypatc
     keep_secret_key(KEY, said.append)
     assert data.secret_key() == stored
     assert said[0].startswith("The SECRET_KEY in the environment differs")
+    assert "personal tokens" in said[0]
 
 
 def test_a_failure_in_the_middle_leaves_the_site_as_it_was(site, database, backup, tmp_path):

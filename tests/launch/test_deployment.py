@@ -220,11 +220,11 @@ def test_on_kubernetes_web_pods_need_the_migrations_but_not_redis(client, settin
 def test_every_proxy_waits_longer_than_an_answer_may():
     nginx = (ROOT / "deploy" / "nginx.conf").read_text()
     web = yaml.safe_load_all((ROOT / "deploy" / "kubernetes" / "web.yaml").read_text())
-    (ingress,) = (one["metadata"] for one in web if one["kind"] == "Ingress")
+    (ingress,) = (one["spec"] for one in web if one["kind"] == "Ingress")
+    assert ingress["ingressClassName"] == "traefik"  # which has no timeout for a reply
     for way in ("read", "send"):
-        annotation = ingress["annotations"][f"nginx.ingress.kubernetes.io/proxy-{way}-timeout"]
         (directive,) = re.findall(rf"proxy_{way}_timeout (\d+)s;", nginx)
-        assert int(annotation) == int(directive) == REPLY_S_MAX > ANSWER.wait_s_max
+        assert int(directive) == REPLY_S_MAX > ANSWER.wait_s_max
 
 
 def test_nothing_kills_a_web_process_before_its_answers_are_stored(data):

@@ -40,12 +40,13 @@ def test_a_site_is_restored_whole_from_a_backup_that_it_made_by_itself(data, eve
         skip_warm_up(data)
         eventually("a backup", lambda: list(folder.glob("*.academy")), 400)
         before = everything(data.running()["DATABASE_URL"])
-        (backup,) = eventually("a checked backup", lambda: list(folder.glob("nightly-*")), 400)
+        (backup,) = eventually("its check", lambda: list(folder.glob("*[0-9].academy")), 400)
         assert stat.S_IMODE(backup.stat().st_mode) == 0o600
         assert query(data, SCRATCH_DATABASES) == 0
         assert_a_stopped_check_cleans_up(data, eventually)
         assert_an_unrestorable_backup_fails(data)
-        assert sorted(folder.iterdir()) == [backup, folder / "unchecked.academy"]
+        unchecked = sorted(folder.glob("nightly-*-unchecked.academy"))
+        assert unchecked and sorted(folder.iterdir()) == [backup, *unchecked]
 
     other = DataDirectory(data.path.with_name("other"))
     subprocess.check_call(command_line("restore", str(backup)), env=environment(other))

@@ -54,7 +54,8 @@ def test_postgresql_starts_again_on_its_data_even_without_its_passwords(postgres
         assert server.execute("SELECT answer FROM kept").fetchone() == (42,)
 
 
-def test_the_scripts_of_compose_create_two_ordinary_roles(postgresql, data, monkeypatch):
+@pytest.mark.parametrize("user", ["postgres", "manager"])
+def test_the_scripts_of_compose_create_two_ordinary_roles(postgresql, data, monkeypatch, user):
     with postgresql() as url:
         owner = json.loads((data.path / "postgresql/passwords.json").read_text())["postgres"]
         superuser = make_conninfo(url, user="postgres", password=owner, dbname="postgres")
@@ -64,9 +65,11 @@ def test_the_scripts_of_compose_create_two_ordinary_roles(postgresql, data, monk
             ).fetchone()
             server.execute("DROP DATABASE academy")
             server.execute("DROP ROLE academy, academy_jail")
+            server.execute(f"CREATE ROLE manager LOGIN CREATEROLE CREATEDB PASSWORD '{owner}'")
 
-        def run_script(name, **passwords):
-            command = [f"{folder}/psql", "-f", f"deploy/postgresql/{name}.sql", superuser]
+        def run_script(name, user=user, **passwords):
+            address = make_conninfo(superuser, user=user)
+            command = [f"{folder}/psql", "-f", f"deploy/postgresql/{name}.sql", address]
             subprocess.run(command, env=passwords, check=True)
 
         def list_findings(address):
@@ -77,10 +80,12 @@ def test_the_scripts_of_compose_create_two_ordinary_roles(postgresql, data, monk
         assert "roles.I001" in list_findings(superuser)
         run_script("1-roles", POSTGRES_PASSWORD="it's")
         assert list_findings(site) == ["roles.I002"]
+        with psycopg.connect(site) as server:
+            server.execute("REVOKE CONNECT ON DATABASE academy FROM PUBLIC")
         run_script("1-roles", POSTGRES_PASSWORD="it's", JAIL_PASSWORD="other")
         assert list_findings(site) == []
         psycopg.connect(url, user="academy_jail", password="other").close()
-        run_script("2-lock-superuser")
+        run_script("2-lock-superuser", "postgres")
         assert list_findings(superuser) == ["roles.I003"]
 
 

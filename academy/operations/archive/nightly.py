@@ -40,8 +40,6 @@ def make_nightly_backup(keep: int) -> Path:
         try:
             check_by_restoring(unchecked)
             checked = unchecked.replace(folder / made_at.strftime(files.DATED_NAME))
-        except ArchiveError as error:
-            raise ArchiveError(f"{error}\nThe backup is kept as {unchecked.name}.") from error
         finally:
             rotate_unchecked(made_at, keep)
         if keep:

@@ -50,12 +50,7 @@ def draw_qr_code(text: str) -> list[str]:
 def describe_settings(
     data: DataDirectory, environment: Mapping[str, str], overridden: list[str]
 ) -> Iterator[str]:
-    yield login_policy.describe_policy(environment)
-    if lapsed := login_policy.list_lapsed(data.read_last_start(), environment):
-        yield (
-            "Warning: the login policy is weaker than at the last start, which had "
-            f"{', '.join(lapsed)}. To keep that, put it into the settings file and restart."
-        )
+    yield from login_policy.describe_change(data.read_last_start(), environment)
     yield f"Settings are in {data.settings_file}."
     if overridden:
         yield f"The environment overrides that file's {', '.join(overridden)}."

@@ -10,7 +10,14 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from academy.operations.launch import addresses, banner, readiness, reload, self_check, site_programs
+from academy.operations.launch import (
+    addresses,
+    banner,
+    readiness,
+    reload,
+    self_check,
+    site_programs,
+)
 from academy.operations.launch.configuration import login_policy, settings_file
 from academy.operations.launch.configuration.loading import load_settings
 from academy.operations.launch.data_directory import DataDirectory, write_private

@@ -3,8 +3,11 @@
 import os
 import shutil
 import subprocess
+from pathlib import Path
 
+from academy.operations.install.programs import unpack_package
 from academy.operations.launch.terminal import say
+from labs.sandbox import downloads
 
 APT = ["apt-get", "-o", "DPkg::Lock::Timeout=120"]
 
@@ -23,3 +26,23 @@ def install(missing: str, *packages: str) -> None:
 def find_pgbouncer() -> str | None:
     """Debian puts it where only root's PATH looks."""
     return shutil.which("pgbouncer") or shutil.which("pgbouncer", path="/usr/sbin")
+
+
+def locate_unpacked(package: str) -> Path:
+    return downloads.writable_home() / f"debian-{package}"
+
+
+def find_program(name: str, package: str) -> str | None:
+    return shutil.which(name) or shutil.which(name, path=locate_unpacked(package) / "usr/bin")
+
+
+def unpack(package: str, *libraries: str) -> None:
+    """For a package whose installation would add accounts and start services."""
+    if not shutil.which("apt-get"):
+        return
+    if libraries:
+        install(package, *libraries)
+    elif os.geteuid() == 0:
+        subprocess.run([*APT, "update"], capture_output=True)
+    say(f"Unpacking the package {package} (once).")
+    unpack_package(package, locate_unpacked(package))

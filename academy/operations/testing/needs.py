@@ -89,6 +89,18 @@ NEEDS = {
         install=lambda: debian_packages.install("pgbouncer", "pgbouncer"),
         remedy="sudo apt-get install pgbouncer",
     ),
+    "caddy": Need(
+        title="Caddy",
+        find=lambda: debian_packages.find_program("caddy", "caddy"),
+        install=lambda: debian_packages.unpack("caddy"),
+        remedy="sudo apt-get install caddy",
+    ),
+    "systemd": Need(
+        title="systemd-analyze",
+        find=lambda: debian_packages.find_program("systemd-analyze", "systemd"),
+        install=lambda: debian_packages.unpack("systemd", "libsystemd-shared"),
+        remedy="sudo apt-get install systemd",
+    ),
     "root": Need(
         title="root, to act as other accounts",
         find=lambda: os.geteuid() == 0,

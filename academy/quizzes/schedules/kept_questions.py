@@ -51,15 +51,22 @@ def follow_changes(changes: Mapping[str, tuple[int, int]], **kwargs: Any) -> Non
     versions = rows.in_bulk() if affected else {}
     locked = QuizSchedule.objects.select_for_update(no_key=True).filter(pk__in=affected)
     for schedule in locked.order_by("pk"):
-        kept, borrowed = dict(schedule.kept_versions), schedule.quiz.borrowed_uids
+        kept = dict(schedule.kept_versions)
         for uid in changes.keys() & schedule.quiz.uids:
             old, new = versions[kept.pop(uid, changes[uid][0])], versions[changes[uid][1]]
-            is_upgrade = uid in schedule.kept_versions and is_built_in(new)
-            has_new_rule = old.source == new.source and old.rule != new.rule
-            if has_new_rule or (not is_correction(old, new) if uid in borrowed else is_upgrade):
+            if keeps_version(schedule, old, new):
                 kept[uid] = old.pk
         if kept != schedule.kept_versions:
             QuizSchedule.objects.filter(pk=schedule.pk).update(kept_versions=kept)
+
+
+def keeps_version(schedule: QuizSchedule, old: QuestionVersion, new: QuestionVersion) -> bool:
+    uid = new.question.uid
+    if old.source == new.source and old.rule != new.rule:
+        return True
+    if uid in schedule.quiz.borrowed_uids:
+        return not is_correction(old, new)
+    return uid in schedule.kept_versions and is_built_in(new)
 
 
 def is_correction(old: QuestionVersion, new: QuestionVersion) -> bool:

@@ -14,16 +14,39 @@ from academy.classes.names import by_last_name
 from academy.classes.time_zones import format_moment
 from academy.formats.plurals import counted
 from academy.quizzes.models import OVER, Attempt, QuizSchedule, State
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import kept_questions, policy
+from lessons.item_bank import question_store
+from lessons.item_bank.quiz_changes import Change
 from lessons.models import Quiz
 
 
-def of(quiz: Quiz, asker: Any = None) -> list[str]:
+def of(quiz: Quiz, asker: Any = None, change: Change | None = None) -> list[str]:
     """One text for each class that is not archived. Without an `asker` it may end up in a log, so
     it names the class and no students.
     """
     rows = quiz.schedules.filter(school_class__archived_at=None).select_related("school_class")
-    return [told(one, asker) for one in rows]
+    return [f"{predict_effect(one, change)} {told(one, asker)}".lstrip() for one in rows]
+
+
+def predict_effect(schedule: QuizSchedule, change: Change | None) -> str:
+    """By the rules that `kept_questions` applies when the change is published."""
+    if change is None or change.slots is None:
+        return ""
+    before, after = (
+        kept_questions.list_slots(quiz, schedule.kept_slots)
+        for quiz in (schedule.quiz, Quiz(slots=change.slots))
+    )
+    asked = Quiz(slots=after).uids
+    new = {one.question.uid: one for one in change.versions if one.question.uid in asked}
+    old = question_store.load_versions(new, schedule.kept_versions)
+    kept = [uid for uid in new if kept_questions.keeps_version(schedule, old[uid], new[uid])]
+    if before == after and len(kept) == len(new):
+        return "This class keeps the quiz as it is, also in new attempts."
+    exception = f", but keep the earlier version of {', '.join(kept)}" if kept else ""
+    return (
+        f"New attempts get the changes{exception}. Attempts that have begun keep their questions "
+        "and marks."
+    )
 
 
 def told(schedule: QuizSchedule, asker: Any) -> str:

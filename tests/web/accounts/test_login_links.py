@@ -326,3 +326,10 @@ def test_who_may_change_users_may_still_not_change_staff_or_rights(
     client.post(f"/admin/accounts/user/{alice.pk}/change/", data)
     alice.refresh_from_db()
     assert (alice.first_name, alice.is_staff, alice.is_superuser) == ("Al", False, False)
+
+
+def test_an_operator_needs_no_name_to_log_in_as_the_administrator(client, administrator):
+    client.force_login(administrator)
+    client.logout()
+    client.post(cases.print_link("--administrator"))
+    assert client.session["_auth_user_id"] == str(administrator.pk)

@@ -1,6 +1,7 @@
 import pytest
 from django.contrib.auth.models import Group
 
+from academy.audit.models import Entry
 from tests import login_cases as cases
 from tests.login_cases import PASSWORD, age_login
 from tests.lti_cases import field, launch, text
@@ -42,6 +43,7 @@ def test_the_form_is_sent_once_after_password_and_code(ines, instructor, enrolme
     enrolment.refresh_from_db()
     assert enrolment.role == "assistant"
     assert ines.get(url).url == "/"
+    assert Entry.objects.filter(did="confirmed a login with a recovery code").count() == 1
 
 
 def test_an_abandoned_form_is_not_sent_later(ines, enrolment):

@@ -312,6 +312,30 @@ def test_a_conflict_is_told_wherever_an_instructor_looks(as_user, instructor, co
         assert "Compare both texts and choose" in client.get(path).content.decode(), path
 
 
+def test_one_click_updates_a_lesson_and_keeps_its_edit(
+    as_user, instructor, alice, lesson, lesson_source, paths
+):
+    revisions.publish_edit(lesson, lesson_source(title="My clocks"), author=instructor, base=1)
+    revisions.take_file(lesson_source(extra="A new paragraph."))
+    client, click = as_user(instructor), {"choice": "merge", "pending": 3, "published": 2}
+    as_user(alice).post(paths["choose"], click)
+    client.post(paths["choose"], click | {"published": 1})
+    for path in ("/admin/", "/admin/lessons/lesson/", paths["edit"], paths["choose"]):
+        assert "Update and keep the edits" in client.get(path).text, path
+    client.post(paths["choose"], click)
+    lesson.refresh_from_db()
+    assert lesson.published.source == lesson_source(title="My clocks", extra="A new paragraph.")
+    assert lesson.pending is None
+
+
+def test_one_click_does_not_decide_a_conflict(as_user, instructor, conflict, paths):
+    client, click = as_user(instructor), {"choice": "merge", "pending": 3, "published": 2}
+    assert "Update and keep the edits" not in client.get("/admin/").text
+    assert "merge marker" in client.post(paths["choose"], click, follow=True).text
+    conflict.refresh_from_db()
+    assert (conflict.published.n, conflict.pending.n) == (2, 3)
+
+
 def test_without_a_conflict_nothing_is_told(as_user, instructor, paths):
     client = as_user(instructor)
     for path in ("/admin/", "/admin/lessons/lesson/", paths["edit"]):

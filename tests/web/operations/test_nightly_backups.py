@@ -129,9 +129,23 @@ def test_only_old_nightly_backups_are_deleted_and_only_after_a_pass(machine):
         path.touch()
     nightly.check_by_restoring.side_effect = [ArchiveError("Damaged.")] * 2 + [None]
     assert [back_up_in_process(), back_up_in_process()] == ["Damaged."] * 2
-    assert set(folder.parent.rglob("*.*")) == {*old, *others, folder / "unchecked.academy"}
+    unchecked = folder / "nightly-20240305-030000-unchecked.academy"
+    assert set(folder.parent.rglob("*.*")) == {*old, *others, unchecked}
     new = nightly.make_nightly_backup(keep=2)
     assert set(folder.parent.rglob("*.*")) == {old[-1], new, *others}
+
+
+def test_a_site_whose_check_always_fails_keeps_the_last_backup_of_each_day(machine):
+    def back_up_twice_daily(times):
+        for _ in range(times):
+            back_up_in_process()
+            machine.now += 12 * HOUR
+        return sorted(path.stem[14:] for path in files.get_folder().glob("nightly-*.academy"))
+
+    nightly.check_by_restoring.side_effect = ArchiveError("No CREATEDB.")
+    assert back_up_twice_daily(6) == ["06-150000-unchecked", "07-150000-unchecked"]
+    nightly.check_by_restoring.side_effect = None
+    assert back_up_twice_daily(2) == ["08-030000", "08-150000"]
 
 
 def test_administrators_are_warned_until_a_retry_passes(machine, as_user, administrator, alice):

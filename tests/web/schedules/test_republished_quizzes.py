@@ -12,8 +12,9 @@ from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import Refused
+from lessons.content import course_files
 from lessons.item_bank import quiz_changes
-from lessons.models import Quiz
+from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, WORD, keyed, quiz_of
 from tests.web.schedules.quiz_steps import submit_right_answer
@@ -73,6 +74,21 @@ def test_a_changed_quiz_is_named(held, lesson_source, instructor, quiz, said):
     [text] = quiz_changes.describe_effects(lesson_source(extra=quiz), instructor)
     assert said in text
     assert text.endswith(USE)
+
+
+@pytest.mark.parametrize("is_upgrade", [True, False])
+def test_what_is_said_about_new_attempts_is_true(
+    held, lesson_source, alice, monkeypatch, is_upgrade
+):
+    first = Question.objects.get().current_id
+    held.quiz.schedules.update(kept_versions={"q-votes": first})
+    source = lesson_source(extra=quiz_of(keyed(VOTES, "a")))
+    monkeypatch.setattr(course_files, "read_built_in_text", lambda: source * is_upgrade)
+    [text] = quiz_changes.describe_effects(source)
+    assert ("keeps the quiz as it is" if is_upgrade else "New attempts get the changes.") in text
+    revisions.take_file(source)
+    attempt = lifecycle.begin(alice, held.quiz, held.school_class)
+    assert (attempt.items.get().version_id == first) == is_upgrade
 
 
 def test_other_changes_affect_nobody(held, lesson_source, instructor):

@@ -46,7 +46,10 @@ def split_folders(value: str) -> list[Path]:
 
 def add_restored_folders(data: DataDirectory) -> None:
     """The machine's own folders take precedence: the first lab of a name, but the last lesson."""
-    for name, restored in (("LABS_DIR", data.restored_labs), ("LESSONS_DIR", data.restored_lessons)):
+    for name, restored in (
+        ("LABS_DIR", data.restored_labs),
+        ("LESSONS_DIR", data.restored_lessons),
+    ):
         folders = split_folders(os.environ.get(name, ""))
         if restored.is_dir() and restored not in folders:
             folders.insert(len(folders) if name == "LABS_DIR" else 0, restored)

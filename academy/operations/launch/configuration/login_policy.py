@@ -1,6 +1,6 @@
 """The login policy as a set of restrictions, which can be described, compared and combined."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from academy.operations.launch.configuration.variables import OFF, ON
 
@@ -38,3 +38,12 @@ def describe_policy(values: Mapping[str, str]) -> str:
     guests = "guests are off" if "ALLOW_GUESTS" in strict else "guests are allowed"
     factor = "a" if "REQUIRE_STAFF_MFA" in strict else "no"
     return f"Login policy: {school}{signup}, {guests}, and staff need {factor} second factor."
+
+
+def describe_change(before: Mapping[str, str], now: Mapping[str, str]) -> Iterator[str]:
+    yield describe_policy(now)
+    if lapsed := list_lapsed(before, now):
+        yield (
+            "Warning: the login policy is weaker than at the last start, which had "
+            f"{', '.join(lapsed)}. To keep that, put it into the settings file and restart."
+        )

@@ -1,0 +1,133 @@
+"""`manage.py install`: check, show the steps, ask, and only then change the machine."""
+
+import os
+from argparse import Namespace
+from pathlib import Path
+
+from academy.operations.install import contents, owned_files, proxy_check, site_data
+from academy.operations.install.layout import Layout
+from academy.operations.install.options import load_choices, parse_options, settle_choices
+from academy.operations.install.server import Server
+from academy.operations.install.trial import Trial
+from academy.operations.launch.configuration import login_policy, settings_file
+from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.terminal import say
+
+Machine = Server | Trial
+
+
+def main(arguments: list[str]) -> int:
+    options = parse_options(arguments)
+    earlier = load_choices(options.prefix)
+    layout = Layout(settle_choices(options, earlier), options.prefix)
+    machine = Trial(layout) if layout.is_trial else Server(layout)
+    data, files = DataDirectory(Path(layout.choices.data)), contents.render_files(layout)
+    if not options.dry_run:
+        machine.require_rights()
+    if options.undo:
+        undo(machine, list(files), options)
+        return 0
+    if foreign := [str(path) for path in files if owned_files.is_foreign(path)]:
+        raise LaunchError(
+            f"Somebody else wrote or edited {', '.join(foreign)}. Nothing was changed. Move that "
+            "away first. To adjust a unit, use `systemctl edit`, which keeps your changes apart."
+        )
+    if options.dry_run:
+        for path, text in files.items():
+            say(f"==> {path}\n{owned_files.seal(text)}")
+    else:
+        site_data.check_settings(data, {layout.choices.url, (earlier or layout.choices).url})
+        check_machine(machine, data, options)
+    if confirm(list_steps(machine, data, files, options), options):
+        set_up(machine, data, files, options)
+        start(machine, data)
+    return 0
+
+
+def check_machine(machine: Machine, data: DataDirectory, options: Namespace) -> None:
+    machine.require_room()
+    if not machine.layout.is_trial:
+        site_data.check_directory(data, machine.find_account())
+    if machine.layout.choices.certificate:
+        proxy_check.check_certificate(machine.layout.choices)
+    if options.restore:
+        site_data.check_backup(options.restore, data, options.replace)
+
+
+def list_steps(
+    machine: Machine, data: DataDirectory, files: dict[Path, str], options: Namespace
+) -> list[str]:
+    choices = machine.layout.choices
+    steps = machine.describe_preparation()
+    steps += [f"write {path}" for path, text in files.items() if owned_files.read_own(path) != text]
+    steps.append(f"set SITE_URL={choices.url} in {data.settings_file}")
+    if options.restore:
+        steps.append(f"replace the site's content with {options.restore}")
+    if not (choices.certificate or machine.layout.is_trial):
+        steps.append("let Caddy get certificates from a public authority, and accept its terms")
+    return [*steps, machine.describe_start()]
+
+
+def confirm(steps: list[str], options: Namespace) -> bool:
+    say("\n  - ".join(["This would:" if options.dry_run else "This will:", *steps]))
+    if options.dry_run:
+        say("Nothing was changed.")
+        return False
+    try:
+        if options.yes or input("Go ahead? [y/N] ").strip().lower() in ("y", "yes"):
+            return True
+    except EOFError:
+        say()
+    raise LaunchError("Nothing was changed. To go ahead, answer y or add --yes.")
+
+
+def set_up(
+    machine: Machine, data: DataDirectory, files: dict[Path, str], options: Namespace
+) -> None:
+    os.umask(0o022)  # the services' accounts must be able to enter the new folders
+    machine.prepare()
+    layout, account = machine.layout, machine.find_account()
+    site_data.set_address(data, layout.choices.url, account)
+    for path, text in files.items():
+        owned_files.write_own(path, text)
+    machine.stop_site()
+    if options.restore:
+        say(f"Restoring {options.restore}.")
+        try:
+            say(site_data.restore_backup(layout, options.restore, options.replace, account))
+        except LaunchError as error:
+            advice = "The site is stopped. To start it as it is, run `install` without --restore."
+            raise LaunchError(f"{error}\n{advice}") from None
+
+
+def start(machine: Machine, data: DataDirectory) -> None:
+    layout, before = machine.layout, data.read_last_start()
+    say("Starting the site. The first start takes a minute or two.")
+    with machine.start() as finish:
+        say("Checking it through the proxy.")
+        if problem := proxy_check.await_site(layout):
+            raise LaunchError(f"{problem} {machine.logs}")
+        link = site_data.run_command(layout, "login_link", "--administrator")
+        say(f"\nAcademy is at {layout.choices.url}/ and answers through the proxy.")
+        say(f"Log in with this link, which works once: {link}")
+        for line in login_policy.describe_change(before, data.read_last_start()):
+            say(line)
+        say(f"Settings are in {data.settings_file}.")
+        if settings_file.read_values(data.settings_file).get("BACKUP_KEEP") != "0":
+            say(f"Nightly backups go to {data.backups}/nightly. Copy them to another machine.")
+        say(f"To run a command on this site, type for example: {layout.typed} backup")
+        finish()
+
+
+def undo(machine: Machine, paths: list[Path], options: Namespace) -> None:
+    own = [path for path in paths if owned_files.read_own(path) is not None]
+    if not own:
+        say("Nothing is installed.")
+        return
+    steps = [] if machine.layout.is_trial else ["stop and disable the site and its proxy"]
+    steps += [f"delete {path}" for path in own]
+    steps += [f"keep {path}, which was edited" for path in filter(owned_files.is_foreign, paths)]
+    if confirm(steps, options):
+        machine.remove(own)
+        say(f"The services are removed. The data in {machine.layout.choices.data} is untouched.")

@@ -1,0 +1,94 @@
+"""What `install` does to the site's data directory, always as the account that owns it."""
+
+import os
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from academy.operations.archive import file
+from academy.operations.install.layout import Layout
+from academy.operations.launch.configuration import settings_file
+from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.processes import error_message
+from academy.operations.launch.processes.account import Account, own, own_directory
+from academy.operations.launch.terminal import complain
+from academy.runtime.paths import command_line
+
+
+def check_directory(data: DataDirectory, account: Account | None) -> None:
+    is_used = data.path.exists() and any(data.path.iterdir())
+    if is_used and (account is None or data.path.stat().st_uid != account.uid):
+        raise LaunchError(
+            f"{data.path} has another account's files. Choose an empty folder with --data, and "
+            "bring a site there with --restore."
+        )
+
+
+def check_settings(data: DataDirectory, own_urls: set[str]) -> None:
+    values = settings_file.read_values(data.settings_file, complain)
+    names = [name for name in ("ALLOWED_HOSTS", "HTTPS") if name in values]
+    names += ["SITE_URL"] if values.get("SITE_URL") not in {None, *own_urls} else []
+    names += ["DEBUG"] if values.get("DEBUG") == "1" else []
+    if names:
+        raise LaunchError(
+            f"{data.settings_file} sets {', '.join(names)}, which does not fit this installation. "
+            "Remove that, and run `install` again."
+        )
+
+
+def check_backup(backup: Path, data: DataDirectory, replace: bool) -> None:
+    try:
+        with file.reading(backup):
+            pass
+    except file.ArchiveError as error:
+        raise LaunchError(str(error)) from None
+    if data.last_start_file.exists() and not replace:
+        raise LaunchError("This site already has content. Add --replace, which first backs it up.")
+
+
+@contextmanager
+def act_as(account: Account | None) -> Iterator[None]:
+    """So that root follows no link which that account has made."""
+    uid, gid = os.geteuid(), os.getegid()
+    os.setegid(account.gid if account else gid)
+    os.seteuid(account.uid if account else uid)
+    try:
+        yield
+    finally:
+        os.seteuid(uid)
+        os.setegid(gid)
+
+
+def set_address(data: DataDirectory, url: str, account: Account | None) -> None:
+    data.path.parent.mkdir(parents=True, exist_ok=True)
+    own_directory(data.path, account)
+    with act_as(account):
+        if settings_file.read_values(data.settings_file).get("SITE_URL") != url:
+            settings_file.write_values(data.settings_file, {"SITE_URL": url})
+
+
+def restore_backup(layout: Layout, backup: Path, replace: bool, account: Account | None) -> str:
+    """From a copy, because the site's account cannot read a file in somebody's home."""
+    folder = Path(layout.choices.data).parent
+    with tempfile.NamedTemporaryFile(dir=folder, suffix=".academy") as copy:
+        shutil.copyfile(backup, copy.name)
+        own(Path(copy.name), account)
+        return run_command(layout, "restore", copy.name, *(["--replace"] if replace else []))
+
+
+def run_command(layout: Layout, *arguments: str) -> str:
+    """The command switches to the data's owner by itself."""
+    ended = subprocess.run(
+        command_line(*arguments),
+        env=layout.build_environment(),
+        cwd="/",
+        capture_output=True,
+        encoding="utf-8",
+    )
+    if ended.returncode:
+        raise LaunchError(f"`{arguments[0]}` failed: {error_message(ended.stderr)}")
+    return ended.stdout.strip()

@@ -1,0 +1,16 @@
+from typing import Any
+
+from django import template
+
+from lessons.access import rights
+from lessons.content import merge
+from lessons.models import Lesson
+from lessons.publishing.revisions import compare_with_file
+
+register = template.Library()
+
+
+@register.filter
+def can_be_updated_by(lesson: Lesson, user: Any) -> bool:
+    """Whether one click can merge the waiting course file with the edits."""
+    return rights.may_publish(user, lesson) and not merge.conflicts(compare_with_file(lesson))
