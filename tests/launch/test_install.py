@@ -152,7 +152,8 @@ def run_trial(prefix):
         try:
             said = ""
             while "Ctrl-C stops it" not in said:
-                assert (line := trial.stdout.readline()), said
+                line = trial.stdout.readline()
+                assert line, said
                 said += line
             yield psutil.Process(trial.pid), said
         finally:

@@ -9,6 +9,7 @@ from django.test import Client
 
 from academy.accounts import one_time_links, roles
 from academy.accounts.models import User
+from tests import login_cases as cases
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NEW = {"new_password1": "a-new-horse-99", "new_password2": "a-new-horse-99"}

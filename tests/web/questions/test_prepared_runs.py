@@ -6,10 +6,12 @@ import json
 import uuid
 
 import pytest
+from django.core.management import call_command
 from django.db import connection
 from django.db.models import F
 
 from academy.jobs.models import Job
+from academy.management.commands import prepare
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.preparation import demand, tasks
@@ -187,6 +189,15 @@ def test_a_run_that_two_workers_simulate_counts_once(version, fake_runs):
     for stock in [variant_stock.open_stock(version), variant_stock.open_stock(version)]:
         variant_stock.add_run(stock)
     assert VariantStock.objects.get().runs == PreparedVariant.objects.count() == 1
+
+
+def test_a_start_orders_the_runs_of_set_quizzes(version, taught, monkeypatch):
+    QuizSchedule.objects.create(quiz=Quiz.objects.get(), school_class=taught())
+    monkeypatch.setattr(prepare.Command, "import_course", lambda *_: None)
+    assert not VariantStock.objects.exists()
+    call_command("prepare", "--without-static")
+    assert VariantStock.objects.get().runs_wanted == RUNS_MAX
+    assert Job.objects.filter(kind="variants").exists()
 
 
 def test_a_failing_lab_costs_no_attempt_and_is_tried_again(version, fake_runs, alice):

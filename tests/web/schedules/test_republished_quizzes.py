@@ -88,7 +88,7 @@ def test_what_is_said_about_new_attempts_is_true(
     assert ("keeps the quiz as it is" if is_upgrade else "New attempts get the changes.") in text
     revisions.take_file(source)
     attempt = lifecycle.begin(alice, held.quiz, held.school_class)
-    assert (attempt.items.get().version_id == first) == is_upgrade
+    assert (attempt.items.get().question_version_id == first) == is_upgrade
 
 
 def test_other_changes_affect_nobody(held, lesson_source, instructor):

@@ -20,7 +20,8 @@ def load_settings(data: DataDirectory, running: Mapping[str, str]) -> list[str]:
     if os.environ.get(LOADED) == str(path):
         return []
     make_private(path)
-    values = settings_file.read_values(path, complain)
+    written = settings_file.read_values(path, complain)
+    values = {name: os.fsdecode(value.encode()) for name, value in written.items()}  # any locale
     for name in values.keys() & {*OWN_FOLDERS, "STATIC_ROOT"}:
         folders = (data.path / folder.expanduser() for folder in split_folders(values[name]))
         values[name] = os.pathsep.join(map(str, folders))
