@@ -81,7 +81,7 @@ class Notices:
 def of(attempt: Attempt) -> Notices:
     """Most sittings have none, and the query that says so is far cheaper than the full one."""
     if attempt.practice or not fetch_rows(ANY, given=[attempt.quiz_id, attempt.school_class_id]):
-        return Notices()
+        return Notices(school_class=attempt.school_class)
     values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
     found: list[Any] = list(Notice.objects.raw(OF_ATTEMPT, values))
     standing = [one for one in found if stands(one, attempt.submitted_at)]

@@ -208,6 +208,8 @@ def embargo_of(attempt: Attempt) -> Embargo | None:
     """
     at = policy.now()
     if attempt.school_class is not None:
+        if attempt.surely_runs_at(at):
+            return None
         rules = policy.of_class(attempt, attempt.school_class)
         grace = timedelta(seconds=rules.grace_s if attempt.state == State.IN_PROGRESS else 0)
         if rules.goes_on(at - arrivals.measure_wait() - grace):
