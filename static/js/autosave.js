@@ -96,8 +96,12 @@ export async function post(url, body, { headers, ...options }) {
   try {
     const all = { ...headers, "X-Requested-With": "fetch" };
     const reply = await fetch(url, { method: "POST", body, headers: all, ...options });
+    if (isSessionLost(reply)) dispatchEvent(new Event("session-lost")); // for an attempt's clock
     return reply.status >= 500 || reply.status === 429 ? null : reply;
   } catch {
     return null;
   }
 }
+
+/** Whether the reply means that the session has ended, or that the form's token is outdated. */
+export const isSessionLost = (reply) => [401, 403, 404].includes(reply?.status);

@@ -6,7 +6,7 @@
 
 import { setText } from "../../player/dom.js";
 import { uuid } from "../../player/page/api.js";
-import { Autosave, post, Unconfirmed } from "../autosave.js";
+import { Autosave, isSessionLost, post, Unconfirmed } from "../autosave.js";
 import { needsLogin } from "../login.js";
 import { Question } from "./question.js";
 
@@ -19,9 +19,6 @@ const OFFLINE =
 const SAVING = "Saving…";
 const SAVED = "All saved";
 const TIME_UP = "Time is up. Your saved answers will be submitted, so you can close this page.";
-
-/** Whether the reply means that the session has ended, or that the form's token is outdated. */
-export const isSessionLost = (reply) => [401, 403, 404].includes(reply?.status);
 
 export class Answers extends Autosave {
   unconfirmed = new Unconfirmed();

@@ -43,6 +43,7 @@ class Countdown {
     this.listen();
     this.pollWithin(ALERT_MS);
     document.addEventListener("visibilitychange", () => this.poll());
+    addEventListener("session-lost", () => this.ask()); // which asks for the login
   }
 
   listen() {

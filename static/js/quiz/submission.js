@@ -3,8 +3,8 @@
 
 import { setText } from "../../player/dom.js";
 import { uuid } from "../../player/page/api.js";
+import { isSessionLost } from "../autosave.js";
 import { needsLogin } from "../login.js";
-import { isSessionLost } from "./answers.js";
 
 const RETRY_MS = 3000;
 const REPLY_MS = 60_000; // the site still counts a request that the browser has given up on
