@@ -5,8 +5,12 @@ before the Academy does anything.
 from typing import Any
 
 from academy.asgi import application as site
+from academy.asgi import http
+from academy.operations.bench import ledger
 
 ECHO_PATH = "/ws/bench/echo/"
+
+ledger.attach_meters(http)
 
 
 async def application(scope: Any, receive: Any, send: Any) -> None:

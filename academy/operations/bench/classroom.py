@@ -1,14 +1,17 @@
 """A class on a running site. Prints JSON; called by `academy.operations.bench.main`.
 
-Everybody logs in, begins a lab and answers an exam of 20 variants, or a lesson's quiz. Then half
-of the class plays, and
+Everybody logs in and answers an exam of 20 variants, or a lesson's quiz, while the instructor
+watches Live. There are three scenarios:
 
-- `deadline`: everybody changes an answer and hands in during the quiz's last minute. Students read
-  the lesson before and after the quiz, and the instructor keeps loading the gradebook;
-- `rush`: the other half hands in within a second.
+- `deadline`: students read a lesson and begin a lab on their way to the exam. Everybody changes an
+  answer and hands in during its last minute, while half of the class plays. Then they read again.
+  The instructor also keeps loading the gradebook;
+- `rush`: half of the class plays, and the other half hands in within a second;
+- `paced`: the class logs in first, and then begins within ten seconds. After the last answer, the
+  pages just stay open for a minute. Everybody hands in during the last minute, and nobody plays.
 
-Behind nginx, the web processes are restarted in turn once half of the class is halfway through its
-questions. That run also fails if a restart fails or a student gets no receipt.
+Nobody presses a button twice, and a run fails if a student gets no receipt. Behind nginx, the web
+processes are restarted in turn once half of the class is halfway through its questions.
 """
 
 from __future__ import annotations
@@ -27,17 +30,21 @@ from typing import Any, TypeVar
 import django
 
 from academy.operations.bench import answers, nginx
+from academy.operations.bench.browser import BrowsingStudent
 from academy.operations.bench.enrolment import (
     PASSWORD,
     QUIZ,
     close_quiz_in,
     enrol,
+    find_live_path,
     instructor_cookie,
     set_exam,
 )
+from academy.operations.bench.ledger import Ledger
+from academy.operations.bench.open_page import follow_clock
 from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.stream import FRAME_MS, all_answered, percentiles
-from academy.operations.bench.student import PersistentStudent, Student, Visit, summed
+from academy.operations.bench.student import Student, Visit, summed
 from academy.operations.bench.usage import Usage
 from labs.live.capacity import list_cores
 
@@ -51,6 +58,9 @@ OPENING_S = 10  # in which those who play open their labs again
 SPARE_S = 2  # the last student turns to the quiz so long before it closes
 REPEATING = 10  # one student in so many sends everything twice, as after a lost reply
 GRADEBOOK_S = 3  # between two looks of the instructor
+LIVE_S = 5  # as the page refreshes itself
+LOGIN_S, PACED_LOGIN_S, BEGIN_S = 20, 120, 10  # within which the whole class does so
+OPEN_S = 60  # for which the pages of a paced class just stay open
 MARKED_S = 600  # at most, until all have their marks
 T = TypeVar("T")
 
@@ -72,9 +82,8 @@ def main() -> int:
 
 
 def has_failed(result: dict[str, Any]) -> bool:
-    if "restarts" in result and (
-        result["receipts"] < result["handing_in"]
-        or any(restart["back_s"] is None for restart in result["restarts"].values())
+    if result["receipts"] < result["handing_in"] or any(
+        restart["back_s"] is None for restart in result.get("restarts", {}).values()
     ):
         return True
     return any(result["answers"][count] for count in ("lost", "doubled", "refused_in_time"))
@@ -84,16 +93,21 @@ class Classroom:
     def __init__(self, options: dict[str, Any], school_class: int, quiz: str) -> None:
         self.options, self.school_class, self.quiz = options, school_class, quiz
         self.rush = options["scenario"] == "rush"
+        self.is_paced = options["scenario"] == "paced"
+        self.reads = options["scenario"] == "deadline"
+        self.ledger, self.live_path = Ledger(), find_live_path()
+        self.clocks: dict[Student, asyncio.Task[None]] = {}
         self.visits: list[Visit] = []
         self.seen = Seen()
         self.web_ports: dict[str, int] = options.get("web_ports", {})  # only behind nginx
-        kind = PersistentStudent if self.web_ports else Student
-        self.people = [kind(options["address"], self.visits, n) for n in range(options["students"])]
+        *self.people, self.instructor = (
+            BrowsingStudent(options["address"], self.visits, n, self.ledger)
+            for n in range(options["students"] + 1)
+        )
         for student in [] if self.rush else self.people[::REPEATING]:
             student.sends = 2
-        self.instructor = Student(options["address"], self.visits, 0)
         self.instructor.cookies["sessionid"] = instructor_cookie().partition("=")[2]
-        self.threads = ThreadPoolExecutor(max_workers=options["students"] + 1)
+        self.threads = ThreadPoolExecutor(max_workers=2 * options["students"] + 2)
         self.database = ThreadPoolExecutor(max_workers=1)  # each thread would keep a connection
         self.handed_in: list[str] = []  # ids of attempts whose receipt was shown
         self.logged_in = self.last_receipt = 0.0  # when the last of them was
@@ -106,20 +120,27 @@ class Classroom:
 
     async def measure(self) -> dict[str, Any]:
         usage = Usage(self.options["processes"])
-        watching = asyncio.create_task(self.watch_gradebook())
+        watching = asyncio.create_task(self.watch_class())
         result = {"students": len(self.people), "scenario": self.options["scenario"]}
         result["paper"] = self.options["paper"]
         arrival = asyncio.create_task(self.arrival())
         if self.web_ports:
             result["restarts"] = await self.restart_webs(arrival)
         result |= await arrival
+        if self.is_paced:
+            watching.cancel()
+            result["open_pages_cpu_s_per_minute"] = await self.leave_open()
+            watching = asyncio.create_task(self.watch_class())
         players = await self.open_labs(self.people[len(self.people) // 2 :])
         result |= await self.handing_in()
         result |= usage.report()
-        watching.cancel()
+        for task in (watching, *self.clocks.values()):
+            task.cancel()
         result |= await self.close_labs(players)
         return result | {
             "marked_after_last_receipt_s": await self.marked,
+            "cpu_s": usage.count_seconds(),
+            "requests": self.ledger.summarise(),
             "cores": len(list_cores()),
             "load_average": round(os.getloadavg()[0], 2),
         }
@@ -141,33 +162,55 @@ class Classroom:
     def count_saved(self) -> int:
         return sum(len(student.saved) for student in self.people)
 
-    async def watch_gradebook(self) -> None:
-        path = f"/classes/{self.school_class}/gradebook/"
-        while not self.rush:
-            await self.do(self.instructor.visit, "gradebook", "GET", path)
-            await asyncio.sleep(GRADEBOOK_S)
+    async def watch_class(self) -> None:
+        tabs = [("Live", self.live_path, LIVE_S)]
+        if self.reads:
+            tabs.append(("gradebook", f"/classes/{self.school_class}/gradebook/", GRADEBOOK_S))
+        await asyncio.gather(*(self.keep_loading(*tab) for tab in tabs))
+
+    async def keep_loading(self, what: str, path: str, pause_s: float) -> None:
+        tab = self.instructor.open_background()
+        while True:
+            await self.do(tab.visit, what, "GET", path)
+            await asyncio.sleep(pause_s)
+
+    async def leave_open(self) -> dict[str, float]:
+        usage = Usage(self.options["processes"])
+        await asyncio.sleep(OPEN_S)
+        return usage.count_seconds()
 
     async def arrival(self) -> dict[str, Any]:
         began = self.logged_in = time.monotonic()
-        await asyncio.gather(*(self.arrive(n, one) for n, one in enumerate(self.people)))
+        everybody = asyncio.Barrier(len(self.people))
+        await asyncio.gather(*(self.arrive(n, everybody) for n in range(len(self.people))))
         return {
             "all_logged_in_s": round(self.logged_in - began, 1),
             "all_answered_s": round(time.monotonic() - began, 1),
             "arrival": summed(list(self.visits), percentiles),
         }
 
-    async def arrive(self, n: int, student: Student) -> None:
-        """Log in, read, look at a lab, then answer every question of the quiz."""
-        await asyncio.sleep(random.uniform(0, self.options["within"]))  # noqa: S311
-        if not await self.do(student.log_in, f"student-{n}", PASSWORD):
-            return
+    async def arrive(self, n: int, everybody: asyncio.Barrier) -> None:
+        student, within_s = self.people[n], self.options["within"]
+        if within_s is None:
+            within_s = PACED_LOGIN_S if self.is_paced else LOGIN_S
+        await asyncio.sleep(student.rng.uniform(0, within_s))
+        await self.do(student.log_in, f"student-{n}", PASSWORD)
         self.logged_in = time.monotonic()
-        await self.read(student)
-        student.lab = await self.do(student.begin_lab, self.options["lab"])
+        if not self.is_paced:
+            await self.read(student)
+            student.lab = await self.do(student.begin_lab, self.options["lab"])
         if student.lab:
             await self.look_at_lab(student)
+        await self.do(student.visit, "start page", "GET", f"/quizzes/{self.quiz}/")
+        if self.is_paced:
+            await everybody.wait()
+            await asyncio.sleep(student.rng.uniform(0, BEGIN_S))
+        await self.write(student)
+
+    async def write(self, student: BrowsingStudent) -> None:
         if await self.do(student.begin_quiz, self.quiz, self.school_class):
             assert student.page
+            self.clocks[student] = asyncio.create_task(follow_clock(student, self.do))
             for number in range(len(student.page.questions)):
                 await asyncio.sleep(random.uniform(*THINK_S))  # noqa: S311
                 await self.do(student.answer, number)
@@ -197,7 +240,7 @@ class Classroom:
         what, status = "the first chunk of a lab", 0 if said else 200
         self.visits.append(Visit(what=what, at=at, ms=ms, status=status, said=said))
 
-    async def open_labs(self, students: list[Student]) -> dict[Player, asyncio.Task[None]]:
+    async def open_labs(self, students: list[BrowsingStudent]) -> dict[Player, asyncio.Task[None]]:
         players = {}
         for player in (self.player(one) for one in students if one.lab):
             players[player] = asyncio.create_task(player.play(math.inf, asyncio.Event()))
@@ -252,10 +295,15 @@ class Classroom:
         if await self.do(student.hand_in):
             self.handed_in.append(student.attempt.split("/")[-2])
             self.last_receipt = time.monotonic()
-        return asyncio.create_task(self.read(student))
+        self.clocks[student].cancel()
+        return asyncio.create_task(self.leave(student))
+
+    async def leave(self, student: Student) -> None:
+        await self.do(student.wait_for_results)
+        await self.read(student)
 
     async def read(self, student: Student) -> None:
-        if not self.rush:
+        if self.reads:
             await self.do(student.read, LESSON)
 
     async def marking(self) -> float | None:

@@ -82,6 +82,13 @@ def make_cookie(user: Any) -> str:
     return f"sessionid={client.cookies['sessionid'].value}"
 
 
+def find_live_path() -> str:
+    from academy.quizzes.models import QuizSchedule
+
+    schedule = QuizSchedule.objects.get()
+    return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/attempts/"
+
+
 def close_quiz_in(seconds: float) -> None:
     from django.utils import timezone
 

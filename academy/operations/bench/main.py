@@ -20,7 +20,7 @@ from academy.runtime.paths import ROOT
 USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--speed X] [--every S]
            [--together [S]] [--lab SLUG] [--scenario NAME]
        manage.py bench class [--students N] [--within S] [--speed X] [--every S] [--lab SLUG]
-           [--scenario deadline|rush] [--last S] [--paper exam|quiz] [--nginx]
+           [--scenario deadline|rush|paced] [--last S] [--paper exam|quiz] [--nginx]
        manage.py bench follow [--students N] [--seconds S] [--speed X] [--every S]
        manage.py bench gradebook [--students N] [--columns N] [--times N]
        manage.py bench reading [--students N] [--within S] [--seconds S]
@@ -138,8 +138,7 @@ def classroom() -> argparse.ArgumentParser:
     parser.add_argument(
         "--within",
         type=between(float, 0, 600),
-        default=20,
-        help="seconds within which all students open the login page",
+        help="seconds within which all students open the login page (20, or 120 if paced)",
     )
     parser.add_argument(
         "--speed",
@@ -156,9 +155,10 @@ def classroom() -> argparse.ArgumentParser:
     parser.add_argument("--lab", default="raft")
     parser.add_argument(
         "--scenario",
-        choices=["deadline", "rush"],
+        choices=["deadline", "rush", "paced"],
         default="deadline",
-        help="all hand in just before the quiz closes, or half of the class within one second",
+        help="deadline: all read, play and hand in just before the closing; rush: half of the class "
+        "hands in within one second; paced: all log in first, then begin within ten seconds",
     )
     parser.add_argument(
         "--last",

@@ -60,9 +60,7 @@ def start_proxy(site: Site, program: str) -> dict[str, Any]:
 
 
 def build_configuration(port: int, web_ports: Iterable[int], folder: Path) -> str:
-    """The shipped file with other ports and paths. It has no TLS, because a simulated student
-    connects anew for each request, and would pay for handshakes that a browser does not.
-    """
+    """The shipped file with other ports and paths, and without TLS."""
     shipped, ports = SHIPPED.read_text(), iter(web_ports)
     text = re.sub(r"server [\d.]+:\d+", lambda _: f"server {HOST}:{next(ports)}", shipped)
     text = re.sub(r"(?m)^ *(listen 443|ssl_).*\n", "", text)

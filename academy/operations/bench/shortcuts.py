@@ -21,6 +21,7 @@ from typing import Any
 from unittest.mock import patch
 
 from academy.operations.bench.enrolment import PASSWORD, QUIZ, enrol
+from academy.operations.bench.ledger import read_process_clock
 from academy.operations.bench.requests import LAB, LESSON, WARM_UP, Meter, MeteredStudent, load_site
 
 SITE = "the site"
@@ -122,8 +123,7 @@ class DatabaseMeter(Meter):
     def read_clock(self) -> float:
         for pid in list(self.session_seconds):
             with suppress(OSError):  # the pool has closed that session
-                clock = ~pid << 3 | 2  # as clock_getcpuclockid(3), which Python lacks
-                self.session_seconds[pid] = time.clock_gettime(clock)
+                self.session_seconds[pid] = read_process_clock(pid)
         return super().read_clock() + sum(self.session_seconds.values())
 
 

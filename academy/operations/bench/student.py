@@ -19,16 +19,18 @@ from html.parser import HTMLParser
 from urllib.parse import urlencode
 
 from academy.operations.launch.self_check import Browser
-from academy.web.priorities import REPLY_S_MAX
 
 REDIRECTS_MAX = 3
 NO_ANSWER = 0
-BUSY_TRIES_MAX = 30
-OVER, RATE_LIMITED = 410, 429
+BUSY_TRIES_MAX = 20  # as many redirects as browsers follow
+STILL_IN_LINE, OVER, RATE_LIMITED = 307, 410, 429
 RETRY_PAUSES_S = (1, 2, 4, 5, 5, 5)  # as static/js/quiz/answers.js, which never gives up
 SECTIONS = re.compile(r'data-shown="([^"]*)"')  # of a lesson's page
 TRIES_MAX = 20  # to think of another answer
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
+JSON = {"Accept": "application/json"}
+POLLS_MAX = 200
+POLL = re.compile(rb'hx-get="([^"]+/status/)"\s+hx-trigger="load delay:(\d+)ms')
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,32 +109,46 @@ class Student(Browser):
         self.refused_at: list[float] = []  # when answers were sent that the site called late
         self.busy = 0  # how often the site was busy, so that the request was repeated
         self.status = NO_ANSWER  # of the last visit
+        self.receipt = b""  # the page after the hand-in
 
     def ask(
         self, method: str, path: str, body: bytes, headers: dict[str, str]
     ) -> tuple[int, bytes]:
         """Repeats what a page would repeat by itself, and the visit's time includes that."""
-        status, reply = super().ask(method, path, body, headers)
+        status, reply = self.exchange(method, path, body, headers)
         for _ in range(BUSY_TRIES_MAX):
-            if status != 503 or b"is busy" not in reply or not self.retry_after_s:
-                break
-            if method != "GET" and "Accept" not in headers:
+            is_busy = status == 503 and b"is busy" in reply and self.retry_after_s
+            if status != STILL_IN_LINE and not (
+                is_busy and (method == "GET" or "Accept" in headers)
+            ):
                 break
             self.busy += 1
             time.sleep(self.retry_after_s)
-            status, reply = super().ask(method, path, body, headers)
+            status, reply = self.exchange(method, path, body, headers)
         return status, reply
 
+    def exchange(
+        self, method: str, path: str, body: bytes, headers: dict[str, str]
+    ) -> tuple[int, bytes]:
+        return super().ask(method, path, body, headers)
+
     def visit(
-        self, what: str, method: str, path: str, fields: dict[str, str] | None = None
+        self,
+        what: str,
+        method: str,
+        path: str,
+        fields: dict[str, str] | None = None,
+        more: dict[str, str] | None = None,
     ) -> bytes:
-        """One page, with what it redirects to: what a person waits for."""
+        """One page, with what it or its script redirects to: what a person waits for."""
         began, status, body = time.monotonic(), NO_ANSWER, b""
-        headers = {"X-CSRFToken": self.cookies.get("csrftoken", "")}
+        headers = {"X-CSRFToken": self.cookies.get("csrftoken", "")} | (more or {})
         try:
             status, body = self.ask(method, path, urlencode(fields or {}).encode(), headers | FORM)
             for _ in range(REDIRECTS_MAX):
-                if status not in (301, 302, 303):
+                if body.startswith(b'{"url"'):
+                    self.location = json.loads(body)["url"]
+                elif status not in (301, 302, 303):
                     break
                 path = self.location
                 status, body = self.ask("GET", path, b"", {})
@@ -206,11 +222,12 @@ class Student(Browser):
         sent = question.answer | {f"{prefix}rev": question.revision, "event": event}
         sent_at = time.monotonic()
         for _ in range(self.sends):
-            body = self.visit("save an answer", "POST", question.url, sent)
-        if self.status == OVER:
+            body = self.send_answers("save an answer", "drafts/", sent)
+        outcome = json.loads(body)["answers"][str(number + 1)] if body else {"status": self.status}
+        if outcome["status"] == OVER:
             self.refused_at.append(sent_at)
-        if body:
-            question.revision = str(json.loads(body)["rev"])
+        if outcome["status"] == 200:
+            question.revision = str(outcome["rev"])
             self.saved.append(event)
 
     def change_an_answer(self) -> None:
@@ -225,29 +242,29 @@ class Student(Browser):
         for question in self.page.questions:
             fields |= question.answer
         for _ in range(self.sends):
-            page = self.visit("hand in", "POST", f"{self.attempt}submit/", fields)
-        return b"receipt" in page.lower()
+            self.receipt = self.send_answers("hand in", "submit/", fields)
+        return b"receipt" in self.receipt.lower()
 
-
-class PersistentStudent(Student):
-    """Repeats a request that a restart has cut off, as an autosave or a person would. Each failure
-    still counts as a failed visit.
-    """
-
-    timeout_s = int(REPLY_S_MAX)
-
-    def visit(
-        self, what: str, method: str, path: str, fields: dict[str, str] | None = None
-    ) -> bytes:
-        body = super().visit(what, method, path, fields)
+    def send_answers(self, what: str, route: str, fields: dict[str, str]) -> bytes:
+        """Tries again as the page's script does. Each failure still counts as a failed visit."""
+        body = self.visit(what, "POST", self.attempt + route, fields, JSON)
         for pause_s in RETRY_PAUSES_S:
             if self.status < 500 and self.status not in (NO_ANSWER, RATE_LIMITED):
                 break
-            if method == "GET" and self.retry_after_s:  # `ask` has repeated it already
-                break
             time.sleep(pause_s)
-            body = super().visit(what, method, path, fields)
+            body = self.visit(what, "POST", self.attempt + route, fields, JSON)
         return body
+
+    def wait_for_results(self) -> None:
+        """Follows a receipt that polls until the marks are there."""
+        page = self.receipt
+        for _ in range(POLLS_MAX):
+            if not (poll := POLL.search(page)):
+                return
+            time.sleep(int(poll[2]) / 1000)
+            page = self.visit("wait for the marks", "GET", poll[1].decode()) or page
+            if not POLL.search(page):
+                page = self.visit("see the results", "GET", self.attempt)
 
 
 def chosen(question: Question, rng: random.Random) -> dict[str, str]:

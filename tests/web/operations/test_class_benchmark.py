@@ -39,9 +39,11 @@ def test_a_missing_a_replaced_and_a_repeated_answer_are_counted(alice):
 
 def test_an_autosave_that_a_restart_cut_off_is_repeated_and_counts_as_failed(monkeypatch):
     monkeypatch.setattr(student, "RETRY_PAUSES_S", (0, 0, 0))
-    alice = student.PersistentStudent("", [], 0)
+    alice = student.Student("", [], 0)
     alice.page = student.AttemptPage('<p data-draft="/draft/"><input type="text" name="q1">')
-    alice.ask = Mock(side_effect=[(502, b""), (200, b'{"rev": 1}')])
+    alice.ask = Mock(
+        side_effect=[(502, b""), (200, b'{"answers": {"1": {"status": 200, "rev": 1}}}')]
+    )
     alice.answer(0)
     first, second = alice.ask.call_args_list
     assert first == second and len(alice.saved) == 1
@@ -53,5 +55,6 @@ def test_a_rolling_restart_fails_without_every_receipt_process_and_answer():
     good = {"answers": counts, "handing_in": 2, "receipts": 2, "restarts": {"web": {"back_s": 4}}}
     assert not classroom.has_failed(good)
     assert classroom.has_failed(good | {"receipts": 1})
+    assert classroom.has_failed({"answers": counts, "handing_in": 2, "receipts": 1})
     assert classroom.has_failed(good | {"restarts": {"web": {"back_s": None}}})
     assert classroom.has_failed(good | {"answers": counts | {"lost": 1}})

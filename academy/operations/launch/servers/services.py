@@ -36,9 +36,7 @@ def start(data: DataDirectory, supervisor: Supervisor, throwaway: bool = False) 
     for name in filter(environment.get, REDIS):
         external.check_redis(environment[name], name)
     if not environment.get("DATABASE_URL"):
-        environment["DATABASE_URL"] = PrivatePostgreSQL(
-            data, account, supervisor, throwaway
-        ).start()
+        environment["DATABASE_URL"] = PrivatePostgreSQL(data, account, supervisor).start()
         environment["JAIL_DATABASE_URL"] = build_jail_url(environment["DATABASE_URL"])
     if not environment.get("REDIS_URL"):
         environment["REDIS_URL"] = PrivateRedis(data, account, supervisor).start()
