@@ -57,8 +57,10 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     elif text.matter is not NOTHING and not any(text_limits.merge_markers(source)):
         names = importing.collect_names()
         anchors = {**importing.collect_anchors(), lesson.number: anchors_of(text)}
+        errors = names.drop_published(errors, text.questions)
+        readable = drop_unreadable_parts(replace(text, problems=list(errors)))
         errors += [
-            *check(drop_unreadable_parts(text), embeds.find_lab_info, anchors, names),
+            *check(readable, embeds.find_lab_info, anchors, names),
             *folders.problems(text),
             *check_references(text),
             *check_headings(text),
@@ -68,7 +70,7 @@ def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     twins = sort_problems(list(check_twins(lesson, text, author)))
     surveyed = () if errors else survey_predictions(text)
     faults = (fault for question in text.questions for fault in survey.find_problems(question))
-    tolerated = [fault for fault in faults if fault not in errors]  # in published questions
+    tolerated = [fault for fault in (*faults, *text.problems) if fault not in errors]  # published
     warnings = sort_problems([*find_warnings(text, source), *surveyed, *tolerated])
     return Checklist(errors=sort_problems(errors), warnings=twins + warnings, twins=twins)
 

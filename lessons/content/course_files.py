@@ -135,13 +135,18 @@ def problems(
         names = names.beside(file.number, file.text.concepts)
         asked |= {question.uid: file.number for question in file.text.questions}
         quizzes = {quiz.name: file.number for quiz in file.text.quizzes} | quizzes
-    templates = {uid: stored for uid, stored in names.published.items() if stored.is_template}
+    templates = {
+        uid: stored
+        for uid, stored in names.published.items()
+        if stored.is_template or stored.problems
+    }
     names = replace(names, asked_in=asked, quizzes=quizzes, published=templates)
     found: dict[str, list[Problem]] = {}
     for file in files:
         is_trusted = quick or (trust_shipped and is_shipped_text(file.source))
         with trial_runs(not is_trusted or file.path.parent != FOLDER):
-            mine = list(file.text.problems) or check(file.text, lab_info, anchors, names)
+            unread = names.drop_published(file.text.problems, file.text.questions)
+            mine = unread or check(file.text, lab_info, anchors, names)
         if file.path.name in strays:
             # the rest would be about the other file
             mine = [strays[file.path.name], *file.text.problems]

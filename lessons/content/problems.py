@@ -13,6 +13,7 @@ class Problem:
     names the editor's button that corrects it, perhaps with an argument after a colon
     (static/js/editor/remedies.js). Without one, the editor offers the form of the block.
     `is_pending` marks a check that a worker has not finished, which is not the author's mistake.
+    `is_computed` marks one that comes from a formula's values, which a release may correct.
     """
 
     line: int
@@ -21,6 +22,7 @@ class Problem:
     example: str
     remedy: str = ""
     is_pending: bool = False
+    is_computed: bool = False
 
     def describe(self) -> str:
         """Without the example, which is markup."""

@@ -98,7 +98,8 @@ class Text:
         return [question for quiz in self.quizzes for question in quiz.questions]
 
     def require(self, name: str) -> "Text":
-        if self.problems:
+        """Computed problems are left to the checks that know which questions are published."""
+        if not all(problem.is_computed for problem in self.problems):
             raise ContentError(name, tuple(sorted(self.problems, key=lambda p: p.line)))
         return self
 

@@ -29,6 +29,8 @@ from lessons.questions.variants.variant import remove_feedback
 OWN_POINTS = "own_points"  # in what is dealt, if the assessment sets the question's points
 INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 8_000  # in a process, at about 4 KB each; an exam for 300 has up to 6,000 variants
+NO_VARIANT = "<p>This question cannot be asked until its author corrects its formulas.</p>"
+
 # `changes`: by the id of each question, the keys of its former and its new current version
 versions_changing = Signal()
 
@@ -76,7 +78,11 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
     versions = QuestionVersion.objects.filter(question__in=rows.values())
     known = set(versions.values_list("question", "sha256"))
     newest = dict(versions.order_by("n").values_list("question", "n"))
-    wanted = {(rows[question.uid].pk, hash_question(question)): question for question in questions}
+    wanted = {
+        (rows[question.uid].pk, hash_question(question)): question
+        for question in questions
+        if not (question.problems and rows[question.uid].current_id)  # it keeps its last version
+    }
     QuestionVersion.objects.bulk_create(
         build_version(rows[question.uid], question, newest.get(row, 0) + 1)
         for (row, sha256), question in wanted.items()
@@ -233,6 +239,8 @@ def load_question(
     `dealt`, or else a sample that is only for staff.
     """
     question = parse_question(version.question.uid, version.source)
+    if any(problem.is_computed for problem in question.problems):
+        question = replace(question, prompt_html=NO_VARIANT)
     # A template's sample is computed anew, so its key must be too.
     keyed = question if question.is_template else version
     stored = replace(
@@ -287,8 +295,14 @@ def make_raw_question(uid: str, source: str) -> model.Raw:
         line=1,
         body_line=used + 1,
         source=source,
-        render=lambda words, line: words and inner(words, line, Text()),
+        render=lambda words, line: words and render_words(words),
     )
+
+
+@lru_cache(maxsize=CACHED_MAX // 2)
+def render_words(words: str) -> str:
+    """The variants of a question share most of their choices and feedback."""
+    return inner(words, 1, Text())
 
 
 def read_block(block: str, into: Text | None = None) -> tuple[model.Question | None, list[Problem]]:

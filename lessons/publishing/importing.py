@@ -73,7 +73,11 @@ def describe_doubtful_keys(files: Sequence[course_files.File]) -> list[str]:
         for file in files
         if not course_files.is_shipped_text(file.source)
         for question in file.text.questions
-        for problem in (*survey.find_problems(question), *survey.find_doubts(question))
+        for problem in (
+            *question.problems,
+            *survey.find_problems(question),
+            *survey.find_doubts(question),
+        )
     ]
 
 

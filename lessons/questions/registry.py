@@ -126,12 +126,14 @@ def read(raw: Raw) -> Question:
 
 
 def read_template(raw: Raw, kind: QuestionType) -> Question:
+    template = None
     try:
         template = parse_template(kind, raw.source)
         sample = template.sample
     except FormulaError as error:
         expected = "variables and formulas that give a question."
-        problems = [at(raw, str(error), expected, ":let-rate: 100..900 by 50")]
+        problem = at(raw, str(error), expected, ":let-rate: 100..900 by 50")
+        problems = [replace(problem, is_computed=template is not None)]
         return built(raw, kind, read_points(raw, problems), (), "", Answers(), problems)
     for answer in template.answers if template.shown else ():
         raw.render(answer.written, raw.body_line)  # which also checks its links and pictures

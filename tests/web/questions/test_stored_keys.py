@@ -10,7 +10,7 @@ from django.core.management import CommandError, call_command
 
 from lessons.authoring import checklist
 from lessons.item_bank import dealing, question_store
-from lessons.models import Lesson, Question, QuestionVersion
+from lessons.models import Lesson, Question, QuestionVersion, Quiz
 from lessons.publishing import revisions
 from lessons.questions import registry
 from lessons.questions.model import Unreadable
@@ -127,3 +127,28 @@ def test_a_fault_that_the_right_key_reveals_stops_only_a_new_question(db, tmp_pa
     checks = checklist.check_lesson(Lesson.objects.get(number="9.1"), source)
     assert not checks.errors
     assert any(fault in warning.what for warning in checks.warnings)
+
+
+@pytest.mark.parametrize("name", ["logarithm", "choice", "statement", "text"])
+def test_a_published_formula_without_any_variant_stops_no_lesson(
+    tmp_path, lesson_source, alice, as_user, name
+):
+    good, bad = (
+        STORED[name]["source"].replace(":let-", f":let-slope: tan(pi / {n})\n:let-", 1)
+        for n in (4, 2)
+    )
+    source = lesson_source(extra=write_quiz(name)).replace(STORED[name]["source"], bad)
+    with pytest.raises(CommandError, match="1 problem"):
+        import_lesson(tmp_path, source)
+    lesson, _ = revisions.take_file(source.replace(bad, good))
+    lesson.revisions.update(source=source)
+    QuestionVersion.objects.update(source=bad)
+
+    assert "Warning: 9.1.md" in import_lesson(tmp_path, f"{source}\nOne more sentence.\n")
+    checks = checklist.check_lesson(lesson, source)
+    assert not checks.errors and any(warning.is_computed for warning in checks.warnings)
+    assert QuestionVersion.objects.count() == 1
+    client = as_user(alice)
+    assert "One more sentence." in client.get("/lessons/9.1/").text
+    page = client.post(f"/quizzes/{Quiz.objects.get().name}/begin/", follow=True)
+    assert "until its author corrects its formulas" in page.text
