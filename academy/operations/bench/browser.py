@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import gzip
 import http.client
+import json
 import re
 import time
 from contextlib import suppress
@@ -27,6 +28,7 @@ IN_PAGE = re.compile(rb'<(?:link|script|img)\b[^>]*? (?:href|src)="(/static/[^"]
 IMPORTED = re.compile(
     rb"""(?:\bfrom|\bimport)\s*["']([./][^"']+\.js)["']|url\("([^"]+\.woff2)"\)"""
 )
+IMPORT_MAP = re.compile(rb'<script type="importmap"[^>]*>([^<]+)')
 FAILURES = (OSError, http.client.HTTPException)
 
 imports: dict[str, set[str]] = {}  # of each static file, which only its first reader parses
@@ -82,14 +84,15 @@ class BrowsingStudent(Student):
         self.cost = self.costs.open_entry(what)
         page = super().visit(what, *arguments, **more)
         if missing := {path.decode() for path in IN_PAGE.findall(page)} - self.cached:
-            self.load_files(missing)
+            mapped = IMPORT_MAP.search(page)
+            self.load_files(missing, json.loads(mapped[1])["imports"] if mapped else {})
         return page
 
     def visit_json(self, what: str, *arguments: Any, **more: Any) -> dict[str, str]:
         self.cost = self.costs.open_entry(what)
         return super().visit_json(what, *arguments, **more)
 
-    def load_files(self, missing: set[str]) -> None:
+    def load_files(self, missing: set[str], import_map: dict[str, str]) -> None:
         """All the files of one page count as one visit."""
         began, status = time.monotonic(), NO_ANSWER
         connections = [self.connect() for _ in range(CONNECTIONS)]
@@ -99,8 +102,13 @@ class BrowsingStudent(Student):
                 for connection, path in batch:
                     connection.request("GET", path, headers=self.list_headers())
                 for connection, path in batch:
-                    statuses.append(self.read_file(path, connection.getresponse()))
-                    missing |= imports.get(path, set())
+                    try:
+                        reply = connection.getresponse()
+                    except ConnectionError:  # the server had closed the idle connection
+                        connection.request("GET", path, headers=self.list_headers())
+                        reply = connection.getresponse()
+                    statuses.append(self.read_file(path, reply))
+                    missing |= {import_map.get(name, name) for name in imports.get(path, ())}
             status = max(statuses)
         for connection in connections:
             connection.close()

@@ -157,8 +157,8 @@ def classroom() -> argparse.ArgumentParser:
         "--scenario",
         choices=["deadline", "rush", "paced"],
         default="deadline",
-        help="deadline: all read, play and hand in just before the closing; rush: half of the class "
-        "hands in within one second; paced: all log in first, then begin within ten seconds",
+        help="deadline: all read, play and hand in just before the closing; rush: half "
+        "of the class hands in within a second; paced: all log in first, then begin together",
     )
     parser.add_argument(
         "--last",
