@@ -9,24 +9,19 @@ A view that waits for something slow gives its slot up meanwhile, with `step_asi
 import asyncio
 import heapq
 import itertools
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from time import monotonic
 from typing import Any, NamedTuple
 
 from django.db import connection
 
 from academy.web import arrivals, busy, lifespan, priorities
-from academy.web.priorities import ANSWER, EXAM, ORDINARY, Priority
+from academy.web.priorities import ANSWER, Priority
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
-# A class that begins a quiz would starve all readers. So ordinary requests take turns with exam
-# pages once they have waited so long, or so many times as long as those.
-STARVING_S, STARVING_RATIO = 15, 5
-OVERTAKES_MAX = 4  # in one turn, which then costs about as much as beginning one quiz
-BACKLOG_MIN = 10  # waiting answers and exam pages, which is about a second of work
 STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a bare 500
 UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
 
@@ -66,7 +61,8 @@ class PageQueue:
     ) -> None:
         """`gone` resolves to the message that the client has left."""
         priority = priorities.classify(scope)
-        turn = Turn(self.slots, priority)
+        since_s = busy.find_place(scope) if priority.keeps_place else time.time()
+        turn = Turn(self.slots, priority, since_s)
         token = current_turn.set(turn)
 
         async def replay() -> Any:
@@ -77,6 +73,12 @@ class PageQueue:
                 turn.end()
             await send(message)
 
+        async def end_wait() -> None:
+            if priority.keeps_place:
+                await busy.keep_in_line(scope, reply, since_s)
+            else:
+                await busy.refuse(scope, reply)
+
         try:
             is_read = scope["method"] in ("GET", "HEAD")
             try:
@@ -86,12 +88,12 @@ class PageQueue:
                     return_when=asyncio.FIRST_COMPLETED,
                 )
             except asyncio.CancelledError:  # the process stops, and would reply with a bare 500
-                await busy.refuse(scope, reply)
+                await end_wait()
                 raise
             if turn.slot.done():
                 await lifespan.finish_before_exit(self.app(scope, replay, reply), STOP_GRACE_S)
             elif not gone.done():
-                await busy.refuse(scope, reply)
+                await end_wait()
         finally:
             turn.end()
             current_turn.reset(token)
@@ -99,8 +101,9 @@ class PageQueue:
 
 
 class Waiter(NamedTuple):
-    order: int
+    rank: int
     since_s: float
+    order: int  # breaks ties
     slot: asyncio.Future[None]
 
 
@@ -110,13 +113,12 @@ class Slots:
     def __init__(self, pages_max: int) -> None:
         self.pages_max = pages_max
         self.granted: set[asyncio.Future[None]] = set()
-        self.waiting: list[list[Waiter]] = [[] for _ in range(ORDINARY.rank + 1)]  # heaps, by rank
-        self.overtakes = 0  # of the next exam page
+        self.waiting: list[Waiter] = []  # a heap
         self.order = itertools.count()
 
-    def request(self, priority: Priority, order: int) -> asyncio.Future[None]:
+    def request(self, priority: Priority, since_s: float) -> asyncio.Future[None]:
         slot: asyncio.Future[None] = asyncio.Future()
-        heapq.heappush(self.waiting[priority.rank], Waiter(order, monotonic(), slot))
+        heapq.heappush(self.waiting, Waiter(priority.rank, since_s, next(self.order), slot))
         self.grant()
         return slot
 
@@ -127,37 +129,23 @@ class Slots:
         self.grant()
 
     def grant(self) -> None:
-        while ranks := self.list_waiting_ranks():
-            rank = min(ranks)
-            spare = SPARE_FOR_ANSWERS if rank == ANSWER.rank else 0
-            if len(self.granted) >= self.pages_max + spare:
-                return
-            if rank == EXAM.rank:
-                may_overtake = self.overtakes < OVERTAKES_MAX and self.is_starving()
-                rank = ORDINARY.rank if may_overtake else rank
-                self.overtakes = self.overtakes + 1 if may_overtake else 0
-            slot = heapq.heappop(self.waiting[rank]).slot
-            self.granted.add(slot)
-            slot.set_result(None)
-
-    def list_waiting_ranks(self) -> list[int]:
-        for heap in self.waiting:
-            while heap and heap[0].slot.cancelled():
-                heapq.heappop(heap)
-        return [rank for rank, heap in enumerate(self.waiting) if heap]
-
-    def is_starving(self) -> bool:
-        now_s, exam, ordinary = monotonic(), self.waiting[EXAM.rank], self.waiting[ORDINARY.rank]
-        limit_s = min(STARVING_S, STARVING_RATIO * (now_s - exam[0].since_s))
-        return bool(ordinary) and now_s - ordinary[0].since_s > limit_s
+        while self.waiting:
+            first = self.waiting[0]
+            spare = SPARE_FOR_ANSWERS if first.rank == ANSWER.rank else 0
+            if not first.slot.cancelled():
+                if len(self.granted) >= self.pages_max + spare:
+                    return
+                self.granted.add(first.slot)
+                first.slot.set_result(None)
+            heapq.heappop(self.waiting)
 
 
 class Turn:
     """One request's claim to a slot. Its methods run in the event loop."""
 
-    def __init__(self, slots: Slots, priority: Priority) -> None:
-        self.slots, self.priority, self.order = slots, priority, next(slots.order)
-        self.slot = slots.request(priority, self.order)
+    def __init__(self, slots: Slots, priority: Priority, since_s: float) -> None:
+        self.slots, self.priority, self.since_s = slots, priority, since_s
+        self.slot = slots.request(priority, self.since_s)
         self.loop = asyncio.get_running_loop()
         self.has_ended = False
 
@@ -167,7 +155,7 @@ class Turn:
     async def resume(self) -> None:
         """Waits for a slot, ahead of the requests of its rank that arrived later."""
         if not self.has_ended:
-            self.slot = self.slots.request(self.priority, self.order)
+            self.slot = self.slots.request(self.priority, self.since_s)
             await asyncio.wait({self.slot})
 
     def end(self) -> None:
@@ -176,13 +164,6 @@ class Turn:
 
 
 current_turn: ContextVar[Turn | None] = ContextVar("page_turn", default=None)
-
-
-def has_backlog() -> bool:
-    """Whether many answers and exam pages wait behind this view. False outside a request."""
-    turn = current_turn.get()
-    heaps = turn.slots.waiting[: ORDINARY.rank] if turn else []
-    return sum(not waiter.slot.cancelled() for heap in heaps for waiter in heap) >= BACKLOG_MIN
 
 
 def give_up_slot() -> None:

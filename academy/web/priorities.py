@@ -14,13 +14,15 @@ from typing import Any
 class Priority:
     rank: int  # lower goes first
     wait_s_max: float  # after that, the site replies that it is busy
+    keeps_place: bool = False  # or else it has the browser send the request again: see `busy`
 
 
 ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
-ATTEMPT_PAGE = Priority(1, 50)  # the questions, whose clock is already running, or the receipt
-EXAM = Priority(2, 50)  # many proxies give up after 60 s, and their error page does not retry
-ORDINARY = Priority(3, 50)  # as long, since a refused request would return to the end of the queue
-POLL = Priority(3, 3)  # the next one follows anyway
+# Many proxies give up after 60 s, and their error page does not retry.
+EXAM = Priority(1, 50, keeps_place=True)
+ENTRY = Priority(2, 50, keeps_place=True)
+ORDINARY = Priority(2, 50)
+POLL = Priority(2, 3)  # the next one follows anyway
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
 REPLY_S_MAX = ANSWER.wait_s_max + 30
 
@@ -30,21 +32,19 @@ ON_CALL = "on-call/[0-9a-f-]{36}/(?:act|post-mortem)"
 ANSWERS = re.compile(ATTEMPT + rf"(?:submit|drafts|\d+/(?:{SAVES})|{ON_CALL})/")
 HAND_INS = re.compile(r"/exercises/[^/]+/hand-in/upload/")  # the view finds the attempt
 POLLS = re.compile(ATTEMPT + "clock/")
-# The pages on which students reach and take an exam, and on which staff give extra time.
-EXAM_PAGES = re.compile(
-    r"/$|/(?:static|accounts|form-drafts|lti|quizzes)/|/attempts/(?!.*/status/)|/classes/\d+/quizzes/"
-    r"|/exercises/[^/]+/submit/$"
-)
+# An attempt's clock is already running, and staff give extra time on a class's quiz pages.
+EXAM_PAGES = re.compile(r"/attempts/(?!.*/status/)|/classes/\d+/(?:quizzes|assessments)/")
+ENTRIES = re.compile(r"/$|/(?:accounts|lti|quizzes)/")  # logging in and beginning
 
 
 def classify(scope: Any) -> Priority:
     if find_line(scope):
         return ANSWER
-    if re.fullmatch(ATTEMPT, scope["path"]):
-        return ATTEMPT_PAGE
     if POLLS.fullmatch(scope["path"]):
         return POLL
-    return EXAM if EXAM_PAGES.match(scope["path"]) else ORDINARY
+    if EXAM_PAGES.match(scope["path"]):
+        return EXAM
+    return ENTRY if ENTRIES.match(scope["path"]) else ORDINARY
 
 
 def find_line(scope: Any) -> uuid.UUID | str | None:

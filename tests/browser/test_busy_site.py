@@ -61,6 +61,22 @@ def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once
     assert uuid.UUID(made["run"]) and not refuse_once
 
 
+def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_site, monkeypatch):
+    serve, places = page_queue.PageQueue.serve, []
+
+    async def serve_the_third(self, scope, body, gone, send):
+        if scope["path"].endswith("/begin/"):
+            places.append(busy.find_place(scope))
+            if len(places) < 3:
+                gone.cancel()
+                return await busy.keep_in_line(scope, send, places[-1])
+        return await serve(self, scope, body, gone, send)
+
+    monkeypatch.setattr(page_queue.PageQueue, "serve", serve_the_third)
+    begin(alice, live_site)
+    assert places == [places[0]] * 3 and Attempt.objects.get().school_class
+
+
 def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_site, eventually):
     unanswered = []
 

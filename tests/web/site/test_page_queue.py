@@ -5,14 +5,13 @@ interpreter from the others. Answers go first.
 import asyncio
 import threading
 import uuid
-from contextvars import Context
-from itertools import chain, repeat
+from dataclasses import replace
 
 import pytest
 from django.urls import resolve
 
 from academy.web import arrivals, page_queue, priorities
-from academy.web.priorities import ANSWER, ATTEMPT_PAGE, EXAM, ORDINARY, POLL
+from academy.web.priorities import ANSWER, ENTRY, EXAM, ORDINARY, POLL
 
 ATTEMPT = uuid.UUID(int=7)
 
@@ -37,6 +36,7 @@ class Site:
     def ask(self, path, method="GET", body=(b"",), headers=()):
         visitor = Visitor(body)
         scope = {"type": "http", "path": path, "method": method, "headers": headers}
+        scope["query_string"] = b"next=/"
         visitor.task = asyncio.ensure_future(self.turns(scope, visitor.receive, visitor.send))
         self.tasks.append(visitor.task)
         return visitor
@@ -45,7 +45,7 @@ class Site:
         await until(lambda: path in self.begun)
 
     async def wait_until_queued(self, count):
-        await until(lambda: sum(map(len, self.turns.slots.waiting)) == count)
+        await until(lambda: len(self.turns.slots.waiting) == count)
 
     async def close(self):
         for path in self.begun:
@@ -208,36 +208,32 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
 
 
 @pytest.mark.parametrize(
-    ("now_s", "expected"),
-    [(11, "AAAAALLLLELLEEE"), (13, "AAAAAEEEELLLLLL"), (16, "AAAAALLLLELLEEE")],
+    ("path", "suffix", "is_first"),
+    [
+        ("/quizzes/midterm/begin/", b"", True),
+        ("/quizzes/midterm/begin/", b"forged", False),
+        ("/accounts/login/", b"", False),
+    ],
 )
-async def test_starving_lessons_take_turns_with_exam_pages_but_not_with_answers(
-    monkeypatch, now_s, expected
+async def test_a_student_who_waits_to_begin_keeps_that_place_in_any_process(
+    monkeypatch, path, suffix, is_first
 ):
-    slots, served = page_queue.Slots(1), ""
-    held = [slots.request(ANSWER, 0), slots.request(ANSWER, 0)]
-    kinds = {"L": ORDINARY, "E": EXAM, "A": ANSWER}
-    clock = chain([0] * 6, [10] * 9, repeat(now_s))  # the lessons have waited 10 s longer
-    monkeypatch.setattr(page_queue, "monotonic", clock.__next__)
-    waiting = {slots.request(kinds[kind], n): kind for n, kind in enumerate("LLLLLLEEEEAAAAA")}
-    while waiting:
-        slots.release(held.pop(0))
-        for slot in slots.granted.intersection(waiting):
-            served += waiting.pop(slot)
-            held.append(slot)
-    assert served == expected
-
-
-@pytest.mark.parametrize(("priority", "expected"), [(ANSWER, True), (EXAM, True), (POLL, False)])
-async def test_only_many_answers_and_exam_pages_are_a_backlog(priority, expected):
-    slots, context = page_queue.Slots(1), Context()
-    context.run(page_queue.current_turn.set, page_queue.Turn(slots, EXAM))
-    assert not context.run(page_queue.has_backlog)
-    turns = [page_queue.Turn(slots, priority) for _ in range(page_queue.BACKLOG_MIN + 1)]
-    assert context.run(page_queue.has_backlog) == expected
-    for turn in turns[2:]:  # their clients have left
-        turn.end()
-    assert not context.run(page_queue.has_backlog)
+    with monkeypatch.context() as patch:
+        patch.setattr(priorities, "ENTRY", replace(ENTRY, wait_s_max=0.01))
+        student = Site(pages_max=0).ask("/quizzes/midterm/begin/", "POST")
+        await student.task
+    start, _ = student.messages
+    headers = dict(start["headers"])
+    assert (start["status"], headers[b"location"]) == (307, b"/quizzes/midterm/begin/?next=/")
+    other = Site(pages_max=1)
+    other.ask("running")
+    other.ask("later")
+    await other.wait_until_queued(1)
+    other.ask(path, "POST", headers=[(b"cookie", headers[b"set-cookie"].split(b";")[0] + suffix)])
+    await other.wait_until_queued(2)
+    other.finish("running")
+    await until(lambda: len(other.begun) == 2)
+    assert other.begun[1] == (path if is_first else "later")
 
 
 async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
@@ -266,11 +262,11 @@ async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_pro
         ("POST", "{attempt}1/design/save/", ANSWER),
         ("POST", "{attempt}1/lab/choose/", ANSWER),
         ("GET", "{attempt}1/upload/", EXAM),
-        ("GET", "{attempt}", ATTEMPT_PAGE),
+        ("GET", "{attempt}", EXAM),
         ("POST", "{attempt}1/lab/runs/", EXAM),
-        ("POST", "/quizzes/check-8-5/begin/", EXAM),
-        ("POST", "/accounts/login/", EXAM),
-        ("GET", "/", EXAM),
+        ("POST", "/quizzes/check-8-5/begin/", ENTRY),
+        ("POST", "/accounts/login/", ENTRY),
+        ("GET", "/", ENTRY),
         ("GET", "/classes/1/quizzes/2/attempts/", EXAM),
         ("GET", "{attempt}status/", ORDINARY),
         ("GET", "/labs/raft/source/", ORDINARY),
