@@ -29,6 +29,7 @@ from academy.web.handler import Handler  # noqa: E402
 from academy.web.lifespan import Lifespan  # noqa: E402
 from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
+from academy.web.static_server import StaticServer  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
 from academy.web.websocket_user import with_user  # noqa: E402
 from labs.live import crashes  # noqa: E402
@@ -38,8 +39,8 @@ from labs.urls import websocket_urlpatterns  # noqa: E402
 http = Handler()
 application = ProtocolTypeRouter(
     {
-        "http": BodyLimit(
-            PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload
+        "http": StaticServer(
+            BodyLimit(PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload)
         ),
         "lifespan": Lifespan(heartbeat.keep_beating, crashes.begin_web_process),
         "websocket": SameOrigin(

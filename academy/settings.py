@@ -121,7 +121,6 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
-    "whitenoise.middleware.WhiteNoiseMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
@@ -134,6 +133,7 @@ MIDDLEWARE = [
     "academy.accounts.middleware.enforce_policy",
     "academy.accounts.last_seen.seen",
     "academy.audit.actor.actor",
+    "lessons.access.shared_rows.share_rows",
     "allauth.account.middleware.AccountMiddleware",
     "django_structlog.middlewares.RequestMiddleware",
     "academy.quizzes.pages.lost_session.AskForLogin",
@@ -389,7 +389,7 @@ ACCOUNT_USERNAME_BLACKLIST = [
 ACCOUNT_RATE_LIMITS = {
     "guest": "60/m/ip,600/h/ip",
     "signup": "60/m/ip,600/h/ip",
-    "login": "600/m/ip",
+    "login": "2000/m/ip",
     "login_failed": "5/5m/key,100/m/ip,600/h/ip",  # wrong passwords only
     "first_login": "20/m/ip",
     "join_class": "10/m/user,60/h/user,600/m/ip",

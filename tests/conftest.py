@@ -86,14 +86,6 @@ def forget_credentials():
     credentials.clear()
 
 
-@pytest.fixture(autouse=True)
-def unlisted_static_files(settings):
-    """Each of Django's test clients would list all static files anew, which took a third of the
-    time. The served site is made before, once, and has its list.
-    """
-    settings.WHITENOISE_AUTOREFRESH = True
-
-
 @pytest.fixture(scope="session")
 def django_db_setup(django_db_setup, django_db_blocker):
     """After a test with real transactions, the database is again as the migrations left it. Django
@@ -117,7 +109,7 @@ def served(django_db_setup):
     from academy import asgi
 
     # A test's module may have imported the site before the static files were collected.
-    asgi.http.load_middleware(is_async=False)
+    asgi.application.application_mapping["http"].list_files()
     held = socket.create_server(("127.0.0.1", 0))
     options = {
         "ws_max_size": 262_144,

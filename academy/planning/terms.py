@@ -33,7 +33,7 @@ from academy.planning.models import Item, ItemDates, Plan, Week
 from academy.quizzes.models import PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import placements, policy
 from labs.queries import compile_once
-from lessons.access import readers
+from lessons.access import readers, shared_rows
 from lessons.content.quiz_display import Display
 from lessons.content.route_lines import Line
 from lessons.routes.steps import Step, name_page, outline_lessons
@@ -43,6 +43,20 @@ DUE_TIME = time(23, 59)
 NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|midterm|final|test|challenges?)\b", re.IGNORECASE)
 STATUSES = ("required", "optional", "graded")
 TOPIC_SHARE_MIN = 0.3  # of a week's minutes, for a second subject in its title
+SCHEDULES = "quizzes_quizschedule WHERE school_class_id = %(school_class)s"
+ITEMS = "planning_item WHERE plan_id = %(plan)s"
+PLAN_VERSION = shared_rows.write_version_query(  # of every row that `read_plan` reads
+    [
+        "classes_schoolclass WHERE id = %(school_class)s",
+        "planning_plan WHERE id = %(plan)s",
+        "planning_week WHERE plan_id = %(plan)s",
+        ITEMS,
+        f"planning_itemdates WHERE item_id IN (SELECT id FROM {ITEMS})",  # noqa: S608
+        SCHEDULES,
+        f"quizzes_sectiondates WHERE schedule_id IN (SELECT id FROM {SCHEDULES})",  # noqa: S608
+        f"lessons_quiz WHERE id IN (SELECT quiz_id FROM {SCHEDULES})",  # noqa: S608
+    ]
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -229,8 +243,19 @@ def list_terms(user: Any, course: Course | None = None) -> list[Term]:
         return []
     course = outline_lessons(readers.list_readable(user)) if course is None else course
     return [
-        personalise(read_plan(one.school_class.plan, course), [one])[user.pk] for one in enrolments
+        personalise(load_shared_term(one.school_class.plan, course), [one])[user.pk]
+        for one in enrolments
     ]
+
+
+def load_shared_term(plan: Plan, course: Course) -> Term:
+    def load() -> Term:  # `plan` was read before the version, so it may be older
+        fresh = Plan.objects.select_related("school_class").filter(pk=plan.pk).first()
+        return read_plan(fresh or plan, course)
+
+    ids = {"plan": plan.pk, "school_class": plan.school_class_id}
+    term = shared_rows.load_shared((plan.pk, course), load, PLAN_VERSION, ids)
+    return replace(term, plan=plan, school_class=plan.school_class)
 
 
 def personalise(term: Term, enrolments: Collection[Membership]) -> dict[int, Term]:

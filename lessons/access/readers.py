@@ -21,12 +21,19 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
-from labs.queries import compile_once, take_first
+from labs.queries import compile_once
+from lessons.access import shared_rows
 from lessons.access.rights import may_write
 from lessons.content.pages import Page
 from lessons.models import Audience, Lesson
 
 VISITOR = AnonymousUser()
+COURSE_VERSION = shared_rows.write_version_query(
+    [
+        "lessons_lesson",
+        "lessons_lessonrevision WHERE id IN (SELECT published_id FROM lessons_lesson)",
+    ]
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -111,9 +118,13 @@ def keep_readable(user: Any, lessons: Iterable[Lesson]) -> list[Lesson]:
     return [lesson for lesson in lessons if may_read(user, lesson)]
 
 
+def list_published() -> list[Lesson]:
+    """Whoever may read them, in order. A text is loaded when it is first needed."""
+    return list(shared_rows.load_shared("course", _list_published, COURSE_VERSION, {}))
+
+
 @compile_once
-def list_published() -> QuerySet[Lesson]:
-    """Whoever may read them, in order and without their texts."""
+def _list_published() -> QuerySet[Lesson]:
     published = Lesson.objects.exclude(published=None).select_related("published")
     return published.defer("published__source")
 
@@ -124,20 +135,9 @@ def list_readable(user: Any) -> list[Lesson]:
 
 
 def list_numbers(user: Any) -> frozenset[str]:
-    """The same as numbers, from a lighter query."""
-    return frozenset(lesson.number for lesson in keep_readable(user, _list_audiences()))
-
-
-@compile_once
-def _list_audiences() -> QuerySet[Lesson]:
-    return Lesson.objects.exclude(published=None).only("number", "audience")
-
-
-@compile_once
-def _list_numbered(number: str) -> QuerySet[Lesson]:
-    return Lesson.objects.exclude(published=None).select_related("published").filter(number=number)
+    return frozenset(lesson.number for lesson in list_readable(user))
 
 
 def find_readable(user: Any, number: str) -> Lesson | None:
-    lesson = take_first(_list_numbered(number))
+    lesson = next((lesson for lesson in list_published() if lesson.number == number), None)
     return lesson if lesson and may_read(user, lesson) else None

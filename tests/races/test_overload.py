@@ -124,6 +124,7 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
         Attempt.objects.exclude(pk=blocker.attempt.pk).update(deadline_at=closes_at)
         # This takes three seconds, so the next save is late by more than the clocks' precision.
         assert status(idle.send("GET", "/lessons/9.1/")) == 503
+        assert status(idle.send("GET", "/static/icon.svg")) == 200  # it needs no slot
         too_late = tardy.save()
         eventually("the late answer", lambda: count_waiting(attempts) == sent + 1)
         assert deadlines.end_due(STUCK_S) == 1
