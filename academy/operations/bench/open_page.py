@@ -1,19 +1,73 @@
 """What an exam's page asks for while it is open, as `static/js/quiz/countdown.js` does."""
 
 import asyncio
+import json
+import math
+import time
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
+from websockets.asyncio.client import connect
+from websockets.exceptions import WebSocketException
+from websockets.typing import Origin
+
 from academy.operations.bench.browser import BrowsingStudent
+from academy.operations.bench.player import BACKOFF_S_MAX, BACKOFF_S_MIN
 from academy.operations.bench.student import JSON
 
-POLL_S = 5
+CALM_S, ALERT_S, URGENT_S, NEAR_S = 90, 10, 5, 120  # as static/js/quiz/poll_interval.js
 
 
-async def follow_clock(student: BrowsingStudent, do: Callable[..., Awaitable[Any]]) -> None:
-    """Runs until it is cancelled. `do` calls a function in a thread."""
-    page = student.open_background()
-    await asyncio.sleep(POLL_S)
-    while True:
-        asking = do(page.visit, "the clock", "GET", f"{student.attempt}clock/", None, JSON)
-        await asyncio.gather(asking, asyncio.sleep(POLL_S))
+class OpenPage:
+    def __init__(self, student: BrowsingStudent, do: Callable[..., Awaitable[Any]]) -> None:
+        """`do` calls a function in a thread."""
+        self.student, self.do = student, do
+        self.has_socket, self.poll_at, self.is_sooner = False, math.inf, asyncio.Event()
+
+    async def follow_clock(self) -> None:
+        """Runs until it is cancelled."""
+        self.poll_within(ALERT_S)
+        await asyncio.gather(self.listen(), self.keep_polling())
+
+    def poll_within(self, seconds: float) -> None:
+        self.poll_at = min(self.poll_at, time.monotonic() + seconds)
+        self.is_sooner.set()
+
+    async def listen(self) -> None:
+        student = self.student
+        url = f"{student.address.replace('http', 'ws', 1)}/ws{student.attempt}"
+        while True:
+            with suppress(OSError, WebSocketException):
+                async with connect(
+                    url,
+                    origin=Origin(student.address),
+                    additional_headers={"Cookie": student.cookie_header()},
+                    open_timeout=student.timeout_s,
+                    ping_interval=None,
+                ) as socket:
+                    await socket.send(json.dumps({"kind": "hello"}))
+                    async for frame in socket:
+                        self.has_socket, kind = True, json.loads(frame)["kind"]
+                        self.poll_within(student.rng.random() if kind == "changed" else ALERT_S)
+            self.has_socket = False
+            self.poll_within(ALERT_S)
+            await asyncio.sleep(student.rng.uniform(BACKOFF_S_MIN, BACKOFF_S_MAX))
+
+    async def keep_polling(self) -> None:
+        page, path = self.student.open_background(), f"{self.student.attempt}clock/"
+        while True:
+            while (wait_s := self.poll_at - time.monotonic()) > 0:
+                self.is_sooner.clear()
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(wait_s):
+                        await self.is_sooner.wait()
+            self.poll_at = math.inf
+            reply = await self.do(page.visit, "the clock", "GET", path, None, JSON)
+            self.poll_within(self.choose_interval(json.loads(reply)["left_ms"] if reply else 0))
+
+    def choose_interval(self, left_ms: int | None) -> float:
+        if left_ms == 0:
+            return URGENT_S
+        left_s = math.inf if left_ms is None else left_ms / 1000
+        return max(ALERT_S, min(CALM_S, left_s - NEAR_S)) if self.has_socket else ALERT_S
