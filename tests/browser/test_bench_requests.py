@@ -15,7 +15,6 @@ from academy.operations.bench.ledger import Ledger
 from tests.browser.test_quizzes import alice as alice
 from tests.browser.test_quizzes import answer_all, begin, saved
 from tests.browser.test_quizzes import scheduled as scheduled
-from tests.course import put_course
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -64,7 +63,6 @@ def test_a_simulated_student_writes_a_quiz_as_a_browser_does(alice, live_site, s
 
 
 def test_a_simulated_student_follows_the_import_map_of_a_lesson(page, live_site):
-    put_course()
     paths, student = record_paths(page), BrowsingStudent(live_site, [], 0, Ledger())
     page.goto(f"{live_site}/lessons/8.5/page/election/")
     student.visit("", "GET", "/lessons/8.5/page/election/")

@@ -1,14 +1,14 @@
 """A class on a running site. Prints JSON; called by `academy.operations.bench.main`.
 
 Everybody logs in and answers an exam of 20 variants, or a lesson's quiz, while the instructor
-watches Live. There are three scenarios:
+watches Live. In the end, everybody opens their results. There are three scenarios:
 
 - `deadline`: students read a lesson and begin a lab on their way to the exam. Everybody changes an
   answer and hands in during its last minute, while half of the class plays. Then they read again.
   The instructor also keeps loading the gradebook;
 - `rush`: half of the class plays, and the other half hands in within a second;
-- `paced`: the class logs in first, and then begins within ten seconds. After the last answer, the
-  pages just stay open for a minute. Everybody hands in during the last minute, and nobody plays.
+- `paced`: the class logs in first, and then begins in a room within ten seconds. After the last
+  answer, the pages just stay open for a while. Everybody hands in during the last minute.
 
 Nobody presses a button twice, and a run fails if a student gets no receipt. Behind nginx, the web
 processes are restarted in turn once half of the class is halfway through its questions.
@@ -38,10 +38,13 @@ from academy.operations.bench.enrolment import (
     enrol,
     find_live_path,
     instructor_cookie,
+    move_to_room,
+    release_results,
     set_exam,
+    wait_for_papers,
 )
 from academy.operations.bench.ledger import Ledger
-from academy.operations.bench.open_page import follow_clock
+from academy.operations.bench.open_page import CALM_S, OpenPage
 from academy.operations.bench.player import Player, Seen
 from academy.operations.bench.stream import FRAME_MS, all_answered, percentiles
 from academy.operations.bench.student import Student, Visit, summed
@@ -60,7 +63,8 @@ REPEATING = 10  # one student in so many sends everything twice, as after a lost
 GRADEBOOK_S = 3  # between two looks of the instructor
 LIVE_S = 5  # as the page refreshes itself
 LOGIN_S, PACED_LOGIN_S, BEGIN_S = 20, 120, 10  # within which the whole class does so
-OPEN_S = 60  # for which the pages of a paced class just stay open
+OPEN_S = CALM_S  # for which the pages of a paced class just stay open, so that each polls once
+RESULTS_PER_S = 15  # students who open them after the release
 MARKED_S = 600  # at most, until all have their marks
 T = TypeVar("T")
 
@@ -71,7 +75,10 @@ def main() -> int:
     takes_quiz = options["paper"] == "quiz"
     school_class = enrol(options["students"], takes_quiz=takes_quiz)
     classroom = Classroom(options, school_class, QUIZ if takes_quiz else set_exam(school_class))
-    result = asyncio.run(classroom.measure())
+    dealing = Usage(options["processes"])
+    wait_for_papers()
+    ahead = {"dealing_ahead_cpu_s": dealing.count_seconds()["total"]}
+    result = asyncio.run(classroom.measure()) | ahead
     saved = [id for one in classroom.people for id in one.saved]
     result["answers"] = found = answers.audit(saved, set(classroom.handed_in))
     refused = [at for one in classroom.people for at in one.refused_at]
@@ -96,6 +103,7 @@ class Classroom:
         self.is_paced = options["scenario"] == "paced"
         self.reads = options["scenario"] == "deadline"
         self.ledger, self.live_path = Ledger(), find_live_path()
+        self.code = move_to_room() if self.is_paced else ""
         self.clocks: dict[Student, asyncio.Task[None]] = {}
         self.visits: list[Visit] = []
         self.seen = Seen()
@@ -139,6 +147,7 @@ class Classroom:
         result |= await self.close_labs(players)
         return result | {
             "marked_after_last_receipt_s": await self.marked,
+            "results": await self.see_results(),
             "cpu_s": usage.count_seconds(),
             "requests": self.ledger.summarise(),
             "cores": len(list_cores()),
@@ -177,7 +186,7 @@ class Classroom:
     async def leave_open(self) -> dict[str, float]:
         usage = Usage(self.options["processes"])
         await asyncio.sleep(OPEN_S)
-        return usage.count_seconds()
+        return {name: round(60 * s / OPEN_S, 1) for name, s in usage.count_seconds().items()}
 
     async def arrival(self) -> dict[str, Any]:
         began = self.logged_in = time.monotonic()
@@ -208,9 +217,9 @@ class Classroom:
         await self.write(student)
 
     async def write(self, student: BrowsingStudent) -> None:
-        if await self.do(student.begin_quiz, self.quiz, self.school_class):
+        if await self.do(student.begin_quiz, self.quiz, self.school_class, self.code):
             assert student.page
-            self.clocks[student] = asyncio.create_task(follow_clock(student, self.do))
+            self.clocks[student] = asyncio.create_task(OpenPage(student, self.do).follow_clock())
             for number in range(len(student.page.questions)):
                 await asyncio.sleep(random.uniform(*THINK_S))  # noqa: S311
                 await self.do(student.answer, number)
@@ -305,6 +314,16 @@ class Classroom:
     async def read(self, student: Student) -> None:
         if self.reads:
             await self.do(student.read, LESSON)
+
+    async def see_results(self) -> dict[str, object]:
+        async def look(student: Student) -> None:
+            await asyncio.sleep(student.rng.uniform(0, len(self.people) / RESULTS_PER_S))
+            await self.do(student.visit, "see the results", "GET", student.attempt)
+
+        self.visits.clear()
+        if await asyncio.wrap_future(self.database.submit(release_results)):
+            await asyncio.gather(*(look(student) for student in self.people if student.receipt))
+        return summed(list(self.visits), percentiles)
 
     async def marking(self) -> float | None:
         """None where the marks did not come."""

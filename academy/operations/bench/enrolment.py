@@ -1,5 +1,7 @@
 """A class of its own on a throw-away site, for students that are simulated over HTTP."""
 
+import sys
+import time
 from datetime import timedelta
 from decimal import Decimal
 from typing import Any
@@ -7,6 +9,7 @@ from typing import Any
 PASSWORD = "a-long-walk-to-the-lake"  # noqa: S105 - of accounts on a throw-away site
 QUIZ = "check-8-5"
 EXAM_SIZE = 20
+DEALING_S_MAX = 900
 
 
 def enrol(students: int, *, takes_quiz: bool = True) -> int:
@@ -35,6 +38,8 @@ def enrol(students: int, *, takes_quiz: bool = True) -> int:
 
 def set_exam(school_class_id: int) -> str:
     """Sets a balanced exam of questions with variants, the same in every run. Returns its name."""
+    from django.db import transaction
+
     from academy.classes.models import SchoolClass
     from academy.exams import balance, candidates, scope, setting
     from academy.exams.models import Exam, make_slot
@@ -49,8 +54,9 @@ def set_exam(school_class_id: int) -> str:
     assert len(chosen) == EXAM_SIZE, "the course has too few questions with variants"
     exam.slots = [make_slot(candidates.list_alike(candidate, varied)) for candidate in chosen]
     exam.save()
-    quiz = setting.set_exam(exam, user, rules={}).quiz
-    prepare_runs(quiz.uids)
+    with transaction.atomic():  # so that no worker deals papers before the runs are there
+        quiz = setting.set_exam(exam, user, rules={}).quiz
+        prepare_runs(quiz.uids)
     return quiz.name
 
 
@@ -86,7 +92,36 @@ def find_live_path() -> str:
     from academy.quizzes.models import QuizSchedule
 
     schedule = QuizSchedule.objects.get()
-    return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/attempts/"
+    return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/live/rows/"
+
+
+def move_to_room() -> str:
+    """Returns the code that the instructor projects."""
+    from academy.quizzes.models import Mode, QuizSchedule
+    from academy.quizzes.rooms.codes import derive_code
+
+    QuizSchedule.objects.update(mode=Mode.ROOM)
+    schedule = QuizSchedule.objects.get()
+    return derive_code(schedule, schedule.opens_at)
+
+
+def wait_for_papers() -> None:
+    """Has the site's worker deal them, as it does on the day before an exam."""
+    from academy.quizzes.preparation import paper_stock, tasks
+
+    tasks.order_papers()
+    for _ in range(DEALING_S_MAX):
+        if not any(map(paper_stock.count_missing, paper_stock.select_upcoming())):
+            return
+        time.sleep(1)
+    sys.exit(f"The papers were not dealt within {DEALING_S_MAX} s.")
+
+
+def release_results() -> bool:
+    """False for a quiz that has shown them already."""
+    from academy.quiz_management import releases
+
+    return bool([releases.release(schedule, True) for schedule in releases.select_unreleased()])
 
 
 def close_quiz_in(seconds: float) -> None:

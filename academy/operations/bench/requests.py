@@ -25,7 +25,14 @@ import django
 from django.core.handlers.asgi import ASGIHandler
 from django.db.backends.signals import connection_created
 
-from academy.operations.bench.enrolment import PASSWORD, QUIZ, enrol, instructor_cookie, set_exam
+from academy.operations.bench.enrolment import (
+    PASSWORD,
+    QUIZ,
+    enrol,
+    instructor_cookie,
+    set_exam,
+    wait_for_papers,
+)
 from academy.operations.bench.student import Student, Visit
 
 ADDRESS = "http://127.0.0.1"
@@ -40,6 +47,7 @@ def main() -> int:
     application = load_site()
     school_class = enrol(max(options["students"], options["times"] + WARM_UP))
     quiz = QUIZ if options["paper"] == "quiz" else set_exam(school_class)
+    wait_for_papers()
     meter = Meter()
     for number in range(options["times"] + WARM_UP):
         if number == WARM_UP:

@@ -201,9 +201,12 @@ class Student(Browser):
         self.visits.append(Visit(what=what, at=began, ms=ms, status=status, said=said))
         return dict(json.loads(body)) if 0 < status < 400 else {}
 
-    def begin_quiz(self, name: str, school_class: int) -> bool:
+    def begin_quiz(self, name: str, school_class: int, code: str = "") -> bool:
         body = self.visit(
-            "begin a quiz", "POST", f"/quizzes/{name}/begin/", {"class": str(school_class)}
+            "begin a quiz",
+            "POST",
+            f"/quizzes/{name}/begin/",
+            {"class": str(school_class), "code": code},
         )
         self.attempt, self.page = self.location, AttemptPage(body.decode()) if body else None
         return bool(self.page and self.page.questions)
