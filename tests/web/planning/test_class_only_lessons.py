@@ -231,6 +231,7 @@ def test_the_check_costs_a_page_at_most_one_query(own, school, as_user, alice):
     find_mentions(hers, pages)  # fills the caches
     limited = list(map(count, pages))
     Lesson.objects.update(audience=Audience.EVERYONE)
+    count(pages[0])  # loads the changed course
     assert limited == [count(one) + 1 for one in pages]
 
 
