@@ -14,8 +14,8 @@ from academy.formats.plurals import counted
 from academy.gradebook import categories, cell_values, signals
 from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
-from academy.quizzes.marking import late_answers
-from academy.quizzes.models import RegradeRun, State
+from academy.quizzes.marking import displaced_answers, late_answers
+from academy.quizzes.models import Mode, RegradeRun, State
 from academy.quizzes.regrades import reach
 from academy.quizzes.regrades import requests as regrade_requests
 from academy.quizzes.schedules import policy, visibility
@@ -119,8 +119,17 @@ def check_late_answers(table: Grid) -> Check:
             link_quiz(column, "late")
             for column in table.columns
             if column.schedule and late_answers.select_events(column.schedule).exists()
-        ],
+        ]
+        + list(link_displaced_answers(table)),
     )
+
+
+def link_displaced_answers(table: Grid) -> Iterator[Link]:
+    for column in table.columns:
+        schedule = column.schedule
+        if schedule and schedule.mode == Mode.ROOM and displaced_answers.has_undecided(schedule):
+            url = reverse("invigilation:live", args=[column.school_class_id, schedule.pk])
+            yield Link(column.title, url, "from a device that had been replaced")
 
 
 def check_regrades(school_class: SchoolClass) -> Check:

@@ -43,7 +43,7 @@ class ReplyForm(forms.Form):
         choices=[
             ("student", "Only this student"),
             ("question", "Everybody who has this question, as a notice"),
-            ("quiz", "Everybody who takes this quiz, as a notice"),
+            ("quiz", "Everybody, as a notice"),
         ],
         help_text="A notice shows only your reply, without the student's name or message. "
         "Question numbers and values can differ between students.",

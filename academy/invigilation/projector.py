@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
@@ -21,6 +21,8 @@ from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.rooms import codes
 
+SOON = timedelta(minutes=10)
+
 
 @dataclass(frozen=True, slots=True)
 class Sitting:
@@ -33,11 +35,13 @@ class Sitting:
         return sum(seat.attempt is not None and not seat.make_up_at for seat in self.seats)
 
     @property
-    def order(self) -> tuple[bool, float]:
-        """The sitting that opens closest to now comes first, unless it is over."""
-        waiting = [seat for seat in self.seats if seat.may_enter]
-        distance = waiting and self.opens_at and abs(self.opens_at - waiting[0].at)
-        return not waiting, distance.total_seconds() if distance else 0
+    def order(self) -> tuple[int, timedelta]:
+        """Present sittings come before later ones and past ones, each by its distance from now."""
+        seat = next((seat for seat in self.seats if seat.may_enter), None)
+        if seat is None:
+            return 2, timedelta(0)
+        wait = (self.opens_at or seat.schedule.created_at) - seat.at
+        return int(wait > SOON), abs(wait)
 
 
 def list_sittings(schedule: QuizSchedule) -> list[Sitting]:
@@ -78,6 +82,6 @@ def show_code(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "sitting": sitting,
         "others": [other for other in sittings if other is not sitting],
         "code": sitting and codes.derive_code(held, sitting.opens_at),
-        "address": request.get_host() + reverse("quizzes:quiz", args=[held.quiz.name]),
+        "address": request.get_host() + reverse("quizzes:mine"),
     }
     return render(request, "invigilation/code.html", page)

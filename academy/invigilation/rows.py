@@ -144,10 +144,8 @@ def list_notes(seat: Seat) -> Iterator[str]:
         yield "Excused"
     if seat.attempt.reopened_until:
         yield "Reopened"
-    elif seat.ends_at and seat.rules.time_limit_s:
-        short = seat.attempt.started_at + timedelta(seconds=seat.rules.time_limit_s) - seat.ends_at
-        if short >= MINUTE:
-            yield f"Began late, {format_span(short)} short"
+    if short := seat.short_minutes:
+        yield f"Began late, {short} min short"
 
 
 def describe_refusal(seat: Seat) -> str:

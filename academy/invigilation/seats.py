@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from functools import cache, partial
 
-from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, Field, Func, Max, OuterRef, Q, QuerySet, Value
 
 from academy.classes.models import Membership, Role
 from academy.gradebook import cell_values
@@ -24,9 +26,10 @@ from academy.quizzes.models import (
     RoomEvent,
     State,
 )
-from academy.quizzes.rooms import entry
+from academy.quizzes.rooms import codes, entry
 from academy.quizzes.schedules import placements, policy
 from academy.quizzes.schedules.policy import Policy
+from labs.queries import match_any
 
 Kind = RoomEvent.Kind
 MINUTE = timedelta(minutes=1)
@@ -103,6 +106,18 @@ class Seat:
         given_at = self.override.created_at if self.override else start
         return max(0, (end - max(start, given_at, self.attempt.started_at)) // MINUTE)
 
+    @property
+    def short_minutes(self) -> int:
+        """What the closing time takes from the time limit of a late arrival."""
+        if not (self.attempt and self.ends_at) or self.attempt.reopened_until:
+            return 0
+        limit = timedelta(seconds=self.rules.time_limit_s or 0)
+        return max(0, (self.attempt.started_at + limit - self.ends_at) // MINUTE)
+
+    @property
+    def code(self) -> str:
+        return codes.derive_code(self.schedule, self.rules.opens_at)
+
     def find_last(self, *kinds: str) -> RoomEvent | None:
         return next((event for event in reversed(self.events) if event.kind in kinds), None)
 
@@ -116,13 +131,13 @@ def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[S
     enrolments = {one.user_id: one for one in students.select_related("user", "section")}
     at, placed = policy.now(), placements.of([schedule], enrolments)
     overrides = (
-        schedule.overrides.filter(user__in=enrolments).order_by("user", "-pk").distinct("user")
+        schedule.overrides.filter(match_users(enrolments)).order_by("user", "-pk").distinct("user")
     )
     newest = {override.user_id: override for override in overrides}
-    seats = {}
+    seats, find_rules = {}, cache(partial(policy.of_schedule, schedule))
     for user, enrolment in enrolments.items():
         override, placement = newest.get(user), placed.get((schedule.pk, user), placements.USUAL)
-        rules = policy.of_schedule(schedule, override, placement)
+        rules = find_rules(override, placement)
         seats[user] = Seat(
             schedule=schedule, enrolment=enrolment, rules=rules, override=override, at=at
         )
@@ -131,8 +146,13 @@ def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[S
     return list(seats.values())
 
 
+def match_users(users: Iterable[int]) -> Func:
+    """As one parameter, because Django compiles each key of `user__in` separately."""
+    return match_any("user", Value(list(users), Field()), "bigint")
+
+
 def add_attempts(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    attempts = late_answers.select_attempts(schedule).filter(user__in=seats)
+    attempts = late_answers.select_attempts(schedule).filter(match_users(seats))
     for attempt in attempts.exclude(state=State.VOIDED).order_by("number"):
         seat = seats[attempt.user_id]
         seat.used += attempt.is_used_up
@@ -144,7 +164,8 @@ def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     by_attempt = {seat.attempt.pk: seat for seat in seats.values() if seat.attempt}
     contacts = contact.load_contacts(schedule)
     is_answered = Q(draft__isnull=False) | Exists(AttemptRun.objects.filter(item=OuterRef("pk")))
-    rows = AttemptItem.objects.filter(attempt__in=by_attempt).values_list("attempt")
+    own = match_any("attempt", Value(list(by_attempt), Field()), "uuid")
+    rows = AttemptItem.objects.filter(own).values_list("attempt")
     for pk, size, answered, saved_at in rows.annotate(
         size=Count("pk"), answered=Count("pk", filter=is_answered), at=Max("drafted_at")
     ):
@@ -155,7 +176,7 @@ def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 
 def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    for event in schedule.room_events.filter(user__in=seats):
+    for event in schedule.room_events.filter(match_users(seats)):
         seats[event.user_id].events.append(event)
     moved = {
         seat.attempt: seat for seat in seats.values() if seat.attempt and seat.find_last(Kind.MOVED)
@@ -167,7 +188,7 @@ def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     waiting = HelpRequest.objects.filter(
-        item__attempt__in=late_answers.select_attempts(schedule), user__in=seats, closed_at=None
+        match_users(seats), item__attempt__in=late_answers.select_attempts(schedule), closed_at=None
     )
     for asked in waiting.select_related("item"):
         seats[asked.user_id].asked.append(asked)
@@ -175,6 +196,8 @@ def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 def add_excuses(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     states = (*cell_values.BY_HAND, GradebookEvent.State.LIFTED)
-    log = GradebookEvent.objects.filter(column__schedule=schedule, user__in=seats, state__in=states)
+    log = GradebookEvent.objects.filter(
+        match_users(seats), column__schedule=schedule, state__in=states
+    )
     for user, state in log.order_by("pk").values_list("user", "state"):
         seats[user].is_excused = state == GradebookEvent.State.EXEMPT

@@ -155,9 +155,12 @@ class AddTime(Action):
         return seat.ends_at is not None
 
     def suggest(self) -> dict[str, Any]:
-        lost = min(self.seat.lost_minutes, extra_time.MINUTES_MAX)
+        lost = self.seat.lost_minutes
         reason = "Time was lost to a technical problem." if lost else "Extra time was given."
-        return {"minutes": lost or 5, "reason": reason}
+        return {
+            "minutes": min(lost or self.seat.short_minutes or 5, extra_time.MINUTES_MAX),
+            "reason": reason,
+        }
 
     def apply(self, data: dict[str, Any]) -> str:
         extra_time.give(self.schedule, self.attempt, actor=self.actor, **data)

@@ -115,7 +115,7 @@ class NoticeForm(TextForm):
         self.versions = versions
         self.fields["text"].label = "Notice"
         about: Any = self.fields["question"]
-        about.choices = [("", "The whole quiz")] + [
+        about.choices = [("", "All questions")] + [
             (uid, question_store.summarise_prompt(question_store.load_question(one), 80))
             for uid, one in versions.items()
         ]

@@ -212,10 +212,11 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
         raise Refused("This is taken on paper, so it cannot be begun online.")
     rules = policy.for_user(schedule, user)
     if not rules.is_open(at):
+        kind = "exam" if quiz.is_exam else "quiz"
         raise Refused(
-            "The quiz has not opened yet."
+            f"The {kind} has not opened yet."
             if rules.opens_at and at < rules.opens_at
-            else "The quiz is closed."
+            else f"The {kind} is closed."
         )
     made = counted(user, quiz, school_class)
     if rules.attempts_max is not None and made >= rules.attempts_max:

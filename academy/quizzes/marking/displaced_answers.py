@@ -56,6 +56,12 @@ def find(schedule: QuizSchedule, attempts: Collection[Attempt]) -> list[Displace
     ]
 
 
+def has_undecided(schedule: QuizSchedule) -> bool:
+    moved = schedule.room_events.filter(kind=RoomEvent.Kind.MOVED).values("user")
+    attempts = late_answers.select_attempts(schedule).filter(user__in=moved)
+    return bool(find(schedule, attempts.exclude(state=State.VOIDED)))
+
+
 @transaction.atomic
 def decide(
     schedule: QuizSchedule,

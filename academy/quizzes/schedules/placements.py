@@ -15,9 +15,10 @@ from academy.quizzes.models import QuizSchedule
 from labs.queries import fetch_rows
 
 DATES = ("opens_at", "due_at", "closes_at")
+# What all students share is materialised, or PostgreSQL would compute it again for each of them.
 PLACEMENTS = """
-SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
-       own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at,
+WITH shared (id, class_id, last_due_at, last_closes_at, extra_s_max) AS MATERIALIZED (
+SELECT s.id, s.school_class_id,
        (SELECT greatest(max(due_at), s.due_at) FROM quizzes_sectiondates WHERE schedule_id = s.id
         HAVING count(*) > 0),
        (SELECT greatest(max(closes_at), s.closes_at) FROM quizzes_sectiondates
@@ -32,8 +33,13 @@ SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
                   FROM quizzes_policyoverride WHERE schedule_id = s.id
                   ORDER BY user_id, id DESC) newest)
        ))::integer - s.time_limit_s END
-FROM quizzes_quizschedule s
-JOIN classes_membership m ON m.school_class_id = s.school_class_id
+FROM quizzes_quizschedule s WHERE s.id = {schedules}
+)
+SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
+       own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at,
+       s.last_due_at, s.last_closes_at, s.extra_s_max
+FROM shared s
+JOIN classes_membership m ON m.school_class_id = s.class_id
 LEFT JOIN quizzes_sectiondates own ON own.schedule_id = s.id AND own.section_id = m.section_id
 """
 
@@ -90,15 +96,15 @@ def of(
     schedules: Collection[QuizSchedule], users: Collection[int] | None = None
 ) -> dict[tuple[int, int], Placement]:
     """By schedule and user, from one query. Without `users`, of all members."""
-    sql, values = f"{PLACEMENTS} WHERE s.id = ANY(%s)", [[one.pk for one in schedules]]
+    sql, values = PLACEMENTS.format(schedules="ANY(%s)"), [[one.pk for one in schedules]]
     if users is not None:
-        sql, values = f"{sql} AND m.user_id = ANY(%s)", [*values, list(users)]
+        sql, values = f"{sql} WHERE m.user_id = ANY(%s)", [*values, list(users)]
     rows = fetch_rows(sql, given=values)
     return {(schedule, user): Placement(*rest) for schedule, user, *rest in rows}
 
 
 def of_user(schedule: QuizSchedule, user_id: int) -> Placement:
     """Every autosave asks this, and PostgreSQL would plan a statement with lists each time."""
-    sql = f"{PLACEMENTS} WHERE s.id = %s AND m.user_id = %s"
+    sql = PLACEMENTS.format(schedules="%s") + "WHERE m.user_id = %s"
     rows = fetch_rows(sql, given=[schedule.pk, user_id])
     return Placement(*rows[0][2:]) if rows else USUAL

@@ -2,12 +2,14 @@
 
 import json
 import re
+from types import SimpleNamespace
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
+from academy.gradebook import open_work
 from academy.privacy import erasure, export
 from academy.quizzes.attempts import files
 from academy.quizzes.marking import marks
@@ -118,7 +120,10 @@ def test_a_displaced_device_neither_writes_nor_hands_in(exam, attempt, phone, la
     assert QUESTION not in laptop.get(f"/attempts/{attempt.pk}/").text
     assert laptop.get(f"/attempts/{attempt.pk}/3/upload/").status_code == 302
     assert "1 answer from another device · changed device" in read_row(ines, exam, alice)
+    grades = SimpleNamespace(columns=[exam.column])
+    assert [link.url for link in open_work.check_late_answers(grades).links] == [locate(exam)]
     act(ines, exam, alice, "review", seen_at=timezone.now())
+    assert not open_work.check_late_answers(grades).links
     assert "another device" not in read_row(ines, exam, alice)
     assert attempt.items.get(slot=1).draft == "plenty"
 

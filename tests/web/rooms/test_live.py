@@ -9,6 +9,7 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Role
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
+from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy
 from tests.web.rooms.room_steps import (
     JSON,
@@ -50,6 +51,19 @@ def test_the_time_lost_to_a_dead_laptop_is_offered_once(exam, attempt, as_user, 
         reply = act(ines, exam, alice, "time", minutes=4, reason="Flat.", seen=attempt.deadline_at)
         assert reply.status_code == status
     assert read_row(ines, exam, alice).endswith("44 min (+ 4 min) just now")
+
+
+def test_a_late_arrival_is_offered_what_the_closing_takes(exam, laptop, ines, alice):
+    QuizSchedule.objects.update(due_at=None, closes_at=timezone.now() + 33 * MINUTE)
+    enter(laptop, exam)
+    assert "began late, 12 min short" in read_row(ines, exam, alice)
+    assert 'name="minutes" value="12"' in ines.get(locate(exam, alice)).text
+
+
+def test_a_notice_reaches_the_exam(exam, attempt, laptop, ines):
+    for text, status in ("", 422), ("Skip the drawing.", 302):
+        assert ines.post(f"{locate(exam)}notice/", {"text": text}).status_code == status
+    assert "Skip the drawing." in laptop.get(f"/attempts/{attempt.pk}/").text
 
 
 def test_a_reply_goes_to_the_message_that_was_read(exam, attempt, laptop, ines, alice):
