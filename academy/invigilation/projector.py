@@ -20,6 +20,7 @@ from academy.invigilation.seats import Seat
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.rooms import codes
+from academy.web.public_address import build_public_url
 
 SOON = timedelta(minutes=10)
 
@@ -82,6 +83,6 @@ def show_code(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "sitting": sitting,
         "others": [other for other in sittings if other is not sitting],
         "code": sitting and codes.derive_code(held, sitting.opens_at),
-        "address": request.get_host() + reverse("quizzes:mine"),
+        "address": build_public_url(request, reverse("quizzes:mine")),
     }
     return render(request, "invigilation/code.html", page)

@@ -323,6 +323,7 @@ def plant_classes(user, scheduled, alice):
     note(user, done)
     Shift.objects.create(user=user, attempt=done, slug="graded-incident", night={})
     override(user, second, reason="planted-arrangement")
+    second.room_events.create(user=user, kind="began", at=policy.now(), address="192.0.2.1")
     override(user, empty, reason="nothing was taken there")
     cell_values.record_decision(
         columns.add_column(

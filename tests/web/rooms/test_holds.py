@@ -11,6 +11,8 @@ from django.utils import timezone
 from academy.exercises import tokens
 from academy.quiz_management import scheduling
 from academy.quizzes.models import Attempt
+from academy.studio.models import Design
+from labs import runs
 from tests.web.rooms.room_steps import JSON, hand_in, save
 from tests.web.site.addresses import list_url_patterns
 
@@ -50,6 +52,16 @@ def test_other_sessions_and_tokens_are_held(attempt, laptop, client, alice, bob,
         assert session.get(f"/ask/?place=attempt:{attempt.pk}:1").status_code == 200
         assert session.get("/ask/?place=page:9.1:").status_code == 302
     assert 'href="/labs/"' in as_user(bob).get("/", follow=True).text
+
+
+def test_only_the_runs_and_designs_of_the_exam_are_open(attempt, laptop, alice, as_user):
+    for item, is_open in (attempt.items.first(), True), (None, False):
+        design = Design.objects.create(user=alice, item=item, name="Shop")
+        run = runs.create(alice, "raft", place=f"design:{design.pk}")
+        for path in (f"/runs/{run.pk}/family/", f"/studio/designs/{design.pk}/run/"):
+            assert (laptop.put(path, headers=JSON).status_code != 423) == is_open
+            assert as_user(alice).put(path, headers=JSON).status_code == 423
+        assert laptop.post(f"/runs/{run.pk}/share/", headers=JSON).status_code == 423
 
 
 @pytest.mark.parametrize("end", ["hand-in", "deadline", "take-home"])
