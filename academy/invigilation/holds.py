@@ -67,7 +67,7 @@ def is_moving(request: HttpRequest, writing: Writing) -> bool:
     if not match:
         return False
     same = Attempt.objects.filter(pk=writing["attempt"], quiz__name=match[1])
-    return request.POST.get("class") in map(str, same.values_list("school_class", flat=True))
+    return request.POST.get("class", "") in map(str, same.values_list("school_class", flat=True))
 
 
 def is_needed(path: str, writing: Writing) -> bool:

@@ -163,7 +163,7 @@ def add_attempts(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     by_attempt = {seat.attempt.pk: seat for seat in seats.values() if seat.attempt}
     contacts = contact.load_contacts(schedule)
-    is_answered = Q(draft__isnull=False) | Exists(AttemptRun.objects.filter(item=OuterRef("pk")))
+    is_answered = Q(draft__isnull=False) | Q(Exists(AttemptRun.objects.filter(item=OuterRef("pk"))))
     own = match_any("attempt", Value(list(by_attempt), Field()), "uuid")
     rows = AttemptItem.objects.filter(own).values_list("attempt")
     for pk, size, answered, saved_at in rows.annotate(

@@ -259,7 +259,9 @@ class SetMakeUp(Action):
         seat, held = self.seat, scheduling.lock(self.schedule)
         if lifecycle.in_progress(self.student, held.quiz, held.school_class):
             raise Refused(NO_LONGER)
-        own = {name: getattr(seat.override, name, None) for name in scheduling.OVERRIDABLE}
+        own: dict[str, Any] = {
+            name: getattr(seat.override, name, None) for name in scheduling.OVERRIDABLE
+        }
         own |= data | {"due_at": data["closes_at"]}
         if seat.rules.attempts_max and seat.used >= seat.rules.attempts_max:
             own["attempts_max"] = seat.used + 1

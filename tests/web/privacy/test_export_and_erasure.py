@@ -638,6 +638,7 @@ MARKERS = {
         "in_progress",
         "abandoned",
     ],
+    "exam_rooms": ["192.0.2.1"],
     "arrangements": ["planted-arrangement"],
     "marks": ["planted-essay"],
     "drafts": ["planted-draft"],
