@@ -83,7 +83,8 @@ def test_an_exam_is_written_without_markup_taken_and_marked(page, live_site):
 
     made = members.open_class(ines, SchoolClass(name="Systems"))
     members.enrol(made, alice, JoinMethod.CODE)
-    scheduling.set_quiz(made, exams[0], rules={}, points=Decimal(6), weight=Decimal(1))
+    rules = {"holds_results": False}
+    scheduling.set_quiz(made, exams[0], rules=rules, points=Decimal(6), weight=Decimal(1))
     log_in(page, live_site, alice)
     page.goto(f"{live_site}/quizzes/{exams[0].name}/")
     page.get_by_role("button", name="Start attempt 1").click()

@@ -186,7 +186,9 @@ def test_the_exported_final_grades_equal_an_independent_calculation(page, live_s
     ines.sees("The regrade is applied.")
 
     page.goto(f"{home}gradebook/final/")
-    ines.choose("Finalise these grades", "Finalise and release", "Export final grades")
+    ines.choose("Finalise these grades")
+    page.get_by_label("Finalise without releasing").check()
+    ines.choose("Finalise and release", "Export final grades")
     check_page(page, "final grades")
     with page.expect_download() as download:
         ines.choose("CSV with commas")

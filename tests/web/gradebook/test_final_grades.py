@@ -18,7 +18,7 @@ from academy.exams.forms import SetForm
 from academy.exams.models import Exam
 from academy.gradebook import bulk, categories, consistency, csv_files, final_grades, letters
 from academy.planning import copies
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quizzes.attempts import answer_log, lifecycle
 from academy.quizzes.models import Attempt, RegradeRun
 from academy.quizzes.schedules import policy
@@ -59,7 +59,8 @@ def midterm(school, lesson_source):
     revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
     Quiz.objects.update(is_exam=True)
     worth = {"points": Decimal(100), "weight": Decimal(1)}
-    return scheduling.set_quiz(school, Quiz.objects.get(), rules={}, **worth).column
+    schedule = scheduling.set_quiz(school, Quiz.objects.get(), rules={}, **worth)
+    return releases.release(schedule, True).column
 
 
 @pytest.fixture

@@ -67,6 +67,8 @@ def test_an_exams_files_follow_the_attempt(publish, taught, client, as_user, ali
     assert seen(hers) == {"prose", *ASKED}
     publish("\n")
     take_quiz(alice, exam, school)
+    assert seen(hers) == {"prose"}, "it is not released"
+    QuizSchedule.objects.update(released_at=timezone.now())
     assert seen(hers) == {"prose", *ASKED}
     QuizSchedule.objects.update(feedback_when="at_once")
     assert seen(hers) == {"prose", "chosen", *ASKED}

@@ -272,8 +272,9 @@ How many of three servers make a quorum?
 - [x] {b} Two | Any two of them intersect.
 :::
 """
+NEVER_THE_SAME = ("get /exercises/echo/starter/", "post /accounts/tokens/")
 # Tokens, ids and times, which differ between two requests.
-FLEETING = re.compile(r"[\w-]{22,}|\d\d:\d\d(:[\d.]+)?")
+FLEETING = re.compile(r"[\w-]{22,}|\d{8,}|\d\d:\d\d(:[\d.]+)?")
 
 
 @pytest.fixture
@@ -314,17 +315,22 @@ def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
 def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
     """This finds a result in whatever form: a total, a level of mastery, a button or a reason."""
 
+    @transaction.atomic
     def read_pages():
         cache.clear()
-        return {
+        pages = {
             place: set(FLEETING.sub("", response.getvalue().decode(errors="replace")).splitlines())
             for place, response in responses(*sitting["early"])
+            if place not in NEVER_THE_SAME
         }
+        transaction.set_rollback(True)  # reading leaves traces in the data export
+        return pages
 
     exam, before = QuizSchedule.objects.get(), read_pages()
     rule_cases.apply(rule_cases.plan_rule(exam, "votes", "full_credit"))
     changes = {place: lines ^ before[place] for place, lines in read_pages().items()}
-    assert {place: lines for place, lines in changes.items() if lines} == {}
+    report = "\n".join(f"{place}: {lines}" for place, lines in changes.items() if lines)
+    assert not report, report
 
 
 # --- when, and from whom ---
