@@ -32,7 +32,6 @@ from academy.planning.plan_forms import NO_ROUTE, AddForm, DatesForm, ItemForm, 
 from academy.planning.prerequisites import list_prerequisites
 from academy.planning.terms import Entry, load_term
 from academy.quiz_management.closed_practice import describe_closed_practice
-from academy.quiz_management.confirmations import ask_before_ending_attempts
 from academy.site.refusals import Refused
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
@@ -47,7 +46,6 @@ UNFOLDED_ITEMS_MAX = 100  # the weeks of a longer plan start folded
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@ask_before_ending_attempts
 def plan(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST":
         found = managed(request, pk)
@@ -156,7 +154,6 @@ def add(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@ask_before_ending_attempts
 def item(request: HttpRequest, pk: int) -> HttpResponse:
     """The entry `?key=`, or its dates for the section `?section=`."""
     found = managed(request, pk)

@@ -14,7 +14,6 @@ from django.contrib import messages
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django_htmx.http import reselect, reswap, retarget
 
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.schedules import policy
@@ -54,8 +53,4 @@ def render_question(request: HttpRequest, ended: list[Attempt]) -> HttpResponse:
         "messages": (),
         "fields": [(name, value) for name, values in request.POST.lists() for value in values],
     }
-    response = render(request, "assessments/end_attempts.html", page)
-    if request.headers.get("HX-Request"):
-        return reswap(reselect(retarget(response, "#main"), "#main"), "outerHTML")
-    response.status_code = 409
-    return response
+    return render(request, "assessments/end_attempts.html", page, status=409)
