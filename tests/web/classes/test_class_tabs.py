@@ -198,7 +198,7 @@ def test_the_admin_has_the_bar_and_the_theme_of_the_site(as_user, instructor):
 
 
 def test_a_class_without_a_plan_shows_its_next_deadlines(as_user, school, schedule, instructor):
-    client, attempts = as_user(instructor), f"/quizzes/{schedule.pk}/attempts/"
+    client, link = as_user(instructor), f"/quizzes/{schedule.pk}/open/"
     for days, is_listed in ((1, True), (-1, False)):
         QuizSchedule.objects.update(closes_at=policy.now() + timedelta(days=days))
-        assert (attempts in client.get(f"/classes/{school.pk}/").text) == is_listed
+        assert (link in client.get(f"/classes/{school.pk}/").text) == is_listed

@@ -122,8 +122,8 @@ def test_late_days_are_calendar_days_and_the_cut_off_is_shown(
     ines, school, quiz, alice, as_user, due, unit, count, shown, hours
 ):
     typed = {"quiz": quiz.pk, "due_at": due, "late_unit": unit, "late_1": count, "kept_1": "80"}
-    listed = ines.post(f"/classes/{school.pk}/quizzes/set/", FORM | typed, follow=True)
-    assert shown in listed.text
+    ines.post(f"/classes/{school.pk}/quizzes/set/", FORM | typed)
+    assert shown in ines.get(f"/classes/{school.pk}/quizzes/{quiz.schedules.get().pk}/").text
     assert shown in as_user(alice).get("/quizzes/clocks/").text
     rules = policy.for_user(QuizSchedule.objects.get(), alice)
     cut_off = rules.due_at + timedelta(hours=hours)
