@@ -131,9 +131,8 @@ def _list_running(user: int, quiz: int, school_class: int) -> QuerySet[Attempt]:
 
 
 @compile_once
-def _list_last_number(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, int]:
-    earlier = _select_attempts(user, quiz, school_class)
-    return earlier.order_by("-number").values_list("number", flat=True)[:1]
+def _list_earlier(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, tuple[int, str]]:
+    return _select_attempts(user, quiz, school_class).order_by().values_list("number", "state")
 
 
 @question_selection.wait_for_runs
@@ -276,12 +275,13 @@ def _begin(
         lock_enrolment(school_class, user)
         if quiz.is_from_bank:  # its instructor may have changed it while this waited for the lock
             quiz.refresh_from_db(fields=["slots"])
-    if _find_running(user, quiz, school_class):
+    earlier = _list_earlier(user, quiz, getattr(school_class, "pk", NO_CLASS))
+    if any(state == State.IN_PROGRESS for _, state in earlier):
         return None
     rules = may_begin(user, quiz, school_class)
     if rules.mode == Mode.ROOM and not device:
         raise Refused("To begin, enter the code that is shown in the room.")
-    number = take_first(_list_last_number(user, quiz, getattr(school_class, "pk", NO_CLASS))) or 0
+    number = max((number for number, _ in earlier), default=0)
     at = policy.now()
     attempt = Attempt(
         quiz=quiz,

@@ -65,7 +65,8 @@ def _lock_attempt(pk: uuid.UUID) -> QuerySet[Attempt]:
 
 @compile_once
 def _lock_own_attempt(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
-    return _select_attempts().filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
+    rows: Any = _select_attempts()
+    return rows.filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
 
 def lock_item(attempt: Attempt, slot: int) -> AttemptItem:
@@ -90,7 +91,7 @@ def lock_slots(attempt: Attempt, slots: Collection[int] | None = None) -> dict[i
 def _lock_range(attempt: uuid.UUID, first: int, last: int) -> QuerySet[AttemptItem]:
     events = ResponseEvent.objects.filter(item=OuterRef("pk"), client_event_id__isnull=False)
     logged = ArraySubquery(events.order_by().values("client_event_id"))
-    rows = _select_items().filter(attempt=attempt, slot__gte=first, slot__lte=last)
+    rows: Any = _select_items().filter(attempt=attempt, slot__gte=first, slot__lte=last)
     return rows.annotate(parsed=select_prepared("parsed"), logged_events=logged).order_by("slot")
 
 

@@ -57,7 +57,7 @@ def find_own(pk: uuid.UUID, user_id: int | None) -> Attempt | None:
 
 @compile_once
 def _list_own(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
-    rows = Attempt.objects.select_related("quiz__lesson", "school_class")
+    rows: Any = Attempt.objects.select_related("quiz__lesson", "school_class")
     return rows.filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
 

@@ -22,9 +22,12 @@ from lessons.questions import registry
 from lessons.questions.model import VARIANT
 from lessons.questions.variants.errors import FormulaError
 
-# One statement, written in SQL, because a whole class asks for it when a notice is sent.
+FIELDS = [column.attname for column in Notice._meta.concrete_fields]
+JOINED = ("slot", "uid", "asked_source", "published_at", "about_source", "variant")
+# One prepared statement, because a whole class asks for it when a notice is sent.
 OF_ATTEMPT = f"""
-SELECT n.*, i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
+SELECT {", ".join(f"n.{name}" for name in FIELDS)},
+       i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
        about.source AS about_source, i.dealt ->> '{VARIANT}' AS variant
 FROM quizzes_notice n
 JOIN quizzes_quizschedule s ON s.id = n.schedule_id
@@ -36,10 +39,6 @@ LEFT JOIN (
 WHERE s.quiz_id = %s AND s.school_class_id = %s AND (q.id IS NULL OR i.id IS NOT NULL)
 ORDER BY n.id
 """  # noqa: S608 - built of a constant
-ANY = """
-SELECT 1 FROM quizzes_notice n JOIN quizzes_quizschedule s ON s.id = n.schedule_id
-WHERE s.quiz_id = %s AND s.school_class_id = %s LIMIT 1
-"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,11 +78,11 @@ class Notices:
 
 
 def of(attempt: Attempt) -> Notices:
-    """Most sittings have none, and the query that says so is far cheaper than the full one."""
-    if attempt.practice or not fetch_rows(ANY, given=[attempt.quiz_id, attempt.school_class_id]):
-        return Notices(school_class=attempt.school_class)
+    """From one query, and from none for practice."""
+    if attempt.practice:
+        return Notices()
     values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
-    found: list[Any] = list(Notice.objects.raw(OF_ATTEMPT, values))
+    found = [build_notice(*row) for row in fetch_rows(OF_ATTEMPT, given=values)]
     standing = [one for one in found if stands(one, attempt.submitted_at)]
     for notice in found:
         notice.variant = json.loads(notice.variant or "{}")
@@ -100,6 +99,12 @@ def of(attempt: Attempt) -> Notices:
         ],
         asked={one.slot: render_asked(one) for one in found if one.slot},
     )
+
+
+def build_notice(*row: Any) -> Any:
+    notice = Notice.from_db(None, FIELDS, row[: len(FIELDS)])
+    vars(notice).update(zip(JOINED, row[len(FIELDS) :], strict=True))
+    return notice
 
 
 def stands(notice: Notice, ended_at: datetime | None) -> bool:

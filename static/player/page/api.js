@@ -31,6 +31,7 @@ export function sender(token) {
     }
     if (answer.code === "login" && answer.url)
       document.dispatchEvent(new CustomEvent("login-needed", { detail: answer }));
+    if ([401, 403, 404].includes(response.status)) dispatchEvent(new Event("session-lost"));
     if (!response.ok)
       throw new Error(
         answer.text ??
