@@ -217,8 +217,9 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
             if rules.opens_at and at < rules.opens_at
             else f"The {kind} is closed."
         )
-    made = counted(user, quiz, school_class)
-    if rules.attempts_max is not None and made >= rules.attempts_max:
+    if rules.attempts_max is None:
+        return rules
+    if (made := counted(user, quiz, school_class)) >= rules.attempts_max:
         practice = "" if quiz.is_exam else " You can still practise without a grade."
         raise Refused(f"You have made {made} of {rules.attempts_max} attempts.{practice}")
     return rules

@@ -113,7 +113,8 @@ def answering(
     if embargo is not None and embargo.hides:
         return paused(request, found, embargo)
     feedback.restore_checks(found, rows)
-    schedule = None if found.practice else policy.schedule_of(found)
+    if schedule := None if found.practice else policy.schedule_of(found):
+        schedule.quiz = found.quiz
     page = {"attempt": found, "rows": rows, "embargo": embargo, "schedule": schedule, **more}
     return render(request, "quizzes/attempt.html", page, status=status)
 

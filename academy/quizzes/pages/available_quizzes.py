@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from django.db.models import QuerySet
+
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role
 from academy.quizzes.attempts import lifecycle
@@ -19,6 +21,7 @@ from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
 from academy.quizzes.schedules.visibility import Use, Viewer
 from academy.site.refusals import Refused
+from labs.queries import compile_once
 from lessons.access import readers
 from lessons.course import embeds
 from lessons.course.outlines import load_open_shape
@@ -111,38 +114,53 @@ def offer(user: Any, schedule: QuizSchedule, own: list[Attempt]) -> Offer:
 
 def schedules_of(user: Any, **where: Any) -> list[QuizSchedule]:
     """Of the classes in which the user is a student."""
-    if not is_somebody(user):
-        return []
+    return list(_select_schedules(user).filter(**where)) if is_somebody(user) else []
+
+
+def _select_schedules(user: Any) -> QuerySet[QuizSchedule]:
     enrolments = Membership.objects.agreed().filter(
         user=user, role=Role.STUDENT, school_class__archived_at=None
     )
     rows = QuizSchedule.objects.filter(school_class__in=enrolments.values("school_class"))
-    return list(
-        rows.filter(ungraded_at=None, **where).select_related("quiz__lesson", "school_class")
-    )
+    return rows.filter(ungraded_at=None).select_related("quiz__lesson", "school_class")
+
+
+@compile_once
+def _list_schedules(user: int, quiz: int) -> QuerySet[QuizSchedule]:
+    return _select_schedules(user).filter(quiz=quiz)
 
 
 def attempts_of(user: Any, **where: Any) -> list[Attempt]:
-    return list(
-        Attempt.objects.filter(user=user, **where)
-        .select_related("quiz__lesson", "school_class", "user")
-        .order_by("-started_at", "-number")
-    )
+    return list(_select_attempts(user).filter(**where))
+
+
+def _select_attempts(user: Any) -> QuerySet[Attempt]:
+    own = Attempt.objects.filter(user=user).order_by("-started_at", "-number")
+    return own.select_related("quiz__lesson", "school_class", "user")
+
+
+@compile_once
+def _list_attempts(user: int, quiz: int) -> QuerySet[Attempt]:
+    return _select_attempts(user).filter(quiz=quiz, is_review=False)
+
+
+def describe_embargo(user: Any, quiz: Quiz) -> dict[str, Any]:
+    viewer = Viewer(user)
+    embargo = viewer.find_embargo(quiz)
+    if embargo is not None and embargo.hides:
+        return {"embargo": embargo, "remains": remains(viewer, quiz.lesson)}
+    return {"embargo": embargo, "left_out": len(viewer.find_hidden(Use.PRACTICE, quiz.uids))}
 
 
 def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
-    viewer = Viewer(user)
-    embargo = viewer.find_embargo(quiz)
-    page: dict[str, Any] = {"offers": [], "practice": [], "running": None, "embargo": embargo}
-    if embargo is not None and embargo.hides:
-        page["remains"] = remains(viewer, quiz.lesson)
-    else:
-        page["left_out"] = len(viewer.find_hidden(Use.PRACTICE, quiz.uids))
+    page: dict[str, Any] = {"offers": [], "practice": [], "running": None}
+    if not quiz.is_from_bank:  # whose page offers no practice
+        page |= describe_embargo(user, quiz)
     if not user.is_authenticated:
         return page
-    own = attempts_of(user, quiz=quiz, is_review=False)
+    own = _list_attempts(user.pk, quiz)
     practice = [one for one in own if one.practice]
-    set_here = schedules_of(user, quiz=quiz)
+    set_here = _list_schedules(user.pk, quiz) if is_somebody(user) else []
     listed = {None, *(one.school_class_id for one in set_here)}
     return page | {
         "former": past([one for one in own if one.school_class_id not in listed]),

@@ -24,19 +24,24 @@ from lessons.questions.variants.errors import FormulaError
 
 FIELDS = [column.attname for column in Notice._meta.concrete_fields]
 JOINED = ("slot", "uid", "asked_source", "published_at", "about_source", "variant")
-# One prepared statement, because a whole class asks for it when a notice is sent.
+# One prepared statement, because a whole class asks for it when a notice is sent. The limits fix
+# the order of the joins, so that outdated statistics cannot lead to nested scans of the whole bank.
 OF_ATTEMPT = f"""
 SELECT {", ".join(f"n.{name}" for name in FIELDS)},
-       i.slot, q.uid, asked.source AS asked_source, asked.created_at AS published_at,
-       about.source AS about_source, i.dealt ->> '{VARIANT}' AS variant
+       asked.slot, about.uid, asked.source, asked.created_at, about.source, asked.variant
 FROM quizzes_notice n
-JOIN quizzes_quizschedule s ON s.id = n.schedule_id
-LEFT JOIN lessons_questionversion about ON about.id = n.question_version_id
-LEFT JOIN lessons_question q ON q.id = about.question_id
-LEFT JOIN (
-    quizzes_attemptitem i JOIN lessons_questionversion asked ON asked.id = i.question_version_id
-) ON i.attempt_id = %s AND asked.question_id = q.id
-WHERE s.quiz_id = %s AND s.school_class_id = %s AND (q.id IS NULL OR i.id IS NOT NULL)
+LEFT JOIN LATERAL (
+    SELECT v.source, v.question_id, (SELECT uid FROM lessons_question WHERE id = v.question_id)
+    FROM lessons_questionversion v WHERE v.id = n.question_version_id LIMIT 1
+) about ON true
+LEFT JOIN LATERAL (
+    SELECT i.slot, v.source, v.created_at, i.dealt ->> '{VARIANT}' AS variant
+    FROM quizzes_attemptitem i JOIN lessons_questionversion v ON v.id = i.question_version_id
+    WHERE i.attempt_id = %s AND v.question_id = about.question_id LIMIT 1
+) asked ON true
+WHERE n.schedule_id = (
+    SELECT id FROM quizzes_quizschedule WHERE quiz_id = %s AND school_class_id = %s
+) AND (n.question_version_id IS NULL OR asked.slot IS NOT NULL)
 ORDER BY n.id
 """  # noqa: S608 - built of a constant
 

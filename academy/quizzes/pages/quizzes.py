@@ -21,19 +21,25 @@ from academy.quizzes.pages import assignments, available_quizzes, door
 from academy.quizzes.pages.attempts import whole
 from academy.quizzes.preparation import demand
 from academy.site.refusals import Refused
+from labs.queries import compile_once, take_first
 from lessons.access.rights import may_write
 from lessons.course.outlines import may_read_quiz
 from lessons.models import Quiz
 
 
-def known(request: HttpRequest, quizzes: QuerySet[Quiz], name: str) -> Quiz:
+def known(request: HttpRequest, name: str) -> Quiz:
     """A quiz exists for the readers of its lesson, and an exam only for authors. Both also exist
     for the members of a class that has set them, and an exam from the bank for nobody else.
     """
-    found, user = quizzes.select_related("lesson").filter(name=name).first(), request.user
+    found, user = take_first(_list_named(name)), request.user
     if found is None or not (is_listed_for(found, user) or is_set_for(found, user)):
         raise Http404("There is no such quiz.")
     return found
+
+
+@compile_once
+def _list_named(name: str) -> QuerySet[Quiz]:
+    return Quiz.objects.select_related("lesson").filter(name=name).order_by()
 
 
 def is_listed_for(found: Quiz, user: Any) -> bool:
@@ -43,8 +49,13 @@ def is_listed_for(found: Quiz, user: Any) -> bool:
 
 
 def is_set_for(found: Quiz, user: Any) -> bool:
-    classes = Membership.objects.agreed().filter(user=user.pk).values("school_class")
-    return user.is_authenticated and found.schedules.filter(school_class__in=classes).exists()
+    return bool(_list_setting_classes(found, user.pk))
+
+
+@compile_once
+def _list_setting_classes(quiz: int, user: int) -> QuerySet[Membership, Any]:
+    own = Membership.objects.agreed().filter(user=user, school_class__quiz_schedules__quiz=quiz)
+    return own.order_by().values_list("school_class")
 
 
 @require_safe
@@ -53,8 +64,9 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     """What a quiz is, by which rules each class of the asker takes it, and the attempts
     there were.
     """
-    taken = Quiz.objects.exclude(is_asked=False, schedules=None)
-    found = known(request, taken | Quiz.objects.exclude(task=""), name)
+    found = known(request, name)
+    if not (found.is_asked or found.task or found.schedules.exists()):
+        raise Http404("There is no such quiz.")
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
     if found.is_from_bank and not page["offers"]:
         staff = Membership.objects.agreed().filter(user=request.user.pk, role__in=STAFF)
@@ -86,7 +98,7 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
     """Go on with the attempt in progress or begin one. Practice makes a visitor a guest, as
     starting a lab does.
     """
-    found = known(request, Quiz.objects.all(), name)
+    found = known(request, name)
     school_class = None
     if request.POST.get("class"):
         if not request.user.is_authenticated:
