@@ -11,6 +11,7 @@ INSTALLED = not (ROOT / "manage.py").exists()
 COMMAND = "academy" if INSTALLED else "manage.py"
 # As somebody types it. A site that `install` has set up has a command of its own.
 TYPED = os.environ.get("ACADEMY_COMMAND") or ("academy" if INSTALLED else "python3 manage.py")
+SERVICE_COMMAND = Path("/usr/local/bin/academyctl")
 HERE = "this installation" if INSTALLED else "this checkout"
 OWN_FOLDERS = ("LABS_DIR", "LESSONS_DIR")  # environment variables, each several paths as in PATH
 

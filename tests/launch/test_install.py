@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import sys
 from contextlib import closing, contextmanager
 from pathlib import Path
 
@@ -30,6 +31,8 @@ needs_caddy = pytest.mark.needs("caddy")
 def prefix(data, monkeypatch):
     if caddy := find_program("caddy", "caddy"):
         monkeypatch.setenv("PATH", str(Path(caddy).parent), prepend=os.pathsep)
+    for fetched in Path(sys.prefix).glob("servers/*/bin"):  # or the trial would fetch its own
+        monkeypatch.setenv("PATH", f"{os.environ['PATH']}{os.pathsep}{fetched}")
     return data.path
 
 
@@ -135,6 +138,7 @@ def test_a_server_gets_only_what_it_lacks_and_starts_at_boot(monkeypatch):
     monkeypatch.setattr(programs, "run", lambda *command: ran.append(" ".join(command)))
     monkeypatch.setattr(programs, "find_account", lambda name: None)
     monkeypatch.setattr(server, "list_missing_packages", lambda layout: ["bubblewrap", "caddy"])
+    monkeypatch.setattr(server.compileall, "compile_dir", lambda *_, quiet: None)
     machine = server.Server(Layout(CHOICES))
     machine.prepare()
     with machine.start():

@@ -164,3 +164,11 @@ def test_the_banner_warns_of_a_weaker_policy_and_of_an_ignored_file(path, data):
     assert "weaker" not in describe(REQUIRE_SCHOOL_LOGIN="1", REQUIRE_STAFF_MFA="yes")
     (data.path / ".env").touch()
     assert f"{data.path}/.env is ignored" in describe()
+
+
+def test_a_command_beside_a_service_says_which_site_it_uses(path, data, monkeypatch, capsys):
+    monkeypatch.setattr(django_command, "SERVICE_COMMAND", data.path)
+    django_command.warn_of_service(data)
+    del os.environ["ACADEMY_LOCAL"]
+    django_command.warn_of_service(data)
+    assert capsys.readouterr().err.count("runs as a service") == 1

@@ -7,7 +7,7 @@ from pathlib import Path
 import msgspec
 
 from academy.operations.launch.errors import LaunchError
-from academy.runtime.paths import command_line
+from academy.runtime.paths import SERVICE_COMMAND, command_line
 from academy.runtime.site_address import read_origin
 
 SITE, PROXY = "academy.service", "academy-proxy.service"
@@ -40,7 +40,7 @@ class Layout:
         self.units = root / "etc/systemd/system"
         self.caddyfile = root / "etc/academy/Caddyfile"
         self.caddy = root / "usr/bin/caddy"
-        self.command = root / "usr/local/bin/academyctl"
+        self.command = root / SERVICE_COMMAND.relative_to("/")
         self.proxy_state = root / "var/lib/academy-proxy"
         self.typed = str(self.command) if self.is_trial else f"sudo {self.command.name}"
         self.variables = {"ACADEMY_LOCAL": choices.data, "ACADEMY_COMMAND": self.typed}

@@ -1,5 +1,6 @@
 """The services on a Debian or Ubuntu server, under systemd."""
 
+import compileall
 import os
 import pwd
 import shlex
@@ -71,12 +72,10 @@ class Server:
                 *("useradd", "--system", "--user-group", "--shell", "/usr/sbin/nologin"),
                 *("--home-dir", self.layout.choices.data, "--comment", DESCRIPTION, ACCOUNT),
             )
-        # The site's account cannot write bytecode, so every process would compile the code.
-        code = (str(ROOT / name) for name in ("academy", "labs", "lessons"))
-        yield sys.executable, "-m", "compileall", "-q", *code
 
     def describe_preparation(self) -> list[str]:
-        return [f"run {shlex.join(command)}" for command in self.list_preparations()]
+        steps = [f"run {shlex.join(command)}" for command in self.list_preparations()]
+        return [*steps, f"write Python's bytecode in {ROOT}"]
 
     def describe_start(self) -> str:
         return f"start or restart {SITE} and {PROXY}, now and at every boot"
@@ -85,6 +84,9 @@ class Server:
         for command in list(self.list_preparations()):
             say(f"Running {shlex.join(command)}")
             programs.run(*command)
+        # The site's account cannot write bytecode, so every process would compile the code.
+        for package in ("academy", "labs", "lessons"):
+            compileall.compile_dir(ROOT / package, quiet=2)
 
     def stop_site(self) -> None:
         programs.run("systemctl", "daemon-reload")

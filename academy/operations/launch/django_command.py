@@ -11,7 +11,8 @@ from pathlib import Path
 from academy.operations.launch.configuration.loading import load_settings
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
-from academy.runtime.paths import HERE, command_line
+from academy.operations.launch.terminal import complain
+from academy.runtime.paths import HERE, SERVICE_COMMAND, command_line
 from labs.engine.garbage import collect_seldom
 
 NEEDED = ("DATABASE_URL", "REDIS_URL", "SECRET_KEY")
@@ -40,6 +41,7 @@ WITHOUT_TABLES = {"makemigrations", "migrate", "prepare", "restore", "showmigrat
 def run(argv: list[str]) -> int:
     name = argv[1] if len(argv) > 1 else "help"
     data = DataDirectory()
+    warn_of_service(data)
     if os.access(data.path, os.X_OK):  # a container may have no data directory
         load_settings(data, data.running() if is_running(data) else {})
     if os.environ.get("ACADEMY_PYTHON") == "system" or all(
@@ -54,6 +56,15 @@ def run(argv: list[str]) -> int:
         os.environ.setdefault("SECRET_KEY", data.secret_key())
         return django(argv)
     return run_with_servers(data, name, argv)
+
+
+def warn_of_service(data: DataDirectory) -> None:
+    """On a server, a plain `backup` would otherwise save an empty site without a word."""
+    if SERVICE_COMMAND.exists() and not os.environ.get("ACADEMY_LOCAL"):
+        complain(
+            f"Warning: this uses the site in {data.path}. For the one that runs as a service, "
+            f"type: sudo {SERVICE_COMMAND.name}"
+        )
 
 
 def is_running(data: DataDirectory) -> bool:
