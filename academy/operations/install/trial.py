@@ -59,7 +59,8 @@ class Trial:
         return [] if self.layout.caddy.exists() else [f"{how} into {self.layout.root}"]
 
     def describe_start(self) -> str:
-        return "run the site and Caddy on 127.0.0.1, without systemd, until Ctrl-C"
+        who = "nobody" if self.find_account() else "your own account"
+        return f"run Caddy, and the site as {who}, on 127.0.0.1 until Ctrl-C"
 
     def prepare(self) -> None:
         for folder in (self.log_folder, self.layout.caddy.parent, self.layout.proxy_state):
