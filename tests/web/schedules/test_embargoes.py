@@ -380,7 +380,7 @@ def test_without_a_date_the_instructor_opens_it(schedule, quiz, alice, bob, inst
     assert "until that is over" in refusal(bob, quiz)
     handed_in(alice, quiz, held.school_class)
     assert refusal(bob, quiz)
-    listed = page(as_user(instructor), f"/classes/{held.school_class_id}/quizzes/")
+    listed = page(as_user(instructor), f"/classes/{held.school_class_id}/quizzes/{held.pk}/")
     assert "there is no closing date" in listed
     QuizSchedule.objects.update(practice_open=True)
     assert refusal(bob, quiz) == ""
