@@ -39,7 +39,8 @@ def key_while_open(schedule: QuizSchedule, at: datetime) -> str:
     closes = schedule.closes_at
     if schedule.get_when("key") == When.NEVER or (closes is not None and closes <= at):
         return ""
-    open_still = "while the quiz is still open" if closes else "and the quiz never closes"
+    noun = schedule.quiz.noun
+    open_still = f"while the {noun} is still open" if closes else f"and the {noun} never closes"
     if schedule.released_at is not None:
         return (
             f"The right answers are released {open_still}: students who have not answered yet "

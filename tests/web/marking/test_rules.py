@@ -453,7 +453,7 @@ def test_a_wrong_stored_key_is_offered_and_stays_until_then(
     finish(attempts[0], trips="80")
     assert read_grades(exam, students[0]) == [0]
     assert [offer.answers for offer in requests.offered(school)] == [2]
-    desk.open(f"/classes/{school.pk}/regrades/").click("Regrade q-trips")
+    desk.open(f"/classes/{school.pk}/regrades/").click("Regrade ")
     desk.click("See the effect").apply()
     assert requests.offered(school) == []
     finish(attempts[1], trips="80")

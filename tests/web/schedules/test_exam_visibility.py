@@ -118,5 +118,9 @@ def test_practice_that_was_open_before_gives_no_exam_away(
     other = set_for_class(taught(name="Other"), quiz, practice_open=True).school_class
     publish(EXAM)
     assert ASKED not in as_user(alice).get(f"/attempts/{attempt.pk}/").text
-    page = as_user(instructor).get(f"/classes/{other.pk}/quizzes/{other.quiz_schedules.get().pk}/").text
+    page = (
+        as_user(instructor)
+        .get(f"/classes/{other.pk}/quizzes/{other.quiz_schedules.get().pk}/")
+        .text
+    )
     assert "because this is an exam" in page and "Practice is open" not in page
