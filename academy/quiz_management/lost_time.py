@@ -104,7 +104,7 @@ def find(schedule: QuizSchedule, seen_at: datetime, user: int | None = None) -> 
             until=max(lost),
             after_marking=attempt.is_over
             and any(
-                rules(attempt.user_id).shows(what, now) for what in ("score", "feedback", "key")
+                rules(attempt.user_id).shows(what, now) for what in ("total", "feedback", "key")
             ),
         )
         for attempt, lost in owed.items()

@@ -106,7 +106,7 @@ def find(schedule: QuizSchedule, limit: Limit, only: Attempt | None = None) -> l
             after_marking=any(
                 event.is_marked and rules(attempt.user_id).shows(what, event.received_at)
                 for event in by_slot.values()
-                for what in ("score", "feedback", "key")
+                for what in ("total", "feedback", "key")
             ),
         )
         for attempt, by_slot in last.items()

@@ -250,6 +250,7 @@ def test_all_open_work_is_listed_with_a_link_that_works(
     context = ines.get(locate(school, "final/")).context
     links = {check.title: check.links for check in context["open_checks"]}
     assert context["passed_checks"] == [
+        "Unreleased exams",
         "Students whom a correction does not reach",
         "Unanswered questions and regrade requests",
     ]

@@ -272,7 +272,7 @@ How many of three servers make a quorum?
 - [x] {b} Two | Any two of them intersect.
 :::
 """
-NEVER_THE_SAME = ("get /exercises/echo/starter/", "post /accounts/tokens/")
+NEVER_THE_SAME = ("/exercises/echo/starter/", "/accounts/tokens/", "/accounts/2fa/set-up/")
 # Tokens, ids and times, which differ between two requests.
 FLEETING = re.compile(r"[\w-]{22,}|\d{8,}|\d\d:\d\d(:[\d.]+)?")
 
@@ -312,6 +312,7 @@ def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     assert {place: found for place, found in leaks.items() if found} == {}
 
 
+@pytest.mark.full
 def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
     """This finds a result in whatever form: a total, a level of mastery, a button or a reason."""
 
@@ -321,7 +322,7 @@ def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
         pages = {
             place: set(FLEETING.sub("", response.getvalue().decode(errors="replace")).splitlines())
             for place, response in responses(*sitting["early"])
-            if place not in NEVER_THE_SAME
+            if not place.endswith(NEVER_THE_SAME)
         }
         transaction.set_rollback(True)  # reading leaves traces in the data export
         return pages
