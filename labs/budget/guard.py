@@ -45,6 +45,7 @@ def forbid_simulation(*, only_warn: bool = False) -> Iterator[None]:
 def guard_installed_labs() -> None:
     guard_engine("labs")
     wrap(import_module("labs.catalog"), "_load", plan_import)
+    wrap(import_module("labs.engine.puzzles.search"), "try_case", plan_setup)
 
 
 @cache

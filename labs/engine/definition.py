@@ -29,6 +29,7 @@ from labs.engine.measures import Given, Measure
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.parameters import Parameter as Parameter
+from labs.engine.puzzles import Puzzle
 from labs.engine.requirements import Requirement
 from labs.engine.settings import Setting, check_tunable
 from labs.engine.shapes import describe_type
@@ -175,6 +176,7 @@ class Lab:
     transient: tuple[str, ...] = ()
     measures: tuple[Measure, ...] = ()  # what a question can ask of a run
     givens: tuple[Given, ...] = ()  # what it can show, so that the answer can be reasoned out
+    puzzles: tuple[type[Puzzle], ...] = ()  # the families that a question can deal
     # no longer offered, but still carried out for the logs and scripts that have them
     retired_actions: tuple[Action, ...] = ()
     # the workbench draws it in place of the cluster, in every run that has its `parameters`
@@ -217,7 +219,8 @@ class Lab:
         if strange := set(self.transient) - {invariant.name for invariant in self.invariants}:
             raise DefinitionError(f"The lab {self.slug} has no invariant {min(strange)}.")
         self._check_histories()
-        for what, of in (("measures", self.measures), ("givens", self.givens)):
+        for what in ("measures", "givens", "puzzles"):
+            of = getattr(self, what)
             if len({one.name for one in of}) < len(of):
                 raise DefinitionError(
                     f"Two {what} have the same name: {', '.join(sorted(one.name for one in of))}."
@@ -507,6 +510,7 @@ def _info(lab: Lab) -> Mapping[str, Any]:
             for m in lab.measures
         ],
         "givens": [{"name": g.name, "title": g.title, "at": g.at} for g in lab.givens],
+        "puzzles": [{"name": p.name, "title": p.title} for p in lab.puzzles],
         "checkers": [
             {"name": i.name, "title": i.title, "text": i.text, "failure": i.failure}
             | {"safety": i.name not in lab.transient}

@@ -19,6 +19,7 @@ from labs.catalog.caching.labels import LABELS, OUTCOMES
 from labs.catalog.caching.measures import GIVENS, MEASURES
 from labs.catalog.caching.node import CacheNode
 from labs.catalog.caching.panels import MESSAGES, METRICS_US, NOTES, PANELS, TOPOLOGY
+from labs.catalog.caching.puzzles import PUZZLES
 from labs.catalog.caching.scenarios import SCENARIOS
 from labs.catalog.caching.settings import SETTINGS
 from labs.catalog.caching.shop.actions import SHOP_ACTIONS
@@ -151,6 +152,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     messages=MESSAGES,
     labels=LABELS,
     outcomes=OUTCOMES,

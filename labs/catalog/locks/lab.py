@@ -12,6 +12,7 @@ from labs.catalog.locks.figures import FIGURES
 from labs.catalog.locks.invariants import INVARIANTS
 from labs.catalog.locks.lock_server import LockRow, LockServer
 from labs.catalog.locks.measures import GIVENS, MEASURES
+from labs.catalog.locks.puzzles import PUZZLES
 from labs.catalog.locks.scenarios import SCENARIOS
 from labs.catalog.locks.settings import SETTINGS
 from labs.catalog.locks.shop import PURCHASE, STORE, WORKERS, Config, transfer
@@ -105,6 +106,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     messages=labels.MESSAGES,
     notes=labels.NOTES,
     labels=labels.LABELS,

@@ -17,6 +17,7 @@ from labs.catalog.pipeline.invariants import INVARIANTS
 from labs.catalog.pipeline.ledger import Bank
 from labs.catalog.pipeline.partitioned_log import LogBroker
 from labs.catalog.pipeline.people import People
+from labs.catalog.pipeline.puzzles import PUZZLES
 from labs.catalog.pipeline.scenarios import SCENARIOS, STEPS
 from labs.catalog.pipeline.settings import CONSUMERS_MAX, SETTINGS
 from labs.catalog.pipeline.shop import CallingShop, PublishingShop
@@ -70,6 +71,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=measures.MEASURES,
     givens=measures.GIVENS,
+    puzzles=PUZZLES,
     messages=labels.MESSAGES,
     notes=labels.NOTES,
     labels=labels.LABELS,

@@ -23,6 +23,7 @@ from labs.catalog.raft.labels import LABELS, MESSAGES, NOTES, OUTCOMES
 from labs.catalog.raft.liveness import LIVENESS
 from labs.catalog.raft.measures import MEASURES
 from labs.catalog.raft.node import RaftNode
+from labs.catalog.raft.puzzles import PUZZLES
 from labs.catalog.raft.settings import SETTINGS
 from labs.catalog.raft.switches import SWITCHES
 from labs.engine.actions import at
@@ -262,6 +263,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     messages=MESSAGES,
     labels=LABELS,
     outcomes=OUTCOMES,

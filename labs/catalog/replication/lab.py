@@ -9,6 +9,7 @@ from labs.catalog.replication.cluster import leader, setup
 from labs.catalog.replication.figures import FIGURES
 from labs.catalog.replication.invariants import INVARIANTS
 from labs.catalog.replication.measures import GIVENS, MEASURES
+from labs.catalog.replication.puzzles import PUZZLES
 from labs.catalog.replication.scenarios import SCENARIOS, STEPS
 from labs.catalog.replication.settings import SETTINGS
 from labs.engine.definition import Lab
@@ -37,6 +38,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     outcomes=(
         {"note": "saved", "label": "Writes acknowledged"},
         {"note": "unavailable", "label": "Requests that failed"},

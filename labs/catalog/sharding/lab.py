@@ -26,6 +26,7 @@ from labs.catalog.sharding.labels import LABELS, OUTCOMES
 from labs.catalog.sharding.layout import WEIGHTED, first
 from labs.catalog.sharding.measures import GIVENS, MEASURES
 from labs.catalog.sharding.panels import MESSAGES, METRICS_US, NOTES, PANELS, TOPOLOGY
+from labs.catalog.sharding.puzzles import PUZZLES
 from labs.catalog.sharding.router import Router
 from labs.catalog.sharding.scenarios import SCENARIOS
 from labs.catalog.sharding.settings import SETTINGS, SHARDS_MAX
@@ -286,6 +287,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     messages=MESSAGES,
     labels=LABELS,
     outcomes=OUTCOMES,

@@ -20,6 +20,7 @@ from labs.catalog.transactions.figures import FIGURES
 from labs.catalog.transactions.invariants import INVARIANTS
 from labs.catalog.transactions.measures import GIVENS, MEASURES
 from labs.catalog.transactions.program import Program
+from labs.catalog.transactions.puzzles import PUZZLES
 from labs.catalog.transactions.saga import SagaCoordinator
 from labs.catalog.transactions.server import AFTER, Config, DataRow, Line, Server
 from labs.catalog.transactions.service import SERVICES, WORK, Service
@@ -222,6 +223,7 @@ LAB = Lab(
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
+    puzzles=PUZZLES,
     messages=labels.MESSAGES,
     notes=labels.NOTES,
     labels=labels.LABELS,

@@ -1,0 +1,150 @@
+"""A confirmed payment is lost while its shard moves, because the runbook has a gap."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import product
+
+from labs.catalog.sharding.experiments.handover import PAYERS, PAYMENT, list_accounts
+from labs.catalog.sharding.messages import Answer, Request
+from labs.catalog.sharding.shard import WORKER
+from labs.engine.definition import Lab
+from labs.engine.diagrams import Tiles
+from labs.engine.measures import Table
+from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick, shuffle
+from labs.engine.rng import Rng
+
+ROUTER, CLIENT, KEYS = "r1", "c1", len(PAYERS)
+SNAPSHOT, LOAD, REPLAY = "s1 takes a snapshot", "s1 sends the snapshot", "s1 sends the changes"
+PAUSE, RESUME, SWITCH = "Router pauses writes", "Router resumes writes", "Router switches to s2"
+GOAL = {"Ana": "lost", "Ben": "kept"}
+
+
+class LostPayment(Puzzle):
+    name = "lost-payment"
+    title = "Lose a payment while a shard moves"
+    names = tuple(GOAL)
+
+    @classmethod
+    def draw(cls, lab: Lab, rng: Rng) -> Case:
+        steps = shuffle(rng, [LOAD, PAUSE, PAUSE, *[REPLAY] * pick(rng, (1, 2, 2, 2))])
+        steps[steps.index(PAUSE, steps.index(PAUSE) + 1)] = RESUME
+        if pick(rng, (False, False, True)):
+            steps.remove(RESUME)
+        is_load_first = steps.index(LOAD) < steps.index(REPLAY)  # then versions decide nothing
+        newer_wins = is_load_first or pick(rng, (False, True))
+        return {"runbook": [SNAPSHOT, *steps, SWITCH], "newer_wins": newer_wins}
+
+    def set_up(self) -> None:
+        cluster = {"shards": 2, "spares": 0, "routers": 1, "keys": KEYS, "watched": True}
+        newer_wins = self.case["newer_wins"]
+        self.stage = Stage(self.lab, experiment="handover", newer_wins=newer_wins, **cluster)
+        self.stage.held.clear()
+        self.left = list(self.case["runbook"])
+        self.accounts = dict(zip(GOAL, list_accounts(KEYS), strict=False))
+        self.answers: dict[str, Answer] = {}
+
+    def pose(self) -> Brief:
+        rows = tuple((str(number), step) for number, step in enumerate(self.left, 1))
+        runbook = Table(
+            title="The runbook", columns=("Step", "Action"), rows=rows, diagram=Tiles(text="{1}")
+        )
+        return Brief(
+            "Finish the move so that both payments are confirmed, but s2 has only Ben's.",
+            (
+                "Follow the runbook in order. Ana and Ben each pay once into their own account, "
+                "after its first step and before its last.",
+                "The changes are the rows written since the snapshot that s1 has not yet sent.",
+                "When a row arrives twice, s2 keeps the newer version."
+                if self.case["newer_wins"]
+                else "When a row arrives twice, s2 keeps the one that arrived last.",
+            ),
+            [runbook],
+        )
+
+    def list_moves(self) -> Iterator[Move]:
+        for step in (SNAPSHOT, LOAD, REPLAY, PAUSE, RESUME, SWITCH):
+            if step in self.case["runbook"]:
+                actor, action = step.split(" ", 1)
+                target = "s2" if step in (LOAD, REPLAY) else ""
+                yield Move(actor, action, partial(self.follow, step), target)
+        for payer in GOAL:
+            yield Move(payer, "pays", partial(self.pay, payer), "Router")
+
+    def follow(self, step: str) -> str:
+        if not self.left:
+            raise Impossible("The move is already finished.")
+        if step != self.left[0]:
+            raise Impossible(f"The runbook's next step is “{self.left[0]}”.")
+        del self.left[0]
+        if step in (PAUSE, RESUME):
+            self.stage[ROUTER].memory.is_paused = step == PAUSE
+            return f"The router now {'refuses' if step == PAUSE else 'accepts'} payments."
+        if step == LOAD:
+            while self.stage.expire("s1", "copy"):
+                pass
+        else:
+            timer = {SNAPSHOT: "copy", REPLAY: "replay", SWITCH: "cut-over"}[step]
+            self.stage.act(ROUTER, "on_timer", timer)
+        self.finish_work()
+        if step == SNAPSHOT:
+            return f"The snapshot has {self.describe('s1')}."
+        return f"{'s1 deletes its rows, and ' * (step == SWITCH)}s2 has {self.describe('s2')}."
+
+    def pay(self, payer: str) -> str:
+        if payer in self.answers:
+            raise Impossible(f"{payer} pays only once.")
+        if SNAPSHOT in self.left or not self.left:
+            raise Impossible("A payment must come after the snapshot and before the switch.")
+        self.stage.inject(CLIENT, ROUTER, Request(0, CLIENT, self.accounts[payer], str(PAYMENT)))
+        self.finish_work()
+        answer = self.stage.take("s1", CLIENT, Answer) or self.stage.take(ROUTER, CLIENT, Answer)
+        self.answers[payer] = answer
+        if answer.outcome != "ok":
+            return "Writes are paused, so the router refuses the payment."
+        return f"s1 confirms the payment, and {payer}'s balance there is {answer.value}."
+
+    def finish_work(self) -> None:
+        self.stage.settle(ROUTER, "s1", "s2")
+        while self.stage.expire("s1", WORKER) or self.stage.expire("s2", WORKER):
+            pass
+
+    def describe(self, shard: str) -> str:
+        balances = self.stage[shard].read_balances()
+        rows = (f"{who} {balances[key]}" for who, key in self.accounts.items() if key in balances)
+        return ", ".join(rows) or "no rows"
+
+    def find_fate(self, payer: str) -> str:
+        if (answer := self.answers.get(payer)) is None:
+            return "not made"
+        if answer.outcome != "ok":
+            return "refused"
+        if self.left:
+            return "confirmed"
+        balance = self.stage["s2"].read_balances()[self.accounts[payer]]
+        return "kept" if str(balance) == answer.value else "lost"
+
+    def judge(self) -> Verdict:
+        if self.left:
+            return Verdict(False, "The move is not finished.")
+        fates = {payer: self.find_fate(payer) for payer in GOAL}
+        return Verdict(
+            fates == GOAL, "Ana's payment was {Ana}, and Ben's was {Ben}.".format(**fates)
+        )
+
+    def show(self) -> dict[str, str]:
+        router = self.stage[ROUTER]
+        return {
+            **{payer: self.find_fate(payer) if payer in self.answers else "" for payer in GOAL},
+            "Router": "paused" if router.memory.is_paused else f"uses {router.disk.owner}",
+            **{shard: self.describe(shard) for shard in ("s1", "s2")},
+        }
+
+    def propose(self) -> Iterator[list[str]]:
+        steps = self.left
+        gaps = [n for n in range(1, len(steps)) if (PAUSE in steps[:n]) == (RESUME in steps[:n])]
+        for ana, ben in product(reversed(gaps), gaps):
+            plan = [*steps[:ana], "Ana pays", *steps[ana:]]
+            plan.insert(ben + (ben > ana), "Ben pays")
+            yield plan
