@@ -37,7 +37,7 @@ from academy.help_requests.models import HelpRequest
 from academy.lti.models import Identity, Score
 from academy.oncall.models import Shift
 from academy.privacy.exported_columns import plain, row
-from academy.quizzes.attempts import files
+from academy.quizzes.attempts import files, tries
 from academy.quizzes.marking import marks
 from academy.quizzes.models import (
     Attempt,
@@ -293,6 +293,7 @@ def question(graded: marks.Graded, shows: dict[str, bool], hidden: bool) -> dict
     item = graded.item
     told = (
         row(item)
+        | {"tries": tries.omit_mark(item.tries)}
         | ({} if hidden else asked(item, hides_ids=not shows["key"]))
         | ({"seed": item.seed, "dealt": describe_dealt(item)} if shows["key"] else {})
     )

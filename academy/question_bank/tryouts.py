@@ -8,6 +8,7 @@ from typing import Any
 from django.http import QueryDict
 
 from academy.quizzes.pages import presentation
+from labs.engine.errors import LabError
 from lessons.item_bank import dealing, question_store, selection
 from lessons.models import QuestionVersion
 from lessons.questions import registry
@@ -64,7 +65,7 @@ def check_answer(tryout: Tryout, posted: QueryDict) -> None:
     try:
         answer = kind.read(question, dealt, fields)
         mark = None if answer is None else kind.grade(question, dealt, answer)
-    except Unreadable as error:
+    except (Unreadable, LabError) as error:
         tryout.error, tryout.view = str(error), kind.view_sent(question, dealt, fields)
         return
     tryout.view, tryout.key = kind.view(question, dealt, answer), kind.key_view(question, dealt)

@@ -158,6 +158,8 @@ def can_be_memorised(stock: VariantStock) -> bool:
         return True
     question = question_store.load_question(stock.version)
     deals = [variant.dealt for variant in variants]
+    if registry.type_of(question.type).has_common_solution(deals):
+        return True
     hits, _ = find_best_guess(question, deals)
     return hits >= FIXED_SHARE * len(deals) or is_key_told(question, deals)
 

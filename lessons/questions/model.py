@@ -1,7 +1,7 @@
 """What a question is, whatever its type."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from random import Random
@@ -161,6 +161,8 @@ class QuestionType(ABC):
     deals_again: ClassVar[bool] = False
     # whether `deal` simulates a run of the lab in `spec`, so that workers call it ahead of time
     simulates: ClassVar[bool] = False
+    # whether `grade` waits for a worker, so that practice stores the mark of the last try
+    replays_answers: ClassVar[bool] = False
     # rises whenever `grade` would give another mark to the same answer
     grader_version: ClassVar[int] = 1
     # whether `deal` names the `challenge` of a lab, and the answer a run that meets it
@@ -254,6 +256,10 @@ class QuestionType(ABC):
     def accepts_key(self, question: Question, key: str) -> bool:
         """Whether what `describe_key` says of another variant is also right for this one."""
         return key == self.describe_key(question, {})
+
+    def has_common_solution(self, deals: Collection[Mapping[str, Any]]) -> bool:
+        """Whether one answer solves many of these simulated variants, though their keys differ."""
+        return False
 
     # One student's question
 

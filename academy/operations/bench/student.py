@@ -276,6 +276,8 @@ def chosen(question: Question, rng: random.Random) -> dict[str, str]:
     order = rng.sample(range(1, len(places) + 1), len(places))
     found = {name: str(place) for name, place in zip(places, order, strict=True)}
     for name, choices in question.fields.items():
+        if name.endswith("-moves"):
+            found[name] = " ".join(rng.sample("ABCDEF", 2))
         found.setdefault(name, rng.choice(choices) if choices else str(rng.randint(1, 9)))
     return found
 

@@ -1,7 +1,8 @@
 """Keeps `AttemptItem.tries`, which says how far a student has got with a variant in practice.
 
 It is empty until the first check. Then it has the last `answer` and the `count` of tries, and later
-`hint` and `solution` if the student asked for them, and `is_closed` if a page is to ask anew.
+`hint` and `solution` if the student asked for them, and `is_closed` if a page is to ask anew. If a
+worker had to replay the last answer, it also has its `mark`.
 """
 
 from collections.abc import Callable
@@ -19,7 +20,17 @@ Tries = dict[str, Any]
 def add_try(tries: Tries, answer: Any) -> Tries:
     """Checking the same answer twice is one try."""
     count = tries.get("count", 0) + (tries.get("answer") != answer)
-    return tries | {"answer": answer, "count": count}
+    return omit_mark(tries) | {"answer": answer, "count": count}
+
+
+def omit_mark(tries: Tries) -> Tries:
+    return {name: value for name, value in tries.items() if name != "mark"}
+
+
+def keep_mark(item: AttemptItem, answer: Any, mark: Any) -> None:
+    change_tries(
+        item, lambda tries: tries | {"mark": mark} if tries.get("answer") == answer else tries
+    )
 
 
 def give_help(item: AttemptItem, kind: str) -> None:

@@ -18,8 +18,10 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem, EndReason, GradeEvent, ResponseEvent, State
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.engine.errors import LabError
 from lessons.item_bank import dealing
 from lessons.models import PreparedVariant
+from lessons.questions.model import Mark
 
 QUESTIONS_PER_HOUR_MAX = 300  # of one user
 
@@ -47,6 +49,10 @@ def prepare_run(item: AttemptItem) -> None:
 
 def check_answer(item: AttemptItem, user: Any, answer: Any) -> None:
     """Raises Refused."""
+    try:
+        mark = marks.mark(item, answer)  # outside the transaction, as it may wait for a worker
+    except LabError as error:
+        raise Refused(str(error)) from error
     at = policy.now()
     if item.pk:
         lifecycle.note_check(item, answer, at)
@@ -55,12 +61,12 @@ def check_answer(item: AttemptItem, user: Any, answer: Any) -> None:
     if own.filter(started_at__gt=at - timedelta(hours=1)).count() >= QUESTIONS_PER_HOUR_MAX:
         raise Refused(f"You can answer {QUESTIONS_PER_HOUR_MAX} questions an hour. Wait a while.")
     with suppress(IntegrityError):  # the first click of a double click was faster
-        store_first_try(item, user, answer, at)
+        store_first_try(item, user, answer, mark, at)
 
 
 @transaction.atomic
-def store_first_try(item: AttemptItem, user: Any, answer: Any, at: datetime) -> None:
-    attempt, mark = item.attempt, marks.mark(item, answer)
+def store_first_try(item: AttemptItem, user: Any, answer: Any, mark: Mark, at: datetime) -> None:
+    attempt = item.attempt
     attempt.user, attempt.state, attempt.finalize_reason = user, State.GRADED, EndReason.STUDENT
     attempt.started_at = attempt.submitted_at = item.drafted_at = at
     attempt.save()

@@ -78,5 +78,9 @@ def check_fields(request: HttpRequest, question: PageQuestion, item: AttemptItem
     if sent.answer is None:
         row = presentation.Row(item=item, **presentation.show_answer(item, None, sent.typed))
         return {"row": row, "error": row.note or feedback.BLANK}
-    answers.check_answer(item, import_string(settings.LABS_ENSURE_USER)(request), sent.answer)
+    try:
+        answers.check_answer(item, import_string(settings.LABS_ENSURE_USER)(request), sent.answer)
+    except Refused as refused:  # the answer stays in the form
+        row = presentation.Row(item=item, **presentation.show_answer(item, sent.answer, sent.typed))
+        return {"row": row, "error": str(refused)}
     return {}

@@ -6,20 +6,23 @@ shown only to a student who is right, or who has asked for the solution.
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
+from decimal import Decimal
 
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 
+from academy.quizzes.attempts.tries import keep_mark
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import presentation
 from academy.quizzes.pages.presentation import Row
 from academy.quizzes.schedules import policy, visibility
+from labs.engine.errors import LabError
 from lessons.concepts.published_concepts import load_readable_concepts
 from lessons.item_bank import question_store
 from lessons.questions import rendering
-from lessons.questions.model import Question
+from lessons.questions.model import Feedback, Mark, Question
 
 BLANK = "Enter an answer before you check it."
 TRIES_BEFORE_HINT = 2
@@ -29,7 +32,11 @@ def build_row(item: AttemptItem) -> Row:
     """For an item that has `tries`."""
     tries, question = item.tries, question_store.load_question(item.question_version, item.dealt)
     kind, answer = question_store.get_question_type(question), tries["answer"]
-    view, mark = kind.view(question, item.dealt, answer), marks.mark(item, answer)
+    view = kind.view(question, item.dealt, answer)
+    try:
+        mark = recall_mark(item) if kind.replays_answers else marks.mark(item, answer)
+    except LabError as error:
+        return Row(item=item, question=question, view=view, note=str(error))
     row = presentation.told(item, question, view, mark)
     row.note = kind.describe_reading(question, item.dealt, answer)
     if mark.fraction == 1 or tries.get("solution"):
@@ -46,6 +53,17 @@ def build_row(item: AttemptItem) -> Row:
     else:
         row.offers_hint = bool(hint)
     return row
+
+
+def recall_mark(item: AttemptItem) -> Mark:
+    """The last try is replayed once, so that opening its page again waits for no worker."""
+    answer = item.tries["answer"]
+    if stored := item.tries.get("mark"):
+        said = tuple(Feedback(**part) for part in stored["said"])
+        return Mark(fraction=Decimal(stored["fraction"]), said=said)
+    mark = marks.mark(item, answer)
+    keep_mark(item, answer, {"fraction": str(mark.fraction), "said": list(map(asdict, mark.said))})
+    return mark
 
 
 def explain_key(row: Row) -> Question:

@@ -27,7 +27,8 @@ from lessons.questions.trials import SURVEY_RUNS
 logger = logging.getLogger(__name__)
 TASK_S_MAX = 120
 TURN_S = 0.5
-MODULES = ("labs.runs.posters", "lessons.authoring.recorder")  # which register their functions
+# These register their functions.
+MODULES = ("labs.runs.posters", "labs.replay.puzzles", "lessons.authoring.recorder")
 
 
 @job_kind("variants", queue="default")

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from itertools import permutations
 
 from labs.catalog.caching import messages as m
 from labs.catalog.caching.config import DATABASE
 from labs.engine.definition import Lab
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick
+from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick, shuffle
 from labs.engine.rng import Rng
 from labs.engine.workload import Operation
 
 CACHE, KEY, FIRST_PRICE = "n1", "k0", 80
 CLIENTS = {"Ana": "c1", "Ben": "c2", "Eva": "c3", "Tom": "c4"}
 PRICES = {"Eva": 60, "Tom": 70}
+LAST_PRICE = PRICES["Tom"]
 LEASES = (
     "A miss gives the reader a lease. A delete or a store cancels all earlier leases, and the "
     "cache rejects a store whose lease is cancelled."
@@ -28,21 +30,21 @@ class StaleCache(Puzzle):
 
     @classmethod
     def draw(cls, lab: Lab, rng: Rng) -> Case:
-        deletes_first = [pick(rng, (False, True)) for _ in range(pick(rng, (1, 2, 2, 2)))]
-        prices = [FIRST_PRICE, *PRICES.values()][: len(deletes_first) + 1]
+        deletes_first = [pick(rng, (False, True)) for _ in PRICES]
+        prices = [FIRST_PRICE, *PRICES.values()]
+        cached = pick(rng, prices[:-1])
         return {
             "deletes_first": deletes_first,
             "leases": deletes_first[-1] and pick(rng, (False, True)),
             "is_warm": pick(rng, (False, True)),
-            "cached": pick(rng, prices[:-1]),
-            "seen": pick(rng, prices),
+            "cached": cached,
+            "seen": shuffle(rng, (cached, pick(rng, prices))),  # by Ana and Ben
         }
 
     def set_up(self) -> None:
         rules = {"leases": self.case["leases"], "single_flight": False, "newest_wins": False}
         self.stage = Stage(self.lab, nodes=1, clients=4, workers=1, compare=False, **rules)
-        self.writers = dict(zip(PRICES, self.case["deletes_first"], strict=False))
-        self.last_price = PRICES[list(self.writers)[-1]]
+        self.writers = dict(zip(PRICES, self.case["deletes_first"], strict=True))
         self.prices = {0: FIRST_PRICE}  # by version
         self.seen: dict[str, int] = {}
         if self.case["is_warm"]:
@@ -54,11 +56,11 @@ class StaleCache(Puzzle):
             self.stage.act(CLIENTS[writer], "begin", Operation("write", KEY, None))
 
     def pose(self) -> Brief:
-        case = self.case
+        case, (ana, ben) = self.case, self.case["seen"]
         cache = "has it too" if case["is_warm"] else "is empty"
         return Brief(
-            f"Let everybody finish, so that Ben has seen {case['seen']}, the database has "
-            f"{self.last_price}, and the cache is left with {case['cached']}.",
+            f"Let everybody finish, and leave {LAST_PRICE} in the database but "
+            f"{case['cached']} in the cache. Ana must see {ana}, and Ben {ben}.",
             (
                 f"The database has the price {FIRST_PRICE}, and the cache {cache}.",
                 "Ana and Ben each read once, with cache-aside. Ben is fast, so his whole read, "
@@ -135,14 +137,35 @@ class StaleCache(Puzzle):
         for who, id in CLIENTS.items():
             if any(held.src == id for held in self.stage.held):
                 return Verdict(False, f"{who} has not finished.")
-        found = (self.seen["Ben"], self.stored, self.cached or "nothing")
-        text = "Ben saw {}, the database has {}, and the cache has {}.".format(*found)
-        return Verdict(found == (self.case["seen"], self.last_price, self.case["cached"]), text)
+        found = (self.seen["Ana"], self.seen["Ben"], self.stored, self.cached or "nothing")
+        text = "Ana saw {} and Ben {}. The database has {}, and the cache has {}.".format(*found)
+        return Verdict(found == (*self.case["seen"], LAST_PRICE, self.case["cached"]), text)
 
     def show(self) -> dict[str, str]:
         readers = {reader: str(self.seen.get(reader, "")) for reader in ("Ana", "Ben")}
         servers = {"Cache": str(self.cached or "empty"), "DB": str(self.stored)}
         return readers | servers | dict.fromkeys(self.writers, "")
+
+    def propose(self) -> Iterator[list[str]]:
+        """Ana misses while the database has her price, and stores last if that is to stay."""
+        (ana, _), prices = self.case["seen"], [FIRST_PRICE, *PRICES.values()]
+        writes = [f"{writer} writes" for writer in PRICES]
+        chain = writes.copy()
+        chain.insert(prices.index(ana), "Ana asks the cache")
+        deletes = [f"{writer} deletes" for writer in PRICES]
+        pairs = list(zip(deletes, writes, strict=True))
+        for order in permutations([*chain, *deletes, "Ben reads"]):
+            deletes_first = [order.index(delete) < order.index(write) for delete, write in pairs]
+            if (
+                deletes_first == self.case["deletes_first"]
+                and sorted(chain, key=order.index) == chain
+            ):
+                plan, after = list(order), order.index("Ana asks the cache") + 1
+                plan.insert(
+                    len(plan) if ana == self.case["cached"] else after, "Ana stores her value"
+                )
+                plan.insert(after, "Ana reads the database")
+                yield plan
 
 
 PUZZLES = (StaleCache,)

@@ -10,13 +10,13 @@ from labs.catalog.locks.shop import STORE, WORKERS, Job
 from labs.catalog.locks.store import Row
 from labs.engine.definition import Lab
 from labs.engine.measures import Table, listed
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick, shuffle
+from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, shuffle
 from labs.engine.puzzles.search import make_random_move
 from labs.engine.rng import Rng
 
-PHOTOS = ("cat", "dog", "fox")
+PHOTOS = ("cat", "dog", "fox", "owl")
 UNTOUCHED, KEPT, LOST = range(3)
-LIKES = (KEPT, KEPT, UNTOUCHED)  # a job has two rows
+TWO_LIKES, THREE_LIKES = (KEPT, KEPT, UNTOUCHED, UNTOUCHED), (KEPT, KEPT, KEPT, UNTOUCHED)
 
 
 class LostUpdates(Puzzle):
@@ -30,7 +30,8 @@ class LostUpdates(Puzzle):
     def draw(cls, lab: Lab, rng: Rng) -> Case:
         fates: list[list[int]] = []
         while not any(LOST in row for row in fates):
-            likes = [shuffle(rng, LIKES) for _ in range(pick(rng, (3, 4, 4)))]
+            requests = [THREE_LIKES, *[TWO_LIKES] * rng.between(2, 3)]
+            likes = [shuffle(rng, request) for request in requests]
             race = cls(lab, {"fates": likes})
             while make_random_move(race, rng):
                 pass
@@ -52,7 +53,7 @@ class LostUpdates(Puzzle):
 
     def pose(self) -> Brief:
         rows = tuple(
-            (who, listed(list(fates)), " and ".join(p for p in fates if fates[p] == LOST) or "none")
+            (who, ", ".join(fates), ", ".join(p for p in fates if fates[p] == LOST) or "none")
             for who, fates in self.fates.items()
         )
         return Brief(
@@ -91,7 +92,7 @@ class LostUpdates(Puzzle):
 
     def describe_rows(self, who: str) -> str:
         rows = (f"{p} ({', '.join(self.list_fans(p)) or 'nobody'})" for p in self.fates[who])
-        return " and ".join(rows)
+        return listed(list(rows))
 
     def find_fate(self, who: str, photo: str) -> int:
         if photo not in self.fates[who]:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from labs.engine.definition import Lab
 
 MOVES_MAX = 26  # each has a letter
-STEPS_MAX = 10
+STEPS_MIN, STEPS_MAX = 2, 10
 CASES_MAX = 200  # that are drawn for one deal
 PROPOSALS_MAX = 300
 WALKS_MAX = 60
@@ -112,7 +112,7 @@ def try_case(lab: Lab, family: type[Puzzle], rng: Rng) -> Problem | None:
     if len(puzzle.moves) > MOVES_MAX:
         raise DefinitionError(f"The puzzle {family.name} offers more than {MOVES_MAX} moves.")
     solution = next(find_solutions(begin, puzzle.rng), None)
-    if not solution or len(solution) > STEPS_MAX:
+    if solution is None or not STEPS_MIN <= len(solution) <= STEPS_MAX:
         return None
     lucky = (True for _ in range(GUESSES) if guess(begin(), puzzle.rng, len(solution)))
     if any(islice(lucky, LUCKY_MAX, None)):

@@ -4,10 +4,11 @@ timer. A sync takes no time, and a handler that fails is a fault of the lab inst
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from msgspec.structs import replace
 
+from labs.engine.errors import DefinitionError
 from labs.engine.process import Process
 from labs.engine.simulation import Simulation
 
@@ -21,9 +22,25 @@ class Envelope(NamedTuple):
     body: Any
 
 
+class BareLab:
+    """A lab's cluster without its checkers. Parameters may exceed the ranges of the controls."""
+
+    invariants = challenges = ()
+    resolve = True  # so that the simulation builds no links, which a stage never uses
+
+    def __init__(self, lab: Lab) -> None:
+        self.slug, self.setup = lab.slug, lab.setup
+        self.defaults = {parameter.name: parameter.default for parameter in lab.parameters}
+
+    def fill_parameters(self, given: dict[str, Any]) -> dict[str, Any]:
+        if unknown := given.keys() - self.defaults.keys():
+            raise DefinitionError(f"The lab {self.slug} has no parameter {min(unknown)}.")
+        return self.defaults | given
+
+
 class Stage(Simulation):
     def __init__(self, lab: Lab, /, **parameters: Any) -> None:
-        super().__init__(lab, parameters, seed=0, record=False)
+        super().__init__(cast("Lab", BareLab(lab)), parameters, seed=0, record=False)
         self.sync_us, self.metrics_us, self.flows = 0, 0, None
         self.held: list[Envelope] = []
         self.start()

@@ -1,6 +1,8 @@
 // An order is answered by moving: with Up and Down, or by dragging. What is sent stands in the
 // selects that were there before this script; it writes them and says `input`, as typing would.
 // Until something is moved or kept, there is no answer.
+import "./puzzle.js"; // every page that takes an order can also have a puzzle
+
 const started = new WeakMap(); // element -> its Ordering
 
 class Ordering {

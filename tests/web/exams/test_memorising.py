@@ -65,6 +65,10 @@ class Variant:
         if self.dealt.get("kind") == "set":
             rows = set(earlier.dealt["facts"]["rows"]) & set(self.dealt["options"])
             return self.grade(sorted(rows)) if rows else None
+        if "puzzle" in self.dealt:
+            moves = key.split("; ")
+            is_offered = set(moves) <= set(map(" ".join, self.dealt["moves"]))
+            return self.grade(moves[: self.dealt["steps_max"]]) if is_offered else None
         if self.kind.simulates:
             return self.grade(key) if key in (self.dealt["options"] or [key]) else None
         return int(self.kind.accepts_key(self.question, key))

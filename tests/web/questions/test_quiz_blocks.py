@@ -61,7 +61,7 @@ def problems(*questions, names=quizzes.NOBODY):
 
 
 def test_there_is_a_file_for_each_type_of_grading():
-    others = ["bug", "design", "essay", "exercise", "fileupload", "oncall", "truefalse"]
+    others = ["bug", "design", "essay", "exercise", "fileupload", "oncall", "puzzle", "truefalse"]
     assert list(registry.types()) == sorted([*TYPES, *others])
 
 

@@ -26,7 +26,7 @@ class Electable(ElectionPuzzle):
         while True:
             logs = sorted(draw_logs(rng, count))
             if len(set(logs)) == count and logs != sorted(logs, key=len):
-                cuts = shuffle(rng, combinations(range(count), 2))[: rng.between(2, 4)]
+                cuts = shuffle(rng, combinations(range(count), 2))[: rng.between(2, 3)]
                 return {"servers": [Server(log) for log in logs], "cuts": sorted(cuts)}
 
     def set_up(self) -> None:
@@ -36,7 +36,7 @@ class Electable(ElectionPuzzle):
 
     def pose(self) -> Brief:
         return Brief(
-            "For every server that could win the next election, choose enough votes to elect it.",
+            "For every server that could win the next election, choose all the votes it could get.",
             (
                 f"These links are cut: {listed(['–'.join(cut) for cut in self.cuts])}.",
                 "Consider each server separately, as if it were the only one to time out.",
@@ -72,11 +72,14 @@ class Electable(ElectionPuzzle):
         return {id: ids for id, ids in voters.items() if self.stage[id].is_majority([id, *ids])}
 
     def judge(self) -> Verdict:
+        winners = self.find_winners()
         backed = [id for id, votes in self.votes.items() if len(votes) > 1]
         for id in backed:
             if not self.stage[id].is_majority(self.votes[id]):
                 return Verdict(False, f"The votes that you chose for {id} are not a majority.")
-        if backed != list(self.find_winners()):
+            if len(self.votes[id]) <= len(winners[id]):
+                return Verdict(False, f"{id} could win, but it could get another vote too.")
+        if backed != list(winners):
             return Verdict(False, "These votes are possible, but another server could also win.")
         return Verdict(True, f"{listed(backed)} could win, and no other server could.")
 
@@ -86,4 +89,4 @@ class Electable(ElectionPuzzle):
     def propose(self) -> Iterator[list[str]]:
         winners = self.find_winners()
         if len(winners) > 1:  # or it would be enough to find the best log
-            yield [f"{id} gets {voter}'s vote" for id in winners for voter in winners[id][:2]]
+            yield [f"{id} gets {voter}'s vote" for id in winners for voter in winners[id]]

@@ -14,6 +14,7 @@ from labs.engine.puzzles import Brief, Case, Impossible, Move, Verdict, pick, sh
 from labs.engine.rng import Rng
 
 INDEX, TERM, COMMITTED_LOG = 3, 3, "113"
+STALE_TERMS = (4, 4, 4, 5)  # so that one timeout is often not enough
 STALE_LOGS = ("11", "1111", "112", "1122")
 
 
@@ -29,7 +30,12 @@ class LostEntry(ElectionPuzzle):
         logs = shuffle(rng, STALE_LOGS)[:2] + [COMMITTED_LOG] * 3
         faulty = shuffle(rng, range(len(logs)))[: rng.between(1, 2)]
         *others, victim = (
-            Server(log, pick(rng, TERMS[: 2 + (n > 1)]), n in faulty, n < CANDIDATES)
+            Server(
+                log,
+                pick(rng, TERMS if log == COMMITTED_LOG else STALE_TERMS),
+                n in faulty,
+                n < CANDIDATES,
+            )
             for n, log in enumerate(logs)
         )
         return {"servers": [victim, *sorted(others)]}

@@ -81,7 +81,7 @@ class Linearize(Puzzle):
         )
         rules = (
             "The register is empty at first.",
-            "If no order works for all six operations, leave out one read and order the other five.",
+            "If no order works for all six operations, leave out one read and order the rest.",
         )
         return Brief("Put the operations in an order that is linearizable.", rules, [table])
 

@@ -57,7 +57,7 @@ class StaleRead(Puzzle):
                 "N = {n}, W = {w} and R = {r}. Every replica begins with the old value, and Ana "
                 "is writing a new one.".format(**self.case),
                 "A read may begin only after the event before it in the goal.",
-                "Replicas do not repair each other. One that loses its disk has the old value again.",
+                "Replicas do not repair each other. One that is wiped has the old value again.",
             ),
         )
 

@@ -17,18 +17,12 @@ from labs.engine.rng import Rng
 DATABASE = "database"
 START = m.Start(1, "", REPEATABLE_READ)
 ROTAS = ("cats", "dogs", "birds")
-TEAMS = (
-    (0, 0, 1, 1),
-    (0, 0, 0, 1),
-    (0, 0, 1, 2),
-    (0, 0, 0, 1, 1),
-    (0, 0, 1, 1, 2),
-    (0, 0, 0, 1, 2),
-)
+# The rota of each vet. Teams that seldom have a solution are drawn more often.
+TEAMS = ("0012", "00112", "00012", "0011", *("0001", "00011") * 2)
 
 
 class WriteSkew(Puzzle):
-    """A case has each vet's rota, and the position of the colleague whom that vet checks."""
+    """A case has each vet's rota, and the positions of the colleagues whom that vet checks."""
 
     name = "write-skew"
     title = "Leave nobody on call"
@@ -38,11 +32,14 @@ class WriteSkew(Puzzle):
     def draw(cls, lab: Lab, rng: Rng) -> Case:
         rotas = pick(rng, TEAMS)
         vets = range(len(rotas))
-        checks = [pick(rng, [other for other in vets if other != vet]) for vet in vets]
+        others = ([other for other in vets if other != vet] for vet in vets)
+        checks = [shuffle(rng, colleagues)[: pick(rng, (1, 2, 2))] for colleagues in others]
 
-        def rename(order: Sequence[int]) -> list[tuple[int, int]]:
+        def rename(order: Sequence[int]) -> list[tuple[int, list[int]]]:
             used = list(dict.fromkeys(rotas[vet] for vet in order))
-            return [(used.index(rotas[vet]), order.index(checks[vet])) for vet in order]
+            return [
+                (used.index(rotas[vet]), sorted(map(order.index, checks[vet]))) for vet in order
+            ]
 
         return {"vets": min(map(rename, permutations(vets)))}
 
@@ -50,7 +47,7 @@ class WriteSkew(Puzzle):
         names = shuffle(self.rng, self.names[: len(self.case["vets"])])
         vets = sorted(zip(names, self.case["vets"], strict=True))
         self.rotas = {vet: ROTAS[rota] for vet, (rota, _) in vets}
-        self.checks = {vet: names[other] for vet, (_, other) in vets}
+        self.checks = {vet: sorted(names[n] for n in others) for vet, (_, others) in vets}
         self.numbers = {vet: count() for vet in names}
         self.states = dict.fromkeys(self.rotas, "on call")
         self.stage = Stage(self.lab)
@@ -58,12 +55,14 @@ class WriteSkew(Puzzle):
         disk.start, disk.log = START, tuple(m.Row(vet, 1) for vet in self.rotas)
 
     def pose(self) -> Brief:
-        rows = tuple((v, self.checks[v], f"{v}, rota for {self.rotas[v]}") for v in self.rotas)
+        rows = tuple(
+            (v, ", ".join(self.checks[v]), f"{v}, rota for {self.rotas[v]}") for v in self.rotas
+        )
         return Brief(
             "Get every transaction to commit, so that nobody is left on call.",
             (
                 "The database uses snapshot isolation, and all vets are on call at first.",
-                "A transaction begins by reading a colleague's row, and gives up if that colleague "
+                "A transaction begins by reading colleagues' rows, and gives up if any of them "
                 "has left. Otherwise it can write its two rows and commit. Nobody tries twice.",
             ),
             [Table(title="The transactions", columns=("Vet", "Reads", "Writes"), rows=rows)],
@@ -83,12 +82,12 @@ class WriteSkew(Puzzle):
     def begin(self, vet: str) -> str:
         if self.states[vet] != "on call":
             raise Impossible(f"{vet} has only one transaction, and has already begun it.")
-        colleague = self.checks[vet]
-        if self.query(vet, "read", colleague).rows[0].value:
-            self.states[vet] = "begun"
-            return f"{vet}'s snapshot shows {colleague} on call."
-        self.states[vet] = self.query(vet, "rollback").status
-        return f"{colleague} has already left, so {vet} gives up."
+        for colleague in self.checks[vet]:
+            if not self.query(vet, "read", colleague).rows[0].value:
+                self.states[vet] = self.query(vet, "rollback").status
+                return f"{colleague} has already left, so {vet} gives up."
+        self.states[vet] = "begun"
+        return f"{vet}'s snapshot shows {listed(self.checks[vet])} on call."
 
     def commit(self, vet: str) -> str:
         if self.states[vet] != "begun":
@@ -108,3 +107,17 @@ class WriteSkew(Puzzle):
 
     def show(self) -> dict[str, str]:
         return self.states
+
+    def propose(self) -> Iterator[list[str]]:
+        """For each order of commits, a vet begins as soon as the rota is free."""
+        for order in permutations(self.rotas):
+            plan, latest = [f"{vet} commits" for vet in order], dict[str, str]()
+            for vet in order:
+                previous = latest.get(self.rotas[vet])
+                position = plan.index(previous) + 1 if previous else 0
+                if any(f"{other} commits" in plan[:position] for other in self.checks[vet]):
+                    break
+                plan.insert(position, f"{vet} begins")
+                latest[self.rotas[vet]] = f"{vet} commits"
+            else:
+                yield plan
