@@ -197,3 +197,17 @@ RIGHT = {
     "q-order": ["append", "store", "commit"],
     "q-cause": ["send", "wait", "receive"],
 }
+
+
+def write_puzzle(lab="raft", name="two-leaders"):
+    return f""":::{{question}} q-{name}
+:type: puzzle
+:points: 3
+:concepts: majority
+:lab: {lab}
+:puzzle: {name}
+:hint-text: Work backwards.
+:why: The overlap must remember.
+Break it.
+:::
+"""

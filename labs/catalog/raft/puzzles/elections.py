@@ -18,7 +18,7 @@ TERMS = (4, 5, 6)
 CANDIDATES = 3
 START = (
     "All servers begin as followers, and each has already voted for itself in its current term.",
-    "A message arrives only when a step says so, and its reply comes back in the same step.",
+    "A request, such as one for a vote, arrives only in its step, and is answered at once.",
 )
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
-from itertools import product
 
 from labs.catalog.sharding.experiments.handover import PAYERS, PAYMENT, list_accounts
 from labs.catalog.sharding.messages import Answer, Request
@@ -43,6 +43,7 @@ class LostPayment(Puzzle):
         self.stage.held.clear()
         self.left = list(self.case["runbook"])
         self.accounts = dict(zip(GOAL, list_accounts(KEYS), strict=False))
+        self.gaps: dict[str, int] = {}  # how many steps came before each payment
         self.answers: dict[str, Answer] = {}
 
     def pose(self) -> Brief:
@@ -51,7 +52,8 @@ class LostPayment(Puzzle):
             title="The runbook", columns=("Step", "Action"), rows=rows, diagram=Tiles(text="{1}")
         )
         return Brief(
-            "Finish the move so that both payments are confirmed, but s2 has only Ben's.",
+            "Finish the move with both payments confirmed. Ana must pay at the earliest point "
+            "where a payment is lost, and Ben at the latest point where one is kept.",
             (
                 "Follow the runbook in order. Ana and Ben each pay once into their own account, "
                 "after its first step and before its last.",
@@ -100,7 +102,7 @@ class LostPayment(Puzzle):
         self.stage.inject(CLIENT, ROUTER, Request(0, CLIENT, self.accounts[payer], str(PAYMENT)))
         self.finish_work()
         answer = self.stage.take("s1", CLIENT, Answer) or self.stage.take(ROUTER, CLIENT, Answer)
-        self.answers[payer] = answer
+        self.answers[payer], self.gaps[payer] = answer, len(self.case["runbook"]) - len(self.left)
         if answer.outcome != "ok":
             return "Writes are paused, so the router refuses the payment."
         return f"s1 confirms the payment, and {payer}'s balance there is {answer.value}."
@@ -129,9 +131,25 @@ class LostPayment(Puzzle):
         if self.left:
             return Verdict(False, "The move is not finished.")
         fates = {payer: self.find_fate(payer) for payer in GOAL}
-        return Verdict(
-            fates == GOAL, "Ana's payment was {Ana}, and Ben's was {Ben}.".format(**fates)
-        )
+        text = "Ana's payment was {Ana}, and Ben's was {Ben}.".format(**fates)
+        if fates != GOAL:
+            return Verdict(False, text)
+        gaps = self.sort_gaps()
+        if self.gaps["Ana"] > gaps["lost"][0]:
+            return Verdict(False, f"{text} But an earlier payment can be lost too.")
+        if self.gaps["Ben"] < gaps["kept"][-1]:
+            return Verdict(False, f"{text} But a later payment can be kept too.")
+        return Verdict(True, text)
+
+    def sort_gaps(self) -> dict[str, list[int]]:
+        """The gaps of the runbook, by the fate of a payment that is made there."""
+        gaps, steps = defaultdict(list), self.case["runbook"]
+        for gap in range(1, len(steps)):
+            trial = LostPayment(self.lab, self.case)
+            for step in (*steps[:gap], "Ana pays", *steps[gap:]):
+                trial.moves[step].make()
+            gaps[trial.find_fate("Ana")].append(gap)
+        return gaps
 
     def show(self) -> dict[str, str]:
         router = self.stage[ROUTER]
@@ -142,9 +160,9 @@ class LostPayment(Puzzle):
         }
 
     def propose(self) -> Iterator[list[str]]:
-        steps = self.left
-        gaps = [n for n in range(1, len(steps)) if (PAUSE in steps[:n]) == (RESUME in steps[:n])]
-        for ana, ben in product(reversed(gaps), gaps):
-            plan = [*steps[:ana], "Ana pays", *steps[ana:]]
+        gaps = self.sort_gaps()
+        if gaps["lost"] and gaps["kept"]:
+            plan, ana, ben = list(self.left), gaps["lost"][0], gaps["kept"][-1]
+            plan.insert(ana, "Ana pays")
             plan.insert(ben + (ben > ana), "Ben pays")
             yield plan

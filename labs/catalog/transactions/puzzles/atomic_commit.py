@@ -87,8 +87,8 @@ class AtomicCommit(Puzzle):
                 "restart, it aborts.",
                 "The coordinator decides as soon as it has both votes, and syncs no decision. "
                 "Asked about a payment that it does not remember, it answers “aborted”.",
-                "A node that loses power restarts at once, and its undelivered messages are lost. "
-                "After each schedule, the protocol continues without further faults.",
+                "A node that loses power restarts at once, and messages on their way from it are "
+                "lost. After each schedule, the protocol continues without further faults.",
                 *(
                     f"Schedule {number}: {story.replace(COORDINATOR, 'the coordinator')}."
                     for number, story in enumerate(stories, 1)

@@ -1,0 +1,138 @@
+"""A puzzle is dealt from the stock, answered in letters, and marked by a worker."""
+
+import uuid
+from dataclasses import replace
+
+import pytest
+from django.core.cache import cache
+
+from academy.privacy import export
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.marking import marks
+from academy.quizzes.models import AttemptItem, QuizSchedule, State
+from academy.quizzes.regrades import modes
+from labs import catalog
+from labs.catalog.raft.node import RaftNode
+from labs.catalog.raft.puzzles import TwoLeaders
+from labs.releases import installed
+from labs.replay import puzzles
+from labs.runs.faults import LabFaulty
+from lessons.item_bank import dealing, question_store, variant_stock
+from lessons.models import Question, Quiz
+from lessons.publishing import revisions
+from lessons.questions.model import Unreadable
+from lessons.questions.types.lab_puzzle import TYPE, list_solution
+from tests.quiz_source import quiz_of, write_inline, write_puzzle
+from tests.web.attempts.test_page_questions import Form
+from tests.web.attempts.test_practice_feedback import HTMX, check, reveal
+from tests.web.questions.test_prepared_runs import fake_runs, site  # noqa: F401
+
+
+def deal(lab="raft", name="two-leaders"):
+    source = "\n".join(write_puzzle(lab, name).splitlines()[1:-1])
+    return TYPE.deal(question_store.parse_question("q-1", source), "seed")
+
+
+def get_letters(item):
+    return TYPE.key_view(None, item.dealt)["value"]
+
+
+def hand_in(item, answer):
+    sent = {1: lifecycle.Sent(answer=answer, base_rev=0)}
+    lifecycle.submit(item.attempt_id, item.attempt.user, uuid.uuid4(), sent)
+    marks.grade(item.attempt_id)
+    item.attempt.refresh_from_db()
+    return marks.graded([item.attempt])[item.attempt_id][0]
+
+
+@pytest.fixture
+def quiz(db, lesson_source):
+    revisions.take_file(lesson_source(extra=quiz_of(write_puzzle())))
+    return Quiz.objects.get()
+
+
+@pytest.fixture
+def item(quiz, taught, alice):
+    school = taught(alice)
+    QuizSchedule.objects.create(school_class=school, quiz=quiz)
+    return lifecycle.begin(alice, quiz, school).items.get()
+
+
+@pytest.mark.quick
+def test_a_solution_is_marked_reviewed_regraded_and_exported(item, alice, as_user):
+    client, verdict = as_user(alice), item.dealt["solution"]["verdict"]
+    variant = dealing.get_variant_id(item.dealt)
+    assert dealing.find_purpose(Question.objects.get(), variant) == dealing.Purpose.MARKS
+    page = client.get(f"/attempts/{item.attempt_id}/").text
+    assert item.dealt["goal"] in page
+    checked = check(client, item, {"moves": get_letters(item)}, headers=HTMX)
+    assert verdict not in page + checked + "".join(export.pieces(alice))
+
+    row = hand_in(item, list_solution(item.dealt))
+    assert row.grade.points == 3 and modes.mark_by(item.question_version, row).fraction == 1
+    assert verdict in row.grade.feedback[0][2]
+    assert row.final.answer[0] in client.get(f"/attempts/{item.attempt_id}/", follow=True).text
+    assert row.final.answer[0] in "".join(export.pieces(alice))
+
+
+def test_an_answer_that_hits_a_fault_waits_for_staff(item, monkeypatch):
+    monkeypatch.setattr(RaftNode, "on_timer", lambda *_: 1 / 0)
+    assert hand_in(item, list_solution(item.dealt)).grade is None
+    assert item.attempt.state == State.NEEDS_REVIEW
+
+
+@pytest.mark.quick
+def test_only_the_offered_letters_are_read_up_to_the_limit():
+    dealt = deal()
+    first, second = map(" ".join, dealt["moves"][:2])
+    assert TYPE.read(None, dealt, {"moves": ["b, a -> B"]}) == [second, first, second]
+    assert TYPE.read(None, dealt, {"moves": [" , "]}) is None
+    for typed in ("A Z", "A 1", "A" * (dealt["steps_max"] + 1), "A\0"):
+        with pytest.raises(Unreadable):
+            TYPE.read(None, dealt, {"moves": [typed]})
+    assert len(TYPE.read(None, deal(name="electable"), {"moves": ["A B A"]})) == 2
+
+
+def test_practice_explains_an_impossible_step_and_keeps_the_solution(quiz, alice, as_user):
+    item, client = lifecycle.begin(alice, quiz).items.get(), as_user(alice)
+    letters, verdict = get_letters(item), item.dealt["solution"]["verdict"]
+    html = check(client, item, {"moves": letters[-1]}, headers=HTMX)
+    assert "only a candidate asks for votes" in html and verdict not in html
+    assert verdict in reveal(client, item, headers=HTMX)
+    assert "3 of 3" in check(client, item, {"moves": letters}, headers=HTMX)
+
+
+def test_a_page_needs_a_worker_only_for_a_new_answer(lesson_source, site, alice, as_user):  # noqa: F811
+    revisions.take_file(lesson_source(extra=write_inline(write_puzzle())))
+    form = Form(as_user(alice))
+    form.press("show")
+    assert "Nobody leads" in form.press(moves="A")
+    site.is_working = False
+    cache.clear()
+    assert "Nobody leads" in Form(form.client).html
+    assert "Try again in a minute" in form.press(moves="A A") and 'value="A A"' in form.html
+    assert AttemptItem.objects.get().tries["count"] == 1
+
+
+def test_an_answer_is_played_by_the_version_that_dealt_it(db, monkeypatch):
+    """The first archive with this version of the lab has no puzzles."""
+    dealt, lab = deal("locks", "lost-updates"), catalog.find("locks")
+    newer = replace(catalog.find("tickets"), version=lab.version + 1, settings=())
+    monkeypatch.setattr(installed, "lab", lambda slug: newer)
+    monkeypatch.setattr(lab.puzzles[0], "judge", None)
+    assert TYPE.grade(None, dealt, list_solution(dealt)).fraction == 1
+    with pytest.raises(LabFaulty, match="no longer here"):
+        puzzles.play_answer(dealt["puzzle"] | {"code": ["locks", 999, 1]}, [])
+
+
+@pytest.mark.parametrize("is_renamed", [False, True])
+def test_a_family_whose_cases_differ_only_in_names_has_a_fixed_key(quiz, monkeypatch, is_renamed):
+    servers = [["1", 4, n == 0] for n in range(3)]
+    if is_renamed:
+        monkeypatch.setattr(
+            TwoLeaders, "draw", lambda _, rng: {"servers": servers, "n": rng.bits()}
+        )
+    stock = variant_stock.open_stock(Question.objects.get().current)
+    while not variant_stock.is_surveyed(stock):
+        variant_stock.add_run(stock)
+    assert Question.objects.get().current.has_fixed_key is is_renamed
