@@ -50,6 +50,7 @@ def test_a_case_has_a_solution_and_any_moves_can_be_played(name):
         puzzle = family(lab, problem.case)
         possible = [search.make_random_move(puzzle, rng) for _ in range(length)]
         answer = [*filter(None, possible), pick(rng, list(puzzle.moves))]
+        answer = answer if family.is_ordered else list(dict.fromkeys(answer))
         replay = search.play(family(lab, problem.case), answer)
         assert len(replay["steps"]) == len(answer)
         assert replay["verdict"] and all(step["result"] for step in replay["steps"])
