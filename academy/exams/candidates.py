@@ -12,7 +12,7 @@ from academy.classes import holds
 from academy.classes.models import SchoolClass
 from academy.exams.models import Exam
 from academy.question_bank.access import select_listed
-from lessons.item_bank import selection
+from lessons.item_bank import ranking, selection
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
 from lessons.questions import registry
@@ -25,25 +25,10 @@ DIFFICULTY_FACTORS = {"easy": 0.75, "medium": 1, "hard": 1.5}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Candidate:
-    version: QuestionVersion
-    part: str  # the title of the exam's last part that it needs, if any
-
-    @property
-    def question(self) -> Question:
-        return self.version.question
-
-    @property
-    def uid(self) -> str:
-        return self.question.uid
-
+class Candidate(ranking.Candidate):
     @property
     def kind(self) -> QuestionType:
         return registry.type_of(self.question.type)
-
-    @property
-    def can_be_memorised(self) -> bool:
-        return self.version.has_fixed_key and not self.question.is_private
 
     @property
     def profile(self) -> Hashable:
@@ -51,7 +36,7 @@ class Candidate:
         question, version = self.question, self.version
         return (
             (version.points, frozenset(version.concepts), version.has_fixed_key),
-            (question.type, question.difficulty, question.is_private),
+            (question.type, question.difficulty, question.is_private, self.skill),
         )
 
     @property

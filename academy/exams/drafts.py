@@ -21,7 +21,7 @@ from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
 from lessons.content import course_files
 from lessons.content.concepts import Concept
-from lessons.item_bank import dealing, question_store, selection, variant_stock
+from lessons.item_bank import dealing, question_store, selection, skills, variant_stock
 from lessons.questions.trials import SURVEY_RUNS
 
 GONE = "has been withdrawn from the bank, or is no longer shared"
@@ -73,6 +73,10 @@ class Draft:
     def memorisable_percent(self) -> int:
         points = (row.points for row in self.rows if row.pool and row.pool[0].can_be_memorised)
         return round(100 * sum(points, Decimal(0)) / (self.points or 1))
+
+    @cached_property
+    def mix(self) -> skills.Mix:
+        return skills.sum_up((row.pool[0].version, row.points) for row in self.rows if row.pool)
 
     @property
     def estimated_minutes(self) -> int:

@@ -115,6 +115,7 @@ def describe_opening(uid: str | None, source: str) -> dict[str, Any]:
             if page.id
         ],
         "difficulties": registry.DIFFICULTIES,
+        "skills": registry.SKILLS,
     }
 
 

@@ -179,6 +179,7 @@ class QuestionType(ABC):
     former_rules: ClassVar[frozenset[str]] = frozenset()  # which only stored versions have
     verdict_words: ClassVar[Mapping[str, str]] = {}  # other words for `right` and `wrong`
     ways_head: ClassVar[str] = "Answer"  # above the labels of `ways_to_answer`
+    skill: ClassVar[str] = ""  # what its questions ask for, unless they have a label
     slowness: ClassVar[float] = 1  # time that simulated students take, beside one choice of a few
 
     # The author's text

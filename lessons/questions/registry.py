@@ -24,7 +24,8 @@ from lessons.questions.variants.variant import Variant
 
 # With hyphens, because all other options of a question about a lab are the lab's parameters.
 PAGES, DIFFICULTY, HINT = "needs-pages", "difficulty-level", "hint-text"
-COMMON = ("type", "points", "concepts", "pool", "why", PAGES, DIFFICULTY, HINT)
+SKILL, SKILLS = "asks-for", ("recall", "calculation", "reasoning")
+COMMON = ("type", "points", "concepts", "pool", "why", PAGES, DIFFICULTY, HINT, SKILL)
 DIFFICULTIES = ("easy", "medium", "hard")
 FORMULAS = "_formulas"  # in the key of a template
 POOL = re.compile(r"[a-z][a-z0-9-]{0,39}")
@@ -197,6 +198,9 @@ def read_plain(raw: Raw) -> Question:
     if (level := raw.options.get(DIFFICULTY, "")) and level not in DIFFICULTIES:
         what = f"The difficulty is {level[:40]!r}."
         problems.append(at(raw, what, one_of(level, DIFFICULTIES), f":{DIFFICULTY}: medium"))
+    if (skill := raw.options.get(SKILL, "")) and skill not in SKILLS:
+        what = f"The question asks for {skill[:40]!r}."
+        problems.append(at(raw, what, one_of(skill, SKILLS), f":{SKILL}: reasoning"))
     answers = parsed(raw, kind)
     prompt_html = raw.render(answers.prompt, raw.body_line)
     if not answers.prompt.strip():

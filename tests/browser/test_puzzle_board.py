@@ -24,7 +24,10 @@ def test_steps_are_arranged_saved_and_played(page, live_site):
     log_in(page, live_site, alice)
     page.set_viewport_size({"width": 390, "height": 900})
     page.goto(f"{live_site}/attempts/{attempt.pk}/")
-    moves, steps = page.locator(".puzzle-moves"), page.locator(".puzzle-steps span")
+    moves, steps = (
+        page.locator(".puzzle-moves"),
+        page.locator(".puzzle-steps li:has(button) > span"),
+    )
     for text in (vote, *early, last, vote):
         moves.get_by_role("button", name=text).click()
     expect(page.get_by_text("Remove one first")).to_be_visible()

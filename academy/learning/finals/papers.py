@@ -15,24 +15,15 @@ from academy.learning.summaries import Summary, sum_up_route
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.site.refusals import Refused
 from lessons.item_bank import selection
-from lessons.models import Question, QuestionVersion
+from lessons.item_bank.ranking import Candidate, rank_candidates
+from lessons.models import Question
 from lessons.routes.files import list_routes
 
 QUESTIONS_MAX = 22  # two for each built-in lesson
 QUESTIONS_MIN = 4  # with fewer, even full marks could be a guess
-QUESTION_S = 70  # a rule of thumb, which has not been measured with students
+QUESTION_S = 120  # a rule of thumb, which has not been measured with students
 PLAN_PREFIX = "class/"
 TOO_FEW = "This route has too few open questions for a final at the moment."
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Candidate:
-    version: QuestionVersion
-    lesson: str  # its number
-
-    @property
-    def uid(self) -> str:
-        return self.version.question.uid
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -91,7 +82,7 @@ class Final:
         criteria = selection.Criteria(pages=self.pages)
         questions = selection.filter_questions(reviews.select_reviewable(path.user), criteria)
         return [
-            Candidate(version=version, lesson=self.find_lesson(question))
+            Candidate(version=version, part=self.find_lesson(question))
             for question in questions
             if (version := question.current)
             if version.points and untaught.isdisjoint(version.concepts)
@@ -156,33 +147,19 @@ def begin_final(final: Final) -> Attempt:
     items = AttemptItem.objects.filter(attempt__user=user).exclude(attempt__final_of="")
     asked = Counter(items.values_list("question_version__question__uid", flat=True))
     paper = draw_paper(final.candidates, asked, secrets.token_hex(16))
-    paper.sort(key=lambda candidate: final.lessons.index(candidate.lesson))
+    paper.sort(key=lambda candidate: final.lessons.index(candidate.part))
     return reviews.ask_questions(user, [candidate.uid for candidate in paper], final_of=final.key)
 
 
 def draw_paper(
     candidates: Sequence[Candidate], asked: Mapping[str, int], seed: str
 ) -> list[Candidate]:
-    """Spreads the questions evenly over the lessons. Within a lesson it prefers variants, then the
-    questions that earlier finals `asked` least, and then other concepts and types than it has.
-    """
+    """Gives each lesson a question in turn, and avoids those that earlier finals `asked`."""
     paper: list[Candidate] = []
-    lessons: Counter[str] = Counter()
-    concepts: set[str] = set()
-    types: set[tuple[str, str]] = set()  # each with its lesson
-
-    def rank(candidate: Candidate) -> tuple[int, ...]:
-        version, times = candidate.version, asked.get(candidate.uid, 0)
-        is_covered = not concepts.isdisjoint(version.concepts)
-        is_alike = (candidate.lesson, version.question.type) in types
-        return lessons[candidate.lesson], version.has_fixed_key, times, is_covered, is_alike
-
-    left = sorted(candidates, key=lambda candidate: selection.derive_seed(seed, candidate.uid))
+    left = {candidate.uid: candidate for candidate in candidates}
     while left and len(paper) < QUESTIONS_MAX:
-        best = min(left, key=rank)
-        left.remove(best)
-        paper.append(best)
-        lessons[best.lesson] += 1
-        concepts.update(best.version.concepts)
-        types.add((best.lesson, best.version.question.type))
+        counts = Counter(candidate.part for candidate in paper)
+        fewest = min(counts[candidate.part] for candidate in left.values())
+        due = (candidate for candidate in left.values() if counts[candidate.part] == fewest)
+        paper.append(left.pop(rank_candidates(due, paper, seed, asked)[0].uid))
     return paper

@@ -43,6 +43,7 @@ RUN_FIELD = "run"  # in a form, and the id under which something is said to it
 class LabChallenge(QuestionType):
     name = "challenge"
     title = "A challenge in a lab"
+    skill = "reasoning"
     example = ":challenge: elect-after-crash"
     options = frozenset({"lab", "scenario", "challenge"})
     any_option = True

@@ -50,6 +50,7 @@ Dealt = Mapping[str, Any]
 class LabPuzzle(QuestionType):
     name = "puzzle"
     title = "A puzzle"
+    skill = "reasoning"
     example = ":puzzle: two-leaders"
     options = frozenset({"lab", "puzzle"})
     can_check = False

@@ -43,6 +43,7 @@ MINUS = str.maketrans("\u2212", "-")
 class Numeric(value_answers.Values):
     name = "numeric"
     title = "A number"
+    skill = "calculation"
     example = "- [x] 150 | Two round trips of 75 ms."
     options = frozenset({"atol", "rtol", "unit", "convert"})
     length_max = value_answers.NUMBER_LENGTH_MAX

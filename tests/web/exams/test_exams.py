@@ -29,7 +29,7 @@ from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
-from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD
+from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD, write_puzzle
 from tests.web.exams.small_bank import publish, publish_small_bank, write_sum
 from tests.web.learning.small_course import make_route
 
@@ -375,3 +375,18 @@ def test_a_copy_of_an_older_class_gets_todays_questions(school):
     school.quiz_schedules.update(hides_variants=True, kept_versions={"q-2-a": 1}, kept_slots=[])
     copied = copy_class(school).quiz_schedules.get()
     assert (copied.hides_variants, copied.kept_versions, copied.kept_slots) == (False, {}, None)
+
+
+def test_a_draft_of_calculations_says_so_and_a_puzzle_balances_and_prints(exam, instructor, ines):
+    assert "misses the aim" in ines.get(locate(exam), follow=True).text
+    publish(4, write_puzzle(), VOTES.replace(":points:", ":asks-for: reasoning\n:points:"))
+    exam.slots = exam.slots[:1]
+    exam.save()
+    for question in Question.objects.filter(lesson__number="9.4"):
+        editing.add_question(exam, instructor, question.uid)
+    assert [asked.skill for asked in load_draft(exam, instructor).sample][1:] == ["reasoning"] * 2
+    assert "misses the aim" not in ines.get(locate(exam), follow=True).text
+    ines.post(locate(exam, "print"), {"count": 1})
+    paper, key = (ines.get(locate(exam, name), {"version": 1}).text for name in ("papers", "keys"))
+    assert 'data-letter="A"' in paper and "Your answer as letters" in paper
+    assert "any other answer that works" in key and "answer-key" not in paper

@@ -126,8 +126,12 @@ def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatc
         draft = load_draft(exam, instructor)
         gain = mean(measure_gain(draft, student) for student in range(STUDENTS))
         print(f"{route}: gain {gain:.1f}, fixed {draft.memorisable_percent} %, {draft.spread}")
+        print(draft.mix)
         gains.append(gain)
         assert 38 <= draft.estimated_minutes <= 45
         assert {asked.part for asked in draft.sample} == {part["title"] for part in parts}
-        assert {"numeric", "predict"} < {asked.question.type for asked in draft.sample}
+        assert {"puzzle", "predict"} < {asked.question.type for asked in draft.sample}
+        assert not (draft.mix.lacks_reasoning or draft.mix.has_excess_calculation)
+        concepts = Counter(slug for asked in draft.sample for slug in asked.version.concepts)
+        assert max(concepts.values()) < 3
     assert max(gains) <= GAIN_MAX

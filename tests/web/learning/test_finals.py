@@ -17,7 +17,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.studio.models import Judgement
 from lessons.content.route_lines import Line
-from lessons.item_bank import dealing
+from lessons.item_bank import dealing, skills
 from lessons.item_bank.task_quizzes import publish_quiz
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
@@ -233,5 +233,7 @@ def test_each_built_in_final_asks_about_every_lesson_of_its_route(alice):
     for slug in files.list_routes():
         final = papers.find_final(Path(alice), slug)
         paper = papers.draw_paper(final.candidates, {}, "seed")
-        lessons = [candidate.lesson for candidate in paper]
+        mix = skills.sum_up((candidate.version, candidate.version.points) for candidate in paper)
+        assert not (mix.lacks_reasoning or mix.has_excess_calculation), slug
+        lessons = [candidate.part for candidate in paper]
         assert all(lessons.count(number) >= 2 for number in final.lessons), slug

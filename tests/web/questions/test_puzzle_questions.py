@@ -1,6 +1,5 @@
 """A puzzle is dealt from the stock, answered in letters, and marked by a worker."""
 
-import uuid
 from dataclasses import replace
 
 import pytest
@@ -39,7 +38,7 @@ def get_letters(item):
 
 def hand_in(item, answer):
     sent = {1: lifecycle.Sent(answer=answer, base_rev=0)}
-    lifecycle.submit(item.attempt_id, item.attempt.user, uuid.uuid4(), sent)
+    lifecycle.submit(item.attempt_id, item.attempt.user, item.attempt.submit_key, sent)
     marks.grade(item.attempt_id)
     item.attempt.refresh_from_db()
     return marks.graded([item.attempt])[item.attempt_id][0]

@@ -12,7 +12,7 @@ import { ask } from "./site.js";
 import { variablesEditor } from "./variants.js";
 
 const PAUSE_MS = 400;
-const [PAGES, DIFFICULTY] = ["needs-pages", "difficulty-level"];
+const [PAGES, DIFFICULTY, SKILL] = ["needs-pages", "difficulty-level", "asks-for"];
 
 const listFields = (form) => (form ? [...form.fields, ...form.variant_fields] : []);
 
@@ -144,9 +144,11 @@ export class QuestionDialog {
       ? "What students must have read. Without any, it is the question’s own page."
       : "What students must have read. An exam on these pages can then draw the question.";
     const levels = this.opened.difficulties.map((level) => [level, level]);
+    const skills = [["", "no label"], ...this.opened.skills.map((skill) => [skill, skill])];
     const fields = [
       el("div", { class: "question-concepts" }, field("Needed pages", menu, help), chips),
       field("Difficulty", select(levels, options[DIFFICULTY] || "medium", this.setter(DIFFICULTY))),
+      field("Asks for", select(skills, options[SKILL] || "", this.setter(SKILL))),
     ];
     return folded("Pages and difficulty", fields, !number || options[PAGES] || options[DIFFICULTY]);
   }
