@@ -4,6 +4,7 @@ A quiz follows corrections to the questions that it takes from the bank. If a ch
 later students another maximum, other concepts or a key that they can memorise, the class keeps the
 earlier version. A quiz that was set before the built-in questions had variants keeps those too,
 until an instructor edits them, and the same holds where a release scores the same text differently.
+A release that only rewords or labels a question of the bank is no correction.
 """
 
 from __future__ import annotations
@@ -65,7 +66,8 @@ def keeps_version(schedule: QuizSchedule, old: QuestionVersion, new: QuestionVer
     if old.source == new.source and old.rule != new.rule:
         return True
     if uid in schedule.quiz.borrowed_uids:
-        return not is_correction(old, new)
+        is_rewrite = is_built_in(new) and (old.spec, old.key) == (new.spec, new.key)
+        return is_rewrite or not is_correction(old, new)
     return uid in schedule.kept_versions and is_built_in(new)
 
 

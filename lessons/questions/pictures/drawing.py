@@ -1,7 +1,9 @@
 """Turns the tables of a prediction into pictures, and places its options in them."""
 
 from collections.abc import Collection, Sequence
+from typing import Any
 
+from labs.engine.measures import Table
 from lessons.questions.pictures import axes, grids, ring
 from lessons.questions.pictures.rows import Layout, StoredTable, describe_row
 
@@ -13,6 +15,15 @@ KINDS = {  # the template and the layout
     "spacetime": ("space_time", grids.lay_out_space_time),
     "ring": ("ring", ring.lay_out_ring),
 }
+
+
+def encode_table(table: Table) -> dict[str, Any]:
+    return {
+        "title": table.title,
+        "columns": list(table.columns),
+        "rows": [list(row) for row in table.rows],
+        **({"diagram": table.diagram.encode()} if table.diagram else {}),
+    }
 
 
 def draw_table(table: StoredTable) -> Layout:

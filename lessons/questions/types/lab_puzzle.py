@@ -39,7 +39,6 @@ from lessons.questions.model import (
 )
 from lessons.questions.pictures import drawing
 from lessons.questions.pictures.replays import draw_replay
-from lessons.questions.types.predict import plain
 
 FIELD = "moves"
 # More than the third that a family should keep to, because a stock is only a sample of it.
@@ -100,7 +99,7 @@ class LabPuzzle(QuestionType):
             "puzzle": {"name": name, "case": case, "code": [lab.slug, lab.version, ENGINE_VERSION]},
             "goal": brief.goal,
             "rules": list(brief.rules),
-            "tables": list(map(plain, brief.tables)),
+            "tables": list(map(drawing.encode_table, brief.tables)),
             "moves": [[move.actor, move.action] for move in puzzle.moves.values()],
             "is_ordered": family.is_ordered,
             "is_limited": family.is_limited,

@@ -18,7 +18,7 @@ from django.utils.html import format_html, format_html_join
 from labs import runs
 from labs.engine.definition import ENGINE_VERSION
 from labs.engine.errors import LabError
-from labs.engine.measures import MOMENT_US_MAX, Table
+from labs.engine.measures import MOMENT_US_MAX
 from labs.replay import predictions
 from lessons.content.problems import Problem
 from lessons.questions import (
@@ -288,7 +288,7 @@ class Predict(QuestionType):
             "unit": measure.unit,
             "options": [] if measure.kind == "number" else list(looked.measured.options),
             "told": labs.in_words(lab, all_values, told),
-            "tables": [plain(one) for one in looked.tables],
+            "tables": [drawing.encode_table(one) for one in looked.tables],
             "facts": predictions.facts(asked, looked, lab),
         }
 
@@ -419,13 +419,7 @@ class Predict(QuestionType):
         return student.dice.choice(others) if others else None
 
 
-def plain(table: Table) -> dict[str, Any]:
-    return {
-        "title": table.title,
-        "columns": list(table.columns),
-        "rows": [list(row) for row in table.rows],
-        **({"diagram": table.diagram.encode()} if table.diagram else {}),
-    }
+plain = drawing.encode_table  # the former name
 
 
 def list_settings(dealt: Mapping[str, Any]) -> list[list[str]]:

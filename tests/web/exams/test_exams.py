@@ -377,6 +377,17 @@ def test_a_copy_of_an_older_class_gets_todays_questions(school):
     assert (copied.hides_variants, copied.kept_versions, copied.kept_slots) == (False, {}, None)
 
 
+def test_a_set_exam_keeps_a_question_that_a_release_rewords(exam, instructor, monkeypatch):
+    schedule = setting.set_exam(exam, instructor, rules={})
+    old = Question.objects.get(uid="q-1-a").current_id
+    reworded = write_sum("q-1-a").replace("plus", "and")
+    monkeypatch.setattr("lessons.content.course_files.read_built_in_text", lambda: reworded)
+    monkeypatch.setattr("lessons.content.course_files.built_in_questions", frozenset)
+    publish(1, reworded, write_sum("q-1-b"), write_sum("q-1-c"))
+    schedule.refresh_from_db()
+    assert schedule.kept_versions == {"q-1-a": old}
+
+
 def test_a_draft_of_calculations_says_so_and_a_puzzle_balances_and_prints(exam, instructor, ines):
     assert "misses the aim" in ines.get(locate(exam), follow=True).text
     publish(4, write_puzzle(), VOTES.replace(":points:", ":asks-for: reasoning\n:points:"))

@@ -121,7 +121,7 @@ def test_a_visitor_takes_a_final_of_practice_variants_from_the_routes_pages(cour
 
 def test_next_and_the_home_page_lead_to_the_final_and_then_to_the_results(hers):
     assert f'href="{END}"' in hers.get("/path/").text
-    assert "Next: The final, 10 min" in hers.get("/quizzes/two/").text
+    assert "Next: The final, 20 min" in hers.get("/quizzes/two/").text
     take_final(hers)
     assert "Next: Your results" in hers.get("/quizzes/two/").text
 
