@@ -8,7 +8,7 @@ from functools import partial
 
 from labs.catalog.sharding.experiments.handover import PAYERS, PAYMENT, list_accounts
 from labs.catalog.sharding.messages import Answer, Request
-from labs.catalog.sharding.shard import WORKER
+from labs.catalog.sharding.state import WORKER
 from labs.engine.definition import Lab
 from labs.engine.diagrams import Tiles
 from labs.engine.measures import Table
