@@ -5,6 +5,7 @@ and adds the data directory's `settings.env`. `.env.example` names every variabl
 import json
 import logging
 import re
+from collections import ChainMap
 from pathlib import Path
 
 import environ
@@ -23,7 +24,7 @@ from lessons.own_folders import lesson_folders
 BASE_DIR = ROOT
 YEAR_S = 365 * 24 * 3600
 env = environ.Env()
-env.ENVIRON = env.ENVIRON | site_address.derive_variables(env.ENVIRON)
+env.ENVIRON = ChainMap(site_address.derive_variables(env.ENVIRON), env.ENVIRON)
 
 
 # What the site keeps on this machine: the servers' data, secrets, logs, backups, collected static
