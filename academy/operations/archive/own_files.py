@@ -36,7 +36,7 @@ def find_labs(data: DataDirectory) -> dict[str, Path]:
 
 
 def find_lesson_files(data: DataDirectory) -> dict[str, Path]:
-    files = {}
+    files: dict[str, Path] = {}
     for folder in [data.restored_lessons, *list_folders(data, "LESSONS_DIR", "academy.lessons")]:
         inner = (path for name in LESSON_FOLDERS for path in walk_files(folder / name))
         files |= {str(path.relative_to(folder)): path for path in (*folder.glob("*.md"), *inner)}

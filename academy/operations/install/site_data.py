@@ -30,7 +30,7 @@ def check_directory(data: DataDirectory, account: Account | None) -> None:
 
 def check_settings(data: DataDirectory, own_urls: set[str]) -> None:
     values = settings_file.read_values(data.settings_file, complain)
-    names = [name for name in ("ALLOWED_HOSTS", "HTTPS") if name in values]
+    names: list[str] = [name for name in ("ALLOWED_HOSTS", "HTTPS") if name in values]
     names += ["SITE_URL"] if values.get("SITE_URL") not in {None, *own_urls} else []
     names += ["DEBUG"] if values.get("DEBUG") == "1" else []
     if names:
