@@ -168,7 +168,7 @@ def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
         return redirect(request.get_full_path())
     allowed = candidates.select_allowed(exam.school_class, user)
     if form.cleaned_data["source"] == "own":
-        allowed = allowed.filter(owner=user)
+        allowed = allowed.filter(owner=user.pk)
     questions = candidates.search_questions(allowed, user, form.build_criteria(exam))
     questions = questions.filter(*map(match_word, form.cleaned_data["words"].split()))
     ordered = questions.order_by("-is_private", "current__has_fixed_key", "pk")
