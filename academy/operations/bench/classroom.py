@@ -322,7 +322,9 @@ class Classroom:
 
         self.visits.clear()
         if await asyncio.wrap_future(self.database.submit(release_results)):
-            await asyncio.gather(*(look(student) for student in self.people if student.receipt))
+            await asyncio.gather(
+                *(look(student) for student in self.people if student.receipt_page)
+            )
         return summed(list(self.visits), percentiles)
 
     async def marking(self) -> float | None:

@@ -109,7 +109,7 @@ class Student(Browser):
         self.refused_at: list[float] = []  # when answers were sent that the site called late
         self.busy = 0  # how often the site was busy, so that the request was repeated
         self.status = NO_ANSWER  # of the last visit
-        self.receipt = b""  # the page after the hand-in
+        self.receipt_page = b""  # the page after the hand-in
 
     def ask(
         self, method: str, path: str, body: bytes, headers: dict[str, str]
@@ -245,8 +245,8 @@ class Student(Browser):
         for question in self.page.questions:
             fields |= question.answer
         for _ in range(self.sends):
-            self.receipt = self.send_answers("hand in", "submit/", fields)
-        return b"receipt" in self.receipt.lower()
+            self.receipt_page = self.send_answers("hand in", "submit/", fields)
+        return b"receipt" in self.receipt_page.lower()
 
     def send_answers(self, what: str, route: str, fields: dict[str, str]) -> bytes:
         """Tries again as the page's script does. Each failure still counts as a failed visit."""
@@ -260,7 +260,7 @@ class Student(Browser):
 
     def wait_for_results(self) -> None:
         """Follows a receipt that polls until the marks are there."""
-        page = self.receipt
+        page = self.receipt_page
         for _ in range(POLLS_MAX):
             if not (poll := POLL.search(page)):
                 return
