@@ -138,6 +138,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "django_structlog.middlewares.RequestMiddleware",
     "academy.quizzes.pages.lost_session.AskForLogin",
+    "academy.quiz_management.confirmations.ask_before_ending_attempts",
     "academy.student_view.middleware.apply_student_view",  # last: the others see the real account
 ]
 

@@ -22,7 +22,6 @@ from academy.planning import copies, section_dates
 from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
 from academy.quiz_management.closed_practice import count_closed_questions
-from academy.quiz_management.confirmations import ask_before_ending_attempts
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.schedules import placements, policy, rule_warnings
 from academy.site.refusals import Refused
@@ -93,7 +92,6 @@ def section_quizzes(request: HttpRequest, pk: int, section: int) -> HttpResponse
 
 @login_required
 @require_http_methods(["GET", "POST"])
-@ask_before_ending_attempts
 def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> HttpResponse:
     held = managed_section(request, pk, section)
     quiz = schedule_of(held.school_class, schedule)
@@ -152,7 +150,6 @@ def with_accommodations(people: Iterable[RosterDetails]) -> list[tuple[RosterDet
 @login_required
 @require_http_methods(["GET", "POST"])
 @never_cache
-@ask_before_ending_attempts
 def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """One student's, and what it comes to in each quiz."""
     found = managed(request, pk)

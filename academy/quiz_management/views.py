@@ -21,7 +21,6 @@ from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.formats.plurals import counted
 from academy.quiz_management import frame, overview, scheduling
-from academy.quiz_management.confirmations import ask_before_ending_attempts
 from academy.quiz_management.forms import OverrideForm, ReasonForm, ScheduleForm
 from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
@@ -113,7 +112,6 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-@ask_before_ending_attempts
 def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """Its rules. They hold for attempts in progress and for those handed in as well."""
     found = managed(request, pk)
@@ -227,7 +225,6 @@ def students(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@ask_before_ending_attempts
 def student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
     """One student's rules, what they were before, and others from now on."""
     found = managed(request, pk)

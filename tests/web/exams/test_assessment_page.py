@@ -198,8 +198,17 @@ def test_settings_keep_what_a_form_leaves_out(exam, ines):
     assert saved.due_at == saved.closes_at == schedule.closes_at - HOUR
 
 
+def test_archiving_during_an_exam_asks_a_browser_but_not_a_script(midterm, school, ines, alice):
+    begin(midterm, alice)
+    for accept, is_archived in (("text/html", False), ("*/*", True)):
+        reply = ines.post(f"/classes/{school.pk}/archive/", headers={"Accept": accept})
+        school.refresh_from_db()
+        assert school.archived == is_archived == ("End 1 attempt" not in reply.text)
+
+
 @pytest.mark.parametrize("name", ["change", "student"])
 def test_a_change_that_would_end_an_attempt_asks_first(midterm, school, ines, alice, name):
+    ines.defaults["HTTP_ACCEPT"] = "text/html"
     begin(midterm, alice)
     Attempt.objects.update(started_at=timezone.now() - HOUR / 3)
     if name == "change":

@@ -105,7 +105,7 @@ def test_a_section_takes_a_quiz_at_its_own_time(ines, school, evening, scheduled
     assert policy.for_user(schedule, bob).shows("key", closes)
     assert embargoes.of(schedule.quiz.uids, bob, ahead()).until == closes
     assert [one.deadline for one in list_agendas(Path(alice))[0].assignments] == [closes]
-    ines.post(address, {"do": "back", "end_attempts": 1})
+    ines.post(address, {"do": "back"})
     assert Attempt.objects.get().is_over and not embargoes.schedules(ahead())
 
 

@@ -412,7 +412,7 @@ def test_who_changes_rules_is_told_how_many_attempts_are_in_progress(
     said = page(ines.post(path, RULES | {"time_limit": "120"}, follow=True))
     assert "They also apply to 2 attempts in progress." in said and "ended" not in said
     Attempt.objects.filter(pk=running[0].pk).update(started_at=ago(minutes=10))
-    said = page(ines.post(path, RULES | {"time_limit": "5", "end_attempts": 1}, follow=True))
+    said = page(ines.post(path, RULES | {"time_limit": "5"}, follow=True))
     assert (
         "They also apply to 2 attempts in progress. 1 of them ended: by these rules the time "
         "was up." in said
