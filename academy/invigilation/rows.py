@@ -14,6 +14,7 @@ from academy.formats.plurals import counted
 from academy.invigilation import student_actions
 from academy.invigilation.seats import MINUTE, Kind, Seat
 from academy.quizzes.models import Mode
+from academy.quizzes.models.attempts import EndReason
 
 LATE = timedelta(minutes=5)  # after the opening; from then on, an empty seat needs the staff
 AT_THE_DOOR = timedelta(minutes=10)  # for which a refusal does
@@ -93,6 +94,8 @@ def describe_state(seat: Seat) -> tuple[str, str]:
         return WAITING, f"Make-up {format_when(seat.make_up_at, seat)}"
     if attempt and attempt.submitted_at:
         ending = "Time ran out" if attempt.has_timed_out else "Submitted"
+        if attempt.finalize_reason == EndReason.STAFF:
+            ending = "Ended by staff"
         return SUBMITTED, f"{ending} {format_when(attempt.submitted_at, seat)}"
     if seat.schedule.mode == Mode.PAPER:
         return WAITING, "On paper"
@@ -133,6 +136,8 @@ def is_absent(seat: Seat) -> bool:
 def list_notes(seat: Seat) -> Iterator[str]:
     if seat.refusal:
         yield describe_refusal(seat)
+    if seat.excluded and not seat.attempt:
+        yield "An earlier attempt was excluded"
     if seat.is_admitted and seat.may_enter:
         yield "Admitted without the code"
     if moves := [event.at for event in seat.events if event.kind == Kind.MOVED]:
@@ -166,7 +171,8 @@ def describe_extra_time(seat: Seat) -> str:
     factor = (seat.override and seat.override.time_factor) or seat.enrolment.time_factor
     if factor and own_s == int(usual_s * factor):
         return f"\N{MULTIPLICATION SIGN} {factor.normalize():f}"
-    return f"+ {format_span(timedelta(seconds=own_s - usual_s))}"
+    extra = timedelta(seconds=own_s - usual_s)
+    return f"+ {format_span(extra)}" if extra >= MINUTE else ""
 
 
 def describe_contact(seat: Seat) -> str:

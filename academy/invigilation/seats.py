@@ -44,6 +44,7 @@ class Seat:
     override: PolicyOverride | None
     at: datetime
     attempt: Attempt | None = None  # the one in progress, or else the last that counts
+    excluded: Attempt | None = None  # the last that does not count
     used: int = 0  # attempts
     answered: int = 0
     size: int = 0
@@ -112,7 +113,8 @@ class Seat:
         if not (self.attempt and self.ends_at) or self.attempt.reopened_until:
             return 0
         limit = timedelta(seconds=self.rules.time_limit_s or 0)
-        return max(0, (self.attempt.started_at + limit - self.ends_at) // MINUTE)
+        short = self.attempt.started_at + limit - self.ends_at
+        return round(short / MINUTE) if short >= MINUTE else 0
 
     @property
     def code(self) -> str:
@@ -153,8 +155,11 @@ def match_users(users: Iterable[int]) -> Func:
 
 def add_attempts(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     attempts = late_answers.select_attempts(schedule).filter(match_users(seats))
-    for attempt in attempts.exclude(state=State.VOIDED).order_by("number"):
+    for attempt in attempts.order_by("number"):
         seat = seats[attempt.user_id]
+        if attempt.state == State.VOIDED:
+            seat.excluded = attempt
+            continue
         seat.used += attempt.is_used_up
         if not seat.is_writing:
             seat.attempt = attempt

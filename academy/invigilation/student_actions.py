@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from decimal import Decimal
 from typing import Any, ClassVar
 
 from django import forms
@@ -18,13 +19,15 @@ from academy.help_requests import inbox, sending
 from academy.help_requests.forms import ReplyForm
 from academy.invigilation.seats import Kind, Seat
 from academy.quiz_management import extra_time, scheduling
-from academy.quiz_management.fields import ReasonField
+from academy.quiz_management.fields import ExactField, ReasonField
 from academy.quiz_management.forms import ReopenForm
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.marking import displaced_answers, reopening
+from academy.quizzes.marking import displaced_answers, interventions, reopening
 from academy.quizzes.models import Attempt, Mode
+from academy.quizzes.models.schedules import TIME_FACTOR_MAX
 from academy.quizzes.pages import presentation
 from academy.quizzes.rooms import entry
+from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 
 TO_SETTLE = timedelta(minutes=10)  # a make-up is open for this much longer than its time limit
@@ -74,6 +77,9 @@ class Action:
 
     def apply(self, data: dict[str, Any]) -> str:
         raise NotImplementedError
+
+    def copy_own_rules(self) -> dict[str, Any]:
+        return {name: getattr(self.seat.override, name, None) for name in scheduling.OVERRIDABLE}
 
     def decide_cell(self, state: str, reason: str) -> None:
         column = cell_values.add_schedule(self.schedule)
@@ -167,6 +173,36 @@ class AddTime(Action):
         return f"Added {counted(data['minutes'], 'minute')} for {self.name}."
 
 
+class FactorForm(forms.Form):
+    time_factor = ExactField(
+        Decimal(1), TIME_FACTOR_MAX, "a number", label="Time limit multiplied by"
+    )
+    reason = ReasonField(initial="You are entitled to extra time.")
+
+
+class AllowExtraTime(Action):
+    key, title, form_class = "factor", "Allow extra time", FactorForm
+    hint = "This applies only to this assessment. The student's closing time moves with the limit."
+
+    @staticmethod
+    def fits(seat: Seat) -> bool:
+        is_timed = seat.schedule.mode != Mode.PAPER and seat.rules.time_limit_s is not None
+        is_ahead = seat.attempt is None and seat.rules.goes_on(seat.at)
+        has_own_end = seat.override and (seat.override.due_at or seat.override.closes_at)
+        return is_timed and is_ahead and not has_own_end
+
+    def suggest(self) -> dict[str, Any]:
+        present = self.copy_own_rules()["time_factor"] or self.seat.enrolment.time_factor
+        return {"time_factor": present or Decimal("1.5")}
+
+    def apply(self, data: dict[str, Any]) -> str:
+        own = self.copy_own_rules() | data
+        own["exact"] = bool(self.seat.override and self.seat.override.exact)
+        scheduling.override(self.schedule, self.student, actor=self.actor, **own)
+        minutes = (policy.for_user(self.schedule, self.student).time_limit_s or 0) / 60
+        return f"The time limit of {self.name} is now {minutes:g} min."
+
+
 class Admit(Action):
     key, title, is_for_assistants = "admit", "Admit", True
     hint = (
@@ -194,6 +230,23 @@ class WithdrawAdmission(Action):
     def apply(self, data: dict[str, Any]) -> str:
         entry.withdraw_admission(self.schedule, self.student)
         return f"{self.name} needs the code again."
+
+
+class EndForm(forms.Form):
+    reason = ReasonField()
+
+
+class End(Action):
+    key, title, form_class = "end", "End the attempt", EndForm
+    hint = "The saved answers are submitted and marked. You can reopen the attempt later."
+
+    @staticmethod
+    def fits(seat: Seat) -> bool:
+        return seat.is_writing
+
+    def apply(self, data: dict[str, Any]) -> str:
+        interventions.end(self.attempt.pk, actor=self.actor, **data)
+        return f"The attempt of {self.name} has ended."
 
 
 class Reopen(Action):
@@ -259,10 +312,7 @@ class SetMakeUp(Action):
         seat, held = self.seat, scheduling.lock(self.schedule)
         if lifecycle.in_progress(self.student, held.quiz, held.school_class):
             raise Refused(NO_LONGER)
-        own: dict[str, Any] = {
-            name: getattr(seat.override, name, None) for name in scheduling.OVERRIDABLE
-        }
-        own |= data | {"due_at": data["closes_at"]}
+        own = self.copy_own_rules() | data | {"due_at": data["closes_at"]}
         if seat.rules.attempts_max and seat.used >= seat.rules.attempts_max:
             own["attempts_max"] = seat.used + 1
         scheduling.override(held, self.student, actor=self.actor, **own)

@@ -173,7 +173,8 @@ def carry_out(
     except Refused as refused:
         form.add_error(None, str(refused))
         return None
-    if form.fields.keys() & {"minutes", "closes_at"}:  # somebody may now write after keys appear
+    # Somebody may now write after the keys appear.
+    if form.fields.keys() & {"minutes", "closes_at", "time_factor"}:
         text = f"{text} {rule_warnings.others_still_answer(schedule, policy.now()) or ''}".strip()
     if is_from_script(request):
         return JsonResponse({"done": text})

@@ -91,7 +91,7 @@ class Student(Person):
         saved(self.page)
 
     def submit(self):
-        self.choose("Submit")
+        self.choose("Submit", "Submit now")
         self.has_only_a_receipt()
 
     def has_only_a_receipt(self):

@@ -83,11 +83,17 @@ def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     if found.state == State.IN_PROGRESS:
         rows = presentation.rows(found)
         blank = list_doubts(rows) if CONFIRM in request.GET else []
-        return answering(request, found, rows, blank=blank)
+        confirms = CONFIRM in request.GET and always_confirms(found)
+        return answering(request, found, rows, blank=blank, confirms=confirms)
     continued = getattr(found, "continued_by", None) if found.state == State.VOIDED else None
     if continued is not None and continued.state == State.IN_PROGRESS:
         return redirect("quizzes:attempt", continued.pk)
     return over(request, found)
+
+
+def always_confirms(found: Attempt) -> bool:
+    """In a room, a stray click must not end the exam, even if every question is answered."""
+    return bool(found.device)
 
 
 def list_doubts(rows: list[presentation.Row]) -> list[presentation.Doubt]:
@@ -243,8 +249,8 @@ def submit(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     blank = presentation.doubts(items, sent)
     if trouble := save_all(request, found, sent):
         return trouble
-    if blank and request.POST.get("do") == "submit":
-        return answering(request, found, presentation.rows(found), blank=blank)
+    if (blank or always_confirms(found)) and request.POST.get("do") == "submit":
+        return answering(request, found, presentation.rows(found), blank=blank, confirms=True)
     tell_saved(request, [slot for slot in sent if sent[slot].is_unreadable])
     return redirect("quizzes:attempt", pk)
 
@@ -257,7 +263,10 @@ def read_submission(request: HttpRequest, items: Mapping[int, AttemptItem]) -> d
     """Raises Undecided."""
     sent, is_sure = in_form(request, items), bool(request.POST.get("sure"))
     action = request.POST.get("do", "submit" if is_sure else "save")
-    is_wanted = action == "submit" and (is_sure or not presentation.doubts(items, sent))
+    confirms = any(always_confirms(item.attempt) for item in items.values())
+    is_wanted = action == "submit" and (
+        is_sure or not (confirms or presentation.doubts(items, sent))
+    )
     if not is_wanted and all(item.attempt.state == State.IN_PROGRESS for item in items.values()):
         raise Undecided
     return sent

@@ -9,6 +9,7 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Role
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
+from academy.quizzes.marking import interventions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy
 from tests.web.rooms.room_steps import (
@@ -54,10 +55,33 @@ def test_the_time_lost_to_a_dead_laptop_is_offered_once(exam, attempt, as_user, 
 
 
 def test_a_late_arrival_is_offered_what_the_closing_takes(exam, laptop, ines, alice):
-    QuizSchedule.objects.update(due_at=None, closes_at=timezone.now() + 33 * MINUTE)
+    QuizSchedule.objects.update(due_at=None, closes_at=timezone.now() + 33.3 * MINUTE)
     enter(laptop, exam)
     assert "began late, 12 min short" in read_row(ines, exam, alice)
     assert 'name="minutes" value="12"' in ines.get(locate(exam, alice)).text
+    act(ines, exam, alice, "time", minutes=12, reason="Bus.")
+    assert read_row(ines, exam, alice).endswith(" min just now")
+
+
+def test_extra_time_is_allowed_before_the_start_and_moves_the_closing(exam, ines, bob):
+    assert act(ines, exam, bob, "factor", time_factor="0.5", reason="Letter.").status_code == 422
+    for _ in "12":
+        reply = act(ines, exam, bob, "factor", time_factor="1.5", reason="Letter.")
+        assert "is now 67.5 min" in reply.json()["done"]
+    assert policy.for_user(exam, bob).closes_at >= exam.closes_at + 22.5 * MINUTE
+
+
+def test_the_row_tells_of_an_attempt_that_staff_ended_or_excluded(
+    exam, attempt, ines, alice, instructor
+):
+    assert [act(ines, exam, alice, "end", reason="At home.").status_code for _ in "12"] == [
+        200,
+        422,
+    ]
+    assert "Ended by staff" in read_row(ines, exam, alice)
+    interventions.void(attempt.pk, actor=instructor, reason="At home.")
+    assert "attempt was excluded" in read_row(ines, exam, alice)
+    assert str(attempt.pk) in ines.get(locate(exam, alice)).text
 
 
 def test_a_notice_reaches_the_exam(exam, attempt, laptop, ines):
@@ -132,7 +156,7 @@ def test_an_assistant_admits_but_changes_no_rules(
     assert assistant.get(f"{locate(exam)}code/").status_code == 200
     assert act(assistant, exam, alice, "admit").status_code == 200
     assert act(assistant, exam, outsider, "admit").status_code == 404
-    for action in ("time", "review", "make_up", "excuse", "unexcuse"):
+    for action in ("time", "factor", "end", "review", "make_up", "excuse", "unexcuse"):
         assert act(assistant, exam, alice, action).status_code == 403
     for path in ("code/", "time/", "notice/"):
         assert assistant.post(locate(exam) + path).status_code == 403
