@@ -16,6 +16,7 @@ from academy.classes.staff_views import managed
 from academy.quiz_management import curving
 from academy.quiz_management.fields import ExactField, ReasonField
 from academy.quiz_management.views import schedule_of, taught
+from academy.quizzes.models import RegradeRun
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.site.refusals import Refused
 
@@ -89,6 +90,7 @@ def render_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse
         "form": form,
         "decision": decision if wanted not in (None, present) else None,
         "preview": curving.preview_curve(assessment, wanted or present),
+        "is_regrading": assessment.rules.filter(state=RegradeRun.State.APPLYING).exists(),
         "history": curving.list_history(assessment),
     }
     status = 422 if form.errors or decision.errors else 200

@@ -183,7 +183,7 @@ def add_the_curve(ines):
 
 
 def export_grades(ines):
-    ines.choose("Gradebook", "Export grades")
+    ines.choose("Export grades")
     with ines.page.expect_download() as download:
         ines.choose("CSV with commas")
     rows = csv.DictReader(download.value.path().read_text(encoding="utf-8-sig").splitlines())

@@ -125,7 +125,10 @@ def listed(value: Any, names: Mapping[str, str]) -> str:
         return ("; " if any(isinstance(one, list | dict) for one in value) else ", ").join(
             listed(one, names) for one in value
         )
-    return f"{value} “{names[value]}”" if value in names else str(value)
+    if value not in names:
+        return str(value)
+    letter = f"{value} " if len(value) == 1 else ""  # the editor's random ids mean nothing
+    return f"{letter}“{names[value]}”"
 
 
 def plain(value: Any) -> str:

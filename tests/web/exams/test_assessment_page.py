@@ -18,6 +18,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.pages import presentation
+from academy.quizzes.regrades import question_changes
 from lessons.models import Question, Quiz
 from tests.quiz_source import ESSAY, VOTES
 from tests.web.exams.small_bank import publish, write_sum
@@ -157,6 +158,13 @@ def test_a_doubtful_question_comes_first_and_its_regrades_keep_the_points(
         preview = ines.post(root + path, sent | choice, follow=True)
         assert preview.text.count("30 % to 100 %") == 4  # the mean and each student
         assert {delta.new_max for delta in preview.context["page"]} == {most}
+    assert "still changing" not in ines.get(part(midterm, "results")).text
+    midterm.rules.filter(mode="drop_item").update(state="applying")
+    assert "still changing" in ines.get(part(midterm, "results")).text
+
+
+def test_a_changed_key_is_shown_without_the_editors_ids():
+    assert question_changes.said(["2280f7"], {"2280f7": "Two"}) == "“Two”"
 
 
 def test_queries_do_not_grow_with_the_students(midterm, ines, students):
