@@ -337,9 +337,11 @@ def main() -> None:
     command = sys.argv[1] if len(sys.argv) > 1 else "help"
     if command != "install":
         work_as_owner()
-    elif VENV.exists() and VENV.stat().st_uid != os.geteuid() and not complete("site"):
-        # `install` stays root, so a child updates the environment as its owner.
-        subprocess.run([sys.executable, __file__, "--version"])
+    else:
+        os.umask(0o022)  # the service's account must be able to read the requirements
+        if VENV.exists() and VENV.stat().st_uid != os.geteuid() and not complete("site"):
+            # `install` stays root, so a child updates the environment as its owner.
+            subprocess.run([sys.executable, __file__, "--version"])
     if (
         Path(sys.prefix).resolve() != VENV.resolve()
         and os.environ.get("ACADEMY_PYTHON") != "system"

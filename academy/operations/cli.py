@@ -172,6 +172,8 @@ def settle_own_folders() -> None:
 
 
 def hint(error: OSError) -> str:
+    if isinstance(error, PermissionError) and os.environ.get("ACADEMY_COMMAND"):
+        return f"The site runs as the owner of {data_directory()}, who needs access to that path."
     if isinstance(error, PermissionError):
         return (
             "The directory belongs to another account. Run the command as that account, or "

@@ -12,8 +12,8 @@ import pytest
 from msgspec.structs import replace
 
 from academy.operations.install import contents, main, programs, proxy_check, server
-from academy.operations.install.layout import PROXY, SITE, Choices, Layout
-from academy.operations.install.options import load_choices
+from academy.operations.install.layout import DATA, PROXY, SITE, Choices, Layout
+from academy.operations.install.options import format_options, load_choices
 from academy.operations.launch.configuration.settings_file import read_values
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
@@ -99,6 +99,46 @@ def test_it_can_be_repeated_and_undone_and_leaves_edited_files_alone(install, pr
     install("--undo", "--yes")
     assert list(filter(Path.exists, contents.render_files(layout))) == [layout.caddyfile]
     assert take_snapshot(data.path) == kept
+
+
+@needs_caddy
+def test_undoing_prints_the_options_that_it_forgets(install, prefix, certified, capsys):
+    own = ("--certificate", certified.certificate, "--key", certified.key)
+    install("--domain", DOMAIN, "--yes", *own)
+    before = load_choices(prefix)
+    install("--undo", "--yes")
+    main.main([*capsys.readouterr().out.rpartition(" install ")[2].split(), "--yes"])
+    assert load_choices(prefix) == before
+    assert "--data /srv/site" in format_options(Layout(replace(CHOICES, data="/srv/site")))
+
+
+def test_the_steps_say_whether_the_site_is_new(install, prefix, capsys):
+    install("--domain", DOMAIN, "--dry-run")
+    assert "create a new site" in capsys.readouterr().out
+    (prefix / DATA).mkdir(parents=True)
+    DataDirectory(prefix / DATA).secret_key()
+    install("--domain", DOMAIN, "--dry-run")
+    assert "keep the site" in capsys.readouterr().out
+
+
+def test_the_data_must_be_where_the_service_can_write(tmp_path, monkeypatch):
+    server.check_data_path(tmp_path / "new/site", None)
+    with pytest.raises(LaunchError, match="could not write"):
+        server.check_data_path(Path("/usr/local/academy"), None)
+    monkeypatch.setattr(server, "reachable", lambda path, account: path != tmp_path)
+    with pytest.raises(LaunchError, match="could not write"):
+        server.check_data_path(tmp_path / "new/site", None)
+
+
+def test_a_service_that_does_not_start_says_how_to_go_on(monkeypatch):
+    def run(*command):
+        if "restart" in command:
+            raise LaunchError("It failed.")
+
+    monkeypatch.setattr(programs, "run", run)
+    machine = server.Server(Layout(CHOICES))
+    with pytest.raises(LaunchError, match=r"stay enabled.*journalctl.*--undo"), machine.start():
+        pass
 
 
 @pytest.mark.needs("caddy", "systemd")

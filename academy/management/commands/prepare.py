@@ -23,7 +23,7 @@ from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
 from academy.quizzes.preparation.tasks import stock_set_quizzes
-from academy.runtime.paths import COMMAND, HERE, command_line
+from academy.runtime.paths import HERE, TYPED, command_line
 from academy.site.database.roles import grant_jail_rights
 from labs.runs.versions import archive_own_labs
 from lessons.models import FileFault
@@ -148,7 +148,7 @@ def refuse_newer(applied: Iterable[tuple[str, str]]) -> None:
         raise CommandError(
             "The database was upgraded by a newer version of Academy: this one does not know "
             f"{named(newer)}. Nothing was changed. Update {HERE}, or restore the backup that "
-            f"was made before the upgrade: {COMMAND} restore FILE --replace, where FILE is in "
+            f"was made before the upgrade: {TYPED} restore FILE --replace, where FILE is in "
             f"{DataDirectory().backups}"
         )
 

@@ -25,7 +25,7 @@ from academy.operations.archive.backup import backup, list_site_tables, stamped,
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.operations.launch.data_directory import DataDirectory, write_private
 from academy.operations.launch.processes import error_message
-from academy.runtime.paths import COMMAND, command_line
+from academy.runtime.paths import TYPED, command_line
 
 ALL_TABLES = """
     SELECT schemaname, tablename FROM pg_tables
@@ -111,7 +111,7 @@ def exchange(path: Path, keep_old: bool = False, say: Callable[[str], object] = 
             allow_connections(server, old)
             say(
                 f"The previous database is kept as {old}. When you no longer need it, run: "
-                f"{COMMAND} dbshell -- -c 'DROP DATABASE \"{old}\"'"
+                f"{TYPED} dbshell -- -c 'DROP DATABASE \"{old}\"'"
             )
         else:
             drop(server, old)

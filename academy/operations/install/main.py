@@ -6,13 +6,19 @@ from pathlib import Path
 
 from academy.operations.install import contents, owned_files, proxy_check, site_data
 from academy.operations.install.layout import Layout
-from academy.operations.install.options import load_choices, parse_options, settle_choices
+from academy.operations.install.options import (
+    format_options,
+    load_choices,
+    parse_options,
+    settle_choices,
+)
 from academy.operations.install.server import Server
 from academy.operations.install.trial import Trial
 from academy.operations.launch.configuration import login_policy, settings_file
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.terminal import say
+from academy.runtime.paths import COMMAND
 
 Machine = Server | Trial
 
@@ -64,6 +70,8 @@ def list_steps(
     steps.append(f"set SITE_URL={choices.url} in {data.settings_file}")
     if options.restore:
         steps.append(f"replace the site's content with {options.restore}")
+    else:
+        steps.append(site_data.describe_content(data))
     if not (choices.certificate or machine.layout.is_trial):
         steps.append("let Caddy get certificates from a public authority, and accept its terms")
     return [*steps, machine.describe_start()]
@@ -107,7 +115,7 @@ def start(machine: Machine, data: DataDirectory) -> None:
     with machine.start() as finish:
         say("Checking it through the proxy.")
         if problem := proxy_check.await_site(layout):
-            raise LaunchError(f"{problem} {machine.logs}")
+            raise LaunchError(f"{problem} {machine.advice}")
         link = site_data.run_command(layout, "login_link", "--administrator")
         say(f"\nAcademy is at {layout.choices.url}/ and answers through the proxy.")
         say(f"Log in with this link, which works once: {link}")
@@ -131,3 +139,5 @@ def undo(machine: Machine, paths: list[Path], options: Namespace) -> None:
     if confirm(steps, options):
         machine.remove(own)
         say(f"The services are removed. The data in {machine.layout.choices.data} is untouched.")
+        if machine.layout.choices.domain:
+            say(f"To serve it again: {COMMAND} install {format_options(machine.layout)}")

@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 
 from academy.operations.install import owned_files
-from academy.operations.install.layout import CHOICES, DATA, Choices
+from academy.operations.install.layout import CHOICES, DATA, Choices, Layout
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.ports import free_port
 from academy.runtime.paths import COMMAND, data_directory
@@ -42,6 +42,16 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     if options.replace and not options.restore:
         parser.error("--replace needs --restore")
     return options
+
+
+def format_options(layout: Layout) -> str:
+    """The options that would make the same choices again."""
+    values = msgspec.structs.asdict(layout.choices)
+    if layout.is_trial:
+        values |= {"data": "", "prefix": layout.root}
+    return " ".join(
+        f"--{name.replace('_', '-')} {value}" for name, value in values.items() if value
+    )
 
 
 def read_domain(text: str) -> str:

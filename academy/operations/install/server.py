@@ -22,12 +22,16 @@ from academy.runtime.paths import ROOT
 APT = ("apt-get", "-o", "DPkg::Lock::Timeout=300")
 DESCRIPTION = "Academy site"
 LOGS = "sudo journalctl -u academy -u academy-proxy -n 50"
+READ_ONLY = ("/usr", "/boot", "/efi", "/etc")  # under the unit's ProtectSystem=full
 
 
 class Server:
     def __init__(self, layout: Layout) -> None:
         self.layout = layout
-        self.logs = f"See: {LOGS}"
+        self.advice = (
+            f"The services stay enabled and keep trying. `{LOGS}` shows the cause. Correct it and "
+            "run `install` without options, or remove them with --undo."
+        )
 
     def require_rights(self) -> None:
         if not (shutil.which("apt-get") and Path("/run/systemd/system").is_dir()):
@@ -42,11 +46,14 @@ class Server:
         account, choices = self.find_account(), self.layout.choices
         if account and pwd.getpwnam(ACCOUNT).pw_gecos != DESCRIPTION:
             raise LaunchError(f"There is an account {ACCOUNT}, which `install` did not create.")
-        if not can_run_site(account or programs.find_account("nobody")):
+        account = account or programs.find_account("nobody")
+        if not can_run_site(account):
             raise LaunchError(
                 f"The site's account could not read {ROOT} or run {sys.executable}. Clone "
-                "Academy into /opt/academy, and install it from there with the system's Python."
+                "Academy into /opt/academy, and install it from there with the system's Python. "
+                "Clone and pull with the umask 022, so that every account can read the code."
             )
+        check_data_path(Path(choices.data), account)
         if not is_active(SITE):
             programs.require_port("127.0.0.1", choices.port, "Choose another with --port.")
         for port in () if is_active(PROXY) else (80, choices.https_port):
@@ -97,7 +104,10 @@ class Server:
         """Yields what to do once the site has passed its check."""
         programs.run("systemctl", "enable", PROXY, SITE)
         for unit in (PROXY, SITE):
-            programs.run("systemctl", "restart", unit)
+            try:
+                programs.run("systemctl", "restart", unit)
+            except LaunchError as error:
+                raise LaunchError(f"{error}\n{self.advice}") from None
         yield lambda: say("After you change a setting, run: sudo systemctl restart academy")
 
     def remove(self, files: list[Path]) -> None:
@@ -111,6 +121,15 @@ class Server:
 
 def can_run_site(account: Account | None) -> bool:
     return reachable(Path(__file__), account, "-r") and reachable(Path(sys.executable), account)
+
+
+def check_data_path(data: Path, account: Account | None) -> None:
+    parent = next(filter(Path.exists, data.parents), data)
+    if any(map(data.resolve().is_relative_to, READ_ONLY)) or not reachable(parent, account):
+        raise LaunchError(
+            f"The service could not write to {data}. With --data, choose a folder outside /usr, "
+            "/etc and private directories, such as /srv/academy."
+        )
 
 
 def is_active(unit: str) -> bool:

@@ -47,7 +47,21 @@ def check_backup(backup: Path, data: DataDirectory, replace: bool) -> None:
     except file.ArchiveError as error:
         raise LaunchError(str(error)) from None
     if data.last_start_file.exists() and not replace:
-        raise LaunchError("This site already has content. Add --replace, which first backs it up.")
+        raise LaunchError(
+            "This site already has content. To keep it, leave out --restore. To overwrite it, add "
+            "--replace, which first backs it up."
+        )
+
+
+def describe_content(data: DataDirectory) -> str:
+    """Nobody should be surprised by an empty site with open sign-up at the school's address."""
+    try:
+        is_used = data.secret_key_file.exists() or data.last_start_file.exists()
+    except PermissionError:  # in a dry run without root
+        is_used = True
+    if is_used:
+        return f"keep the site in {data.path}"
+    return f"create a new site in {data.path} (--restore brings an existing one with its settings)"
 
 
 @contextmanager

@@ -29,7 +29,7 @@ class Trial:
     def __init__(self, layout: Layout) -> None:
         self.layout = layout
         self.log_folder = layout.root / "var/log"
-        self.logs = f"See the logs in {self.log_folder}."
+        self.advice = f"See the logs in {self.log_folder}."
         self.running: dict[Spawned, Path] = {}  # with their logs
 
     def require_rights(self) -> None:
