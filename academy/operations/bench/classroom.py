@@ -72,6 +72,9 @@ T = TypeVar("T")
 def main() -> int:
     options = json.loads(sys.argv[1])
     django.setup()
+    # Each thread that waits for the interpreter wakes so often. With the usual 5 ms, a thousand of
+    # them would spend a whole core on that.
+    sys.setswitchinterval(1)
     takes_quiz = options["paper"] == "quiz"
     school_class = enrol(options["students"], takes_quiz=takes_quiz)
     classroom = Classroom(options, school_class, QUIZ if takes_quiz else set_exam(school_class))
