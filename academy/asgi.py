@@ -37,11 +37,10 @@ from labs.runs import known_labs  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402
 
 http = Handler()
+files_and_pages = StaticServer(PageQueue(WatchConversions(SimulateOnWorkers(http))))
 application = ProtocolTypeRouter(
     {
-        "http": StaticServer(
-            BodyLimit(PageQueue(WatchConversions(SimulateOnWorkers(http))), may_upload=may_upload)
-        ),
+        "http": BodyLimit(files_and_pages, may_upload=may_upload),
         "lifespan": Lifespan(heartbeat.keep_beating, crashes.begin_web_process),
         "websocket": SameOrigin(
             with_user(HoldSockets(URLRouter([*websocket_urlpatterns, *lectures, *clocks])))

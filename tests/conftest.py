@@ -109,7 +109,7 @@ def served(django_db_setup):
     from academy import asgi
 
     # A test's module may have imported the site before the static files were collected.
-    asgi.application.application_mapping["http"].list_files()
+    asgi.files_and_pages.list_files()
     held = socket.create_server(("127.0.0.1", 0))
     options = {
         "ws_max_size": 262_144,
