@@ -264,6 +264,7 @@ def read_submission(request: HttpRequest, items: Mapping[int, AttemptItem]) -> d
     sent, is_sure = in_form(request, items), bool(request.POST.get("sure"))
     action = request.POST.get("do", "submit" if is_sure else "save")
     confirms = any(always_confirms(item.attempt) for item in items.values())
+    confirms &= not request.POST.get("confirmed")  # by the page's script
     is_wanted = action == "submit" and (
         is_sure or not (confirms or presentation.doubts(items, sent))
     )

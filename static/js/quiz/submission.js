@@ -37,7 +37,7 @@ export class Submission {
         return;
       }
       event.preventDefault();
-      if (!this.current) this.run(event.submitter);
+      if (!this.current && !this.askFirst(event.submitter)) this.run(event.submitter);
     });
     dialog.addEventListener("close", () => {
       this.stop();
@@ -45,11 +45,21 @@ export class Submission {
     });
   }
 
+  /** A complete paper is confirmed here, which saves the site a page when a whole room submits. */
+  askFirst(button) {
+    const question = document.querySelector("[data-confirming]");
+    const blank = this.answers.form.querySelector("article[data-slot]:not([data-answered])");
+    if (question?.open) question.close();
+    else if (button?.value === "submit" && !blank) question?.showModal();
+    return question?.open;
+  }
+
   async run(button) {
     const { answers } = this;
     const request = answers.prepare(answers.questions, uuid());
     request.body.set("submit_key", answers.form.elements.submit_key.value);
     if (button) request.body.set(button.name, button.value);
+    if (button?.closest("[data-confirming]")) request.body.set("confirmed", "1");
     this.current = request;
     answers.isSubmitting = true;
     answers.tell();

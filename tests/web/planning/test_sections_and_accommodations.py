@@ -22,7 +22,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt
-from academy.quizzes.schedules import embargoes, policy, rule_warnings
+from academy.quizzes.schedules import embargoes, policy, rule_warnings, visibility
 from academy.site.refusals import Refused
 from lessons.models import Quiz
 from lessons.publishing import revisions
@@ -363,7 +363,7 @@ def test_students_of_an_archived_class_keep_marks_and_feedback_unless_they_repea
     members.enrol(made, bob, JoinMethod.CODE)
     assert "100 of 100" in page(as_user(alice).get(f"/classes/{school.pk}/marks/"))
     assert FEEDBACK in page(as_user(alice).get(reverse("quizzes:attempt", args=[hers.pk])))
-    assert not policy.of_attempt(Attempt.objects.get(pk=hers.pk)).shows("key", ahead())
+    assert not visibility.disclose_attempt(Attempt.objects.get(pk=hers.pk), ahead())["key"]
     assert FEEDBACK not in page(as_user(bob).get(reverse("quizzes:attempt", args=[his.pk])))
 
 

@@ -167,13 +167,14 @@ def test_addresses_and_devices_are_exported_and_deleted(attempt, laptop, alice):
     assert Attempt.objects.get().device == "" and not RoomEvent.objects.exists()
 
 
-def test_a_paper_without_doubts_is_submitted_only_after_a_confirmation(attempt, laptop):
+@pytest.mark.parametrize("field", ["sure", "confirmed"])
+def test_a_paper_without_doubts_is_submitted_only_after_a_confirmation(attempt, laptop, field):
     attempt.items.exclude(slot=1).delete()
     fields = {"submit_key": attempt.submit_key, "do": "submit", "q1-value": "most", "q1-rev": 0}
     url = f"/attempts/{attempt.pk}/submit/"
-    assert "Submit now?" in laptop.post(url, fields).text
+    assert 'id="sure">Submit now?' in laptop.post(url, fields).text
     reply = laptop.post(url, fields | {"q1-rev": 1}, headers={"Accept": "application/json"})
-    assert "Submit now?" in laptop.get(reply.json()["url"]).text
-    laptop.post(url, fields | {"q1-rev": 1, "sure": "1"})
+    assert 'id="sure">Submit now?' in laptop.get(reply.json()["url"]).text
+    laptop.post(url, fields | {"q1-rev": 1, field: "1"})
     attempt.refresh_from_db()
     assert attempt.is_over

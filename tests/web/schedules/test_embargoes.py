@@ -301,7 +301,7 @@ def sitting(db, lesson_source, person, taught):
     return {user.username: (user, attempts) for user, attempts in own.items()}
 
 
-@pytest.mark.parametrize("who", [pytest.param("guest", marks=pytest.mark.full), "early", "writing"])
+@pytest.mark.parametrize("who", ["guest", "early", "writing"])
 def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     user, own = sitting[who]
     everything, feedback = texts("midterm"), texts("midterm", only_feedback=True)
@@ -312,7 +312,6 @@ def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     assert {place: found for place, found in leaks.items() if found} == {}
 
 
-@pytest.mark.full
 def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
     """This finds a result in whatever form: a total, a level of mastery, a button or a reason."""
 
