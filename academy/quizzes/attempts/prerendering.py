@@ -76,7 +76,8 @@ def render_blank(item: AttemptItem, question: Question) -> str:
     """The fields without an answer. Empty for the types whose template may need the request."""
     kind = question_store.get_question_type(question)
     is_built_in = Path(inspect.getfile(type(kind))).is_relative_to(ROOT / "lessons/questions")
-    if settings.DEBUG or not (is_built_in and registry.is_quick(kind.name)):
+    is_static = registry.is_quick(kind.name) and "challenge" not in item.dealt
+    if settings.DEBUG or not (is_built_in and is_static):
         return ""
     part = {"question": question, "name": f"q{item.slot}", "item": item, "locked": False}
     try:

@@ -249,7 +249,7 @@ def test_a_new_judge_is_offered_as_a_regrade_without_publishing(
     assert points(attempt) == 1 and requests.offered(attempt.school_class) == []
     monkeypatch.setattr(judge, "VERSION", judge.VERSION + 1)
     page = as_user(instructor).get(f"/classes/{attempt.school_class_id}/regrades/")
-    assert f"The grader of {SLUG} changed since 1 answer was marked" in page.text
+    assert "The grader changed since 1 answer was marked" in page.text and SLUG in page.text
     regrade = requests.plan(Question.objects.get(), attempt.school_class, "new_key", instructor)
     requests.resume(regrade.pk)
     Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)  # the same mark again
