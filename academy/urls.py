@@ -5,6 +5,7 @@ from academy.learning import views as learning
 from academy.planning.urls import admin_patterns
 
 urlpatterns = [
+    path("", include("academy.quizzes.urls")),  # first, because most requests of an exam are saves
     path("admin/classes/classdate/", include(admin_patterns)),
     path("admin/", admin.site.urls),
     path("accounts/", include("academy.accounts.urls")),
@@ -32,7 +33,6 @@ urlpatterns = [
     path("start/", learning.start, name="start"),
     path("path/", include("academy.learning.urls")),
     path("", include("academy.site.urls")),
-    path("", include("academy.quizzes.urls")),
     path("", include("academy.exercises.urls")),
     path("", include("academy.studio.urls")),
     path("", include("academy.oncall.urls")),

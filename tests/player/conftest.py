@@ -55,7 +55,8 @@ CSP = (
 
 def template(name: str) -> str:
     """A template as text, its static files at their plain addresses."""
-    text = (ROOT / "templates" / name).read_text().replace("{% load static %}", "")
+    text = (ROOT / "templates" / name).read_text()
+    text = re.sub(r"{% (?:load(?: cache| static)+|cache [^%]+|endcache) %}", "", text)
     text = re.sub(r"{% static (\w+) %}", r"/static/{{ \1 }}", text)
     return re.sub(r"{% static '([^']+)' %}", r"/static/\1", text)
 
