@@ -46,6 +46,12 @@ def describe_effects(source: str, asker: Any = None) -> list[str]:
     ]
 
 
+def describe_change(quiz: Quiz, text: Text) -> str:
+    """Returns the rest of a sentence about the quiz, or "" if it stays as it is."""
+    change = find_change(quiz, text)
+    return change.summary if change else ""
+
+
 def find_change(quiz: Quiz, text: Text) -> Change | None:
     block = next((block for block in text.quizzes if block.name == quiz.name), None)
     is_here = quiz.lesson is not None and quiz.lesson.number == text.matter.number

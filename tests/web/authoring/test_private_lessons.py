@@ -152,6 +152,8 @@ def test_a_copy_of_a_public_question_is_pointed_out_wherever_the_exam_is_made(in
     assert warning in ines.get(overview).text
     past = timezone.now() - timedelta(seconds=1)
     Quiz.objects.get(name="midterm").schedules.update(opens_at=None, due_at=past, closes_at=past)
+    assert warning in ines.get(overview).text  # a make-up may follow
+    Quiz.objects.get(name="midterm").schedules.update(released_at=past)
     assert warning not in ines.get(overview).text
 
 
