@@ -58,7 +58,7 @@ def can_ask(request: HttpRequest) -> bool:
 
 
 def render_question(request: HttpRequest, ended: list[Attempt]) -> HttpResponse:
-    ended[0].school_class.refresh_from_db()
+    ended[0].refresh_from_db()  # its class may have been archived before the rollback
     page = {
         "class": ended[0].school_class,
         "ended": ended,

@@ -76,7 +76,7 @@ def practice_is_open(schedule: QuizSchedule, at: datetime) -> str:
 
 
 def find_twins(schedule: QuizSchedule, at: datetime) -> str:
-    """It matters until the last section has closed."""
+    """It matters for as long as the embargo lasts."""
     found = exposure.describe_twins(schedule.quiz, schedule.school_class)
     return found if found and schedule in embargoes.schedules(at) else ""
 
