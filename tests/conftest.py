@@ -17,6 +17,8 @@ from urllib.parse import urlsplit
 import pytest
 import redis
 import uvicorn
+from django.middleware import csrf
+from django.utils.crypto import get_random_string
 from playwright.sync_api import expect
 
 from academy.operations.launch.processes import Program, last_lines, processes
@@ -84,6 +86,14 @@ def eventually():
 @pytest.fixture(autouse=True)
 def forget_credentials():
     credentials.clear()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def keep_words_out_of_csrf_tokens():
+    """A token of all characters sometimes spells what a page must not show, such as "bob"."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(csrf, "_get_new_csrf_string", lambda: get_random_string(32, "xz"))
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -5,6 +5,7 @@ import socket
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from importlib import import_module
 
 import psycopg
 import pytest
@@ -130,6 +131,11 @@ def test_several_prepares_take_turns(pooler, monkeypatch):
     with ThreadPoolExecutor(count) as threads:
         list(threads.map(in_own_connection, [run] * count))
     assert (overlaps, count_locks()) == ([False] * count, 0)
+
+
+def test_importing_the_benchmark_leaves_connections_alone():
+    import_module("academy.operations.bench.asgi")
+    assert "bench" not in connection._close.__module__
 
 
 def test_prepared_statements_need_no_session(pooler):

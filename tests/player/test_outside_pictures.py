@@ -2,6 +2,7 @@
 
 import sys
 from dataclasses import replace
+from urllib.request import urlopen
 
 import pytest
 from django.contrib.staticfiles import finders
@@ -113,9 +114,9 @@ def test_no_other_file_of_a_lab_is_served(client, folder):
     assert of_labs and all("/pictures/" in name and name.endswith(".js") for name in of_labs)
 
 
-def test_a_collected_picture_imports_hashed_names(client):
-    response = client.get(static("labs/catalog/locks/pictures/lock.js"))
-    source = b"".join(response.streaming_content).decode()
+def test_a_collected_picture_imports_hashed_names(served):
+    with urlopen(served + static("labs/catalog/locks/pictures/lock.js")) as response:
+        source = response.read().decode()
     assert static("player/drawing.js") in source and '"./lease.js"' not in source
 
 

@@ -10,10 +10,9 @@ from academy.operations.bench import ledger
 
 ECHO_PATH = "/ws/bench/echo/"
 
-ledger.attach_meters(http)
-
 
 async def application(scope: Any, receive: Any, send: Any) -> None:
+    ledger.attach_meters(http)  # not on import, since the meters change the whole process
     if scope["type"] == "websocket" and scope["path"] == ECHO_PATH:
         await echo(receive, send)
     else:

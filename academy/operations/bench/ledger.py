@@ -11,6 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 HEADER = "X-Bench-Cost"
@@ -35,6 +36,7 @@ def read_process_clock(pid: int) -> float:
     return time.clock_gettime(~pid << 3 | 2)
 
 
+@cache
 def attach_meters(handler: Any) -> None:
     from django.db import connection
 
@@ -46,7 +48,7 @@ def attach_meters(handler: Any) -> None:
 
     def charge_and_close(database: Any) -> None:
         if database.connection is not None and not database.connection.closed:
-            with suppress(OSError):
+            with suppress(OSError, OverflowError):  # a pooler invents its process ids
                 pid = database.connection.info.backend_pid
                 used_s = read_process_clock(pid) - charged_s[pid]
                 charged_s[pid] += used_s
