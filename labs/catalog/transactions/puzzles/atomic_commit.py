@@ -85,8 +85,9 @@ class AtomicCommit(Puzzle):
             (
                 "A shard syncs only the final outcome. If it is in doubt after a timeout or a "
                 "restart, it aborts.",
-                "The coordinator decides as soon as it has both votes, and syncs no decision. "
-                "Asked about a payment that it does not remember, it answers “aborted”.",
+                "A vote reaches the coordinator at once. The coordinator decides as soon as it has "
+                "both, and syncs no decision. Asked about a payment that it does not remember, it "
+                "answers “aborted”.",
                 "A node that loses power restarts at once, and messages on their way from it are "
                 "lost. After each schedule, the protocol continues without further faults.",
                 *(
