@@ -7,6 +7,7 @@ that names the file.
 
 import posixpath
 import re
+import tomllib
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
@@ -22,6 +23,9 @@ from academy.runtime.paths import shipped
 
 FOLDER = shipped("docs/teaching")
 INDEX = "README"
+MOVED: dict[str, dict[str, str]] = tomllib.loads(
+    Path(__file__).with_name("moved.toml").read_text(encoding="utf-8")
+)
 MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
 
 
@@ -71,6 +75,12 @@ def translate_links(inline: list[Token]) -> None:
             elif target.path and not target.scheme:
                 fragment = f"#{target.fragment}" if target.fragment else ""
                 token.attrs["href"] = address(Path(target.path).stem) + fragment
+
+
+def locate_moved(slug: str) -> dict[str, str]:
+    """Return today's address for each former anchor of a page, and under "" for a former page."""
+    targets = {old: new.partition("#") for old, new in MOVED.get(slug, {}).items()}
+    return {old: address(page) + mark + heading for old, (page, mark, heading) in targets.items()}
 
 
 def address(slug: str) -> str:

@@ -1,4 +1,4 @@
-"""An incident as it is written, and the variant of it that a seed picks (docs/teaching/on-call.md).
+"""An incident as it is written, and the variant of it that a seed picks (docs/teaching).
 
 A second of the simulation is a minute on the clock of the night.
 """

@@ -1,4 +1,4 @@
-// The lecture page: joins the socket of the class to the player; see docs/teaching/lectures.md.
+// The lecture page: joins the socket of the class to the player; see docs/teaching/each-week.md.
 
 import { setText } from "../../player/dom.js";
 import { Connection } from "../../player/run/connection.js";
