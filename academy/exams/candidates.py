@@ -12,16 +12,11 @@ from academy.classes import holds
 from academy.classes.models import SchoolClass
 from academy.exams.models import Exam
 from academy.question_bank.access import select_listed
-from lessons.item_bank import ranking, selection
+from lessons.item_bank import effort, ranking, selection
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
 from lessons.questions import registry
 from lessons.questions.model import QuestionType
-
-# Rules of thumb, which have not been measured with students.
-CHOICE_S = 60  # for one choice of a few; other types take a multiple of it
-WORKING_S = 50  # more if the answer must be worked out
-DIFFICULTY_FACTORS = {"easy": 0.75, "medium": 1, "hard": 1.5}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,15 +30,13 @@ class Candidate(ranking.Candidate):
         """Questions with the same profile can stand in for each other on a paper."""
         question, version = self.question, self.version
         return (
-            (version.points, frozenset(version.concepts), version.has_fixed_key),
+            (version.points, self.points, frozenset(version.concepts), version.has_fixed_key),
             (question.type, question.difficulty, question.is_private, self.skill),
         )
 
     @property
     def time_s(self) -> float:
-        is_worked_out = self.question.type == "numeric" or not self.version.has_fixed_key
-        usual_s = CHOICE_S * self.kind.slowness + WORKING_S * is_worked_out
-        return usual_s * DIFFICULTY_FACTORS[self.question.difficulty]
+        return effort.estimate_time_s(self.version)
 
 
 def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) -> list[Candidate]:

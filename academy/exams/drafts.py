@@ -43,11 +43,16 @@ class Row:
     def points(self) -> Decimal:
         return Decimal((self.slot.get("points") or self.pool[0].version.points) if self.pool else 0)
 
+    @property
+    def is_opener(self) -> bool:
+        return self.number == 1 and self.slot.get("is_opener", False)
+
     def build_quiz_slot(self) -> dict[str, Any]:
-        points = {"points": self.slot["points"]} if self.slot.get("points") else {}
+        settings = {"points": self.slot.get("points"), "is_opener": self.is_opener}
+        own = {name: value for name, value in settings.items() if value}
         if len(self.pool) == 1:
-            return {"ask": self.uids[0], **points}
-        return {"pool": f"question-{self.number}", "pick": 1, "of": self.uids, **points}
+            return {"ask": self.uids[0], **own}
+        return {"pool": f"question-{self.number}", "pick": 1, "of": self.uids, **own}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,6 +109,12 @@ class Draft:
     def covered_concepts(self) -> list[Concept]:
         slugs = {slug for candidate in self.sample for slug in candidate.version.concepts}
         return own_concepts.find_concepts(slugs)
+
+    @property
+    def repeated_concepts(self) -> list[Concept]:
+        """Those that three or more questions ask about."""
+        uses = Counter(slug for candidate in self.sample for slug in candidate.version.concepts)
+        return [concept for concept in self.covered_concepts if uses[concept.slug] >= 3]
 
     @cached_property
     def missing_concepts(self) -> list[Concept]:

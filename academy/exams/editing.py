@@ -15,9 +15,10 @@ from academy.classes.models import SchoolClass
 from academy.exams import balance, candidates, setting
 from academy.exams.candidates import Candidate
 from academy.exams.drafts import Draft, Row, load_draft
-from academy.exams.models import EXAMS_MAX, SLOTS_MAX, Exam, Part, generate_seed, make_slot
+from academy.exams.models import EXAMS_MAX, SLOTS_MAX, Exam, Part, Slot, generate_seed, make_slot
 from academy.quiz_management import arranging
 from academy.site.refusals import Refused
+from lessons.item_bank import effort
 from lessons.item_bank.selection import Criteria
 
 STALE = "That question is no longer in the exam, which was changed in the meantime."
@@ -46,7 +47,16 @@ def fill_slots(exam: Exam, user: Any, rows: Sequence[Row]) -> None:
     titles = [part["title"] for part in exam.parts]
     chosen.sort(key=lambda candidate: (titles.index(candidate.part), candidate.question.pk))
     drawn = [make_slot(candidates.list_alike(candidate, drawable)) for candidate in chosen]
+    for slot, candidate in zip(drawn, chosen, strict=True):
+        suggest_points(slot, candidate)
     exam.slots = [row.slot for row in pinned] + drawn
+    if easy := [n for n, candidate in enumerate([*kept, *chosen]) if candidate.is_easy]:
+        exam.slots.insert(0, exam.slots.pop(easy[0]))
+        exam.slots[0]["is_opener"] = True
+
+
+def suggest_points(slot: Slot, candidate: Candidate) -> None:
+    slot["points"] = effort.override_points(candidate.version)
 
 
 def drop_rejected(exam: Exam, offered: list[Candidate]) -> list[Candidate]:
@@ -130,6 +140,10 @@ def swap_slot(exam: Exam, user: Any, slot_id: str) -> None:
         ranked = drop_rejected(exam, balance.rank_candidates(free, others, exam.seed))
         if not ranked:
             raise Refused("The exam's pages have no other question. Add one from the whole bank.")
+        if row.is_opener:
+            ranked.sort(key=lambda candidate: not candidate.is_easy)
+        if not (row.pool and row.slot.get("points")) or row.points == row.pool[0].points:
+            suggest_points(row.slot, ranked[0])
         reject_row(exam, row)
         row.slot["candidates"] = candidates.list_alike(ranked[0], ranked)
         row.slot["is_pinned"] = False
@@ -173,11 +187,14 @@ def unpin_slot(exam: Exam, user: Any, slot_id: str) -> None:
 def add_question(exam: Exam, user: Any, uid: str) -> None:
     """Adds it pinned."""
     with change_exam(exam, user):
-        if not candidates.select_allowed(exam.school_class, user).filter(uid=uid).exists():
+        question = candidates.select_allowed(exam.school_class, user).filter(uid=uid).first()
+        if question is None:
             raise Refused("The bank has no such question. It may have been withdrawn.")
         if any(slot["is_pinned"] and uid in slot["candidates"] for slot in exam.slots):
             raise Refused("The exam already asks this question.")
         exam.slots.append(make_slot([uid], is_pinned=True))
+        for candidate in candidates.describe_versions(exam, [question.current]):
+            suggest_points(exam.slots[-1], candidate)
 
 
 def add_draw(exam: Exam, user: Any, criteria: Criteria) -> None:
@@ -187,8 +204,9 @@ def add_draw(exam: Exam, user: Any, criteria: Criteria) -> None:
         ranked = drop_rejected(exam, balance.rank_candidates(drawable, draft.sample, exam.seed))
         asked = [candidate for candidate in drawable if candidate.uid in draft.questions]
         exam.slots.append(make_slot(dict.fromkeys(candidate.uid for candidate in ranked + asked)))
-        if not load_draft(exam, user, is_changed=True).rows[-1].pool:
+        if not (pool := load_draft(exam, user, is_changed=True).rows[-1].pool):
             raise Refused("No question that fits this draw is left, so nothing was added.")
+        suggest_points(exam.slots[-1], pool[0])
 
 
 @transaction.atomic

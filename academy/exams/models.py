@@ -28,6 +28,7 @@ class Slot(TypedDict):
     candidates: list[str]  # the best first; a pinned slot has one
     is_pinned: bool
     points: NotRequired[str]  # in place of those of its questions
+    is_opener: NotRequired[bool]  # while it is the first slot, shuffling leaves it there
 
 
 def make_slot(candidates: Iterable[str], *, is_pinned: bool = False) -> Slot:

@@ -100,11 +100,14 @@ def deal(
             return False  # a lecture may have shown it
         return find_purpose(version.question, variant_id) == purpose
 
-    return deal_question(question, seed, wants)
+    return deal_question(question, seed, wants, purpose)
 
 
 def deal_question(
-    question: model.Question, seed: str, wants: Callable[[str], bool] | None = None
+    question: model.Question,
+    seed: str,
+    wants: Callable[[str], bool] | None = None,
+    purpose: Purpose = Purpose.PRACTICE,
 ) -> dict[str, Any]:
     """Also deals a question that is not stored, for its author."""
     kind, template = registry.type_of(question.type), registry.find_template(question)
@@ -112,7 +115,7 @@ def deal_question(
         return trials.deal_run(trials.encode_question(question), seed)
     if template is None:
         return kind.deal(question, seed)
-    variant = template.deal(seed, wants)
+    variant = (template.for_marks if purpose == Purpose.MARKS else template).deal(seed, wants)
     asked = registry.read_unrendered(variant) if template.shown else question
     return {**kind.deal(asked, seed), VARIANT: variant.encode()}
 

@@ -11,20 +11,24 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import TypeVar
 
-from lessons.item_bank import skills
+from lessons.content import concepts as course_concepts
+from lessons.item_bank import effort, skills
 from lessons.item_bank.selection import derive_seed
 from lessons.models import Question, QuestionVersion
+from lessons.questions import registry
 
 MEMORISED_COST = 80
-THIRD_USE_COST = 30  # of a concept
+THIRD_USE_COST = 100  # of a concept
 ASKED_COST = 16  # for each earlier paper that had the question
 MIX_COST = 12  # if the paper would then have too much calculation or too little reasoning
-NO_REASONING_COST = 3  # which leaves room for the parts that have only calculations
+NO_REASONING_COST = 5  # twice that for a long question
+PUZZLE_GAIN = 2  # for a type that always asks for reasoning
 FIXED_KEY_COST = 3  # even a private key can be passed on during the exam
 CONCEPT_COST = 4
-FRINGE_COST = 3  # divided by the number of questions about the concept
+FRINGE_COST = 12  # divided by the questions about the concept, plus the concepts that build on it
 PART_COST = 3
 TYPE_COST = 1
 DIFFICULTY_COSTS = {"easy": 1, "medium": 0.5, "hard": 1}  # so that about half are medium
@@ -49,6 +53,14 @@ class Candidate:
         return skills.find_skill(self.version)
 
     @property
+    def points(self) -> Decimal:
+        return effort.suggest_points(self.version)
+
+    @property
+    def is_easy(self) -> bool:
+        return self.question.difficulty == "easy"
+
+    @property
     def can_be_memorised(self) -> bool:
         return self.version.has_fixed_key and not self.question.is_private
 
@@ -68,11 +80,12 @@ def rank_candidates(
     taken, earlier = {candidate.uid for candidate in chosen}, Counter(asked)
     free = [candidate for candidate in candidates if candidate.uid not in taken]
     offered = Counter(slug for candidate in free for slug in candidate.version.concepts)
+    offered += count_dependants()
     parts = Counter(candidate.part for candidate in chosen)
     types = Counter(candidate.question.type for candidate in chosen)
     difficulties = Counter(candidate.question.difficulty for candidate in chosen)
     concepts = Counter(slug for candidate in chosen for slug in candidate.version.concepts)
-    mix = skills.sum_up((candidate.version, candidate.version.points) for candidate in chosen)
+    mix = skills.sum_up((candidate.version, candidate.points) for candidate in chosen)
 
     def compute_cost(candidate: Candidate) -> float:
         question, slugs = candidate.question, candidate.version.concepts
@@ -93,9 +106,26 @@ def rank_candidates(
     return sorted(free, key=compute_cost)
 
 
+def choose_opener(
+    candidates: Iterable[Ranked],
+    chosen: Sequence[Candidate],
+    seed: str,
+    asked: Mapping[str, int] | None = None,
+) -> list[Ranked]:
+    """The best easy question, or nothing if there is none."""
+    easy = (candidate for candidate in candidates if candidate.is_easy)
+    return rank_candidates(easy, chosen, seed, asked)[:1]
+
+
+def count_dependants() -> Counter[str]:
+    """For each concept of the course, how many others build directly on it."""
+    return Counter(slug for concept in course_concepts.every() for slug in concept.needs)
+
+
 def compute_skill_cost(candidate: Candidate, mix: skills.Mix) -> float:
     if (skill := candidate.skill) == skills.REASONING:
-        return 0
-    mix = mix.add(skill, candidate.version.points)
+        return -PUZZLE_GAIN * (registry.type_of(candidate.question.type).skill == skill)
+    mix = mix.add(skill, candidate.points)
     is_excess = skill == skills.CALCULATION and mix.has_excess_calculation
-    return NO_REASONING_COST + MIX_COST * (is_excess or mix.lacks_reasoning)
+    own_cost = NO_REASONING_COST * min(2, float(candidate.points))
+    return own_cost + MIX_COST * (is_excess or mix.lacks_reasoning)

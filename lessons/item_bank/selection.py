@@ -140,12 +140,14 @@ def derive_seed(seed: str, *purpose: str) -> str:
 def draw_paper(slots: Iterable[Mapping[str, Any]], seed: str, shuffle: bool) -> list[str]:
     """The ids of one student's questions, in the order asked. `slots` are those of a Quiz."""
     chosen: list[str] = []
+    kept = 0  # questions at the start that are not shuffled
     for slot in slots:
+        kept += not chosen and slot.get("is_opener", False)
         if "ask" in slot:
             chosen.append(slot["ask"])
         else:
             chosen += shuffle_ids(slot["of"], seed, slot["pool"])[: slot["pick"]]
-    return shuffle_ids(chosen, seed, "order") if shuffle else chosen
+    return chosen[:kept] + shuffle_ids(chosen[kept:], seed, "order") if shuffle else chosen
 
 
 def shuffle_ids(uids: Iterable[str], seed: str, purpose: str) -> list[str]:

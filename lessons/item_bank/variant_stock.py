@@ -13,6 +13,7 @@ import math
 import time
 from collections import Counter
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import datetime
 from hashlib import blake2b
 from typing import Any
@@ -27,7 +28,8 @@ from lessons.item_bank.purposes import Purpose, find_purpose
 from lessons.models import PreparedVariant, QuestionVersion, VariantStock
 from lessons.questions import registry
 from lessons.questions.model import VARIANT
-from lessons.questions.trials import SURVEY_RUNS, find_best_guess, is_key_told
+from lessons.questions.trials import SURVEY_RUNS, find_best_guess, is_key_told, suits_marks
+from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.template import DISTINCT_MIN
 
 logger = logging.getLogger(__name__)
@@ -35,6 +37,7 @@ RUNS_MAX = 160
 READY_MIN = 4  # variants for a purpose, before the first is dealt
 PUBLIC_RUNS = 32  # that earlier releases dealt, in practice too
 FAILURES_MAX = 5
+SPARE = "spare"  # in place of marks, for a variant that is too easy or too hard for them
 FIXED_SHARE = 0.9  # of the variants, for which one answer is right
 
 
@@ -140,11 +143,21 @@ def select_variants(version: QuestionVersion) -> QuerySet[PreparedVariant]:
     return PreparedVariant.objects.filter(stock__version__question=version.question_id)
 
 
+def choose_purpose(version: QuestionVersion, dealt: dict[str, Any]) -> str:
+    """A spare stays out of practice, because an exam may have kept a version that deals it."""
+    if find_purpose(version.question, dealt[VARIANT]["id"]) == Purpose.PRACTICE:
+        return Purpose.PRACTICE
+    with suppress(FormulaError):
+        if suits_marks(question_store.load_question(version), dealt):
+            return Purpose.MARKS
+    return SPARE
+
+
 def store_variant(stock: VariantStock, dealt: dict[str, Any], is_public: bool) -> None:
     version, digest = stock.version, dealt[VARIANT]["id"]
     version.refresh_from_db(fields=["has_fixed_key"])
     copies = select_variants(version).filter(digest=digest)
-    purpose = find_purpose(version.question, digest)
+    purpose = choose_purpose(version, dealt)
     if is_public or version.has_fixed_key or copies.filter(purpose=Purpose.PRACTICE).exists():
         purpose = Purpose.PRACTICE
         release_for_practice(copies)
@@ -158,7 +171,8 @@ def can_be_memorised(stock: VariantStock) -> bool:
         return True
     question = question_store.load_question(stock.version)
     deals = [variant.dealt for variant in variants]
-    if registry.type_of(question.type).has_common_solution(deals):
+    kind = registry.type_of(question.type)
+    if kind.count_cases(deals) < DISTINCT_MIN or kind.has_common_solution(deals):
         return True
     hits, _ = find_best_guess(question, deals)
     return hits >= FIXED_SHARE * len(deals) or is_key_told(question, deals)
@@ -172,7 +186,7 @@ def fix_key(version: QuestionVersion) -> None:
 
 def release_for_practice(variants: QuerySet[PreparedVariant]) -> None:
     """A version that is left with too few variants for marks has a fixed key from then on."""
-    reserved = variants.filter(purpose=Purpose.MARKS)
+    reserved = variants.exclude(purpose=Purpose.PRACTICE)
     stocks = list(VariantStock.objects.filter(pk__in=reserved.values("stock")))
     reserved.update(purpose=Purpose.PRACTICE)
     for stock in stocks:

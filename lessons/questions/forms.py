@@ -38,6 +38,13 @@ class Field:
     is_markdown: bool = False  # then what is typed into it is escaped where necessary
 
 
+FOR_MARKS = Field(
+    name="for-marks",
+    label="Condition for marks",
+    help="Only variants that meet it are dealt for marks. Use it to keep them equally hard.",
+)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rows:
     """The list of answers. A column is a group of `pattern`, or `feedback`, which follows the group

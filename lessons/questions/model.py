@@ -258,6 +258,14 @@ class QuestionType(ABC):
         """Whether what `describe_key` says of another variant is also right for this one."""
         return key == self.describe_key(question, {})
 
+    def list_traits(self, dealt: Mapping[str, Any]) -> dict[str, Any]:
+        """The values of a simulated variant that its question's `:for-marks:` can use."""
+        return {}
+
+    def count_cases(self, deals: Collection[Mapping[str, Any]]) -> int:
+        """How many different problems these distinct simulated variants pose."""
+        return len(deals)
+
     def has_common_solution(self, deals: Collection[Mapping[str, Any]]) -> bool:
         """Whether one answer solves many of these simulated variants, though their keys differ."""
         return False

@@ -8,11 +8,15 @@ from functools import partial
 from typing import Any
 
 from labs.engine.errors import LabError
+from lessons.content.blocks import options_of
 from lessons.content.problems import Problem
 from lessons.questions import labs, registry
 from lessons.questions.model import VARIANT, Question
+from lessons.questions.variants.arithmetic import CONSTANTS
+from lessons.questions.variants.errors import FormulaError
+from lessons.questions.variants.formulas import Budget, parse_formula
 from lessons.questions.variants.survey import GUESSES
-from lessons.questions.variants.template import DISTINCT_MIN
+from lessons.questions.variants.template import DEAL_STEPS_MAX, DISTINCT_MIN, FOR_MARKS
 from lessons.questions.workers import NotReady, on_worker
 
 SURVEY_RUNS = 48
@@ -54,7 +58,9 @@ def survey_runs(encoded: Mapping[str, Any]) -> dict[str, str]:
         dealt = deal_run(encoded, f"survey/{number}")
         variants[dealt[VARIANT]["id"]] = dealt
         hits, guess = find_best_guess(question, variants.values())
-        is_varied = len(variants) >= DISTINCT_MIN or len(variants) == number >= CONVINCING_RUNS
+        cases = registry.type_of(question.type).count_cases(variants.values())
+        all_differ = len(variants) == number >= CONVINCING_RUNS and cases > 0.75 * number
+        is_varied = cases >= DISTINCT_MIN or all_differ
         is_given_away = is_key_told(question, variants.values())
         if is_varied and hits <= len(variants) / 2 and not is_given_away:
             return {}
@@ -67,12 +73,12 @@ def survey_runs(encoded: Mapping[str, Any]) -> dict[str, str]:
     if hits > DOMINANT_SHARE * len(variants):
         what = f"{guess[:40]!r} is right in {hits / len(variants):.0%} of the variants."
         warnings[what] = "no answer that is right more than half of the time."
-    if len(variants) < DISTINCT_MIN:
+    if cases < DISTINCT_MIN:
         what = (
-            f"The number of distinct variants in {SURVEY_RUNS} runs is only {len(variants)}, so "
+            f"The number of distinct variants in {SURVEY_RUNS} runs is only {cases}, so "
             "the question counts as having a fixed key."
         )
-        warnings[what] = f"at least {DISTINCT_MIN} runs that look different to students."
+        warnings[what] = f"at least {DISTINCT_MIN} runs that differ in what decides the answer."
     return warnings
 
 
@@ -106,9 +112,37 @@ def is_key_told(question: Question, variants: Collection[Mapping[str, Any]]) -> 
     return share >= TOLD_SHARE and 1 - share < (1 - blind_share) / 2
 
 
+def read_marks_condition(question: Question) -> str:
+    return options_of(question.source)[0].get(FOR_MARKS, "")
+
+
+def suits_marks(question: Question, dealt: Mapping[str, Any]) -> bool:
+    """Whether the variant meets its question's condition for marks. Raises FormulaError."""
+    if not (condition := read_marks_condition(question)):
+        return True
+    formula, traits = parse_formula(condition), registry.type_of(question.type).list_traits(dealt)
+    if unknown := formula.names - traits.keys() - CONSTANTS.keys():
+        raise FormulaError(f"The condition for marks cannot use {min(unknown)}.")
+    return bool(formula.evaluate(traits, Budget(DEAL_STEPS_MAX)))
+
+
+def try_marks_condition(question: Question) -> None:
+    if read_marks_condition(question):
+        try:
+            suits_marks(question, deal_run(encode_question(question), question.uid))
+        except FormulaError as error:
+            raise LabError(str(error)) from error
+
+
 def find_problems(question: Question) -> list[Problem]:
     trial = partial(try_alternatives, encode_question(question), question.uid)
-    return labs.tried(question, trial, EXPECTED, registry.type_of(question.type).example)
+    example = registry.type_of(question.type).example
+    return labs.tried(question, trial, EXPECTED, example) or labs.tried(
+        question,
+        partial(try_marks_condition, question),
+        "a condition on a prediction's parameters, answer or choices, or on a puzzle's steps.",
+        f":{FOR_MARKS}: 3 <= answer <= 8",
+    )
 
 
 def find_warnings(question: Question) -> list[Problem]:

@@ -6,7 +6,7 @@ from itertools import takewhile
 
 from lessons.content.blocks import OPTION
 from lessons.questions import registry
-from lessons.questions.forms import Field, Options, Row, select
+from lessons.questions.forms import FOR_MARKS, Field, Options, Row, select
 from lessons.questions.variants.template import COINCIDING, LET, REQUIRE, SEPARATORS, has_variants
 from lessons.questions.variants.variables import NAME
 
@@ -17,6 +17,7 @@ SETTINGS = (
         placeholder="a < b; b != 10",
         help="Values that break one are drawn again.",
     ),
+    FOR_MARKS,
     select(COINCIDING, "If two answers coincide", [("skip", "Skip the variant")], "Report it"),
     select(SEPARATORS, "Values are written", [("no", "as 1200")], "as 1,200"),
 )

@@ -15,7 +15,7 @@ from academy.learning.summaries import Summary, sum_up_route
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.site.refusals import Refused
 from lessons.item_bank import selection
-from lessons.item_bank.ranking import Candidate, rank_candidates
+from lessons.item_bank.ranking import Candidate, choose_opener, rank_candidates
 from lessons.models import Question
 from lessons.routes.files import list_routes
 
@@ -147,16 +147,19 @@ def begin_final(final: Final) -> Attempt:
     items = AttemptItem.objects.filter(attempt__user=user).exclude(attempt__final_of="")
     asked = Counter(items.values_list("question_version__question__uid", flat=True))
     paper = draw_paper(final.candidates, asked, secrets.token_hex(16))
-    paper.sort(key=lambda candidate: final.lessons.index(candidate.part))
+    opener = paper[0] if paper[0].is_easy else None
+    paper.sort(key=lambda candidate: (candidate is not opener, final.lessons.index(candidate.part)))
     return reviews.ask_questions(user, [candidate.uid for candidate in paper], final_of=final.key)
 
 
 def draw_paper(
     candidates: Sequence[Candidate], asked: Mapping[str, int], seed: str
 ) -> list[Candidate]:
-    """Gives each lesson a question in turn, and avoids those that earlier finals `asked`."""
-    paper: list[Candidate] = []
-    left = {candidate.uid: candidate for candidate in candidates}
+    """After an easy one, gives each lesson a question in turn. It avoids those that earlier finals
+    `asked`.
+    """
+    paper = choose_opener(candidates, [], seed, asked)
+    left = {candidate.uid: candidate for candidate in candidates if candidate not in paper}
     while left and len(paper) < QUESTIONS_MAX:
         counts = Counter(candidate.part for candidate in paper)
         fewest = min(counts[candidate.part] for candidate in left.values())

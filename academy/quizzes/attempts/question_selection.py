@@ -18,7 +18,7 @@ from academy.quizzes.schedules.visibility import Use, Viewer
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from lessons.content import course_files
-from lessons.item_bank import dealing, question_store
+from lessons.item_bank import dealing, effort, question_store
 from lessons.item_bank.dealing import Purpose
 from lessons.item_bank.selection import derive_seed, draw_paper, select_public
 from lessons.models import QuestionVersion, Quiz
@@ -117,6 +117,9 @@ def deal_items(
     }
     purpose = Purpose.PRACTICE if attempt.practice else Purpose.MARKS
     dealt = dealing.deal_paper(seeds, purpose, used=used)
+    for version in versions if attempt.final_of else ():
+        if points := effort.override_points(version):
+            dealt[version] = {**dealt[version], question_store.OWN_POINTS: points}
     return [
         AttemptItem(
             attempt=attempt, slot=slot, question_version=version, seed=seed, dealt=dealt[version]

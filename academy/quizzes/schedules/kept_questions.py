@@ -66,9 +66,13 @@ def keeps_version(schedule: QuizSchedule, old: QuestionVersion, new: QuestionVer
     if old.source == new.source and old.rule != new.rule:
         return True
     if uid in schedule.quiz.borrowed_uids:
-        is_rewrite = is_built_in(new) and (old.spec, old.key) == (new.spec, new.key)
-        return is_rewrite or not is_correction(old, new)
+        return (is_built_in(new) and is_rewording(old, new)) or not is_correction(old, new)
     return uid in schedule.kept_versions and is_built_in(new)
+
+
+def is_rewording(old: QuestionVersion, new: QuestionVersion) -> bool:
+    """The spec of a question about a lab holds its settings. Any other holds what students read."""
+    return old.key == new.key and ("lab" not in new.spec or old.spec == new.spec)
 
 
 def is_correction(old: QuestionVersion, new: QuestionVersion) -> bool:

@@ -23,7 +23,7 @@ from labs.replay import puzzles
 from lessons.content.problems import Problem
 from lessons.questions import answer_fields, labs, trials
 from lessons.questions.answer_statistics import Given, Way, by_mark
-from lessons.questions.forms import Form, Options, select
+from lessons.questions.forms import FOR_MARKS, Form, Options, select
 from lessons.questions.model import (
     TYPED_MAX,
     VARIANT,
@@ -51,7 +51,7 @@ class LabPuzzle(QuestionType):
     title = "A puzzle"
     skill = "reasoning"
     example = ":puzzle: two-leaders"
-    options = frozenset({"lab", "puzzle"})
+    options = frozenset({"lab", "puzzle", FOR_MARKS.name})
     can_check = False
     deals_again = True
     simulates = True
@@ -69,7 +69,7 @@ class LabPuzzle(QuestionType):
         return Form(
             about="Students arrange a few moves to reach a goal. Each gets a different case, and "
             "any answer that works is right.",
-            fields=(*labs.fields({}, "puzzles"), *family),
+            fields=(*labs.fields({}, "puzzles"), *family, FOR_MARKS),
         )
 
     def problems(self, question: Question, lab_info: LabInfo) -> list[Problem]:
@@ -107,6 +107,9 @@ class LabPuzzle(QuestionType):
             "pattern": survey.strip_names(solution, family.names),
             "solution": search.play(puzzle, solution),
         }
+
+    def list_traits(self, dealt: Dealt) -> dict[str, Any]:
+        return {"steps": len(dealt["solution"]["steps"])}
 
     def has_common_solution(self, deals: Collection[Dealt]) -> bool:
         patterns = Counter(dealt["pattern"] for dealt in deals)

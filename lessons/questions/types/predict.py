@@ -7,9 +7,10 @@ reaches the browser before the question is answered. A table with a diagram is d
 
 import json
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
+from fractions import Fraction
 from hashlib import blake2b
 from typing import Any
 
@@ -28,6 +29,7 @@ from lessons.questions import (
     labs,
     numbers,
     partial_credit,
+    prediction_cases,
     quantities,
     rendering,
     trials,
@@ -64,7 +66,18 @@ class Predict(QuestionType):
     name = "predict"
     title = "Predict, then run"
     example = ":measure: leader at 8s"
-    options = frozenset({"lab", "scenario", "script", "measure", "show", *TELLING, *TOLERANCES})
+    options = frozenset(
+        {
+            "lab",
+            "scenario",
+            "script",
+            "measure",
+            "show",
+            forms.FOR_MARKS.name,
+            *TELLING,
+            *TOLERANCES,
+        }
+    )
     any_option = True
     can_check = False
     deals_again = True
@@ -146,6 +159,7 @@ class Predict(QuestionType):
             replace(
                 tell, name="do-not-tell", label="Vary these parameters without telling students"
             ),
+            replace(forms.FOR_MARKS, placeholder="3 <= answer <= 8", group=labs.PARAMETERS),
         )
         return Form(
             about="Students predict what a run will do. Each of them gets a different run.",
@@ -291,6 +305,17 @@ class Predict(QuestionType):
             "tables": [drawing.encode_table(one) for one in looked.tables],
             "facts": predictions.facts(asked, looked, lab),
         }
+
+    def list_traits(self, dealt: Mapping[str, Any]) -> dict[str, Any]:
+        answer = dealt["facts"]["measured"]
+        if dealt["kind"] == "set":
+            answer = len(dealt["facts"]["rows"])
+        elif dealt["kind"] == "number":
+            answer = Fraction(answer)
+        return {**dealt["parameters"], "answer": answer, "choices": len(dealt["options"])}
+
+    def count_cases(self, deals: Collection[Mapping[str, Any]]) -> int:
+        return prediction_cases.count_cases(deals)
 
     def view(self, question: Question, dealt: Mapping[str, Any], answer: Any) -> dict[str, Any]:
         """Neither the seed, nor the script, nor what was measured."""

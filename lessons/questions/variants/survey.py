@@ -47,6 +47,8 @@ def survey_template(template: Template) -> Survey:
     texts = [variant.visible_text for variant in variants]
     if len(set(zip(texts, keys, strict=True))) > len(set(texts)) or has_hidden_source(template):
         return Survey(fault=FormulaError("The key depends on a value that students cannot see."))
+    if fault := find_marks_fault(template):
+        return Survey(fault=fault)
     hits, guess = find_best_guess(template, questions, keys)
     return Survey(
         tried=len(variants),
@@ -56,6 +58,15 @@ def survey_template(template: Template) -> Survey:
         lost_key=next(filter(None, map(describe_lost_key, variants)), ""),
         unseen=describe_unseen(template),
     )
+
+
+def find_marks_fault(template: Template) -> FormulaError | None:
+    try:
+        if template.marks_condition and template.for_marks.has_fixed_key:
+            return FormulaError(f"Fewer than {DISTINCT_MIN} variants meet the condition for marks.")
+    except FormulaError as error:
+        return error
+    return None
 
 
 def describe_lost_key(variant: Variant) -> str:

@@ -35,6 +35,7 @@ from lessons.questions.variants.variant import AnswerLine, Variant
 
 LET, REQUIRE, COINCIDING, SHOWN = "let-", "require", "coinciding", "show-choices"
 SEPARATORS = "thousands-separators"
+FOR_MARKS = "for-marks"  # a condition that keeps the variants for marks equally hard
 ANSWER = re.compile(
     r"- \[(?:(?P<mark>[ xX]|[1-9]\d?%)|if (?P<condition>.+?)(?=\]\s+\{))\]\s+"
     rf"(?:\{{(?P<id>{body_lines.ID})\}}\s+)?(?P<text>.+)"
@@ -145,7 +146,8 @@ class Template:
             raise FormulaError(
                 f"A question can have {VARIABLES_MAX} variables and {FORMULAS_MAX} formulas."
             )
-        self.kind = kind
+        self.kind, self.source = kind, source
+        self.marks_condition = options.pop(FOR_MARKS, "")
         self.variables = [parse_variable(name[len(LET) :], options.pop(name)) for name in declared]
         conditions = split_unquoted(options.pop(REQUIRE, ""), ";")
         self.conditions = [parse_formula(text) for text in conditions if text.strip()]
@@ -389,6 +391,17 @@ class Template:
                 return found
         good = {one.id: one for one in self.known_good if wants is None or wants(one.id)}
         return good[shuffling.shuffled(good, seed)[0]] if good else self.sample
+
+    @cached_property
+    def for_marks(self) -> "Template":
+        """Draws only the variants that meet the condition for marks, under their usual ids."""
+        if not self.marks_condition:
+            return self
+        narrowed = Template(self.kind, self.source)
+        narrowed.conditions.append(parse_formula(self.marks_condition))
+        narrowed.trace_sources()
+        narrowed.sample = self.sample
+        return narrowed
 
     def reword(self, prompt: str) -> "Template":
         """With another prompt, which must show the same values."""

@@ -2,11 +2,13 @@
 form.
 """
 
+import re
 from collections import Counter
 
 import pytest
 
 from labs.catalog import slugs
+from lessons.item_bank.skills import read_label
 from lessons.questions import item_flaws, registry
 from lessons.questions.labs import trial_runs
 from tests.web.course.course_text import LESSONS
@@ -75,6 +77,19 @@ def test_no_question_is_answered_by_its_form(bank):
     chance = sum(1 / len(question.items) for question in singles) / len(singles)
     # whoever picks the longest choice is no better than luck
     assert sum(map(item_flaws.longest, singles)) / len(singles) < chance + 0.05
+
+
+def test_every_question_for_a_draft_says_what_it_asks_for(bank):
+    for question in bank:
+        if registry.is_quick(question.type) and not registry.type_of(question.type).skill:
+            assert read_label(question.source), question.uid
+
+
+def test_a_prediction_leaves_the_question_and_the_worked_numbers_to_its_run(bank):
+    for question in bank:
+        if question.type == "predict":
+            assert "?" not in question.prompt_html, question.uid
+            assert not re.search(r"\d\s*=\s*\d", question.why), question.uid
 
 
 def test_no_two_questions_differ_in_their_numbers_alone(bank):

@@ -111,6 +111,7 @@ def test_a_class_without_a_plan_chooses_pages_and_is_told_what_runs_short(school
     assert ines.post(new, sent | {"pages": "9.9/a"}).status_code == 422
     page = ines.post(new, sent | {"pages": "9.1/a"}, follow=True)
     assert "<b>25 %</b>" in page.text and "do not fill the time" in page.text
+    assert "Asked three times or more" in page.text
 
 
 def test_questions_are_pinned_swapped_removed_and_added(exam, ines):

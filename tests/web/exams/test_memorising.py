@@ -97,7 +97,7 @@ def measure_gain(draft, student):
     versions = {asked.version.pk: asked.version for asked in draft.questions.values()}
     for pk, dealt in papers.deal_paper(draft, student, "test").items:
         variant = Variant(versions[pk], dealt)
-        gain += float(versions[pk].points) * (variant.recall(seen[pk]) - variant.guess())
+        gain += float(variant.question.points) * (variant.recall(seen[pk]) - variant.guess())
     return 100 * gain / float(draft.points)
 
 
@@ -132,6 +132,12 @@ def test_memory_gains_little_over_guessing(route, taught, instructor, monkeypatc
         assert {asked.part for asked in draft.sample} == {part["title"] for part in parts}
         assert {"puzzle", "predict"} < {asked.question.type for asked in draft.sample}
         assert not (draft.mix.lacks_reasoning or draft.mix.has_excess_calculation)
+        assert draft.sample[0].is_easy
+        orders = [draw_paper(draft.build_quiz_slots(), str(n), True) for n in range(STUDENTS)]
+        assert {order[0] for order in orders} <= set(draft.rows[0].uids)
+        assert len({order[1] for order in orders}) > 3
+        points = [row.points for row in sorted(draft.rows, key=lambda row: row.pool[0].time_s)]
+        assert points == sorted(points)
         concepts = Counter(slug for asked in draft.sample for slug in asked.version.concepts)
         assert max(concepts.values()) < 3
     assert max(gains) <= GAIN_MAX

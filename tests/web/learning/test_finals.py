@@ -233,7 +233,10 @@ def test_each_built_in_final_asks_about_every_lesson_of_its_route(alice):
     for slug in files.list_routes():
         final = papers.find_final(Path(alice), slug)
         paper = papers.draw_paper(final.candidates, {}, "seed")
-        mix = skills.sum_up((candidate.version, candidate.version.points) for candidate in paper)
+        mix = skills.sum_up((candidate.version, candidate.points) for candidate in paper)
+        assert paper[0].is_easy, slug
+        concepts = [concept for candidate in paper for concept in candidate.version.concepts]
+        assert max(map(concepts.count, concepts)) < 3, slug
         assert not (mix.lacks_reasoning or mix.has_excess_calculation), slug
         lessons = [candidate.part for candidate in paper]
         assert all(lessons.count(number) >= 2 for number in final.lessons), slug
