@@ -1,19 +1,22 @@
 """Estimates how long each section of a lesson takes."""
 
 import re
+from collections.abc import Mapping
 from html import unescape
 
 from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock, QuizBlock
 from lessons.content.quiz_display import Display
 from lessons.content.sections import HEADING_ID, by_section, html_of
 from lessons.content.text import Prose, Text
+from lessons.questions import registry
 
 # Seconds. Careful readers of a text that is new to them take about 180 words a minute.
 WORD_S = 60 / 180
 FIGURE_S = 30
 LAB_S = 120  # to look around; what is done there is in the steps
 STEP_S = 30
-QUESTION_S = 45
+QUESTION_S = 45  # for one choice of a few; other types take a multiple of it
+WORKING_S = 50  # more for a calculation, a prediction or a puzzle
 TAG = re.compile(r"<[^>]+>")
 FOOTNOTES = '<section class="footnotes"'
 
@@ -29,12 +32,15 @@ def all_minutes_of(text: Text) -> dict[str, int]:
     sections = [heading.id for heading in text.sections]
     seconds = dict.fromkeys(sections, 0.0)
     here = next(iter(sections), "")  # with what stands before the first heading
+    types = {question.uid: question.type for question in text.questions}
     for part in text.parts:
         if isinstance(part, Prose):
             for html in by_section(part.html.partition(FOOTNOTES)[0]):
                 heading = HEADING_ID.match(html)
                 here = heading["id"] if heading else here
                 seconds[here] = seconds.get(here, 0) + words(html) * WORD_S
+        elif isinstance(part, QuizBlock) and part.is_inline:
+            seconds[here] = seconds.get(here, 0) + estimate_answers_s(part, types)
         else:
             seconds[here] = seconds.get(here, 0) + seconds_of(part)
     return {id: max(1, round(spent / 60)) for id, spent in seconds.items()}
@@ -55,3 +61,15 @@ def seconds_of(part: Block) -> float:
     if isinstance(part, QuizBlock) and not part.exam and part.display != Display.NONE:
         return spent + part.size * QUESTION_S
     return spent
+
+
+def estimate_answers_s(quiz: QuizBlock, types: Mapping[str, str]) -> float:
+    """`types` are those of the lesson's questions. One from elsewhere counts as a choice."""
+    names = [question.type for question in quiz.questions]
+    names += [types.get(reference.text, "single") for reference in quiz.references]
+    return quiz.size * sum(map(estimate_question_s, names)) / max(1, len(names))
+
+
+def estimate_question_s(type_name: str) -> float:
+    kind = registry.type_of(type_name)
+    return QUESTION_S * kind.slowness + WORKING_S * (kind.simulates or type_name == "numeric")

@@ -11,7 +11,6 @@ steps:
 
   # 8.1
   - page: 8.1/whole
-  - page: 8.1/flow
   - page: 8.1/stale
 
   # 8.2
@@ -23,10 +22,8 @@ steps:
   - page: 8.3/hard
   - page: 8.3/copies
   - page: 8.3/partition
-  - page: 8.3/split-brain
   - page: 8.3/sharding
   - page: 8.3/rebalancing
-  - page: 8.3/transactions
 
   # 8.4
   - page: 8.4/click
@@ -43,28 +40,23 @@ steps:
   # 8.6
   - page: 8.6/input
   - page: 8.6/timeouts
-  - page: 8.6/breaker
   - page: 8.6/on-call
   - incident: first-night
 
   # 8.7
-  - page: 8.7/cloud
   - page: 8.7/lb-strategies
 
   # 8.8
   - page: 8.8/one-digit
-  - page: 8.8/authentication
 
   # 8.9
   - page: 8.9/yesterday
   - page: 8.9/percentiles
   - page: 8.9/bottleneck
   - page: 8.9/layers
-  - page: 8.9/eviction
 
   # 8.10
   - page: 8.10/sheet
   - page: 8.10/design
-  - page: 8.10/qualities
   - page: 8.10/studio
   - brief: shop
