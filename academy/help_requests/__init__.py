@@ -1,1 +1,1 @@
-"""Ask or report: private messages from students to the staff of their class."""
+"""Ask or report: private messages to the staff of a class, or else to the site's authors."""

@@ -30,7 +30,9 @@ class RequestForm(forms.Form):
                 label="Send to the staff of", choices=[("", "Choose a class"), *classes]
             )
 
-    def get_enrolment(self) -> Membership:
+    def get_enrolment(self) -> Membership | None:
+        if not self.enrolments:
+            return None
         return self.enrolments[self.cleaned_data.get("school_class") or next(iter(self.enrolments))]
 
 

@@ -44,6 +44,11 @@ def select_open(
     return waiting.order_by(Case(When(URGENT, then=0), default=1), "pk")
 
 
+def select_reports() -> QuerySet[HelpRequest]:
+    """The mistakes that students without a class have reported to the site's authors."""
+    return HelpRequest.objects.filter(school_class=None).select_related("item__attempt")
+
+
 def check_class(school_class: SchoolClass, **signal: Any) -> Check:
     """Receives `checks_wanted`."""
     return Check(

@@ -11,7 +11,10 @@ TEXT_MAX = 4_000  # characters
 class HelpRequest(models.Model):
     """One message and its reply. A follow-up is another request at the same place."""
 
-    school_class = models.ForeignKey("classes.SchoolClass", models.CASCADE, related_name="+")
+    # Without a class, it reports a mistake to the site's authors.
+    school_class = models.ForeignKey(
+        "classes.SchoolClass", models.CASCADE, null=True, related_name="+"
+    )
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
     place = models.TextField()  # a key that `places` resolves
     title = models.TextField()  # never a question's prompt, which may be hidden later

@@ -66,7 +66,7 @@ def resolve_figure(kind: str, request: HttpRequest, number: str, name: str) -> H
     for page in shape.pages:
         for part in parts[page.id]:
             if isinstance(part, Figure) and (part.kind, part.name) == (kind, name):
-                title = f"Lesson {number}, figure {part.figure}"
+                title = f"Lesson {number}, figure {part.figure} in “{page.title}”"
                 draft = HelpRequest(title=title, url=shape.page_address(number, page))
                 if isinstance(part, LabBlock):
                     draft.url += f"#lab-{name}"

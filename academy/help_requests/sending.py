@@ -8,6 +8,7 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import Membership
 from academy.help_requests.models import HelpRequest
@@ -23,12 +24,16 @@ NO_CLASS = "Only the students of an open class can write to its staff."
 
 
 @transaction.atomic
-def send_request(draft: HelpRequest, enrolment: Membership) -> None:
-    """Raises Refused."""
-    enrolments = Membership.objects.agreed().select_for_update(no_key=True).order_by("pk")
-    if not enrolments.filter(pk=enrolment.pk).first():
-        raise Refused(NO_CLASS)
-    draft.user_id, draft.school_class_id = enrolment.user_id, enrolment.school_class_id
+def send_request(draft: HelpRequest, enrolment: Membership | None) -> None:
+    """Without an enrolment, the draft's user writes to the site's authors. Raises Refused."""
+    if enrolment:
+        enrolments = Membership.objects.agreed().select_for_update(no_key=True).order_by("pk")
+        if not enrolments.filter(pk=enrolment.pk).first():
+            raise Refused(NO_CLASS)
+        draft.user_id, draft.school_class_id = enrolment.user_id, enrolment.school_class_id
+    else:
+        User.objects.select_for_update(no_key=True).get(pk=draft.user_id)
+        draft.run = None  # authors may not watch a student's runs
     own = HelpRequest.objects.filter(user=draft.user_id, school_class=draft.school_class_id)
     if attempt := draft.graded_attempt:
         own = own.filter(
@@ -52,8 +57,9 @@ def send_reply(
     asked: HelpRequest, text: str, *, author: Any, revision: str, notice: Notice | None = None
 ) -> None:
     """An empty text closes the request without a reply. Refreshes `asked`. Raises Refused."""
-    members.lock_open(asked.school_class_id)
-    asked.refresh_from_db()
+    if asked.school_class_id:
+        members.lock_open(asked.school_class_id)
+    asked.refresh_from_db(from_queryset=HelpRequest.objects.select_for_update(of=["self"]))
     is_new = asked.closed_at is None or asked.reply != text
     if is_new and asked.revision != revision:
         raise Refused("This message was answered in the meantime. Send again to replace the reply.")
@@ -63,5 +69,5 @@ def send_reply(
         asked.reply, asked.is_unread = text, bool(text)
         asked.closed_by, asked.closed_at = author, timezone.now()
         asked.save(update_fields=["reply", "is_unread", "closed_by", "closed_at"])
-        if text:
+        if text and asked.school_class:
             mailings.announce_reply(asked.school_class, asked.user_id)

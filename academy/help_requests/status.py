@@ -42,10 +42,17 @@ def load_enrolments(request: Any) -> list[Any]:
     return list(request.enrolments)
 
 
+def reports_to_authors(request: Any) -> bool:
+    """Whether this is a student or a guest without an open class."""
+    user = request.user
+    return bool(user.is_authenticated and not user.is_staff and not load_enrolments(request))
+
+
 def load_requests(request: Any) -> list[HelpRequest]:
     if not hasattr(request, "help_requests"):
         has_asked = any(enrolment.has_asked for enrolment in load_enrolments(request))
-        request.help_requests = _list_requests(request.user.pk) if has_asked else []
+        may_have_any = has_asked or reports_to_authors(request)
+        request.help_requests = _list_requests(request.user.pk) if may_have_any else []
     return list(request.help_requests)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 from uuid import UUID
 
 from django.contrib.auth.decorators import login_required
@@ -32,6 +32,7 @@ def show_thread(request: HttpRequest) -> HttpResponse:
         if form.is_valid():
             draft.text = form.cleaned_data["text"]
             draft.is_regrade = draft.may_be_regrade and form.cleaned_data["is_regrade"]
+            draft.user_id = cast(int, request.user.pk)
             sending.send_request(draft, form.get_enrolment())
             return redirect(request.get_full_path())
     except Refused as refused:
@@ -52,7 +53,7 @@ def build_form(request: HttpRequest, draft: HelpRequest) -> RequestForm:
         for enrolment in status.load_enrolments(request)
         if attempt is None or enrolment.school_class_id == attempt.school_class_id
     ]
-    if not enrolments:
+    if attempt and not enrolments:
         raise Refused(sending.NO_CLASS)
     return RequestForm(enrolments, request.POST if request.method == "POST" else None)
 

@@ -76,15 +76,17 @@ def days_before(day: date | None, today: date) -> str:
 def class_notices(context: template.Context, with_messages: bool = True) -> dict[str, Any]:
     """The notice about progress, and the messages and replies that the student has not opened."""
     request = context["request"]
+    replies = status.list_unread(status.load_requests(request))[:MESSAGES_MAX]
     if not is_somebody(request.user):
-        return {}
+        return {"replies": replies}
     # The student view cannot confirm the notice, so it shows it only on the class's own page.
     skips_notice = getattr(request, "student_view", None) and "class" not in context
     return {
         "request": request,
         "csrf_token": context.get("csrf_token"),
         "enrolments": () if skips_notice else sharing.list_uninformed(request),
-        "replies": status.list_unread(status.load_requests(request))[:MESSAGES_MAX],
+        "replies": replies,
+        "shows_reports": with_messages and request.user.is_staff and "class" not in context,
         "unread": _list_unread(request.user.pk) if with_messages else (),
     }
 

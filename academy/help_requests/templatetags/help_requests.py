@@ -11,13 +11,11 @@ from academy.classes.models import SchoolClass
 from academy.gradebook import section_filter
 from academy.help_requests import inbox, status
 from academy.quizzes.models import Attempt, State
+from lessons.access import rights
 
 register = template.Library()
 # Without the script, a new tab keeps the unsaved answers in this one.
-LINK = (
-    '<a class="ask-link ui" href="{}" target="_blank" data-ask="{}" data-state="{}">'
-    "Ask or report</a>"
-)
+LINK = '<a class="ask-link ui" href="{}" target="_blank" data-ask="{}" data-state="{}">{}</a>'
 
 
 def may_ask(context: template.Context) -> bool:
@@ -25,7 +23,14 @@ def may_ask(context: template.Context) -> bool:
     if not request or context.get("draft") or (attempt and attempt.user_id != request.user.pk):
         return False
     classes = {enrolment.school_class_id for enrolment in status.load_enrolments(request)}
-    return attempt.school_class_id in classes if attempt and not attempt.practice else bool(classes)
+    if attempt and not attempt.practice:
+        return attempt.school_class_id in classes
+    return bool(classes) or status.reports_to_authors(request)
+
+
+@register.simple_tag(takes_context=True)
+def label_asking(context: template.Context) -> str:
+    return "Report a mistake" if status.reports_to_authors(context["request"]) else "Ask or report"
 
 
 @register.simple_tag(takes_context=True)
@@ -38,7 +43,7 @@ def link_to_staff(
     place = f"{kind}:{parent}:{name}"
     thread = [asked for asked in status.load_requests(context["request"]) if asked.place == place]
     url = reverse("help_requests:thread", query={"place": place, **query})
-    return format_html(LINK, url, place, status.describe_thread(thread))
+    return format_html(LINK, url, place, status.describe_thread(thread), label_asking(context))
 
 
 @register.simple_tag(takes_context=True)
@@ -46,9 +51,9 @@ def include_ask_dialog(context: template.Context, attempt: Attempt | None = None
     """Once on a page with links, outside its forms."""
     if not may_ask(context):
         return ""
-    page: dict[str, Any] = {}
+    page: dict[str, Any] = {"title": label_asking(context)}
     if attempt and attempt.state == State.IN_PROGRESS:
-        page = {"attempt": attempt, **status.summarise_attempt(context["request"], attempt.pk)}
+        page |= {"attempt": attempt, **status.summarise_attempt(context["request"], attempt.pk)}
     return render_to_string("help_requests/dialog.html", page)
 
 
@@ -60,3 +65,9 @@ def count_open_requests(context: template.Context, school_class: SchoolClass) ->
     filters = section_filter.list_filters(school_class, context["request"].user)
     section = section_filter.find_filter(filters, inbox.choose_default_section(context["may"]))
     return inbox.select_open(school_class, section).count()
+
+
+@register.simple_tag(takes_context=True)
+def count_open_reports(context: template.Context) -> int:
+    is_author = rights.may_write(context["request"].user)
+    return inbox.select_reports().filter(closed_at=None).count() if is_author else 0

@@ -8,6 +8,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from academy.accounts.guests import new_guest
 from academy.classes import members
 from academy.classes.models import JoinMethod, Role, SchoolClass
 from academy.gradebook.signals import checks_wanted
@@ -109,7 +110,58 @@ def test_nobody_else_reads_or_answers(hers, ines, school, as_user, bob, person, 
     asked = HelpRequest.objects.get(closed_at=None)
     assert ines.get(f"/classes/{taught().pk}/inbox/{asked.pk}/").status_code == 404
     assert "Ask or report" not in stranger.get(PAGE).text
-    assert sending.NO_CLASS in stranger.post(ABOUT_PAGE, {"text": "Hello"}).text
+    stranger.post(ABOUT_PAGE, {"text": "From outside"})
+    assert "From outside" not in ines.get(f"/classes/{school.pk}/inbox/").text
+    assert ines.get(f"/mistakes/{asked.pk}/").status_code == 404
+    assert "Why &lt;" not in ines.get("/mistakes/").text
+
+
+@pytest.fixture
+def guest(school, as_user):
+    return as_user(new_guest())
+
+
+def report(client, url=ABOUT_PAGE):
+    ask(client, url)
+    return f"/mistakes/{HelpRequest.objects.get(school_class=None).pk}/"
+
+
+@pytest.mark.quick
+def test_a_guest_reports_a_mistake_to_the_authors_and_reads_their_reply(guest, ines):
+    assert "Report a mistake" in guest.get(PAGE).text
+    url = report(guest, link := find_link(guest, PAGE, "question"))
+    assert "1 reported mistake" in ines.get("/", follow=True).text
+    assert url in ines.get("/mistakes/").text
+    page = ines.get(url).text
+    assert "Why &lt;b&gt;so" in page and "calls take" in page
+    assert HelpRequest.objects.get().user.username not in page
+    assert ines.post(url, {"text": "Corrected."}).status_code == 302
+    assert url not in ines.get("/mistakes/").text
+    assert url in ines.get("/mistakes/?show=closed").text
+    assert "You have a reply" in guest.get("/path/").text
+    assert "Corrected." in guest.get(link).text
+
+
+@pytest.mark.quick
+def test_only_authors_read_reported_mistakes(guest, hers, as_user, assistant, client):
+    url = report(guest)
+    for other, code in ((guest, 403), (hers, 403), (as_user(assistant), 403), (client, 302)):
+        replies = (other.get("/mistakes/"), other.get(url), other.post(url, {"text": "No."}))
+        assert {reply.status_code for reply in replies} == {code}
+    assert "Why &lt;" not in as_user(new_guest()).get(ABOUT_PAGE).text
+
+
+@pytest.mark.parametrize("limit", ["REQUESTS_PER_HOUR_MAX", "OPEN_REQUESTS_MAX"])
+def test_reports_to_the_authors_have_the_same_limits(guest, monkeypatch, limit):
+    monkeypatch.setattr(sending, limit, 1)
+    report(guest)
+    assert "One more</textarea>" in guest.post(ABOUT_PAGE, {"text": "One more"}).text
+
+
+def test_a_graded_attempt_never_goes_to_the_authors(hers, school, schedule, alice):
+    link = f"/ask/?place=attempt:{hand_in(begin(schedule, alice)).pk}:1"
+    members.archive(school)
+    assert sending.NO_CLASS in hers.post(link, {"text": "Hello"}).text
 
 
 def test_hidden_and_malformed_places_are_refused(hers, schedule, bob):
@@ -208,7 +260,8 @@ def test_assistants_begin_with_their_sections(hers, school, assistant, as_user, 
 def test_an_archived_class_is_only_read(hers, ines, school):
     url = ask(hers)
     members.archive(school)
-    assert hers.post(ABOUT_PAGE, {"text": "More"}).status_code == 422
+    hers.post(ABOUT_PAGE, {"text": "More"})
+    assert HelpRequest.objects.get(text="More").school_class is None
     assert ines.post(url, {"text": "Late"}).status_code == 422
     assert "Why &lt;" in hers.get(f"/classes/{school.pk}/asked/").text
 
