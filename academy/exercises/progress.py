@@ -37,7 +37,7 @@ class ExerciseProgress:
     @property
     def words(self) -> str:
         if self.passed:
-            names = {one.tier for one in self.reached}
+            names = {one.tier for one in self.reached if self.exercise.shows_tiers}
             tiers = [tier.name for tier in self.exercise.tiers if tier.name in names]
             return ", ".join(["Passed", *tiers[-1:]])
         if self.broken:

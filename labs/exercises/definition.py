@@ -71,7 +71,7 @@ class Test:
             f"in {self.busy_us / 1e6:g} s."
         )
         faults = [nemesis.text for nemesis in self.nemeses] or ["There are no faults."]
-        measured = "Messages and latency count for the tiers." if self.measured else ""
+        measured = "Messages and latency are measured." if self.measured else ""
         return tuple(filter(None, (size, self.text, *faults, LONG if self.long else "", measured)))
 
     def case(self, seed: int) -> Case:
@@ -182,6 +182,7 @@ class Exercise:
     rules: tuple[Rule, ...]
     tests: tuple[Test, ...]  # the easiest first
     tiers: tuple[Tier, ...] = ()  # the easiest first
+    shows_tiers: bool = True  # False if there is nothing to optimise; questions can still name one
     latencies_us: Callable[[History], Iterable[int]] = reply_times
     latency_text: str = "from a request to its reply"
 

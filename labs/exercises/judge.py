@@ -33,7 +33,7 @@ from labs.exercises.definition import Exercise, Test, counted
 from labs.exercises.history import History
 from labs.exercises.mistakes import find_mistake
 from labs.exercises.monitors import Monitor
-from labs.exercises.rules import Undecided, describe
+from labs.exercises.rules import Undecided, describe, keeps_running
 from labs.exercises.shrinker import TRIES_MAX, Shrinker
 from labs.exercises.verdicts import (
     Counterexample,
@@ -208,7 +208,10 @@ class _Judge:
 
     def _shrink(self, test: Test, violation: RuleViolation) -> Counterexample:
         time_limit, tries = self._limit(SHRINKING_S_MAX, SHRINKING_INPUTS_MAX), count()
-        failure = f"Failed “{test.title}”. {violation.finding.text}"
+        # An exception's own words wait for the verdict, which explains them first.
+        rule = violation.rule
+        cause = f"{rule.failure}." if rule == keeps_running else violation.finding.text
+        failure = f"Failed “{test.title}”. {cause}"
 
         def attempt(case: Case) -> RuleViolation | None:
             text, done = f"Shrinking a failing run: {size_of(shrinker.case)}", next(tries)

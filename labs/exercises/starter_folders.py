@@ -44,7 +44,7 @@ def write_task(exercise: Exercise, site: str, local_steps: Sequence[str]) -> Ite
     yield indent([f"python3 exercise.py {command}{option}" for command in ("test", "submit")])
     yield "## Requirements"
     yield "\n".join(f"- **{rule.title}.** {rule.text}" for rule in exercise.all_rules)
-    if exercise.tiers:
+    if exercise.tiers and exercise.shows_tiers:
         yield "## Tiers"
         yield (
             "Messages to and from clients do not count. The latency is the 95th percentile of "

@@ -8,9 +8,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from html import escape
+from itertools import count
 
 from lessons.content import terms
-from lessons.content.blocks import Block, GuideBlock, LabBlock
+from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock
 from lessons.content.pages import Page, divide, label_page
 from lessons.content.reader_text import FOOTNOTES, all_minutes_of
 from lessons.content.sections import HEADING_ID, by_section, html_of, plain
@@ -22,6 +23,7 @@ FOOTNOTE = re.compile(r'<li id="(fn\d+)".*?(?=<li id="fn|</ol>\s*</section>\s*$)
 FOOTNOTE_CALL = re.compile(r'(<a href="#(fn\d+)" id="fnref[^>]*>)\[[\d:]+\]')
 BACK_LINK = re.compile(r' ?<a href="#(fnref[\d:]+)"[^>]*>.*?</a>')
 STRAIGHT_QUOTES = str.maketrans("‘’“”", "''\"\"")
+FIGURE_MENTION = re.compile(r"\bfig(?:ures?|\.)\s\d", re.IGNORECASE)
 LAB_LINK = re.compile(r'<a [^>]*\bdata-lab="([^"]+)"')
 
 
@@ -83,12 +85,24 @@ def lay_out_pages(source: str, numbers: frozenset[str]) -> dict[str, tuple[Part,
                 current[-1] = Prose(html=current[-1].html + html)
             else:
                 current.append(Prose(html=html))
-    return {
+    laid_out = {
         page.id: tuple(
             add_footnotes(list(add_labs(open_page(found[page.id], page), text)), footnotes)
         )
         for page in pages
     }
+    if FIGURE_MENTION.search(source):  # its author relies on the numbers of the whole text
+        return laid_out
+    return {id: tuple(renumber_figures(parts)) for id, parts in laid_out.items()}
+
+
+def renumber_figures(parts: Iterable[Part]) -> Iterator[Part]:
+    """Each page counts from 1, because a route skips pages and the numbers would jump."""
+    numbers = count(1)
+    for part in parts:
+        if isinstance(part, LabBlock | FigureBlock | PictureBlock) and part.figure:
+            part = replace(part, figure=next(numbers))
+        yield part
 
 
 def open_page(parts: Iterable[Part], page: Page) -> Iterator[Part]:

@@ -94,3 +94,21 @@ export function icon(name) {
     svg("path", { d: ICONS[name] }),
   );
 }
+
+/**
+ * Makes the instructions in an element say "tap" on a touch screen. The noun, as in "one click",
+ * stays as it is.
+ * @template {Element} T
+ * @param {T} element
+ */
+export function adaptToTouch(element) {
+  if (!matchMedia("(pointer: coarse)").matches) return element;
+  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  for (let node = texts.nextNode(); node; node = texts.nextNode()) {
+    if (node.parentElement?.closest("code")) continue;
+    node.nodeValue = (node.nodeValue ?? "")
+      .replace(/\bClick\b/g, "Tap")
+      .replace(/(,|\b(?:and|or|then|now)) click\b/gi, "$1 tap");
+  }
+  return element;
+}

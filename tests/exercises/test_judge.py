@@ -237,6 +237,17 @@ def test_a_resumed_search_skips_what_has_passed_and_gives_the_same_verdict():
     assert len(reports) == 1 + sum(test.seeds for test in ECHO.tests if test.measured)
 
 
+def test_an_exception_is_not_quoted_before_it_is_explained():
+    reports = []
+    verdict = judge(
+        ECHO,
+        ECHO.starter.replaced((("# Answer", "msg.reply(msg.echo) #"),)),
+        progress=reports.append,
+    )
+    assert reports[-1].failure == "Failed “One node”. A node crashed."
+    assert verdict.mistake and "TypeError" in verdict.text
+
+
 def test_a_failure_is_reported_before_it_is_shrunk_within_a_counted_budget(monkeypatch):
     monkeypatch.setattr("labs.exercises.judge.SHRINKING_INPUTS_MAX", 0)
     reports = []

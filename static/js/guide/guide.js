@@ -12,7 +12,7 @@
 // shows its result at once, and leaves the step out when its turn comes.
 //
 // The guide's block in the text keeps the steps that are done, so that the reader can look back.
-import { el, setText } from "../../player/dom.js";
+import { adaptToTouch, el, setText } from "../../player/dom.js";
 import { numberAt } from "../../player/figure/numbers.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
@@ -36,6 +36,7 @@ export class Guide {
     // Moves are compared with the author's words, which the browser may translate later.
     for (const step of this.steps)
       step.dataset.words = step.querySelector(".guide-words")?.textContent ?? "";
+    adaptToTouch(element);
     this.title = element.querySelector(".guide-title")?.textContent.trim() || "Guided steps";
     this.words = element.querySelector(".guide-state");
     this.follow = link("Follow this guide in the lab", () => on.choose(this));

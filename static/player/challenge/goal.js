@@ -1,5 +1,5 @@
 // A challenge's goal, which stands above its figure, and the verdict, which stands below it.
-import { button, el, setText } from "../dom.js";
+import { adaptToTouch, button, el, setText } from "../dom.js";
 import { describeProgress, ProgressAnnouncer } from "./progress.js";
 
 /** A quiz prints the goal and the hints itself. */
@@ -9,7 +9,7 @@ export function makeGoal({ figure, page }) {
     { class: "figure-task challenge-task", hidden: Boolean(page.challenge) },
     el("b", {}, `Challenge: ${figure.title}`),
     page.passed ? el("span", { class: "challenge-passed" }, "✓ You have met it before") : null,
-    el("span", {}, figure.task),
+    adaptToTouch(el("span", {}, figure.task)),
   );
 }
 
@@ -36,7 +36,7 @@ export class Outcome {
 
   showHint() {
     const { hints } = this.challenge;
-    this.hints.append(el("li", {}, hints[this.hints.children.length]));
+    this.hints.append(adaptToTouch(el("li", {}, hints[this.hints.children.length])));
     setText(this.hintButton, "Next hint");
     if (this.hints.children.length < hints.length) return;
     this.hints.focus({ preventScroll: true });

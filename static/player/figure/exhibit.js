@@ -1,7 +1,7 @@
 // The picture, numbers and controls of a figure, which the figure's own view and the workbench's
 // panel both show. Each of them says what `send(option)` does.
 
-import { el } from "../dom.js";
+import { adaptToTouch, el } from "../dom.js";
 import { find } from "../page/registry.js";
 import { argsFrom } from "../widgets/actions.js";
 import { Controls } from "./controls.js";
@@ -32,7 +32,7 @@ export class Exhibit {
         "div",
         { class: "figure-left" },
         this.picture,
-        ...clicks.map(({ label }) => el("p", { class: "figure-hint" }, label)),
+        ...clicks.map(({ label }) => adaptToTouch(el("p", { class: "figure-hint" }, label))),
         this.description.element,
       ),
       el("dl", { class: "figure-numbers" }, ...this.readouts.map(({ element }) => element)),

@@ -1,7 +1,7 @@
 // The figure: the view of a run that shows one idea. It has a task, a picture of the mechanism, a
 // few controls and a few numbers, all named by the figure's data (labs/engine/figures.py).
 
-import { button, el, icon, setAttribute, setText } from "../dom.js";
+import { adaptToTouch, button, el, icon, setAttribute, setText } from "../dom.js";
 import { add, find } from "../page/registry.js";
 import { Banner } from "../widgets/banner.js";
 import { Verdict } from "../widgets/verdict.js";
@@ -62,7 +62,7 @@ export class Figure extends Exhibit {
     this.element = el(
       "div",
       { class: "figure", role: "group", tabindex: -1, "aria-label": `${figure.title}, live lab` },
-      el("p", { class: "figure-task" }, figure.task),
+      adaptToTouch(el("p", { class: "figure-task" }, figure.task)),
       notices,
       this.stage,
       this.controls.element,

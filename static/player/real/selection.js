@@ -1,6 +1,6 @@
 // The bar below the picture, with the actions that fit the selected server or link.
 
-import { button, el } from "../dom.js";
+import { adaptToTouch, button, el } from "../dom.js";
 import { actionForm, complete, offered } from "../widgets/actions.js";
 
 const OWN_PLACES = ["console", "interrupt", "keep_alive", "restart_all"];
@@ -35,7 +35,7 @@ export class Selection {
     this.shown = shown;
     const hadFocus = this.element.contains(document.activeElement);
     this.element.replaceChildren(
-      el("span", {}, this.thing ? `${this.name}:` : this.hint),
+      adaptToTouch(el("span", {}, this.thing ? `${this.name}:` : this.hint)),
       ...(this.asked ? this.form(state) : offers.map((offer) => this.button(offer))),
     );
     if (hadFocus) this.element.querySelector("input, select, button")?.focus();

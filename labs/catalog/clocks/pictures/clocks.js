@@ -196,7 +196,7 @@ function caption(view) {
 
 function verdict(pair, compared) {
   if (!pair?.every(Boolean))
-    return "L is the Lamport timestamp, and the vector counts the events of (A,B,C). Click an event to compare it with Tiger.";
+    return "L is the Lamport timestamp, and the vector counts the events of (A,B,C). Pick an event to compare it with Tiger.";
   const words = (one) => `${one.value ?? "the arrival"} ${one.vector}`;
   const [first, second] = (compared.in_order || compared.concurrent ? pair : pair.toReversed()).map(
     words,

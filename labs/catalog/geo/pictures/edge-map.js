@@ -66,8 +66,8 @@ function draw(scene, view) {
     ...KINDS.flatMap((kind, row) => placed(scene, view, kind, all, top + row * ROW, tray)),
   ];
   const words = hasVoters
-    ? "Click a voter, function or replica, then a region"
-    : "Click a function or a replica, then a region";
+    ? "Pick a voter, function or replica, then a region"
+    : "Pick a function or a replica, then a region";
   placing(scene, view, draw, things, { y: tray.y + 43, words });
   const rows = hasVoters ? [VOTERS, ...PURPOSES] : PURPOSES;
   for (const [i, row] of rows.entries()) legend(scene, tray.x + 4, tray.y + 64 + 17 * i, row);

@@ -19,7 +19,7 @@ function draw(scene, view) {
     card(scene, view, place, isLost(place.region));
   }
   const things = voters(scene, view, places, 42);
-  const hint = { y: 224, words: "To move a voter, click it and then its new region" };
+  const hint = { y: 224, words: "To move a voter, pick it and then its new region" };
   if (view.show.movable) placing(scene, view, draw, things, hint);
   else if (members.some((id) => regionOf(id) === "washington"))
     distance(scene, places[view.constants.home], places.washington);

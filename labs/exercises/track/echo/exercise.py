@@ -66,6 +66,7 @@ EXERCISE = Exercise(
         long_run(Test(name="", title="", workload=any_values)),
     ),
     tiers=(Tier("Bronze", 4, 500), Tier("Silver", 2, 100), Tier("Gold", 0, 50)),
+    shows_tiers=False,
     hints=(
         'The function under `@node.on("echo")` gets each request. Its value is `msg.echo`.',
         "Returning a value sends nothing. `msg.reply(name=value)` sends a reply with one field.",
