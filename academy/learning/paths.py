@@ -43,6 +43,7 @@ from lessons.content.concepts import Concept
 from lessons.content.front_matter import NUMBER
 from lessons.content.route_lines import Line
 from lessons.course.outlines import Shape
+from lessons.item_bank.quiz_places import name_anchor
 from lessons.models import Lesson
 from lessons.progress import tracking
 from lessons.routes.files import DEFAULT, Route, list_routes
@@ -186,6 +187,18 @@ class Path:
         if graded := self.list_graded(step):
             return all(map(self.has_submitted, graded))
         return bool(self.completion.find_goal(step, self.shapes).reached_at(self.user.pk))
+
+    def map_questions(self, step: Step) -> dict[str, bool]:
+        """By its anchor, whether each question in a page has been answered, rightly or not."""
+        if step.kind != "page" or step.page is None or step.lesson not in self.shapes:
+            return {}
+        shape, done, user = self.shapes[step.lesson], self.completion, self.user.pk
+        return {
+            name_anchor(name, slot): (name, slot) in done.checked[user]
+            or name in done.answered[user]
+            for name in shape.list_inline_quizzes(step.page)
+            for slot in range(1, shape.quizzes[name].size + 1)
+        }
 
     def list_graded(self, step: Step) -> list[Entry]:
         """The entries for which the plans that the student follows grade this step."""

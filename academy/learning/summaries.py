@@ -8,9 +8,9 @@ from functools import cached_property
 from itertools import groupby
 
 from academy.learning.paths import Path
-from academy.quizzes.marking.mastery import LEVELS, MASTERED, ON_THE_WAY, Level
+from academy.quizzes.marking.mastery import LEVELS, MASTERED, Level
 from lessons.content.concepts import Concept
-from lessons.content.route_lines import Kind
+from lessons.content.route_lines import Kind, Line
 from lessons.models import Lesson
 from lessons.routes.files import Route, list_routes
 from lessons.routes.steps import Step, count_minutes
@@ -32,6 +32,18 @@ class Count:
     verb: str
     done: int
     total: int
+
+    def __str__(self) -> str:
+        return f"{self.done} of {self.total} {self.noun} {self.verb}"
+
+    @property
+    def left(self) -> int:
+        return self.total - self.done
+
+
+def make_count(states: Sequence[bool], singular: str, plural: str, verb: str) -> Count:
+    noun = singular if len(states) == 1 else plural
+    return Count(noun=noun, verb=verb, done=sum(states), total=len(states))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,14 +85,39 @@ class Summary:
     def minutes_left(self) -> int:
         return count_minutes(self.left)
 
+    @cached_property
+    def questions(self) -> dict[Line, dict[str, bool]]:
+        return {step.line: self.path.map_questions(step) for step in self.steps}
+
+    @cached_property
+    def unanswered(self) -> dict[Line, list[str]]:
+        """By page that has been read, the anchors of the questions that were skipped in it."""
+        return {
+            step.line: [anchor for anchor, done in self.questions[step.line].items() if not done]
+            for step, is_read in self.rows
+            if is_read and not all(self.questions[step.line].values())
+        }
+
+    @property
+    def rows_unanswered(self) -> list[tuple[Step, bool]]:
+        return [row for row in self.rows if row[0].line in self.unanswered]
+
+    @cached_property
+    def reading(self) -> Count:
+        return self.count_steps("page")
+
+    @cached_property
+    def answering(self) -> Count:
+        states = [done for page in self.questions.values() for done in page.values()]
+        return make_count(states, "question", "questions", "answered")
+
+    def count_steps(self, kind: Kind) -> Count:
+        return make_count([done for step, done in self.rows if step.kind == kind], *KINDS[kind])
+
     @property
     def counts(self) -> list[Count]:
-        found = []
-        for kind, (one, many, verb) in KINDS.items():
-            if states := [done for step, done in self.rows if step.kind == kind]:
-                noun = one if len(states) == 1 else many
-                found.append(Count(noun=noun, verb=verb, done=sum(states), total=len(states)))
-        return found
+        tasks = (self.count_steps(kind) for kind in KINDS if kind != "page")
+        return [count for count in (self.reading, self.answering, *tasks) if count.total]
 
     @cached_property
     def concepts(self) -> list[Concept]:
@@ -101,10 +138,6 @@ class Summary:
     @property
     def mastered(self) -> int:
         return len(self.levels[MASTERED])
-
-    @property
-    def in_progress(self) -> int:
-        return len(self.levels[ON_THE_WAY])
 
     @cached_property
     def by_lesson(self) -> list[Summary]:

@@ -14,6 +14,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from academy.learning import choices, reviews
 from academy.learning.agendas import Agenda, list_agendas
+from academy.learning.finals.papers import find_current_final
+from academy.learning.finals.reports import map_subjects
 from academy.learning.paths import Path, find_path
 from academy.learning.summaries import sum_up_route, sum_up_routes
 from academy.quizzes.pages import attempts
@@ -46,8 +48,12 @@ def path(request: HttpRequest) -> HttpResponse:
 
 
 def show_path(request: HttpRequest, mine: Path, agendas: list[Agenda]) -> HttpResponse:
+    subjects = map_subjects(find_current_final(mine)) if request.user.is_authenticated else {}
     page = {
         "path": mine,
+        "subjects": subjects,
+        "passed": sum(subject.is_shown for subject in subjects.values()),
+        "undecided": sum(subject.is_undecided for subject in subjects.values()),
         "summary": sum_up_route(mine, mine.route),
         "agendas": agendas,
         "review": reviews.offer(mine.results),

@@ -8,7 +8,11 @@ from lessons.models import Quiz
 
 
 def name_question(quiz: Quiz, slot: int) -> str:
-    return f"q{slot}-{quiz.name}"
+    return name_anchor(quiz.name, slot)
+
+
+def name_anchor(quiz_name: str, slot: int) -> str:
+    return f"q{slot}-{quiz_name}"
 
 
 def find_page(quiz: Quiz) -> Page | None:

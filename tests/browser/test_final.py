@@ -14,9 +14,9 @@ from tests.browser.test_axe import in_the_dark, violations
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-def answer_all_but_the_last(attempt):
+def answer_rightly(attempt, items):
     student = SimulatedStudent(knows=True, dice=Random(1), likes=lambda choice: 1)
-    for item in list(attempt.items.all())[:-1]:
+    for item in items:
         question = question_store.load_question(item.question_version, item.dealt)
         kind = question_store.get_question_type(question)
         sent = lifecycle.Sent(
@@ -30,12 +30,27 @@ def test_from_the_final_to_a_revoked_link(page, live_site):
     page.goto(f"{live_site}/path/end/")
     page.get_by_role("button", name="Start the final").click()
     page.wait_for_url("**/attempts/**")
-    answer_all_but_the_last(Attempt.objects.get())
+    shown = page.locator("article.question:visible")
+    expect(shown).to_have_id("q1")
+    page.get_by_role("link", name="Next question").press("Enter")
+    expect(shown).to_have_id("q2")
+    expect(shown).to_be_focused()
+    page.go_back()
+    expect(shown).to_have_id("q1")
+    attempt = Attempt.objects.get()
+    *items, last = attempt.items.all()
+    answer_rightly(attempt, items)
     page.reload()
+    expect(shown).to_have_id(f"q{last.slot}")
+    expect(page.get_by_role("link", name="not answered")).to_have_count(1)
+    assert violations(page, "final") == []
     page.get_by_role("button", name="Submit", exact=True).click()
     page.get_by_role("button", name="Submit anyway").click()
     expect(page.locator(".mark-line .mark")).to_be_visible(timeout=60_000)
     page.locator("a[rel=next]").click()
+    page.get_by_role("button", name="deciding question").click()
+    expect(page.locator("h1")).to_have_text("Deciding questions")
+    page.go_back()
     expect(page.locator(".report-abilities").first).to_be_visible()
     expect(page.locator(".report-revisits li")).to_have_count(3)
     expect(page.locator(".report-revisits li").first).to_contain_text("Lost marks in the final")

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import uuid
 from collections import defaultdict
+from collections.abc import Mapping
 from datetime import datetime, timedelta
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from django.db.models.fields.json import KT
@@ -19,6 +21,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.item_bank import question_store
+from lessons.models import QuestionVersion
 from lessons.questions.model import VARIANT
 
 PAPERS_COUNTED = 3
@@ -32,18 +35,21 @@ class Sample(NamedTuple):
 
 
 def collect_answers(final: Final) -> Sample:
-    marked = [attempt for attempt in final.submitted if attempt.state != State.SUBMITTED]
-    if not marked:
+    marked = [attempt for attempt in final.finished if attempt.state != State.SUBMITTED]
+    newest = next((attempt for attempt in marked if not attempt.is_decider), None)
+    if newest is None:
         return Sample([], [], 0)
     user = final.summary.path.user
     fresh = find_fresh_items(user)
-    size = marked[0].items.count()
+    size = newest.items.count()
     attempts: list[Attempt] = []
-    items: set[int] = set()
+    regular = 0
     for attempt in marked:  # a paper with repeats is smaller, so more than three may be needed
-        if fresh[attempt.pk] and len(items) <= (PAPERS_COUNTED - 1) * size:
+        if fresh[attempt.pk] and regular <= (PAPERS_COUNTED - 1) * size:
             attempts.append(attempt)
-            items |= fresh[attempt.pk]
+            regular += 0 if attempt.is_decider else len(fresh[attempt.pk])
+    # After a retake, the earlier deciding questions count like any others.
+    deciders = {attempt.pk for attempt in takewhile(lambda attempt: attempt.is_decider, attempts)}
     # The mark of a question under embargo would tell whether an answer to it is right.
     withheld = Viewer(user).find_hidden(Use.REVIEW)
     answers = [
@@ -52,14 +58,15 @@ def collect_answers(final: Final) -> Sample:
             concepts=version.concepts,
             points=float(row.grade.points_max),
             share=float(row.grade.fraction),
-            chance=estimate_chance(row.item),
+            chance=estimate_chance(version, row.item.dealt),
+            is_decider=row.item.attempt_id in deciders,
         )
         for rows in marks.graded(attempts).values()
         for row in rows
-        if row.item.pk in items and row.grade and row.grade.points_max
+        if row.item.pk in fresh[row.item.attempt_id] and row.grade and row.grade.points_max
         if (version := row.item.question_version).question.uid not in withheld
     ]
-    return Sample(answers, attempts, size - len(fresh[marked[0].pk]))
+    return Sample(answers, attempts, size - len(fresh[newest.pk]))
 
 
 def find_fresh_items(user: Any) -> defaultdict[uuid.UUID, set[int]]:
@@ -86,10 +93,10 @@ def find_fresh_items(user: Any) -> defaultdict[uuid.UUID, set[int]]:
     return fresh
 
 
-def estimate_chance(item: AttemptItem) -> float:
-    if options := item.dealt.get("options"):  # a prediction takes its choices from its run
+def estimate_chance(version: QuestionVersion, dealt: Mapping[str, Any]) -> float:
+    if options := dealt.get("options"):  # a prediction takes its choices from its run
         return 1 / len(options)
-    question = question_store.load_question(item.question_version, item.dealt)
+    question = question_store.load_question(version, dealt)
     return float(
         max(question_store.get_question_type(question).worth(question).values(), default=0)
     )

@@ -3,14 +3,21 @@
 A guess earns a known share of a question's marks on average. Hoeffding's inequality, in its form
 with the relative entropy, bounds the probability that independent guesses reach some mean. That
 bound is multiplied by the number of finals taken, because each one is another chance to be lucky.
+
+A lesson that is one slip short stays undecided, and gets deciding questions. It is passed once they
+are all right, and so hard to guess that both ways of passing together stay within the lesson's
+limit. The limit on the whole result is checked without them, so they give a guesser no second try.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from math import exp, log
+from dataclasses import dataclass, replace
+from math import exp, log, prod
 from statistics import fmean
+from typing import Literal
+
+Verdict = Literal["passed", "undecided", "failed"]
 
 CHANCE_MIN, CHANCE_MAX = 0.05, 0.95  # even a number can be guessed now and then
 FINAL_LUCK_MAX = 0.01
@@ -18,6 +25,7 @@ LESSON_LUCK_MAX = 0.125  # admits two right answers with three choices each
 LESSON_ANSWERS_MIN = 2
 ABLE_FROM = 0.7  # of the way from guessing to full marks
 EXCELLENT_FROM = 0.85  # the same over all lessons, which vouches for one that was easy to guess
+RIGHT_FROM = 0.85  # of the marks
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,6 +35,7 @@ class Answer:
     points: float = 1  # the most that it could earn
     share: float  # of those that it earned
     chance: float  # the share that a guess earns on average
+    is_decider: bool = False  # asked after the newest final, about an undecided lesson
 
 
 def measure_shares(answers: Sequence[Answer]) -> tuple[float, float]:
@@ -52,14 +61,41 @@ def bound_luck(answers: Sequence[Answer]) -> float:
 
 
 def beats_guessing(answers: Sequence[Answer], finals: int) -> bool:
-    return bool(answers) and bound_luck(answers) * finals <= FINAL_LUCK_MAX
+    regular, _ = split_deciders(answers)
+    return bool(regular) and bound_luck(regular) * finals <= FINAL_LUCK_MAX
+
+
+def split_deciders(answers: Sequence[Answer]) -> tuple[list[Answer], list[Answer]]:
+    """The regular answers, and those to deciding questions."""
+    regular = [answer for answer in answers if not answer.is_decider]
+    return regular, [answer for answer in answers if answer.is_decider]
 
 
 def shows_ability(lesson: str, answers: Sequence[Answer], finals: int) -> bool:
+    return judge_lesson(lesson, answers, finals) == "passed"
+
+
+def judge_lesson(lesson: str, answers: Sequence[Answer], finals: int) -> Verdict:
     """`answers` are those about all lessons, and `finals` is the number ever submitted."""
-    own = [answer for answer in answers if answer.lesson == lesson]
+    own, deciders = split_deciders([answer for answer in answers if answer.lesson == lesson])
     if len(own) < LESSON_ANSWERS_MIN or not beats_guessing(answers, finals):
-        return False
+        return "failed"
     is_no_luck = bound_luck(own) * finals <= LESSON_LUCK_MAX
-    is_excellent = correct_for_chance(answers) >= EXCELLENT_FROM
-    return correct_for_chance(own) >= ABLE_FROM and (is_no_luck or is_excellent)
+    is_excellent = correct_for_chance(split_deciders(answers)[0]) >= EXCELLENT_FROM
+    if correct_for_chance(own) >= ABLE_FROM and (is_no_luck or is_excellent):
+        return "passed"
+    return judge_slip(own, deciders, finals)
+
+
+def judge_slip(own: Sequence[Answer], deciders: Sequence[Answer], finals: int) -> Verdict:
+    """For a lesson that its regular answers, `own`, do not pass."""
+    worst, *others = sorted(own, key=lambda answer: answer.share)
+    without_slip = [replace(worst, share=1), *others]
+    has_slipped_again = any(answer.share < RIGHT_FROM for answer in deciders)
+    if has_slipped_again or correct_for_chance(without_slip) < ABLE_FROM:
+        return "failed"
+    luck_left = LESSON_LUCK_MAX - bound_luck(without_slip) * finals
+    if luck_left <= 0:  # the regular questions were too easy to guess to prove anything
+        luck_left = FINAL_LUCK_MAX
+    luck = bound_luck(own) * prod(bound_luck([answer]) for answer in deciders) * finals
+    return "passed" if deciders and luck <= luck_left else "undecided"

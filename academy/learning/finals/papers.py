@@ -41,6 +41,11 @@ class Final:
 
     @property
     def submitted(self) -> list[Attempt]:
+        """Without the attempts that ask deciding questions."""
+        return [attempt for attempt in self.finished if not attempt.is_decider]
+
+    @property
+    def finished(self) -> list[Attempt]:
         return [attempt for attempt in self.attempts if attempt.state in OVER]
 
     @property

@@ -14,9 +14,9 @@ from typing import Any
 
 import msgspec
 
-from academy.learning.finals import designs, evidence
-from academy.learning.finals.answers import Sample
-from academy.learning.finals.evidence import Answer
+from academy.learning.finals import deciders, designs, evidence
+from academy.learning.finals.answers import Sample, collect_answers
+from academy.learning.finals.evidence import RIGHT_FROM, Answer
 from academy.learning.finals.papers import Final
 from academy.learning.summaries import Summary
 from academy.quizzes.marking.mastery import MASTERED, ON_THE_WAY, TO_REPEAT
@@ -24,10 +24,9 @@ from lessons.content.concepts import Concept
 from lessons.routes.steps import list_cards
 
 REVISITS = 3
-RIGHT_FROM = 0.85  # of the marks for a concept's questions
 REASONS = {
     TO_REPEAT: "Lost marks in practice.",
-    ON_THE_WAY: "Practised, but not mastered yet.",
+    ON_THE_WAY: "Practised, but not asked in the final.",
     None: "Not tested yet.",
     MASTERED: "Mastered in practice, but not asked in the final.",
 }
@@ -41,6 +40,7 @@ class Subject(msgspec.Struct, frozen=True, kw_only=True):
     questions: int
     percent: int
     concepts: list[str]  # the names of those that were answered correctly
+    is_undecided: bool = False
 
 
 class Revisit(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,6 +65,10 @@ class Report(msgspec.Struct, frozen=True, kw_only=True):
     incidents: list[str]
     design: dict[str, Any] | None
     revisits: list[Revisit]
+    pages_read: int = 0
+    pages: int = 0
+    practice_answered: int = 0  # of the questions in those pages
+    practice: int = 0
 
     @property
     def abilities(self) -> list[Subject]:
@@ -72,7 +76,12 @@ class Report(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def gaps(self) -> list[Subject]:
-        return [subject for subject in self.subjects if not subject.is_shown]
+        decided = (subject for subject in self.subjects if not subject.is_undecided)
+        return [subject for subject in decided if not subject.is_shown]
+
+    @property
+    def undecided(self) -> list[Subject]:
+        return [subject for subject in self.subjects if subject.is_undecided]
 
 
 def build_report(final: Final, sample: Sample) -> Report | None:
@@ -89,11 +98,15 @@ def build_report(final: Final, sample: Sample) -> Report | None:
         chance_percent=round(100 * evidence.measure_shares(answers)[1]),
         beats_guessing=evidence.beats_guessing(answers, len(final.submitted)),
         questions=len(answers),
-        finals_counted=len(sample.attempts),
+        finals_counted=sum(not attempt.is_decider for attempt in sample.attempts),
         finals_taken=len(final.submitted),
         steps_done=summary.done,
         steps=len(summary.steps),
-        subjects=list(list_subjects(final, answers)),
+        pages_read=summary.reading.done,
+        pages=summary.reading.total,
+        practice_answered=summary.answering.done,
+        practice=summary.answering.total,
+        subjects=list(list_subjects(final, sample)),
         exercises=[
             card.title
             for card in list_cards("exercise").values()
@@ -124,7 +137,16 @@ def measure_concepts(answers: Sequence[Answer]) -> dict[str, float]:
     return {slug: fmean(earned) for slug, earned in shares.items()}
 
 
-def list_subjects(final: Final, answers: Sequence[Answer]) -> Iterator[Subject]:
+def map_subjects(final: Final) -> dict[str, Subject]:
+    """By lesson number, and empty until a final has been marked."""
+    sample = collect_answers(final)
+    if not sample.answers:
+        return {}
+    return dict(zip(final.lessons, list_subjects(final, sample), strict=True))
+
+
+def list_subjects(final: Final, sample: Sample) -> Iterator[Subject]:
+    answers, undecided = sample.answers, deciders.find_candidates(final, sample)
     titles = {lesson.number: lesson.title for lesson in final.summary.path.published}
     shares = measure_concepts(answers)
     for number in final.lessons:
@@ -133,6 +155,7 @@ def list_subjects(final: Final, answers: Sequence[Answer]) -> Iterator[Subject]:
         yield Subject(
             title=titles[number],
             is_shown=evidence.shows_ability(number, answers, len(final.submitted)),
+            is_undecided=number in undecided,
             questions=len(own),
             percent=measure_percent(own),
             concepts=[concept.name for concept in final.summary.concepts if concept.slug in right],
@@ -140,7 +163,9 @@ def list_subjects(final: Final, answers: Sequence[Answer]) -> Iterator[Subject]:
 
 
 def choose_revisits(summary: Summary, answers: Sequence[Answer]) -> list[Revisit]:
-    """The weakest concepts of the finals, and then of practice, each from a different page."""
+    """The weakest concepts of the finals, and then of practice. No two share a page or a question,
+    and of those with the same reason, one from another lesson comes first.
+    """
     shares = measure_concepts(answers)
     missed = [concept for concept in summary.concepts if shares.get(concept.slug, 1) < RIGHT_FROM]
     missed.sort(key=lambda concept: shares[concept.slug])
@@ -153,10 +178,27 @@ def choose_revisits(summary: Summary, answers: Sequence[Answer]) -> list[Revisit
             for concept in reversed(summary.levels[level])
             if concept.slug not in shares
         ]
-    by_page: dict[str, Revisit] = {}
-    for concept, reason in reasons:
-        url = summary.path.shapes[concept.lesson].address(concept.lesson, concept.section)
-        by_page.setdefault(
-            url.partition("#")[0], Revisit(name=concept.name, reason=reason, url=url)
-        )
-    return list(by_page.values())[:REVISITS]
+    revisits: list[Revisit] = []
+    lessons: set[str] = set()
+    while reasons and len(revisits) < REVISITS:
+        reason = reasons[0][1]
+        equals = (concept for concept, why in reasons if why == reason)
+        chosen = min(equals, key=lambda concept: concept.lesson in lessons)
+        url = summary.path.shapes[chosen.lesson].address(chosen.lesson, chosen.section)
+        revisits.append(Revisit(name=chosen.name, reason=reason, url=url))
+        lessons.add(chosen.lesson)
+        related = find_related(chosen, summary, answers)
+        reasons = [(concept, why) for concept, why in reasons if concept.slug not in related]
+    return revisits
+
+
+def find_related(concept: Concept, summary: Summary, answers: Sequence[Answer]) -> set[str]:
+    """The slugs of the concepts on its page, and in the questions about it that lost marks."""
+    find_page = summary.path.shapes[concept.lesson].page_of
+    neighbours = {
+        other.slug
+        for other in summary.concepts
+        if other.lesson == concept.lesson and find_page(other.section) == find_page(concept.section)
+    }
+    missed = (answer.concepts for answer in answers if answer.share < RIGHT_FROM)
+    return neighbours.union(*(slugs for slugs in missed if concept.slug in slugs))

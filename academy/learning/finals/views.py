@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.accounts.guests import ensure_user
-from academy.learning.finals import papers
+from academy.learning.finals import deciders, papers
 from academy.learning.finals.answers import collect_answers
 from academy.learning.finals.papers import Final
 from academy.learning.finals.reports import Report, build_report
@@ -72,8 +72,9 @@ def begin_final(request: HttpRequest) -> HttpResponse:
     """Makes a visitor a guest, as any practice does."""
     ensure_user(request)
     final = find_requested_final(request)
+    begin = deciders.begin_deciders if "decide" in request.POST else papers.begin_final
     try:
-        attempt = papers.begin_final(final)
+        attempt = begin(final)
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect(locate_end(final))

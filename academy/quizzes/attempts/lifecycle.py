@@ -158,7 +158,7 @@ def begin_review(
             defaults={
                 "quiz": quiz,
                 "is_retry": is_retry,
-                "number": reviews.count() + 1,
+                "number": reviews.filter(is_retry=is_retry).count() + 1,
                 "seed": secrets.token_hex(16),
                 "started_at": at,
             },

@@ -94,7 +94,7 @@ class Attempt(models.Model):
     # the end of the last outage whose time was given back, to it or to an attempt that it continues
     made_up_until = models.DateTimeField(null=True, blank=True)
     is_review = models.BooleanField(default=False, db_default=False)
-    # a review of one attempt's wrong answers
+    # a review of one attempt's wrong answers, or with `final_of` the deciding questions of a final
     is_retry = models.BooleanField(default=False, db_default=False)
     # The key of a route, if this review is its final. It has no feedback until it is submitted.
     final_of = models.CharField(max_length=200, blank=True, default="", db_default="")
@@ -154,9 +154,13 @@ class Attempt(models.Model):
         return f"{self.user}: {self.quiz}, attempt {self.number}"
 
     @property
+    def is_decider(self) -> bool:
+        return bool(self.final_of) and self.is_retry
+
+    @property
     def title(self) -> str:
         if self.final_of:
-            return "The final"
+            return "Deciding questions" if self.is_decider else "The final"
         if self.is_retry:
             return "Retry of wrong answers"
         return "Review" if self.is_review else str(self.quiz)

@@ -67,6 +67,10 @@ class Row:
         return self.note if self.is_unreadable else ""
 
     @property
+    def is_right(self) -> bool:
+        return self.grade is not None and self.grade.fraction == 1
+
+    @property
     def facts(self) -> Mapping[str, Any]:
         """What the mark was made from, where that may be seen."""
         return self.told.facts if self.feedback and self.told is not None else {}

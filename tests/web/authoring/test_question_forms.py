@@ -146,7 +146,7 @@ def test_a_concept_of_ones_own_is_on_the_learners_path(db, lesson_source, as_use
     lesson, _ = revisions.take_file(lesson_source(extra=CONCEPT + asked))
     tracking.mark_lesson_read(alice, lesson)
     hers = as_user(alice)
-    assert "0 of 1 concept mastered" in hers.get("/path/").text
+    assert [one.name for one in hers.get("/path/").context["summary"].concepts] == ["Fire drill"]
     assert "Fire drill" in hers.get("/progress/").text
     due = reviews.Due(day=date.min, topic="split-brain-drill", uid="q-votes")
     assert reviews.Offer(due=[due]).topics == ["Fire drill"]
