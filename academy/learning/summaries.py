@@ -109,7 +109,7 @@ class Summary:
     @cached_property
     def answering(self) -> Count:
         states = [done for page in self.questions.values() for done in page.values()]
-        return make_count(states, "question", "questions", "answered")
+        return make_count(states, "practice question", "practice questions", "answered")
 
     def count_steps(self, kind: Kind) -> Count:
         return make_count([done for step, done in self.rows if step.kind == kind], *KINDS[kind])

@@ -152,7 +152,7 @@
   name: "IP addresses and DNS"
   terms: [DNS, TTL]
   search: [DNS, domain name, how the browser finds the server, IP address, nslookup, domain does not resolve, changed the domain and nothing happens, resolver, A record, authoritative name server]
-  section: dns
+  section: resolver
   labs: [request-path]
   needs: [full-stack-distributed]
   definition: >-
