@@ -180,7 +180,7 @@
   search: [TCP, difference between TCP and UDP, three-way handshake, SYN and ACK, reliable connection, packets get lost, retransmission, congestion control]
   section: tcp
   labs: [protocols]
-  needs: [ip-dns, latency-distance]
+  needs: [latency-distance]
   definition: >-
     A transport protocol that turns unreliable packets into an ordered byte stream, using sequence numbers, acknowledgements and retransmission. In slow start, its congestion window begins at about 14 kB and doubles each round trip until a packet is lost.
 - slug: udp
