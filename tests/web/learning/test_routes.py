@@ -214,7 +214,7 @@ def test_the_end_says_what_was_shown_and_what_was_skipped(as_user, client, alice
         ("1 of 1", "exercise"),
         ("0 of 1", "design"),
     ]
-    links = re.findall('<li class="\\w+[^>]*><a href="([^"]*)"', skipped)
+    links = re.findall('<li class="\\w+[^>]*>\\s*<a href="([^"]*)"', skipped)
     assert links == [FIRST[3], FIRST[4], THIRD[2]] and "Switch to Build" in skipped
     assert "Continue as a guest" in client.get(END).text
 
