@@ -44,6 +44,13 @@ export {
 } from "./figure/pieces/road.js";
 export { lifelines, progressOf, sequenceArrow } from "./figure/pieces/sequence.js";
 export { settingsOf } from "./figure/pieces/settings.js";
+export {
+  drawDatabase,
+  drawProduct,
+  formatPrice,
+  measureProgress,
+  NAMES,
+} from "./figure/pieces/shop.js";
 export { remaining } from "./figure/pieces/timers.js";
 export { drawGhost, drawTries, keepTries } from "./figure/pieces/tries.js";
 export { verdictStrip } from "./figure/pieces/verdict-strip.js";

@@ -10,12 +10,15 @@ import {
   definePicture,
   dragAlong,
   drawButton,
+  drawDatabase,
   drawHandle,
   drawIcon,
   drawPerson,
+  drawProduct,
   drawSwitch,
   drawTries,
   HEADING,
+  measureProgress,
   NOTE,
   path,
   rect,
@@ -23,7 +26,6 @@ import {
   text,
 } from "/static/player/drawing.js";
 import { describe, formatWait, NUMBERS, readAna, readCrowd } from "./crowd-model.js";
-import { drawDatabase, drawProduct, measureProgress } from "./shop.js";
 
 /** @import { Area, DrawingView, Point, Scene } from "/static/player/figure/types.js" */
 /** @import { Crowd } from "./crowd-model.js" */

@@ -7,13 +7,16 @@ import {
   circle,
   clamp,
   definePicture,
+  drawDatabase,
   drawIcon,
   drawPerson,
   drawPowerButton,
+  drawProduct,
   gauge,
   HEADING,
   legend,
   messagesIn,
+  NAMES,
   NOTE,
   offerTap,
   rect,
@@ -29,7 +32,6 @@ import {
   measureLookups,
   readDatabase,
 } from "./free-play-model.js";
-import { drawDatabase, drawProduct, NAMES } from "./shop.js";
 
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
 /** @import { Product } from "./free-play-model.js" */

@@ -1,7 +1,6 @@
 // @ts-check
 // The facts that the figure of the price cut draws, quotes and describes.
-import { keepTries } from "/static/player/drawing.js";
-import { formatPrice, NAMES } from "./shop.js";
+import { formatPrice, keepTries, NAMES } from "/static/player/drawing.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readSale>} Sale */

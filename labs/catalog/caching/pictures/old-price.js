@@ -9,19 +9,22 @@ import {
   definePicture,
   dragRound,
   drawButton,
+  drawDatabase,
   drawDial,
   drawIcon,
+  drawProduct,
   drawSwitch,
   drawTries,
+  formatPrice,
   HEADING,
   locateOnDial,
+  measureProgress,
   NOTE,
   path,
   rect,
   text,
 } from "/static/player/drawing.js";
 import { describe, NUMBERS, nameTry, readSale } from "./old-price-model.js";
-import { drawDatabase, drawProduct, formatPrice, measureProgress } from "./shop.js";
 
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
 /** @import { Sale } from "./old-price-model.js" */

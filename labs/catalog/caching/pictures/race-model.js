@@ -1,7 +1,6 @@
 // @ts-check
 // The facts that the figure of the race draws, quotes and describes.
-import { keepTries } from "/static/player/drawing.js";
-import { formatPrice } from "./shop.js";
+import { formatPrice, keepTries } from "/static/player/drawing.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readSteps>[number]} Step */

@@ -15,16 +15,17 @@ import {
   drawIcon,
   drawPerson,
   drawSwitch,
+  formatPrice,
   HEADING,
   keepTries,
   LABEL,
+  measureProgress,
   NOTE,
   rect,
   side,
   text,
 } from "/static/player/drawing.js";
 import { describe, listMoves, NUMBERS, readBen, readSteps } from "./race-model.js";
-import { formatPrice, measureProgress } from "./shop.js";
 
 /** @import { Area, DrawingView, Fields, Point, Scene } from "/static/player/figure/types.js" */
 /** @import { Step } from "./race-model.js" */

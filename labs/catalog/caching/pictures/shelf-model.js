@@ -1,7 +1,6 @@
 // @ts-check
 // The facts that the figure of eviction by hand draws, quotes and describes.
-import { keepTries } from "/static/player/drawing.js";
-import { NAMES } from "./shop.js";
+import { keepTries, NAMES } from "/static/player/drawing.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 

@@ -11,8 +11,11 @@ import {
   definePicture,
   drawButton,
   drawPerson,
+  drawProduct,
   drawSwitch,
   HEADING,
+  measureProgress,
+  NAMES,
   NOTE,
   offerTap,
   path,
@@ -20,7 +23,6 @@ import {
   text,
 } from "/static/player/drawing.js";
 import { describe, judgeRound, NUMBERS, readCustomer, readScores } from "./shelf-model.js";
-import { drawProduct, measureProgress, NAMES } from "./shop.js";
 
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof layOut>} Layout */

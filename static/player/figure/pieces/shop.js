@@ -1,8 +1,8 @@
 // @ts-check
 // The people, products and database that the shop's figures share.
-import { clamp, path } from "/static/player/drawing.js";
+import { clamp, path } from "../shapes.js";
 
-/** @import { Area, Point, Scene, Tone, View } from "/static/player/figure/types.js" */
+/** @import { Area, Point, Scene, Tone, View } from "../types.js" */
 
 export const NAMES = `Ana Ben Cleo Dev Eve Finn Gus Hana Ivo Jin Kai Lea Mia Noor Omar Pia Raj Sam
   Tom Uma Vera Wei Yara Zoe`.split(/\s+/);
