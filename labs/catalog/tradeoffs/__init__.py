@@ -1,0 +1,3 @@
+from labs.catalog.tradeoffs.lab import LAB
+
+__all__ = ["LAB"]

@@ -1,0 +1,4 @@
+lesson: "8.3"
+difficulty: easy
+minutes: 20
+group: failure

@@ -1,0 +1,173 @@
+// @ts-check
+// What the experiments' pictures share: a stage, a row of controls, and the scores with their limits.
+import {
+  around,
+  CAPTION,
+  centre,
+  drawButton,
+  inFlight,
+  LINE,
+  path,
+  rect,
+  text,
+  widthOf,
+} from "/static/player/drawing.js";
+
+/** @import { Area, DrawingView, Fields, Point, Scene, View } from "/static/player/figure/types.js" */
+
+/**
+ * @typedef {object} Score
+ * @property {string} name
+ * @property {string} label
+ * @property {(value: number) => string} [format]
+ * @property {number} [per] 1000, if the run counts milliseconds and the reader sees seconds.
+ * @property {boolean} [isLate] Whether zero means that there is no value yet.
+ */
+/** @typedef {ReturnType<typeof layOutBoard>} Board */
+
+/** @param {View} view */
+export const readRound = (view) => view.state.nodes.customers.state;
+
+/** @param {number} seconds */
+export const formatSeconds = (seconds) => `${Number(seconds.toFixed(1))} s`;
+
+/**
+ * @param {Score} score
+ * @param {number} value
+ */
+const formatScore = ({ format = String, per = 1, isLate }, value) =>
+  isLate && !value ? "–" : format(value / per);
+
+/**
+ * The stage begins at the origin. The scores stand beside it, or on a phone below the controls.
+ * @param {DrawingView} view
+ * @param {number} height Of the stage.
+ */
+export function layOutBoard(view, height) {
+  const isWide = view.width >= 660;
+  return {
+    isWide,
+    width: view.width - (isWide ? 184 : 0),
+    controls: height + 23,
+    height: height + (isWide ? 46 : 110),
+  };
+}
+
+/**
+ * The limits of the goal, unless a guide is at another step.
+ * @param {View} view
+ * @returns {Fields}
+ */
+export function findLimits({ awaited, constants, settings }) {
+  return !awaited?.length || awaited.includes("goal_met") ? constants.limits[settings.topic] : {};
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Board} board
+ * @param {string} label Before the first round.
+ */
+export function drawStart(scene, view, board, label, again = "Replay") {
+  const width = widthOf(label, { strong: true }) + 28;
+  const area = { x: board.width - width - 1, y: board.controls - 17, width, height: 34 };
+  drawButton(scene, view, "start", {
+    area,
+    label: readRound(view).round ? again : label,
+    action: "start_round",
+  });
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Board} board
+ * @param {Score[]} scores
+ */
+export function drawScores(scene, view, { isWide, width, height }, scores) {
+  const step = ((isWide ? height : width) + 4) / scores.length;
+  for (const [index, score] of scores.entries()) {
+    const area = isWide
+      ? { x: width + 24, y: index * step + 2, width: 158, height: step - 10 }
+      : { x: index * step + 1, y: height - 63, width: step - 6, height: 61 };
+    drawScore(scene, view, area, score);
+  }
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} area
+ * @param {Score} score
+ */
+function drawScore(scene, view, area, score) {
+  const { scores, before, is_over } = readRound(view);
+  const [value, earlier, limit] = [scores, before, findLimits(view)].map((all) => all[score.name]);
+  const [{ x, y }, isTall] = [centre(area), area.height > 100];
+  const tone = value > limit ? "bad" : is_over && value <= limit ? "ok" : undefined;
+  const sign = tone ? { ok: "✓ ", bad: "✕ " }[tone] : "";
+  const remarks = [
+    ...(limit === undefined ? [] : [`goal: ${limit ? "≤ " : ""}${formatScore(score, limit)}`]),
+    ...(earlier === undefined ? [] : [`before: ${formatScore(score, earlier)}`]),
+  ];
+  rect(scene, area, { tone: tone ?? "track", fill: "tint", radius: 10 });
+  text(scene, x, y - (isTall ? 38 : 19), score.label, { size: isTall ? "normal" : "small" });
+  text(scene, x, y - (isTall ? 5 : 0), sign + formatScore(score, value), {
+    size: isTall ? "huge" : "big",
+    strong: true,
+    tone,
+  });
+  for (const [line, remark] of remarks.slice(0, isTall ? 2 : 1).entries())
+    text(scene, x, y + (isTall ? 27 : 20) + line * LINE, remark, CAPTION);
+}
+
+/**
+ * A guide gets a score only once its round is over.
+ * @param {Score[]} scores
+ */
+export function makeNumbers(scores) {
+  return Object.fromEntries(
+    scores.map(({ name, per = 1 }) => [
+      name,
+      (/** @type {View} */ view) =>
+        readRound(view).is_over ? readRound(view).scores[name] / per : null,
+    ]),
+  );
+}
+
+/**
+ * @param {View} view
+ * @param {Score[]} scores
+ */
+export function describeScores(view, scores) {
+  const [round, limits] = [readRound(view), findLimits(view)];
+  return {
+    title: round.is_over ? "Result" : "So far",
+    items: scores.map((score) => {
+      const goal =
+        score.name in limits ? ` (goal: at most ${formatScore(score, limits[score.name])})` : "";
+      return `${score.label}: ${formatScore(score, round.scores[score.name])}${goal}`;
+    }),
+  };
+}
+
+/**
+ * The messages of the current round that are under way.
+ * @param {View} view
+ */
+export const listFlights = (view) =>
+  inFlight(view).filter(({ fields }) => fields.round === readRound(view).round);
+
+/**
+ * Marks a thing that can be dragged sideways.
+ * @param {Scene} scene
+ * @param {Point} point
+ */
+export function drawGrip(scene, { x, y }) {
+  rect(scene, around({ x, y }, 22, 12), { tone: "ink", fill: "solid" });
+  path(scene, `M${x - 2} ${y - 3}v6l-5 -3zM${x + 2} ${y - 3}v6l5 -3z`, {
+    tone: "inverse",
+    fill: "solid",
+    layer: "shapes",
+  });
+}

@@ -1,0 +1,109 @@
+"""The conclusions of the experiments, and that only a compromise reaches each goal."""
+
+from itertools import combinations, product
+
+import pytest
+
+from labs.catalog.tradeoffs import LAB
+from labs.catalog.tradeoffs.partition import RECORDS
+from labs.engine.actions import at
+from labs.engine.dump import dump, load
+from labs.engine.testing import play
+from tests.tiers import repeats
+
+pytestmark = pytest.mark.quick
+
+
+@pytest.fixture(params=range(repeats(1, 20)))
+def run(request):
+    """Interrupt a round with the moves, at a pace that depends on the seed. Return the last
+    round's scores, and whether it met the goal.
+    """
+
+    def play_round(topic, *moves, **parameters):
+        gap_s = 0.013 + request.param * 0.17
+        moves = [("start_round", {}), *(moves or [("start_round", {})])]
+        script = [at(turn * gap_s, action, **args) for turn, (action, args) in enumerate(moves)]
+        played = play(
+            LAB, script[-1][0] + 24e6, script, {"topic": topic, **parameters}, request.param
+        )
+        assert not played.notes("failed")
+        saved = dump(played.run)
+        assert dump(load(LAB, saved)) == saved
+        ended = played.notes("round_ended")[-1]
+        is_met = any(note.t_us == ended.t_us for note in played.notes("goal_met"))
+        return (*ended.fields.values(), is_met)
+
+    return play_round
+
+
+@pytest.mark.parametrize(
+    ("routes", "sessions", "expected"),
+    [
+        ("333333", False, (4, 0, 0, False)),
+        ("333333", True, (0, 0, 8000, False)),
+        ("222222", True, (0, 0, 2000, False)),
+        ("111111", True, (0, 6, 0, False)),
+        ("122333", False, (2, 1, 0, False)),
+        ("122333", True, (0, 1, 1000, True)),
+    ],
+)
+def test_a_fresh_read_costs_a_wait_or_a_read_on_the_leader(run, routes, sessions, expected):
+    moves = [
+        ("route_reload", {"number": number, "replica": f"s{digit}"})
+        for number, digit in enumerate(routes, 1)
+    ]
+    assert run("basket", *moves, sessions=sessions) == expected
+
+
+def test_a_read_is_fresh_if_the_quorums_overlap_and_one_pair_meets_the_goal(run):
+    for w, r in product(range(1, 6), repeat=2):
+        assert run("quorum", w=w, r=r) == (60 if w + r > 5 else 80, 30 * w, 30 * r, False)
+        assert run("quorum", w=w, r=r, reboot=True)[-1] == ((w, r) == (4, 2))
+
+
+def test_the_cut_off_side_can_answer_only_for_what_is_not_scarce(run):
+    results = {
+        local: run(
+            "partition",
+            *(("set_answer", {"record": record, "source": "local"}) for record in local),
+            ("set_link", {"state": "cut"}),
+        )
+        for size in range(len(RECORDS) + 1)
+        for local in combinations(RECORDS, size)
+    }
+    assert results[()] == (9, 0, 0, False)
+    assert results[tuple(RECORDS)] == (0, 3, 2, False)
+    assert [local for local, result in results.items() if result[-1]] == [("price", "mugs")]
+    assert run("partition") == (0, 0, 0, False)
+
+
+def test_retries_make_a_stall_worse_unless_they_back_off_for_about_as_long(run):
+    assert [run("storm", retries=retries)[0] for retries in range(4)] == [8, 17, 24, 24]
+    assert [pause for pause in range(7) if run("storm", retries=3, backoff_s=pause)[-1]] == [3, 4]
+
+
+@pytest.mark.parametrize(
+    ("servers", "mixed", "expected"),
+    [
+        ("121212121", False, (2, 12, 6, False)),
+        ("123123123", False, (12, 12, 6, False)),
+        ("122212112", True, (4, 15, 9, False)),
+        ("133312312", True, (7, 15, 9, False)),
+        ("122212312", True, (3, 15, 9, True)),
+    ],
+)
+def test_the_slow_server_helps_only_with_a_few_small_requests(run, servers, mixed, expected):
+    moves = [("send_request", {"server": f"s{digit}"}) for digit in servers]
+    assert run("balancer", *moves, mixed=mixed) == expected
+
+
+@pytest.mark.parametrize("scenario", LAB.scenarios, ids=lambda scenario: scenario.name)
+def test_the_next_round_ends_after_any_server_has_missed_one(run, scenario):
+    servers = [
+        id for id in LAB.setup(LAB.fill_parameters(scenario.parameters)).nodes if id != "customers"
+    ]
+    moves = [("start_round", {}), *[("send_request", {"server": "s1"})] * 9]
+    for server in servers:
+        outage = [("crash", {"node": server}), *moves[:2], ("restart", {"node": server})]
+        assert run(scenario.name, *outage, *moves) == run(scenario.name, *moves)

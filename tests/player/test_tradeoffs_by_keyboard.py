@@ -1,0 +1,51 @@
+"""The guides of the lab of trade-offs can be finished with the keyboard alone."""
+
+import pytest
+
+from tests.lab_page import until
+from tests.player.figure_page import settle
+from tests.player.readers import BrowserReader
+from tests.player.test_lesson_guides import GUIDES, play_guide
+
+pytestmark = [pytest.mark.slow, pytest.mark.full]
+
+TABS_MAX = 60
+
+
+class KeyboardReader(BrowserReader):
+    def tab_to(self, selector):
+        target = self.page.locator(selector).first
+        key = (
+            "Tab"
+            if target.evaluate("(e) => e.compareDocumentPosition(document.activeElement) & 2")
+            else "Shift+Tab"
+        )
+        for _ in range(TABS_MAX):
+            if target.evaluate("(element) => element === document.activeElement"):
+                return target
+            self.page.keyboard.press(key)
+        raise AssertionError(f"Tab never reaches {selector}.")
+
+    def click(self, selector):
+        self.tab_to(selector).press("Enter")
+        settle(self.page)
+
+    def operate(self, control, index):
+        target = self.tab_to(f'[data-control="{control["name"]}"] input')
+        if control["kind"] == "toggle":
+            target.press("Space")
+        else:
+            distance = index - int(target.input_value())
+            for _ in range(abs(distance)):
+                self.page.keyboard.press("ArrowUp" if distance > 0 else "ArrowDown")
+            until(
+                self.page, f"p.view.scene.overlays.get('control {control['name']}').held === null"
+            )
+        settle(self.page)
+
+
+@pytest.mark.parametrize(
+    ("guide", "block"), [case for case in GUIDES if case.values[1].lab == "tradeoffs"]
+)
+def test_a_guide_is_finished_by_keyboard(stage, guide, block):
+    play_guide(KeyboardReader(stage), guide, block)
