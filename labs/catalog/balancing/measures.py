@@ -53,11 +53,13 @@ def next_server(moment: Moment) -> Measured:
         if second * 100 <= first * 110:
             raise Unclear("Two servers are about equal.")
         server = min(costs, key=lambda name: costs[name])
-        why = (
-            f"{server} has the fewest open requests."
-            if call.rule == algorithms.LEAST_CONNECTIONS
-            else f"The product is smallest for {server}."
-        )
+        why = f"{server} has the fewest open requests: {first}, and the next has {second}."
+        if call.rule == algorithms.LEAST_TIME:
+            products = [
+                f"{backend.under_way + 1} · {round(backend.recent_us / 1000)} ms for {name}"
+                for name, backend in target.backends.items()
+            ]
+            why = f"The products are {listed(products)}. That of {server} is the smallest."
     else:
         raise Unclear("This algorithm leaves something to chance, or depends on who asks.")
     return Measured(

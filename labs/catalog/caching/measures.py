@@ -151,10 +151,10 @@ def count_next_hits(moment: Moment) -> Measured:
 def count_misses(moment: Moment) -> Measured:
     reads, missed = number_reads(moment), missed_traces(moment)
     rows = tuple(number for number, read in reads.items() if read.operation in missed)
-    why = f"The cache had no value for {len(rows)} of the {len(reads)} reads."
+    why = f"The cache had no value for {len(rows)} of the {len(reads)} reads"
     return Measured(
         value=str(len(rows)),
-        why=why,
+        why=f"{why}: {listed(list(rows))}." if rows else f"{why}.",
         options=tuple(reads),
         rows=rows,
         mistakes=tuple(mistakes.explain_misses(operations(moment), missed)),

@@ -54,7 +54,11 @@ def hashes(moment: Moment) -> Measured:
         raise Unclear("Mallory has not reached the end of her dictionary.")
     why = "Without salts, she hashes each word once for all users."
     if memory.table[0].salt:
-        why = "Each user costs her one hash per word, until she has found that user's password."
+        costs = (
+            DICTIONARY.index(word) + 1 if word in DICTIONARY else len(DICTIONARY)
+            for word in node(moment, ACCOUNTS).disk.passwords.values()
+        )
+        why = f"The users cost her {' + '.join(map(str, costs))} = {memory.hashes} hashes."
     return Measured(
         value=str(memory.hashes),
         why=why,

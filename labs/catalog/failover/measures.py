@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.failover import messages as m
 from labs.catalog.failover import mistakes
+from labs.catalog.failover.monitor import TIMEOUT_US
 from labs.catalog.failover.pool import NEEDED, ROUND_US
 from labs.engine.diagrams import Timeline
 from labs.engine.events import MessageEvent, NoteEvent
@@ -13,7 +14,10 @@ from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclea
 def detection(moment: Moment) -> Measured:
     for note in moment.events:
         if isinstance(note, NoteEvent) and note.name == "detected":
-            why = f"That is when {note.fields['misses']} checks in a row had timed out."
+            why = (
+                f"The check that was sent at {(note.t_us - TIMEOUT_US) / 1e6:.2f} s timed out at "
+                f"{note.t_us / 1e6:.2f} s, which made {note.fields['misses']} in a row."
+            )
             return Measured(
                 value=f"{note.t_us / 1e6:.2f}",
                 why=why,

@@ -24,8 +24,22 @@ def latency(moment: Moment) -> Measured:
     ms = round(median(took_us) / 1000)
     return Measured(
         value=str(ms),
-        why=f"The median of {len(took_us)} requests was {ms} ms.",
+        why=f"{explain_trips(moment)}The median of {len(took_us)} requests was {ms} ms.",
         mistakes=tuple(mistakes.explain_latency(moment, ms)),
+    )
+
+
+def explain_trips(moment: Moment) -> str:
+    parameters, trip_ms = moment.simulation.parameters, mistakes.compute_round_trip_ms
+    if voters := members(moment.simulation):
+        majority_ms = sorted(trip_ms(m.region_of(id)) for id in voters)[len(voters) // 2]
+        return f"A majority of the voters is within a round trip of {majority_ms:.0f} ms. "
+    if not moment.notes("loaded") or parameters["replica"]:
+        return ""
+    code, database = (m.HOME, m.FAR) if parameters["code"] == "edge" else (m.FAR, m.HOME)
+    return (
+        f"The round trip to the code takes {trip_ms(code):.0f} ms, and the queries "
+        f"{parameters['queries']} · {trip_ms(database):.0f} ms. "
     )
 
 

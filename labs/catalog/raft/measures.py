@@ -333,11 +333,13 @@ def repaired_by(moment: Moment) -> Measured:
     taken = {event.node for event in moment.notes("installed_snapshot") if event.t_us >= since_us}
     if not back or len(taken & set(back)) not in (0, len(back)):
         raise Unclear("One was repaired in another way than another.")
-    why = (
-        "The entries that they lack were no longer in the leader's log, so it sent its snapshot."
-        if taken
-        else "All entries that they lack were still in the leader's log."
-    )
+    why = f"All entries that {listed(back)} lacked were still in the log of {leading(moment)}."
+    if taken:
+        notes = (note for note in moment.notes("installed_snapshot") if note.t_us >= since_us)
+        why = (
+            f"{leading(moment)} had compacted entries that {listed(back)} lacked, so it sent its "
+            f"snapshot up to index {next(notes).fields['index']}."
+        )
     return Measured(
         value=SNAPSHOT if taken else ENTRIES,
         why=why,

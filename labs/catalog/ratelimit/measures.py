@@ -144,9 +144,11 @@ def busiest(moment: Moment) -> Measured:
         found.append(busy.most)
     if len(set(found)) > 1:
         raise Unclear("Two requests lie almost exactly one window apart.")
+    windows = ([at for at in passed_us if 0 <= at - from_us < window_us] for from_us in passed_us)
+    times = "".join(f", at {seconds(at_us)}" for at_us in max(windows, key=len, default=[]))
     return Measured(
         value=str(found[0]),
-        why=f"{found[0]} requests passed within {window_us / 1e6:g} s.",
+        why=f"{found[0]} requests passed within {window_us / 1e6:g} s{times}.",
         mistakes=tuple(
             mistakes.explain_busiest(only_gateway(moment).rules().limit, outcomes(moment), found[0])
         ),
