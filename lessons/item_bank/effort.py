@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from lessons.content import course_files
+from lessons.item_bank.skills import CALCULATION
 from lessons.models import QuestionVersion
 from lessons.questions import registry
 
@@ -14,9 +15,9 @@ POINT_S = 80
 
 
 def estimate_time_s(version: QuestionVersion) -> float:
-    question = version.question
-    is_worked_out = question.type == "numeric" or not version.has_fixed_key
-    usual_s = CHOICE_S * registry.type_of(question.type).slowness + WORKING_S * is_worked_out
+    question, kind = version.question, registry.type_of(version.question.type)
+    is_worked_out = kind.skill == CALCULATION or not version.has_fixed_key
+    usual_s = CHOICE_S * kind.slowness + WORKING_S * is_worked_out
     return usual_s * DIFFICULTY_FACTORS[question.difficulty]
 
 

@@ -22,6 +22,7 @@ DIGESTS = {
     "q-8-3-predict-doubt": "8036686fe416",  # Ben can or cannot pay
     "q-8-3-predict-balance": "2804d5cf1164",  # the same two cases
     "q-8-3-predict-vets": "d9df2d83fbdd",  # four cases, of which three give 1
+    "q-8-4-predict-dead": "2b0bae6345c1",  # order 3, perhaps with Ana's later ones
     "q-8-6-predict-errors": "cc64e177653a",  # the orders
     "q-8-7-predict-window": "b853ff5e0454",  # the value at 8 s
     "q-8-8-predict-revoked": "d5c6072c017c",  # one answer for each of 13 expiry times

@@ -29,7 +29,7 @@ PUZZLE_GAIN = 2  # for a type that always asks for reasoning
 FIXED_KEY_COST = 3  # even a private key can be passed on during the exam
 CONCEPT_COST = 4
 FRINGE_COST = 12  # divided by the questions about the concept, plus the concepts that build on it
-PART_COST = 3
+PART_COST = 3  # for a part with the mean number of questions, and less for a larger one
 TYPE_COST = 1
 DIFFICULTY_COSTS = {"easy": 1, "medium": 0.5, "hard": 1}  # so that about half are medium
 CHANCE_COST = 2  # at most, so that two papers differ
@@ -82,6 +82,8 @@ def rank_candidates(
     offered = Counter(slug for candidate in free for slug in candidate.version.concepts)
     offered += count_dependants()
     parts = Counter(candidate.part for candidate in chosen)
+    sizes = Counter(candidate.part for candidate in (*free, *chosen))
+    mean_size = sizes.total() / max(1, len(sizes))
     types = Counter(candidate.question.type for candidate in chosen)
     difficulties = Counter(candidate.question.difficulty for candidate in chosen)
     concepts = Counter(slug for candidate in chosen for slug in candidate.version.concepts)
@@ -97,7 +99,7 @@ def rank_candidates(
             + FIXED_KEY_COST * candidate.version.has_fixed_key
             + CONCEPT_COST * sum(concepts[slug] for slug in slugs) / max(1, len(slugs))
             + FRINGE_COST / max((offered[slug] for slug in slugs), default=1)
-            + PART_COST * parts[candidate.part]
+            + PART_COST * parts[candidate.part] * mean_size / sizes[candidate.part]
             + TYPE_COST * types[question.type]
             + DIFFICULTY_COSTS[question.difficulty] * difficulties[question.difficulty]
             + CHANCE_COST * int(derive_seed(seed, question.uid)[:4], 16) / 0xFFFF

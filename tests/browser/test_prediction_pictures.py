@@ -7,10 +7,12 @@ from academy.accounts.models import User
 from academy.quizzes.attempts import lifecycle
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from lessons.questions.model import VARIANT
 from tests.browser.test_axe import violations
 from tests.browser.test_quizzes import LESSON
 from tests.lab_page import log_in
 from tests.quiz_source import quiz_of
+from tests.web.questions.test_fair_variants import find_block
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 RING = """:::{question} q-ring
@@ -67,3 +69,28 @@ def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
     assert violations(opened.value, "replayed") == []
     opened.value.get_by_role("button", name="Play", exact=True).click()
     expect(opened.value.get_by_text("epoch 1", exact=True)).to_have_count(0, timeout=60_000)
+
+
+def test_a_server_is_chosen_by_tap_or_keyboard_and_its_key_has_one_name(page, live_site):
+    block = find_block("q-8-2-gray-name", without="(needs-pages|pool)")
+    revisions.take_file(LESSON + quiz_of(block.replace("q-8-2-gray-name", "q-gray")))
+    alice = User.objects.create_user("alice")
+    attempt = lifecycle.begin(alice, Quiz.objects.get(name="check-9-1"))
+    key = f"web-{attempt.items.get().dealt[VARIANT]['values']['roles'].index(0) + 1}"
+    log_in(page, live_site, alice)
+    page.set_viewport_size({"width": 390, "height": 900})
+    page.goto(f"{live_site}/attempts/{attempt.pk}/")
+    page.locator(".sketch-part", has_text=key).click()
+    other = f"web-{int(key[-1]) % 4 + 1}"
+    with page.expect_response(lambda response: other in (response.request.post_data or "")):
+        page.keyboard.press("ArrowDown")
+
+    page.reload()
+    expect(page.get_by_role("radio", name=other)).to_be_checked()
+    page.get_by_role("button", name="Check", exact=True).click()
+    page.get_by_role("button", name="Show a hint").click()
+    page.get_by_role("button", name="Show the solution").click()
+    expect(page.locator(".answer-key b")).to_have_text(key)
+    expect(page.locator(".sketch-part:has(.sketch-wrong)")).to_contain_text(other)
+    assert violations(page, "marked") == []
+    assert page.evaluate("document.documentElement.scrollWidth") == 390

@@ -49,12 +49,13 @@ def version(publish):
 
 @pytest.fixture
 def fake_runs(monkeypatch):
-    def fake(variants=1000, key=lambda number: number % 3, told=lambda number: 0):
+    def fake(variants=1000, key=lambda number: number % 3, told=lambda number: 0, cases=1000):
         def deal(question, seed):
             assert workers.current.get() is None, "a request simulates"
             number = int(seed.partition("/")[2] or 0) % variants
             facts = {"measured": str(key(number)), "why": ""}
             shown = {"kind": "number", "told": [["Release", str(told(number))]]}
+            shown["tables"] = [{"title": "", "rows": [[str(number % cases), f"{number} s"]]}]
             return {**shown, "facts": facts, VARIANT: {"id": str(number)}}
 
         monkeypatch.setattr(type(TYPE), "deal", staticmethod(deal))
@@ -252,6 +253,7 @@ def test_waiting_for_a_run_costs_neither_an_attempt_nor_time(site, version, alic
         ({}, []),
         ({"key": lambda number: int(number % 8 == 0)}, ["'0' is right in 88% of the variants."]),
         ({"variants": 6}, ["is only 6"]),
+        ({"cases": 6}, ["is only 6"]),
         ({"told": lambda number: number % 3}, ["from the told parameters alone"]),
     ],
 )
