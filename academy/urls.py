@@ -3,10 +3,12 @@ from django.urls import include, path
 
 from academy.learning import views as learning
 from academy.planning.urls import admin_patterns
+from academy.site.dashboard import show_administration
 
 urlpatterns = [
     path("", include("academy.quizzes.urls")),  # first, because most requests of an exam are saves
     path("admin/classes/classdate/", include(admin_patterns)),
+    path("admin/site/", admin.site.admin_view(show_administration), name="administration"),
     path("admin/", admin.site.urls),
     path("accounts/", include("academy.accounts.urls")),
     path("accounts/data/", include("academy.privacy.urls")),

@@ -125,7 +125,7 @@ class UserAdmin(DjangoUserAdmin, RightsAdmin):
     @admin.display(description="how to delete it")
     def deleting(self, user: User) -> str:
         return format_html(
-            "The person can delete the account under <em>Your data</em> in the menu. On the "
+            "The person can delete the account under <em>Account</em> in the menu. On the "
             "server, <code>{} delete_account {}</code> shows what would be deleted and what "
             "classes keep without the name. With <code>--yes</code> it deletes the account. "
             "If you clear “Active”, the account stays as it is and nobody can log in to it.",

@@ -40,13 +40,13 @@ STAFF_TABS = {
     "Progress": [
         Page("Students", "class_progress:class", ("progress",)),
         Page("Lecture topics", "class_progress:topics", ("topics",)),
-        Page("Insight", "insight:class", ("insight",)),
+        Page("Statistics", "insight:class", ("insight",)),
         GALLERY,
     ],
     "Assessments": [
         Page("Assessments", "quiz_management:quizzes", ("quizzes", "exams", "regrades"))
     ],
-    "Grades": [Page("Gradebook", "gradebook:grid", ("gradebook",))],
+    "Grades": [Page("Grades", "gradebook:grid", ("gradebook",))],
     "People": [
         Page("Members", "classes:people", ("people", "members", "roster", "invitations")),
         Page("Sections", "classes:sections", ("sections",), "change"),
@@ -62,7 +62,7 @@ STAFF_TABS = {
 }
 STUDENT_TABS = {
     "Overview": [OVERVIEW],
-    "Your marks": [Page("Your marks", "gradebook:marks", ("marks",))],
+    "Grades": [Page("Grades", "gradebook:marks", ("marks",))],
     "Gallery": [GALLERY],
     "Announcements": [ANNOUNCEMENTS],
     "Inbox": [Page("Inbox", "help_requests:own", ("asked",))],

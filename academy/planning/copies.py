@@ -112,7 +112,7 @@ def copy(
     same = SchoolClass.objects.filter(created_by=user, name=name, opens_on=opens_on)
     if same.filter(archived_at=None).exists():  # the form was sent twice
         raise Refused(
-            f"You already have a class “{name}” with this first day, under “Your classes”. To make "
+            f"You already have a class “{name}” with this first day, under “Classes”. To make "
             "another copy, give it a different name."
         )
     shift = shift_to(source, opens_on, time_zone)

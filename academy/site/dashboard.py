@@ -1,15 +1,19 @@
-"""The first of the instructor pages (UNFOLD["DASHBOARD_CALLBACK"]): the course, what waits for a
-choice, who is here, what they run.
+"""The two front pages of the admin: Lessons (UNFOLD["DASHBOARD_CALLBACK"]) and Site
+administration.
 """
 
 from datetime import timedelta
 from typing import Any
 
+from django.contrib import admin
 from django.db.models import Count, Q, QuerySet
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 from django.utils import timezone
+from django.views.decorators.http import require_safe
 
 from academy.accounts.models import User
+from academy.site.navigation import list_tools
 from labs.models import Run
 from lessons.admin import conflicts
 from lessons.course import embeds
@@ -27,14 +31,24 @@ def desk(request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         context
         | conflicts(request)
         | {
-            "title": "Desk",
+            "title": "Lessons",
             "course": Lesson.objects.select_related("published") if reads_course else None,
             "revisions": last_revisions() if reads_course else None,
-            "people": people() if may("accounts.view_user") else None,
-            "runs": runs() if may("accounts.view_user") or may("labs.view_run") else None,
-            "may_open_runs": may("labs.view_run"),
         }
     )
+
+
+@require_safe
+def show_administration(request: HttpRequest) -> HttpResponse:
+    may = request.user.has_perm
+    context = admin.site.each_context(request) | {
+        "title": "Site administration",
+        "tools": list_tools(request.user),
+        "people": people() if may("accounts.view_user") else None,
+        "runs": runs() if may("accounts.view_user") or may("labs.view_run") else None,
+        "may_open_runs": may("labs.view_run"),
+    }
+    return render(request, "admin/administration.html", context)
 
 
 def last_revisions() -> QuerySet[LessonRevision]:

@@ -44,7 +44,7 @@ def manage_course(admin: Any, request: HttpRequest) -> HttpResponse:
             form.add_error("number", "There is a module with this number already.")
         if form.is_valid():
             return change_module(request, **form.cleaned_data)
-    context = build_site_context(admin, request, "Modules and order") | {
+    context = build_site_context(admin, request, "Modules") | {
         "modules": [by_number[number] for number in sorted(by_number)],
         "too_early": list(modules.find_misordered_lessons(lessons)),
         "form": form,

@@ -13,7 +13,7 @@ from django.contrib.postgres.functions import RandomUUID
 from django.db import models
 from django.db.models import Q
 
-from lessons.content.quiz_display import Display, is_listed
+from lessons.content.quiz_display import Display, is_listed, make_title
 from lessons.content.route_lines import Line
 
 
@@ -128,7 +128,7 @@ class Quiz(models.Model):
         default_permissions = ("view",)
 
     def __str__(self) -> str:
-        return self.title or f"Quiz {self.name}"
+        return self.title or make_title(self.name)
 
     @property
     def label(self) -> str:

@@ -20,7 +20,7 @@ from labs.runs import known_labs
 from labs.studio import library
 from labs.studio.incidents.files import load_library
 from lessons.content.pages import Page
-from lessons.content.quiz_display import Display
+from lessons.content.quiz_display import Display, make_title
 from lessons.content.reader_text import QUESTION_S
 from lessons.content.route_lines import Kind, Line
 from lessons.course.outlines import Shape, load_open_shape, load_shape
@@ -191,7 +191,7 @@ def make_quiz_step(lesson: Outline, page: Page | None, name: str) -> Step:
     question_s = QUESTION_S if is_mostly_quick(quiz.types) else CHALLENGE_S
     return Step(
         line=Line("quiz", name),
-        title=quiz.title or f"Quiz {name}",
+        title=quiz.title or make_title(name),
         url=reverse("quizzes:quiz", args=[name]),
         minutes=max(1, round(quiz.size * question_s / 60)),
         display=quiz.display,

@@ -240,7 +240,7 @@ def test_text_survives_check_and_a_refused_publish(lesson, page):
         lesson.type(page, words)
         press(page, action)
         expect(page.locator("#checked")).to_be_visible(timeout=WAIT_MS)
-        page.get_by_role("link", name="Pictures and files").click()
+        page.get_by_role("link", name="Files").click()
         assert text_of(lesson.open(page)).endswith(words)
     press(page, "Discard the draft")
     assert text_of(lesson.open(page)) == LESSON

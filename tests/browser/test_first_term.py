@@ -70,7 +70,7 @@ class Person:
 
     def open_the_class(self):
         self.page.locator(".bar summary .who").click()
-        self.choose("Your classes", "Distributed Systems")
+        self.choose("Classes", "Distributed Systems")
 
     def open_the_quiz(self, part):
         self.choose("Assessments", QUIZ_TITLE)
@@ -114,7 +114,7 @@ def log_in_and_open_a_class(site, instructor, photograph):
     instructor.choose("Set password")
     instructor.page.goto(site)
     instructor.page.locator(".bar summary .who").click()
-    instructor.choose("Your classes", "Create a class")
+    instructor.choose("Classes", "Create a class")
     instructor.fill({"Name": "Distributed Systems", "Time zone": ZONE})
     instructor.choose("Create the class")
     instructor.sees("Next steps")
@@ -206,7 +206,7 @@ def enrol_students(site, instructor, student, laggard, photograph):
         one.fill({"User name": f"student{n}", "Password": PASSWORD, "Password again": PASSWORD})
         one.page.get_by_role("button", name="Sign up").click()
         one.page.locator(".bar summary .who").click()
-        one.choose("Your classes", "Join a class")
+        one.choose("Classes", "Join a class")
         one.fill({"Code": code})
         one.choose("Join")
         one.sees(f"Student {n}")
@@ -306,7 +306,7 @@ def review_the_results(instructor, photograph):
     instructor.open_the_quiz("Marking")
     instructor.choose("Attempts", "Student 01")
     instructor.sees("Log and mark by hand")
-    instructor.choose("Progress", "Insight", QUIZ_TITLE)
+    instructor.choose("Progress", "Statistics", QUIZ_TITLE)
     instructor.sees("Facility")
 
     instructor.open_the_quiz("Settings")
@@ -332,7 +332,7 @@ def keep_the_gradebook(instructor, student, photograph):
     instructor.sees("Why this number?")
     photograph(instructor.page, "why-this-number", 488)
     student.open_the_class()
-    student.choose("Your marks")
+    student.choose("Grades")
     student.sees("43 of 50")
 
 

@@ -120,6 +120,6 @@ def test_a_date_is_printed_once_and_the_admin_shares_the_theme(new_context, live
     with page.expect_response("**/theme/"):
         theme.click()
     expect(root).to_have_class("dark")
-    page.get_by_role("navigation", name="Instructor pages").get_by_text("Classes").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Your classes")
+    page.get_by_role("navigation", name="Site").get_by_role("link", name="Classes").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Classes")
     expect(root).to_have_attribute("data-theme", "dark")

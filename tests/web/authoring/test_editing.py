@@ -280,6 +280,7 @@ def test_the_desk_shows_the_course_the_people_and_the_runs(as_user, instructor, 
     page = as_user(instructor).get("/admin/").content.decode()
     assert f'href="/admin/lessons/lesson/{conflict.pk}/change/"' in page
     assert "Choose between two texts" in page
+    page = as_user(instructor).get("/admin/site/").text
     rows = [
         re.sub(r"<[^>]+>|\s+", " ", row).split() for row in re.findall(r"<tr>.*?</tr>", page, re.S)
     ]

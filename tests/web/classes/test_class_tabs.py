@@ -26,7 +26,7 @@ LINK = re.compile(r'<a href="([^"]+)"( aria-current="\w+")?>(.*?)</a>', re.S)
 STAFF_PAGES = {
     "Overview": [],
     "Plan": [],
-    "Progress": ["Students", "Lecture topics", "Insight", "Gallery"],
+    "Progress": ["Students", "Lecture topics", "Statistics", "Gallery"],
     "Assessments": [],
     "Grades": [],
     "People": ["Members", "Announcements", "Inbox"],
@@ -35,7 +35,7 @@ INSTRUCTOR_PAGES = STAFF_PAGES | {
     "People": ["Members", "Sections", "Accommodations", "Announcements", "Inbox"],
     "Settings": ["General", "LMS", "Copy for next term"],
 }
-STUDENT_PAGES = {"Overview": [], "Your marks": [], "Gallery": [], "Announcements": [], "Inbox": []}
+STUDENT_PAGES = {"Overview": [], "Grades": [], "Gallery": [], "Announcements": [], "Inbox": []}
 
 
 @pytest.fixture

@@ -48,7 +48,7 @@ def test_the_instructor_has_a_students_pages_until_leaving(viewer, school):
     gradebook = f"/classes/{school.pk}/gradebook/"
     quiz = viewer.get("/quizzes/check-9-1/").text
     assert "Start attempt 1" in quiz and "under embargo" in quiz
-    assert "Instructor pages" not in quiz
+    assert "Site administration" not in quiz
     assert "Check yourself" in viewer.get("/").text
     refused = viewer.get(gradebook)
     assert refused.status_code in (403, 404) and BANNER in refused.text

@@ -812,7 +812,7 @@ def test_no_number_is_shown_before_its_release_and_none_can_be_worked_out(
         assert (
             "Total so far: 100 %" in shown
             and "shown later" in shown
-            and "25" not in shown.split("Your marks")[-1].split("weight")[0]
+            and "25" not in shown.split("Grades")[-1].split("weight")[0]
         )
         why = words(page(client.get(f"/classes/{school.pk}/marks/{quiz.pk}/")))
         assert "not shown yet" in why and "25" not in why

@@ -14,7 +14,7 @@ from academy.runtime.commands import UncheckedCommand
 class Command(UncheckedCommand):
     help = (
         "Write everything that the site keeps about a person, as far as this person may see "
-        "it, as JSON. It is the same file as on the page “Your data”."
+        "it, as JSON. It is the same file as on the page “Account”."
     )
 
     def add_arguments(self, parser: CommandParser) -> None:
