@@ -1,4 +1,4 @@
-"""Makes the pictures of the manual and the animation of the README on a real site:
+"""Makes every screenshot of the manual and the README, including the animation, on a real site:
 
     python3 manage.py test -- tests/browser/take_screenshots.py -n0
 
@@ -9,17 +9,32 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from django.utils import timezone
 from PIL import Image, ImageOps
 
+from academy.accounts.models import User
+from academy.classes import members
+from academy.classes.models import SchoolClass
+from academy.quizzes.attempts import lifecycle
+from lessons.models import Quiz
+from lessons.publishing import revisions
+from lessons.questions.types.lab_puzzle import list_solution
 from tests.browser.test_first_term import ZONE, Person, walk
-from tests.lab_page import player, until
+from tests.browser.test_new_exam import press
+from tests.browser.test_quizzes import LESSON
+from tests.lab_page import log_in, player, until
 from tests.player.figure_page import advance, settle
+from tests.quiz_source import quiz_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 DOCS = Path(__file__).parents[2] / "docs"
 WIDTH = 780
 FRAME_MS, FRAMES_PER_MOVE, READING_MS = 100, 6, 3000
 STEPS = (("server n5", "server n4", "server n3"), ("pay Ana", "pay Ben"), ("islands",))
+
+
+def save(png, file):
+    subprocess.run(["cwebp", "-quiet", "-z", "9", "-o", file, "--", "-"], input=png, check=True)
 
 
 def photograph(page, name, height):
@@ -29,14 +44,53 @@ def photograph(page, name, height):
     header = page.locator(".class-header").bounding_box()
     top, height = header["y"], header["height"] + height
     png = page.screenshot(clip={"x": 0, "y": top, "width": WIDTH, "height": height}, full_page=True)
-    file = DOCS / "teaching" / "images" / f"{name}.webp"
-    subprocess.run(["cwebp", "-quiet", "-z", "9", "-o", file, "--", "-"], input=png, check=True)
+    save(png, DOCS / "teaching" / "images" / f"{name}.webp")
 
 
 def test_photograph_the_first_term(live_site, new_context):
     options = {"viewport": {"width": WIDTH, "height": 900}, "timezone_id": ZONE}
     people = [Person(new_context(**options).new_page(), set()) for _ in range(3)]
     walk(live_site, *people, photograph)
+
+
+def test_photograph_the_three_labs(live_site, page):
+    page.set_viewport_size({"width": 1100, "height": 900})
+    page.goto(f"{live_site}/labs/")
+    save(page.locator(".gallery.featured").screenshot(), DOCS / "images" / "labs.webp")
+
+
+def test_photograph_a_puzzle(live_site, page):
+    text = (DOCS.parent / "lessons/text/8.5.md").read_text(encoding="utf-8")
+    body = text.partition(":::{question} q-8-5-puzzle-lost-entry\n")[2].partition("\n:::\n")[0]
+    revisions.take_file(LESSON + quiz_of(f":::{{question}} q-puzzle\n{body}\n:::\n"))
+    student = User.objects.create_user("student")
+    attempt = lifecycle.begin(student, Quiz.objects.get(name="check-9-1"))
+    log_in(page, live_site, student)
+    page.set_viewport_size({"width": 860, "height": 1800})
+    page.goto(f"{live_site}/attempts/{attempt.pk}/")
+    for move in list_solution(attempt.items.get().dealt)[:-1]:
+        page.locator(".puzzle-moves").get_by_role("button", name=move).click()
+    page.mouse.move(0, 0)
+    page.wait_for_load_state("networkidle")
+    question = page.locator(".question")
+    question.evaluate("(one) => Object.assign(one.style, { padding: '20px', margin: '0 -20px' })")
+    save(question.screenshot(), DOCS / "images" / "puzzle.webp")
+
+
+def test_photograph_an_exam(live_site, page):
+    instructor = User.objects.create_superuser("instructor")
+    school = members.open_class(instructor, SchoolClass(name="Distributed systems"))
+    log_in(page, live_site, instructor)
+    page.set_viewport_size({"width": 1000, "height": 750})
+    page.goto(f"{live_site}/classes/{school.pk}/")
+    person = Person(page, set())
+    person.choose("Make a plan")
+    person.fill({"First day": f"{timezone.now():%Y-%m-%d}", "Number of weeks": "12"})
+    person.choose("Create the plan", "Assessments", "New exam")
+    for week in range(2, 7):
+        page.get_by_label(f"Week {week}").check()
+    press(page, "Draft the exam")
+    save(page.screenshot(), DOCS / "images" / "exam.webp")
 
 
 def equalise_heights(files):
