@@ -73,7 +73,7 @@ def test_photograph_a_puzzle(live_site, page):
     page.mouse.move(0, 0)
     page.wait_for_load_state("networkidle")
     question = page.locator(".question")
-    question.evaluate("(one) => Object.assign(one.style, { padding: '20px', margin: '0 -20px' })")
+    question.evaluate("(one) => Object.assign(one.style, { padding: '20px', margin: '9px -20px' })")
     save(question.screenshot(), DOCS / "images" / "puzzle.webp")
 
 
