@@ -54,7 +54,8 @@ def numbered_runs(monkeypatch):
 
     def deal(question, seed):
         n = next(numbers)
-        shown = {"kind": "number", "title": "", "unit": "", "told": [], "tables": [], "options": []}
+        shown = {"kind": "number", "title": "", "unit": "", "told": [], "options": []}
+        shown["tables"] = [{"title": "The run", "columns": ["Number"], "rows": [[str(n)]]}]
         return shown | {"facts": {"measured": str(n % 3), "why": ""}, VARIANT: {"id": str(n)}}
 
     monkeypatch.setattr(predict.Predict, "deal", staticmethod(deal))
