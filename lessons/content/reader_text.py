@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from html import unescape
+from statistics import fmean
 
 from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock, QuizBlock
 from lessons.content.quiz_display import Display
@@ -64,12 +65,12 @@ def seconds_of(part: Block) -> float:
 
 
 def estimate_answers_s(quiz: QuizBlock, types: Mapping[str, str]) -> float:
-    """`types` are those of the lesson's questions. One from elsewhere counts as a choice."""
+    """`types` are those of the lesson's own questions, by id. The others' are not known here."""
     names = [question.type for question in quiz.questions]
-    names += [types.get(reference.text, "single") for reference in quiz.references]
-    return quiz.size * sum(map(estimate_question_s, names)) / max(1, len(names))
+    names += [types[reference.text] for reference in quiz.references if reference.text in types]
+    return quiz.size * (fmean(map(estimate_question_s, names)) if names else QUESTION_S)
 
 
 def estimate_question_s(type_name: str) -> float:
     kind = registry.type_of(type_name)
-    return QUESTION_S * kind.slowness + WORKING_S * (kind.simulates or type_name == "numeric")
+    return QUESTION_S * kind.slowness + WORKING_S * (kind.simulates or kind.skill == "calculation")

@@ -30,8 +30,10 @@ steps:
 
   - page: 8.5/hard
   - page: 8.5/election
+  - page: 8.5/split-votes
   - exercise: raft-election
   - page: 8.5/write
+  - page: 8.5/catch-up
   - page: 8.5/partition
   - page: 8.5/promises
   - exercise: raft-replication

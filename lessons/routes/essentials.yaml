@@ -22,8 +22,10 @@ steps:
   - page: 8.3/hard
   - page: 8.3/copies
   - page: 8.3/partition
+  - page: 8.3/split-brain
   - page: 8.3/sharding
   - page: 8.3/rebalancing
+  - page: 8.3/transactions
 
   # 8.4
   - page: 8.4/click

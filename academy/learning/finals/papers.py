@@ -69,8 +69,10 @@ class Final:
         return list(dict.fromkeys(self.pages.values()))
 
     def find_lesson(self, question: Question) -> str:
-        """The last lesson of the route that the question needs, or "" if there is none."""
-        needed = {self.pages.get(self.sections.get(section, "")) for section in question.pages}
+        """The last lesson of the route that the question needs, or "" if there is none. An answer
+        still counts for its lesson after its page has left the route.
+        """
+        needed = {self.sections.get(section, "").partition("/")[0] for section in question.pages}
         return next((number for number in reversed(self.lessons) if number in needed), "")
 
     @cached_property

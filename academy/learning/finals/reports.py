@@ -158,7 +158,9 @@ def list_subjects(final: Final, sample: Sample) -> Iterator[Subject]:
             is_undecided=number in undecided,
             questions=len(own),
             percent=measure_percent(own),
-            concepts=[concept.name for concept in final.summary.concepts if concept.slug in right],
+            concepts=[
+                concept.name for concept in final.summary.path.concepts if concept.slug in right
+            ],
         )
 
 

@@ -15,7 +15,7 @@ from lessons.content.pages import divide, section_at
 from tests.web.course.course_text import LESSONS, html_of
 
 WORDS_MIN = 1800
-PAGE_MINUTES_MAX = 20  # with two puzzles
+PAGE_MINUTES_MAX = 18  # with two puzzles
 ACTIVITIES = ("lab", "quiz", "exercise", "brief")
 FIGURES_MIN = 3
 DRAWINGS = sorted((ROOT / "templates/lessons/figures").glob("*.html"))

@@ -156,6 +156,15 @@ def test_the_last_three_finals_count_together(hers):
     assert "5 times" in hers.get(END).text
 
 
+def test_results_and_plans_keep_a_page_that_leaves_the_route(hers, bob, taught):
+    make_plan(taught(bob), [["page 9.1/a"]], began_days_ago=1)
+    before, link = take_final(hers), share(hers)
+    files.list_routes()["essentials"] = make_route("essentials", "page 9.1/c", "page 9.2/a")
+    assert hers.get(END).context["report"].subjects == before.subjects
+    assert hers.get(link).context["report"] == before
+    assert [step.name for step in Path(bob).steps] == ["9.1/a"]
+
+
 def test_keys_from_an_earlier_final_earn_nothing_for_a_week(hers):
     take_final(hers, "nothing", "own")
     assert take_final(hers, route="own").percent == 0
