@@ -150,7 +150,7 @@ def plan_the_term(instructor, photograph):
     page.get_by_role("button", name="Add", exact=True).click()
     instructor.is_told("Added 1 item.")
     expect(instructor.week(3)).to_contain_text("Lab: The ticket office")
-    for box in instructor.week(1).get_by_role("checkbox", name="and distance").all():
+    for box in page.locator(".plan-week").get_by_role("checkbox", name="and distance").all():
         box.check()
     instructor.choose("Optional")
     instructor.is_told("Made 2 items optional.")
