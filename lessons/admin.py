@@ -143,6 +143,9 @@ class MediaFileAdmin(NeverMade):
     readonly_fields = fields = ["name", "address", "size_bytes", "created_at", "used_in"]
     search_fields = ["name"]
 
+    def changelist_view(self, request: HttpRequest, extra_context: Any = None) -> HttpResponse:
+        return super().changelist_view(request, {"title": "Pictures and files"})
+
     def get_queryset(self, request: HttpRequest) -> QuerySet[MediaFile]:
         return MediaFile.objects.defer("data").exclude(name__in=list_private_files(request.user))
 

@@ -1,6 +1,6 @@
 from django.urls import include, path, re_path
 
-from lessons.authoring import autosave, previews, recorder, uploads, vocabulary
+from lessons.authoring import autosave, figure_gallery, previews, recorder, uploads, vocabulary
 from lessons.concepts import views as concept_views
 from lessons.content.front_matter import NUMBER
 from lessons.media import views as media
@@ -52,6 +52,11 @@ urlpatterns = [
         rf"^lessons/(?P<number>{NUMBER.pattern})/record/check/$",
         recorder.check_recording,
         name="lesson_record_check",
+    ),
+    path(
+        "lessons/figures/<slug:slug>/<slug:figure>/",
+        figure_gallery.show_thumbnail,
+        name="figure_thumbnail",
     ),
     path("lessons/record/askable/", recorder.suggest_questions, name="record_askable"),
     path("lessons/media/upload/", uploads.upload_media, name="media_upload"),

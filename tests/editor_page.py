@@ -83,9 +83,9 @@ def transfer(page, kind="paste", texts=None, file=None):
 
 def recorder(page, figure, without=None):
     """The frame that records the figure of this title, perhaps without one of its controls."""
-    insert(page, "Record a lab…")
+    insert(page, "Figure…")
     frame = page.locator(".editor-recorder iframe").element_handle().content_frame()
-    frame.get_by_role("link", name=figure, exact=True).click()
+    frame.get_by_role("link", name=f"Record a guide for {figure}", exact=True).click()
     start = frame.get_by_role("button", name="Start recording")
     expect(start).to_be_enabled(timeout=30_000)
     if without:

@@ -1,10 +1,11 @@
 from django.urls import path
 
-from academy.planning import catch_up_views, former_dates, plan_views, views
+from academy.planning import catch_up_views, former_dates, lesson_weeks, plan_views, views
 
 app_name = "planning"
 
 urlpatterns = [
+    path("add-lesson/", lesson_weeks.add_lesson, name="add_lesson"),
     path("<int:pk>/plan/", plan_views.plan, name="plan"),
     path("<int:pk>/plan/start/", plan_views.start, name="start"),
     path("<int:pk>/plan/add/", plan_views.add, name="add"),

@@ -64,7 +64,7 @@ def build_sidebar(request: HttpRequest) -> list[dict[str, Any]]:
     entries = (
         ("Lessons", "menu_book", "admin:index", True),
         ("Modules", "reorder", "admin:lessons_lesson_course", may("lessons.publish_lesson")),
-        ("Files", "image", "admin:lessons_mediafile_changelist", may(WRITE)),
+        ("Pictures and files", "image", "admin:lessons_mediafile_changelist", may(WRITE)),
         ("Reported mistakes", "flag", "help_requests:reports", may(WRITE)),
         ("Site administration", "settings", "administration", bool(list_tools(request.user))),
     )

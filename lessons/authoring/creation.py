@@ -54,9 +54,6 @@ class NewForm(forms.Form):
     number = forms.CharField(max_length=5, help_text="As readers see it, such as 8.11.")
     title = forms.CharField(max_length=200)
     audience = make_audience_field(help_text="You can change this later in the editor.")
-    empty = forms.BooleanField(
-        label="Leave out the examples of a figure, a guide and a quiz", required=False
-    )
 
     def clean_number(self) -> str:
         number: str = self.cleaned_data["number"]
@@ -75,7 +72,8 @@ class NewForm(forms.Form):
 
     def write_source(self) -> str:
         number, title = self.cleaned_data["number"], self.cleaned_data["title"]
-        body = "" if self.cleaned_data["empty"] else first_texts.write_examples(number)
+        is_empty = forms.BooleanField().to_python(self.data.get("empty"))  # the first button
+        body = "" if is_empty else first_texts.write_examples(number)
         return first_texts.write_source(number, title, body)
 
 

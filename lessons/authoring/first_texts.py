@@ -21,7 +21,7 @@ paste them from Word or Google Docs.
 ## The first idea
 
 Explain the idea, and then let the reader try it. To make a figure and a guide like the following, \
-choose Insert and then Record a lab.
+choose Figure and then Record a guide.
 
 :::{{lab}} raft
 :name: example

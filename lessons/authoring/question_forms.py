@@ -105,6 +105,7 @@ def describe_opening(uid: str | None, source: str) -> dict[str, Any]:
     return {
         "question": msgspec.to_builtins(values),
         "types": [[kind.name, kind.title] for kind in kinds],
+        "quick": [kind.name for kind in kinds if registry.is_quick(kind.name)],
         "concepts": [
             [concept.slug, concept.name, concept.lesson] for concept in own_concepts.list_concepts()
         ],

@@ -19,11 +19,10 @@ from labs import runs
 from labs.engine import measures
 from labs.engine.errors import LabError
 from labs.engine.figures import CONTROLS_MAX, NUMBERS_MAX
-from labs.pages.gallery import is_replaced
 from labs.replay import predictions
 from labs.runs import faults
 from lessons.access import rights
-from lessons.authoring import vocabulary
+from lessons.authoring import figure_gallery, vocabulary
 from lessons.content import guides, references
 from lessons.content.blocks import FigureChoice, LabBlock
 from lessons.content.lab_references import values_of, wrong_lab
@@ -55,24 +54,19 @@ class RecordedRun(msgspec.Struct, kw_only=True):
 @xframe_options_sameorigin
 @csp_replace({"frame-ancestors": ["'self'"]})  # type: ignore[arg-type]
 def show_recorder(request: HttpRequest, number: str) -> HttpResponse:
-    """Lists all figures, or with `?lab=` and `?figure=` shows that one, ready to be played."""
+    """Shows the gallery, or with `?lab=` and `?figure=` that figure, ready to be played."""
     rights.require_writer(request)
     query = request.GET
     # a recording is replayed from its commands, which only a simulation can do
     labs = [info for info in vocabulary.list_labs() if info["figures"] and "real" not in info]
     theme = query.get("theme") if query.get("theme") in ("light", "dark") else "auto"
-    offered = [
-        {
-            **info,
-            "figures": [f for f in info["figures"] if not is_replaced(info["slug"], f["name"])],
-        }
-        for info in labs
-    ]
-    context = {"labs": offered, "number": number, "theme": theme}
+    context: dict[str, Any] = {"number": number, "theme": theme}
     for info in labs:
         for figure in info["figures"]:
             if (info["slug"], figure["name"]) == (query.get("lab"), query.get("figure")):
                 context |= set_up_figure(request, info, figure, f"{number}:recorder")
+    if "figure" not in context:
+        context["groups"] = figure_gallery.list_groups()
     return render(request, "admin/lessons/recorder.html", context)
 
 

@@ -85,7 +85,7 @@ class LessonText:
 
 class QuestionForm(LessonText):
     def begin(self, page):
-        insert(self.open(page), "Exam…").get_by_label("Choice 1", exact=True).wait_for()
+        insert(self.open(page), "Question…").get_by_label("Choice 1", exact=True).wait_for()
 
     def resume(self, page):
         page.get_by_role("button", name="Continue").click()
@@ -240,7 +240,7 @@ def test_text_survives_check_and_a_refused_publish(lesson, page):
         lesson.type(page, words)
         press(page, action)
         expect(page.locator("#checked")).to_be_visible(timeout=WAIT_MS)
-        page.get_by_role("link", name="Files").click()
+        page.get_by_role("link", name="Pictures and files").click()
         assert text_of(lesson.open(page)).endswith(words)
     press(page, "Discard the draft")
     assert text_of(lesson.open(page)) == LESSON
@@ -334,7 +334,7 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
 
 def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, eventually):
     select(lesson.open(page), "Text.")
-    dialog = insert(page, "Quiz…")
+    dialog = insert(page, "Question…")
     dialog.get_by_label("Question", exact=True).fill("Half")
     eventually("the draft", lambda: page.title() and FormDraft.objects.exists())
     lesson.open(page).get_by_role("button", name="Continue").click()

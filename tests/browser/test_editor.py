@@ -66,7 +66,7 @@ def new_lesson(ines, live_site):
     """The editor with a lesson that was just created, 8.11."""
     ines.goto(f"{live_site}/admin/lessons/lesson/add/")
     ines.get_by_label("Title", exact=True).fill("Leaders")
-    press(ines, "Create the lesson")
+    press(ines, "Create it with examples")
     return ines
 
 
@@ -260,7 +260,6 @@ def write_the_lesson(page, live_site):
     page.goto(f"{live_site}/admin/")
     page.get_by_role("link", name="Write a new lesson").click()
     page.get_by_label("Title", exact=True).fill("Leaders")
-    page.get_by_label("Leave out the examples").check()
     page.get_by_label("Who can read it").first.select_option("everyone")
     press(page, "Create the lesson")
     go_to_end(page)

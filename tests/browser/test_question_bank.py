@@ -57,7 +57,10 @@ def test_a_quiz_is_made_from_the_bank_without_writing_a_question(page, live_site
     page.goto(f"{live_site}/admin/lessons/lesson/{lesson.pk}/change/")
     ready(page)
     go_to_end(page)
-    dialog = insert(page, "Quiz from the bank…")
+    dialog = insert(page, "Question…")
+    dialog.get_by_role("button", name="Take from the bank").click()
+    dialog.get_by_label("Find a question").wait_for()
+    dialog.get_by_label("Readers see").select_option("")
     dialog.get_by_label("Title of the quiz").fill("Recap")
     dialog.get_by_label("Find a question").fill("seven 9.1")
     dialog.get_by_role("button", name="Add q-1-b").click()
@@ -79,7 +82,8 @@ def test_a_quiz_is_made_from_the_bank_without_writing_a_question(page, live_site
     assert text_of(page) == written
 
     go_to_end(page)
-    dialog = insert(page, "From the bank, in the page…")
+    dialog = insert(page, "Question…")
+    dialog.get_by_role("button", name="Take from the bank").click()
     dialog.get_by_label("Find a question").fill("seven 9.1")
     dialog.get_by_role("button", name="Add q-1-b").click()
     confirm(dialog)

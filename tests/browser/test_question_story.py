@@ -24,7 +24,8 @@ SLOW_MS = 30_000
 
 
 def write_the_exam(page):
-    dialog = insert(page, "Exam…")
+    dialog = insert(page, "Question…")
+    dialog.get_by_label("Use", exact=True).select_option("true")
     choices = {"Choice 1": "Two", "Choice 2": "Three", "Right 1": True}
     choices |= {"Choice 3": "2*3*4", "Pinned 3": True}
     fill(dialog, "One answer", "How many of five?", {"Title of the quiz": "Midterm", **choices})

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
+from academy.planning import lesson_weeks
 from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
 from academy.planning.terms import Entry, Term, TermWeek, date_weeks, load_term
@@ -94,3 +95,8 @@ def nearby_weeks(school_class: SchoolClass, may: Access, term: Term | None) -> d
     past = sum(week.ends_at <= now for week in term.weeks)
     first = max(0, min(past - 1, len(term.weeks) - NEARBY_WEEKS))
     return page | {"weeks": term.weeks[first : first + NEARBY_WEEKS], "now": term.find_week(now)}
+
+
+@register.inclusion_tag("planning/parts/lesson_weeks.html", takes_context=True)
+def offer_weeks(context: Mapping[str, Any], lesson: Lesson) -> dict[str, Any]:
+    return lesson_weeks.build_offer(context["request"].user, lesson)

@@ -65,4 +65,5 @@ for (const add of [...TOOLS, addCards, addRemedies, addCompletion, addHelp, addT
 // The cards come first, because they change the heights of the rows.
 if ("top" in left) source.place = left;
 else if (startLine) source.goTo(startLine);
+else if (/\n---\n# .*\n\n$/.test(source.value)) source.goTo(editor.lines.length); // an empty lesson
 keepTelling(form);

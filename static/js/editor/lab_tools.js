@@ -9,8 +9,8 @@ export function addLabTools(editor) {
   const recorder = new RecorderDialog(editor);
   editor.addEntry({
     group: "Labs",
-    title: "Record a lab…",
-    help: "Play a figure, and get its guide, a prediction question or a challenge.",
+    title: "Figure…",
+    help: "A live simulation from the gallery. You can also record a guide for it.",
     run: () => recorder.open(),
   });
   editor.addEntry({
@@ -23,7 +23,7 @@ export function addLabTools(editor) {
   editor.addForm("guide", (block) => editGuide(editor, block));
 }
 
-/** The recorder is a page of the site, with the site's styles, so it runs in a frame. */
+/** The gallery and the recorder need the site's styles, so they run in a frame. */
 class RecorderDialog {
   constructor(editor) {
     this.editor = editor;
@@ -40,17 +40,30 @@ class RecorderDialog {
   create() {
     const { editor } = this;
     const src = `${editor.page.recordUrl}?theme=${document.documentElement.dataset.theme}`;
-    const frame = el("iframe", { src, title: "Recorder" });
-    frame.host = { editor, inserted: () => this.inserted() };
+    const frame = el("iframe", { src, title: "Figures" });
+    frame.host = {
+      editor,
+      inserted: () => this.inserted(),
+      insertFigure: (figure) => this.insertFigure(figure),
+      close: () => this.element.close(),
+    };
     const close = button("Close", () => this.element.close(), "academy-button academy-small");
     this.isUsed = false;
     this.element = el(
       "dialog",
-      { class: "editor-dialog editor-recorder", "aria-label": "Record a lab" },
-      el("header", {}, el("h2", {}, "Record a lab"), close),
+      { class: "editor-dialog editor-recorder", "aria-label": "Insert a figure" },
+      el("header", {}, el("h2", {}, "Insert a figure"), close),
       frame,
     );
     document.body.append(this.element);
+  }
+
+  insertFigure({ lab, figure, title, alt }) {
+    const options = { name: this.editor.freeName(lab), figure, caption: escaped(title) };
+    this.editor.insertBlock(blockText("lab", lab, options, escaped(alt)));
+    this.isUsed = true;
+    this.element.close();
+    this.element.querySelector("iframe").remove(); // which ends the gallery's players
   }
 
   inserted() {

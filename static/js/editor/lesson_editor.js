@@ -17,7 +17,7 @@ export class LessonEditor {
     source.onChange(() => this.notice.querySelector("[data-passing]")?.remove());
   }
 
-  /** An entry of the insert menu: {group, title, help, run}. */
+  /** An entry of the insert menu: {group, title, help, run}. Without a group, it is not listed. */
   addEntry(entry) {
     this.entries.push(entry);
   }

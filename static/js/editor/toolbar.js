@@ -52,6 +52,10 @@ export function addToolbar(editor) {
       { title: "Link", key: "k", run: inText(entry("Link…")) },
       { title: "Picture", run: entry("Picture…") },
     ],
+    [
+      { title: "Figure", run: entry("Figure…") },
+      { title: "Question", run: entry("Question…") },
+    ],
   ];
   const bar = editor.form.querySelector(".editor-toolbar");
   bar.append(...groups.map((tools) => el("div", {}, ...tools.map(toolButton))), insertMenu(editor));
@@ -80,7 +84,7 @@ function insertMenu(editor) {
     const items = editor.entries.filter(({ group }) => group === name).map(item);
     return items.length ? el("section", {}, el("h3", {}, name), ...items) : null;
   };
-  const names = new Set([...GROUPS, ...editor.entries.map(({ group }) => group)]);
+  const names = new Set([...GROUPS, ...editor.entries.map(({ group }) => group).filter(Boolean)]);
   const attributes = { id: "editor-menu", class: "editor-menu", popover: true };
   const menu = el("div", attributes, ...[...names].map(section));
   const opener = { type: "button", class: "editor-insert", popovertarget: menu.id };

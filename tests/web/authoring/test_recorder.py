@@ -47,6 +47,12 @@ def test_a_set_up_that_cannot_be_played_is_explained(ines, chosen, said):
     assert said in page and "<lab-run" not in page
 
 
+def test_a_thumbnail_is_the_figures_own_player(ines):
+    assert 'data-figure="election"' in ines.get("/lessons/figures/raft/election/").text
+    for unknown in ("raft/none", "none/election"):
+        assert ines.get(f"/lessons/figures/{unknown}/").status_code == 404
+
+
 def test_only_measures_that_fit_the_recorded_run_are_offered(ines):
     found = ines.post("/lessons/record/askable/", {"played": json.dumps(PLAYED)}).json()
     names = {one["name"] for one in found["measures"]}
@@ -84,5 +90,6 @@ def test_blocks_are_checked_before_they_are_inserted(ines):
 def test_the_recorder_is_for_those_who_write_lessons(client, as_user, alice):
     for visitor in (client, as_user(alice)):
         assert visitor.get(PAGE).status_code == 403
+        assert visitor.get("/lessons/figures/raft/election/").status_code == 403
         assert visitor.post(f"{PAGE}check/").status_code == 403
         assert visitor.post("/lessons/record/askable/").status_code == 403

@@ -371,7 +371,7 @@ def test_everybody_sees_their_own(as_user, alice, bob, lesson):
     lab_progress.record(taken_on(alice), [goal()])
     page = as_user(bob).get("/progress/").content.decode()
     assert "You have no progress yet" in page
-    assert "/runs/" not in page.partition("<main")[2]
+    assert not re.search(r"/runs/\w", page)
     assert '<li class="done">' not in as_user(bob).get("/lessons/9.1/").content.decode()
     assert "#second-idea" not in as_user(bob).get("/").content.decode()
     mine = as_user(alice)

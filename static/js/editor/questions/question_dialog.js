@@ -6,11 +6,12 @@ import { pictureDialog } from "../media_tools.js";
 import { chipPicker } from "./chips.js";
 import { conceptPicker, knownConcepts } from "./concepts.js";
 import { control, markupChoice, select, text } from "./controls.js";
-import { optionLines, quizFields } from "./quiz_dialog.js";
+import { addSourceSwitch, INLINE, optionLines, quizFields } from "./quiz_dialog.js";
 import { newRow, rowsEditor } from "./rows.js";
 import { ask } from "./site.js";
 import { variablesEditor } from "./variants.js";
 
+const NEEDS_PAGE = "This type cannot be answered in the page, so readers get a link to its quiz.";
 const PAUSE_MS = 400;
 const [PAGES, DIFFICULTY, SKILL] = ["needs-pages", "difficulty-level", "asks-for"];
 
@@ -269,7 +270,10 @@ export class QuestionDialog {
     const { problems, text: question } = await this.check();
     cancelled.throwIfAborted();
     if (problems.length) throw new Error(problems.join(" "));
-    const { editor, block, quiz } = this;
+    const { editor, block } = this;
+    const isInline = (this.quiz ?? editor.blockAt("quiz")?.options)?.display === "inline";
+    const needsPage = !block && isInline && !this.opened.quick.includes(this.question.options.type);
+    const quiz = needsPage ? { ...this.quiz, display: "" } : this.quiz;
     const used = (this.question.options.concepts ?? "").split(", ");
     const concepts = this.defined.filter(({ slug }) => used.includes(slug)).map((one) => one.text);
     if (quiz) {
@@ -281,6 +285,7 @@ export class QuestionDialog {
       editor.replace(block, question);
     }
     placeConcepts(editor, this.question.uid, concepts);
+    if (needsPage) editor.tellUntilChanged(NEEDS_PAGE);
   }
 }
 
@@ -317,8 +322,10 @@ function placeConcepts(editor, uid, concepts) {
 }
 
 /** `quiz`: the options of a new quiz. Without it, the question joins the quiz at the cursor. */
-export async function newQuestion(editor, quiz = editor.blockAt("quiz") ? null : {}) {
-  new QuestionDialog(editor, await ask(editor, "open", { source: editor.value }), { quiz });
+export async function newQuestion(editor, quiz = editor.blockAt("quiz") ? null : { ...INLINE }) {
+  const opened = await ask(editor, "open", { source: editor.value });
+  const { dialog } = new QuestionDialog(editor, opened, { quiz });
+  addSourceSwitch(editor, dialog, { isBank: false, quiz: quiz ? null : editor.blockAt("quiz") });
 }
 
 export async function editQuestion(editor, block) {

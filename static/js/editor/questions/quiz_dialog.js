@@ -1,6 +1,6 @@
 // The settings of a quiz: its title, whether it is an exam, how many questions a pool gives, and
 // what it takes from the bank.
-import { el } from "../../../player/dom.js";
+import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
 import { drawsEditor, NO_CRITERIA } from "./bank_draws.js";
 import { countBorrowed, hasCriteria, readDraws } from "./bank_references.js";
@@ -10,6 +10,7 @@ import { ask } from "./site.js";
 
 export const FROM_BANK = "Quiz from the bank…";
 export const INLINE_FROM_BANK = "From the bank, in the page…";
+export const INTO_QUIZ = "From the bank, into this quiz…";
 export const INLINE = { display: "inline" };
 const DISPLAYS = [
   ["", "A link to the quiz"],
@@ -18,7 +19,7 @@ const DISPLAYS = [
 ];
 export const USES = [
   ["", "Practice: every reader can take it"],
-  ["true", "Exam: only classes that set it can see it"],
+  ["true", "Graded: only classes that set it can see it"],
 ];
 
 /** The fields for the title and the use of a quiz. They edit `options` in place. */
@@ -30,15 +31,52 @@ export function quizFields(options) {
     else delete options.exam; // an empty `:exam:` means an exam
   };
   setUse(isExam ? "true" : "");
-  const display = (options.display ?? "").toLowerCase().replace("card", "");
+  const shown = (options.display ?? "").toLowerCase().replace("card", "");
+  const display = select(DISPLAYS, shown, set("display"));
+  const changeUse = (value) => {
+    setUse(value);
+    if (value && display.value === "inline") display.value = options.display = "";
+  };
   return [
     field(
       "Title of the quiz",
       text(unescapeProducts(options.title ?? ""), (typed) => set("title")(escapeProducts(typed))),
     ),
-    field("Use", select(USES, options.exam ?? "", setUse)),
-    field("Readers see", select(DISPLAYS, display, set("display"))),
+    field("Use", select(USES, options.exam ?? "", changeUse)),
+    field("Readers see", display),
   ];
+}
+
+/** Puts the two ways to add a question under the dialog's heading. What was typed stays a draft. */
+export function addSourceSwitch(editor, dialog, { isBank, quiz = null }) {
+  const leaveFor = (open) => () => {
+    dialog.close();
+    open();
+  };
+  const choice = (words, isCurrent, open) => {
+    const made = button(words, isCurrent ? () => {} : leaveFor(open));
+    made.setAttribute("aria-pressed", isCurrent);
+    return made;
+  };
+  const begin = () => editor.runEntry(isBank ? INLINE_FROM_BANK : "Quiz…");
+  const write = () => editor.runEntry(quiz ? "Question…" : "Quiz…");
+  const take = () => editor.runEntry(quiz ? INTO_QUIZ : INLINE_FROM_BANK);
+  const choices = el(
+    "div",
+    { class: "editor-switch", role: "group", "aria-label": "Source" },
+    choice("Write a new one", !isBank, write),
+    choice("Take from the bank", isBank, take),
+  );
+  const apart = button("Start a new quiz instead", leaveFor(begin), "draft-link");
+  const place = quiz && el("p", {}, "It joins the quiz at the cursor. ", apart);
+  dialog.form.querySelector("h2").after(el("div", { class: "question-source" }, choices, place));
+}
+
+/** Adds questions of the bank to the block `quiz`, or to a new quiz with the options `initial`. */
+export async function takeFromBank(editor, quiz, initial) {
+  const dialog = await openQuizForm(editor, quiz, initial);
+  addSourceSwitch(editor, dialog, { isBank: true, quiz });
+  dialog.form.querySelector("fieldset input").focus();
 }
 
 export function optionLines(options) {
@@ -102,7 +140,7 @@ export async function openQuizForm(editor, block, initial = block?.options ?? {}
   };
   write({ title: "", ...initial });
   const dialog = openDialog({
-    title: block ? "Edit the quiz" : "New quiz from the bank",
+    title: block ? "Edit the quiz" : "Questions from the bank",
     action: block ? "Save" : "Insert",
     wide: true,
     body: [body],
@@ -113,7 +151,7 @@ export async function openQuizForm(editor, block, initial = block?.options ?? {}
       else editor.insertBlock(replaceOptions(`::::{quiz} ${bank.free_quiz}\n::::`, options));
     },
   });
-  editor.unfinished.keep(dialog, block ? { form: "quiz", block } : { entry }, {
+  return editor.unfinished.keep(dialog, block ? { form: "quiz", block } : { entry }, {
     read: () => options,
     write,
     describe: () => [options.title, options.pick, options.ask, options.draw].join("\n"),
