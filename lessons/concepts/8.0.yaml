@@ -2,7 +2,7 @@
   name: "Distributed system"
   search: [many computers working together, cluster, several machines as one, many machines serving as one]
   section: what
-  labs: [request-path]
+  labs: [tradeoffs, request-path]
   needs: []
   definition: >-
     A set of computers that work together over a network and are used as if they were one. They share no clock and no memory, messages between them take time or get lost, and some machines fail while others go on.
@@ -10,7 +10,7 @@
   name: "Single server versus distributed system"
   search: [a bigger machine or more machines, why not just one server, bigger machine, do I need more than one server, many small servers, why companies have so many servers, one server against many, scalability, fault tolerance, capacity]
   section: one-or-many
-  labs: [request-path]
+  labs: [tradeoffs, request-path]
   needs: [distributed-system]
   definition: >-
     A single server is simpler, and it is the right design until its capacity, availability or latency is no longer acceptable. Many servers fail more often, but in a fault-tolerant system a failure need not be an outage.
@@ -19,7 +19,7 @@
   terms: [SPOF]
   search: [SPOF, weakest link, one broken part takes the whole site down, all the others depend on it, everything depends on one server, the only server breaks, correlated failure, failure domain]
   section: spof
-  labs: [request-path]
+  labs: [tradeoffs, request-path]
   needs: [single-vs-distributed]
   definition: >-
     A component whose failure stops the whole system. Components in series multiply their availabilities, $A_1 \cdot A_2$, while redundant components multiply their unavailabilities, but only if they fail independently.
@@ -27,7 +27,7 @@
   name: "Replica synchronisation"
   search: [keep copies the same, keep servers in sync, two copies disagree, data differs between servers, how machines stay in sync, write conflict]
   section: sync
-  labs: [replication]
+  labs: [tradeoffs, replication]
   needs: [distributed-system]
   definition: >-
     Two replicas that both accept writes will diverge, because each learns of the other's writes only after a delay. The options are a single leader, consensus on one order, conflict resolution afterwards, or sharding.
@@ -36,7 +36,7 @@
   terms: [remote procedure call, RPC]
   search: [how services talk to each other, request or message, API call or queue, HTTP, message queue, event stream]
   section: talk
-  labs: [pipeline]
+  labs: [tradeoffs, pipeline]
   needs: [distributed-system]
   definition: >-
     HTTP requests and remote procedure calls (RPC) are synchronous, so the sender waits and both sides must be up at once. Message queues and event streams are asynchronous: a queue keeps work until one worker has done it, and a stream keeps a log for any number of consumers.
@@ -45,7 +45,7 @@
   terms: [round-trip time, RTT]
   search: [far away users wait longer, slow from abroad, ping, speed of light, server on the other side of the world, slower in Australia, friends on another continent, lag, latency grows with distance]
   section: distance
-  labs: [request-path]
+  labs: [tradeoffs, request-path]
   needs: [distributed-system]
   definition: >-
     Light in fibre covers about 204,000 km per second, so the round-trip time (RTT) is at least one millisecond for every 100 km. A user waits for the RTT multiplied by the number of sequential round trips.

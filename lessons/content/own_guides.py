@@ -1,7 +1,6 @@
 """The guide that a lab brings in its `guide.md`, for pages that embed it without a figure."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from html import escape
 from typing import Any
 
@@ -15,15 +14,23 @@ def read_own_guide(lab: Lab, block: LabBlock) -> GuideBlock | None:
     """Returns the lab's guide for this block. Raises ContentError if it has mistakes."""
     if block.view or not (lab.guide or lab.story):
         return None
-    guide = GuideBlock(line=block.line, name=block.name, key=f"{block.name}-own")
     if lab.story:
-        return replace(guide, steps=tuple(map(convert_chapter, lab.info()["story"])))
+        return make_guide(block, tuple(map(convert_chapter, lab.info()["story"])))
+    return parse_guide(lab, block, lab.guide, f"guide.md of the lab {lab.slug}")
+
+
+def make_guide(block: LabBlock, steps: tuple[GuideStep, ...]) -> GuideBlock:
+    return GuideBlock(line=block.line, name=block.name, key=f"{block.name}-own", steps=steps)
+
+
+def parse_guide(lab: Lab, block: LabBlock, source: str, file_name: str) -> GuideBlock:
+    """Returns a numbered list as this block's guide. Raises ContentError if it has mistakes."""
     parsed = text.Text()
-    raw = Raw(kind="guide", argument=block.name, options={}, body=lab.guide, line=1, body_line=1)
-    guide = replace(guide, steps=text.guide_block(raw, parsed).steps)
+    raw = Raw(kind="guide", argument=block.name, options={}, body=source, line=1, body_line=1)
+    guide = make_guide(block, text.guide_block(raw, parsed).steps)
     problems = parsed.problems + references.wrong_guide(guide, {block.name: (block, lab.info())})
     if problems:
-        raise ContentError(f"guide.md of the lab {lab.slug}", tuple(problems))
+        raise ContentError(file_name, tuple(problems))
     return guide
 
 

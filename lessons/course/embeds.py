@@ -5,6 +5,8 @@ loaded gives None, and the page then shows the block's own text.
 import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
+from pathlib import Path
 from typing import Any
 
 from django.http import HttpRequest
@@ -16,9 +18,16 @@ from labs.engine.errors import LabError
 from labs.pages import bundles
 from labs.pages.player import player_context
 from labs.runs import posters
-from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock
+from lessons.content.blocks import (
+    Block,
+    FigureBlock,
+    FigureChoice,
+    GuideBlock,
+    LabBlock,
+    PictureBlock,
+)
 from lessons.content.lab_references import values_of
-from lessons.content.own_guides import read_own_guide
+from lessons.content.own_guides import parse_guide, read_own_guide
 from lessons.content.problems import ContentError
 from lessons.content.references import is_drawn, list_outdated_terms
 from lessons.content.text import Prose
@@ -26,7 +35,15 @@ from lessons.media import store
 
 logger = logging.getLogger(__name__)
 INLINE_POSTER_BYTES_MAX = 100_000  # the player fetches a larger one
-HOME_LAB = LabBlock(line=0, lab="tickets", name="home", scenario=None, parameters={})
+HOME_LAB = LabBlock(
+    line=0,
+    lab="tradeoffs",
+    name="home",
+    scenario=None,
+    parameters={},
+    view=FigureChoice(name="fleet"),
+)
+HOME_GUIDE = Path(__file__).with_name("home_guide.md")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,10 +143,18 @@ def render_player(
     return render_to_string("labs/player.html", page, request) + guide
 
 
+@cache
+def read_home_guide() -> GuideBlock:
+    source = HOME_GUIDE.read_text(encoding="utf-8")
+    return parse_guide(runs.lab(HOME_LAB.lab), HOME_LAB, source, HOME_GUIDE.name)
+
+
 def render_own_guide(block: LabBlock) -> SafeString:
     """The lab's own guide as HTML. A lab without one, or with a faulty one, is shown unguided."""
     try:
-        guide = read_own_guide(runs.lab(block.lab), block)
+        guide = (
+            read_home_guide() if block is HOME_LAB else read_own_guide(runs.lab(block.lab), block)
+        )
     except ContentError as error:
         logger.error("%s", error)
         guide = None

@@ -1,7 +1,6 @@
 """A newcomer on a phone follows Next through the first lesson of Essentials, and then reviews."""
 
 import datetime
-import json
 import re
 
 import pytest
@@ -24,15 +23,14 @@ def submit_blank(page):
 
 
 def test_the_story_on_the_home_page_ends_at_the_first_step(page, live_site):
+    page.set_viewport_size({"width": 390, "height": 664})
     page.goto(live_site)
-    page.get_by_role("button", name="Stop s1").click()  # progress counts only with a run
-    expect(page.locator(".strip-wait, .guide-strip[data-phase=result]")).to_be_visible(
-        timeout=30_000
-    )
-    ended = json.dumps({"done": 5, "met": 2, "seen": []})
-    page.add_init_script(f"sessionStorage.setItem('lab guide / home-own', {json.dumps(ended)})")
-    page.reload()
-    page.locator("#lab-home").scroll_into_view_if_needed()
+    server = page.get_by_role("button", name="Stop Server 1")
+    expect(server).to_be_in_viewport(ratio=1)
+    server.click()
+    page.locator(".guide-strip").get_by_role("button", name="Next").click(timeout=30_000)
+    page.get_by_role("slider", name="Servers").press("ArrowRight")
+    expect(page.locator(".guide-strip")).to_contain_text("Three medium servers", timeout=30_000)
     page.locator(".guide-strip").get_by_role("link", name="Start the course").click()
     expect(page).to_have_url(re.compile(r"/lessons/8\.0/page/"))
 

@@ -23,6 +23,7 @@ from lessons.content import course_files, guides
 from lessons.content.blocks import GuideBlock
 from lessons.content.references import COMPARE
 from lessons.content.text import parse
+from lessons.course import embeds
 from tests.compatibility.baselines import BASELINES, parse_guide, read_list
 from tests.lab_page import player, until
 from tests.player.conftest import REPLAYS
@@ -57,6 +58,7 @@ GUIDES = [
     for lab in file.text.labs
     if lab.name == guide.name and lab.view and lab.lab not in registry.labs()  # see tests/real
 ]
+GUIDES.append(pytest.param(embeds.read_home_guide(), embeds.HOME_LAB, id="home-tradeoffs-fleet"))
 WITH_GOALS = [case for case in GUIDES if any(step.is_goal for step in case.values[0].steps)]
 
 

@@ -1,4 +1,4 @@
-"""Five experiments in a shop, each with a goal that no extreme setting reaches."""
+"""Ten experiments in a shop, each with a goal that no extreme setting reaches."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import Any
 
 from labs.catalog.tradeoffs import balancer, basket, partition, quorum, storm
 from labs.catalog.tradeoffs.figures import FIGURES
+from labs.catalog.tradeoffs.foundations import figures, moves, topics
 from labs.catalog.tradeoffs.moves import MOVES, SETTINGS
 from labs.catalog.tradeoffs.rounds import NEW_PRICE, SECOND_US
 from labs.engine import defaults
@@ -21,9 +22,10 @@ SETUPS = {
     "partition": partition.setup,
     "storm": storm.setup,
     "balancer": balancer.setup,
+    **topics.SETUPS,
 }
-SPEEDS = {"basket": 2, "quorum": 0.1, "storm": 2}
-TITLES = {figure.name: figure.title for figure in FIGURES}
+SPEEDS = {"distance": 0.25, "basket": 2, "quorum": 0.1, "storm": 2}
+TITLES = {figure.name: figure.title for figure in (*FIGURES, *figures.FIGURES)}
 OPEN_REQUESTS = {
     "panel": "chart",
     "title": "Open requests",
@@ -40,18 +42,20 @@ LAB = Lab(
     title="Trade-offs in a shop",
     summary="Route reads, size quorums, survive a partition, tame retries and balance load. "
     "Every cure has a cost.",
-    lessons=("8.3", "8.6", "8.7"),
+    lessons=("8.0", "8.3", "8.6", "8.7"),
     setup=setup,
-    settings=(Setting("topic", "Experiment", "basket", choices=TITLES), *SETTINGS),
+    settings=(Setting("topic", "Experiment", "basket", choices=TITLES), *SETTINGS, *moves.SETTINGS),
     scenarios=tuple(
         Scenario(name=topic, title=title, parameters={"topic": topic}, speed=SPEEDS.get(topic, 1))
         for topic, title in TITLES.items()
     ),
-    actions=(*MOVES, *defaults.FAULTS),
+    actions=(*MOVES, *moves.MOVES, *defaults.FAULTS),
     steps=(step("round", "Start a round", "start_round"),),
-    figures=FIGURES,
+    figures=(*FIGURES, *figures.FIGURES),
+    challenges=(figures.HEADROOM,),
     panels=(defaults.FIGURE, OPEN_REQUESTS, defaults.SPACE_TIME, defaults.EVENTS),
     rows={
+        **topics.ROWS,
         "reloads": list[basket.Reload],
         "queue": list[storm.Queued],
         "shoppers": list[storm.Shopper],
@@ -59,7 +63,9 @@ LAB = Lab(
         "placements": list[balancer.Placement],
     },
     constants={
+        **topics.CONSTANTS,
         "limits": {
+            **topics.LIMITS,
             "basket": basket.BasketExperiment.limits,
             "quorum": quorum.QuorumExperiment.limits,
             "partition": partition.PartitionExperiment.limits,
@@ -80,6 +86,7 @@ LAB = Lab(
         "slowdowns": balancer.SLOWDOWNS,
     },
     labels={
+        "rate_per_s": "orders per second",
         "applied_us": "time of the last write",
         "heard_us": "time of the last heartbeat",
         "began_us": "start of the round",
@@ -93,6 +100,7 @@ LAB = Lab(
         "before": "earlier scores",
     },
     notes=style_notes(
+        *topics.NOTES,
         ("round_ended", "round", "The round is over"),
         ("goal_met", "goal", "The round stayed within all its limits"),
         ("went_back", "", "Ana saw the mug, and then an empty basket"),

@@ -48,8 +48,9 @@ export class GuideStrip {
   show(guide) {
     const hadFocus = this.element.contains(document.activeElement);
     this.element.hidden = !guide;
-    this.pause.hidden = !guide?.isOwn;
-    this.lab.classList.toggle("introducing", Boolean(guide?.isOwn));
+    const isIntroducing = Boolean(guide?.isOwn) && !this.lab.dataset.figure;
+    this.pause.hidden = !isIntroducing;
+    this.lab.classList.toggle("introducing", isIntroducing);
     const phase = guide && choosePhase(guide);
     this.markPicture(guide, phase);
     this.showRemarks(phase === "watch" ? guide.coach : {});

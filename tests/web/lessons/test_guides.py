@@ -101,10 +101,13 @@ def names_in(events):
             yield event.checker
 
 
+TICKETS = replace(embeds.HOME_LAB, lab="tickets", view=None)
+
+
 @pytest.mark.parametrize("acts_us", [300_000, 4_100_000, 9_700_000])
-def test_each_step_of_the_home_pages_story_happens_as_it_is_told(acts_us):
+def test_each_step_of_the_ticket_offices_story_happens_as_it_is_told(acts_us):
     lab = find("tickets")
-    steps = read_own_guide(lab, embeds.HOME_LAB).steps
+    steps = read_own_guide(lab, TICKETS).steps
     assert len(steps) == 6
     for step in steps:
         pressed = next(one for one in lab.steps if one.name == step.button)
@@ -125,7 +128,7 @@ def test_the_chapters_of_an_older_lab_become_its_own_guide():
         result="Ana & Ben go on.",
     )
     lab = replace(find("tickets"), story=(chapter,))
-    (step,) = read_own_guide(lab, embeds.HOME_LAB).steps
+    (step,) = read_own_guide(lab, TICKETS).steps
     assert (step.html, step.result) == (
         "<p>Stop *s1* &lt;now&gt;.</p>",
         "<p>Ana &amp; Ben go on.</p>",
@@ -137,7 +140,7 @@ def test_the_chapters_of_an_older_lab_become_its_own_guide():
 def test_a_mistake_in_a_labs_own_guide_is_reported_with_its_line():
     lab = replace(find("tickets"), guide="1. Stop it. {see: crash}\n2. Wait. {see: explosion}\n")
     with pytest.raises(ContentError, match=r"guide.md of the lab tickets, line 2.*'explosion'"):
-        read_own_guide(lab, embeds.HOME_LAB)
+        read_own_guide(lab, TICKETS)
 
 
 def test_guides_have_keys_of_their_own_that_stay():

@@ -28,6 +28,12 @@ import {
 /** @param {View} view */
 export const readRound = (view) => view.state.nodes.customers.state;
 
+/** @param {string} id */
+export const capitalise = (id) => id[0].toUpperCase() + id.slice(1);
+
+/** @param {number} dollars */
+export const formatDollars = (dollars) => `$${dollars}`;
+
 /** @param {number} seconds */
 export const formatSeconds = (seconds) => `${Number(seconds.toFixed(1))} s`;
 

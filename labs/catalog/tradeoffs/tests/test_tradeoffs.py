@@ -5,6 +5,7 @@ from itertools import combinations, product
 import pytest
 
 from labs.catalog.tradeoffs import LAB
+from labs.catalog.tradeoffs.foundations.distance import SITES
 from labs.catalog.tradeoffs.partition import RECORDS
 from labs.engine.actions import at
 from labs.engine.dump import dump, load
@@ -107,3 +108,62 @@ def test_the_next_round_ends_after_any_server_has_missed_one(run, scenario):
     for server in servers:
         outage = [("crash", {"node": server}), *moves[:2], ("restart", {"node": server})]
         assert run(scenario.name, *outage, *moves) == run(scenario.name, *moves)
+
+
+def list_subsets(names):
+    return [subset for size in range(len(names) + 1) for subset in combinations(names, size)]
+
+
+@pytest.mark.parametrize(
+    ("rush", "servers", "size", "expected"),
+    [
+        (False, 2, 6, (True, 183, 20, False)),
+        (False, 2, 12, (False, 92, 32, False)),
+        (False, 4, 4, (False, 92, 32, False)),
+        (False, 3, 6, (False, 92, 30, True)),
+        (True, 3, 12, (False, 71, 48, False)),
+        (True, 5, 8, (False, 53, 60, False)),
+        (True, 4, 10, (False, 57, 56, True)),
+    ],
+)
+def test_medium_servers_survive_a_failure_most_cheaply(run, rush, servers, size, expected):
+    fleet = {"rush": rush, "servers": servers, "size": size}
+    refused, load, rent, _, is_met = run("fleet", ("crash", {"node": "s1"}), **fleet)
+    assert (refused > 0, load, rent, is_met) == expected
+
+
+def test_a_goal_is_not_met_without_its_fault(run):
+    assert run("fleet", servers=3) == (0, 61, 30, 0, False)
+    assert run("spares") == (0, 0, False)
+    assert run("lamps", accra=5, berlin=3) == (0, 0, 0, False)
+    queues = [("toggle_queue", {"service": name}) for name in ("shipping", "mail")]
+    assert run("checkout", *queues) == (0, 0, 900, False)
+
+
+def test_only_two_cheap_spares_meet_the_budget(run):
+    for bought in list_subsets(("website", "reviews", "payment", "database")):
+        moves = [("toggle_spare", {"service": name}) for name in bought]
+        assert run("spares", *moves, bad_day=True)[-1] == (bought == ("website", "payment"))
+
+
+def test_quotas_must_divide_the_lamps_by_demand(run):
+    cut = ("set_cable", {"state": "cut"})
+    assert run("lamps", cut) == (2, 0, 8, False)
+    assert run("lamps", cut, accra=4, berlin=4) == (0, 1, 0, False)
+    for accra in range(9):
+        assert run("lamps", cut, accra=accra, berlin=8 - accra)[-1] == (5 <= accra <= 7)
+
+
+def test_only_the_services_that_cannot_refuse_belong_behind_queues(run):
+    for queued in list_subsets(("stock", "payment", "shipping", "mail")):
+        moves = [("toggle_queue", {"service": name}) for name in queued]
+        errors, *_, is_met = run("checkout", *moves, ("stop_service", {"service": "mail"}))
+        assert (errors == 0, is_met) == ("mail" in queued, queued == ("shipping", "mail"))
+
+
+def test_one_city_is_fair_and_one_pair_is_near_enough(run):
+    pages = {site: run("distance", ("move_server", {"site": site}))[0] for site in SITES}
+    assert {site: ms for site, ms in pages.items() if ms <= 600} == {"dallas": 556}
+    for server, replica in combinations(SITES, 2):
+        moves = ("move_server", {"site": server}), ("move_replica", {"site": replica})
+        assert run("distance", *moves)[-1] == ((server, replica) == ("dallas", "tokyo"))

@@ -1,0 +1,1 @@
+"""The experiments of the home page and the first lesson."""
