@@ -24,6 +24,7 @@ from academy.studio.models import Judgement
 from labs.models import ChallengePassed, LabTried
 from labs.queries import compile_once, match_any
 from labs.runs import known_labs
+from labs.studio.incidents.files import load_library
 from lessons.content.quiz_display import Display
 from lessons.course.outlines import Shape
 from lessons.models import SectionRead
@@ -157,8 +158,20 @@ class Completion:
             wanted = [(step.name, one.name) for one in known_labs.find(step.name).challenges]
             return Goal(self.challenges, wanted) if wanted else Goal(self.labs, [step.name])
         if step.kind == "incident":
-            return Goal(self.incidents, [step.name])
+            return self.find_incident_goal(step.name)
         return Goal(self.briefs if step.kind == "brief" else self.exercises, [step.name])
+
+    def find_incident_goal(self, slug: str) -> Goal:
+        """A student who has solved any incident needs no introductory one. So those who finished
+        a route before it had that step stay finished.
+        """
+        incident = load_library().get(slug)
+        if incident is None or not incident.introductory:
+            return Goal(self.incidents, [slug])
+        times: Times = defaultdict(dict)
+        for user in self.users:
+            times[user][slug] = min(self.incidents[user].values(), default=NEVER)
+        return Goal(times, [slug])
 
     def find_inline_goal(self, name: str, shape: Shape) -> Goal:
         """Such a quiz is also done once each of its questions was checked in the page."""

@@ -144,6 +144,25 @@ def _draw_trace(trace: dict[str, Any]) -> dict[str, Any]:
     return trace | {"spans": spans}
 
 
+def gather_clues(shift: Shift) -> dict[str, Any]:
+    """The evidence of an introductory night, which shows all services side by side."""
+    readings, variant = shift.readings, shift.variant
+    services = [
+        call
+        | {"failed": call["errors"] + call["timeouts"]}
+        | {"machines": [row for row in readings["machines"] if row["of"] == call["name"]]}
+        for call in readings["calls"]
+        if call["of"] == GATEWAY
+    ]
+    errors = readings["metrics"][USERS]["errors"]
+    script = write_script(variant, shift.taken[: readings["turns"]])
+    return {
+        "services": services,
+        "chart": draw_chart("Failed requests", "%", errors, tone="errors", axis=(0, 30)),
+        "is_fixed": variant.trigger in script.rolled_back,
+    }
+
+
 def build(shift: Shift, at: str, tab: str, is_brief: bool = False) -> dict[str, Any]:
     readings, variant = shift.readings, shift.variant
     metrics, taken = readings["metrics"], shift.taken[: readings["turns"]]

@@ -100,6 +100,13 @@ def draw_answers(
         "amplifier": f"{amplifiers.get(answer.amplifier, answer.amplifier.of)}.",
         "fix": describe_settings(answer.fix, variant.design),
     }
+    incident = variant.incident
+    for cause in incident.causes:
+        if cause.setting == answer.amplifier:
+            texts["amplifier"] = cause.text
+    for fix in incident.fixes:
+        if answer.fix == (fix.setting,):
+            texts["fix"] = fix.text
     drawn = {}
     for part, text in texts.items():
         if worst := find_worst(errors, part):
@@ -141,6 +148,7 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
         if not diagnosis[part]
     ]
     form = AlertForm(query, shift.replays["happened"])
+    has_alert = form.is_valid() and not variant.incident.introductory
     return {
         "replays": [
             draw_replay("If nobody had acted", errors["happened"], low),
@@ -153,5 +161,5 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
         "reasons": explain_restoration(restoration),
         "story": variant.incident.debrief,
         "form": form,
-        "alert": draw_alert(shift, alerts.Alert(**form.cleaned_data)) if form.is_valid() else None,
+        "alert": draw_alert(shift, alerts.Alert(**form.cleaned_data)) if has_alert else None,
     }

@@ -12,7 +12,7 @@ from labs.studio.incidents.actions import Action, write_script
 from labs.studio.incidents.files import USERS, Setting, Variant, configure, find_service
 from labs.studio.incidents.judge import PostMortem, list_amplifiers
 
-FIXED = ("carries", "provider", "weight", "shards", "replicas", "synchronous")
+FIXED = ("carries", "provider", "weight", "shards", "replicas", "synchronous", "aside")
 CAPACITY = ("machines", "size")
 SUMMED_UP = (
     "machines",
@@ -24,9 +24,13 @@ SUMMED_UP = (
     "ttl_s",
     "replica_reads",
 )
+QUESTIONS = {
+    "trigger": "The trigger: which change started it?",
+    "cause": "The amplifier: why did that become an outage?",
+    "fix": "The lasting fix: what would prevent the next one?",
+}
 HELP = {  # replaces the studio's help where that refers to a brief
     "ttl_s": "How long an answer is kept, but never longer than users accept.",
-    "fallback": "If a call to an optional provider fails, answer without it.",
 }
 
 
@@ -126,6 +130,36 @@ def _double(design: Design, of: str) -> Setting:
         if box.id == of and box.part == "database" and box["size"] != "large":
             return Setting(of, "size", list(CORES)[list(CORES).index(box["size"]) + 1])
     raise ParameterError("This component cannot be made any larger.")
+
+
+def list_questions(variant: Variant, form: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """The questions of a short post-mortem, with the answers of a form that was refused."""
+    choices = {
+        "trigger": [one.text for one in variant.events],
+        "cause": [one.text for one in variant.incident.causes],
+        "fix": [one.text for one in variant.incident.fixes],
+    }
+    return [
+        {"name": name, "text": text, "choices": choices[name], "sent": form.get(name)}
+        for name, text in QUESTIONS.items()
+    ]
+
+
+def read_choices(form: Mapping[str, Any], variant: Variant) -> PostMortem:
+    """Reads a short post-mortem, whose answers are positions in the incident's lists."""
+    incident = variant.incident
+    counts = {
+        "trigger": len(variant.events),
+        "cause": len(incident.causes),
+        "fix": len(incident.fixes),
+    }
+    if any(form.get(name) not in map(str, range(count)) for name, count in counts.items()):
+        raise ParameterError("Choose an answer to each of the three questions.")
+    return PostMortem(
+        trigger=int(form["trigger"]),
+        amplifier=incident.causes[int(form["cause"])].setting,
+        fix=(incident.fixes[int(form["fix"])].setting,),
+    )
 
 
 def read_post_mortem(form: Mapping[str, Any], variant: Variant) -> PostMortem:

@@ -60,6 +60,12 @@ class Shift(models.Model):
         return tuple(read(one, Action) for one in self.actions)
 
     @property
+    def offers_choices(self) -> bool:
+        """Choices are easier to guess, so a graded night has them only if it is introductory."""
+        incident = self.variant.incident
+        return bool(incident.causes) and (incident.introductory or self.attempt_id is None)
+
+    @property
     def is_behind(self) -> bool:
         return bool(self.readings.get("turns") != len(self.actions))
 

@@ -42,7 +42,8 @@ def render_night(request: HttpRequest, shift: Shift) -> HttpResponse:
     if has_debrief and shift.verdict:
         return render_page(request, "debrief", shift, debrief.build(shift, query))
     if has_debrief:
-        progress = {"replayed": len(shift.replays), "replays": 4 + 2 * judge.OTHER_NIGHTS}
+        nights = judge.OTHER_NIGHTS * (1 if shift.variant.incident.introductory else 2)
+        progress = {"replayed": len(shift.replays), "replays": 4 + nights}
         response = render_page(request, "waiting", shift, progress | {"busy": not shift.error})
         if "poll" in query and not shift.error:  # the rest of the page keeps its focus
             return retarget(reselect(response, "#progress"), "#progress")
@@ -55,6 +56,9 @@ def render_night(request: HttpRequest, shift: Shift) -> HttpResponse:
     page = console.build(shift, query.get("at", ""), query.get("tab", ""), "brief" in query)
     if shift.verdict and may_see_results(request.user, shift):
         page["reasons"] = explanations.explain_restoration(shift.verdict["restoration"])
+    if shift.variant.incident.introductory:
+        page |= console.gather_clues(shift)
+        return render_page(request, "short_console", shift, page | {"busy": busy})
     return render_page(request, "console", shift, page | {"busy": busy})
 
 
@@ -67,6 +71,7 @@ def render_page(
         "url": shift.get_absolute_url(),
         "slug": shift.slug,
         "title": shift.variant.incident.title,
+        "is_introductory": shift.variant.incident.introductory,
         "node_names": "\n".join(box.id for box in shift.variant.design.boxes),
         "turn": len(shift.actions),
         "error": shift.error,

@@ -23,7 +23,7 @@ from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.site.refusals import Refused
 from labs.catalog.studio.design import plain
 from labs.studio.incidents import files
-from labs.studio.incidents.actions import write_script
+from labs.studio.incidents.actions import Action, write_script
 from lessons.questions.model import Question
 
 PRACTICE_PER_DAY = 40
@@ -68,8 +68,11 @@ def act(shift: Shift, form: Mapping[str, Any]) -> None:
             raise Refused("The night had already moved on, so nothing was done.")
         design = write_script(shift.variant, shift.taken).design
         action = forms.read_action(form, design, shift.variant.rules.changes_max)
-        write_script(shift.variant, (*shift.taken, action))
-        if save(shift, "actions", [*shift.actions, plain(action)]):
+        actions = [action]
+        if shift.variant.incident.introductory:  # its console has no Wait to show the effect
+            actions.append(Action(what="wait"))
+        write_script(shift.variant, (*shift.taken, *actions))
+        if save(shift, "actions", [*shift.actions, *plain(actions)]):
             play_turn.enqueue(shift.pk, user=shift.user_id)
             return
     raise AttemptOver(lifecycle.TOO_LATE)
@@ -81,7 +84,9 @@ def hand_in(shift: Shift, form: Mapping[str, Any]) -> None:
         shift = lock(shift)
         if shift.post_mortem:
             return
-        if save(shift, "post_mortem", plain(forms.read_post_mortem(form, shift.variant))):
+        is_short = shift.offers_choices and "amplifier" not in form
+        read_answers = forms.read_choices if is_short else forms.read_post_mortem
+        if save(shift, "post_mortem", plain(read_answers(form, shift.variant))):
             if shift.attempt is None:
                 ask_judge(shift)
             elif shift.attempt.quiz.task:

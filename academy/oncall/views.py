@@ -93,7 +93,9 @@ def show_incident(request: HttpRequest, slug: str) -> HttpResponse:
     own = Shift.objects.filter(user=request.user.pk, slug=slug, attempt=None)
     nights = own.values("id", "created_at", "verdict")[:LISTED_MAX]
     page = {"slug": slug, "title": incident.title, "summary": incident.summary, "nights": nights}
-    return render(request, "oncall/incident.html", page)
+    return render(
+        request, "oncall/incident.html", page | {"is_introductory": incident.introductory}
+    )
 
 
 @require_POST
@@ -172,6 +174,9 @@ def write_post_mortem(
         "points": judge.PARTS,
         "rules": shift.variant.rules,
     }
+    if shift.offers_choices:
+        page["questions"] = forms.list_questions(shift.variant, request.POST)
+        return pages.render_page(request, "short_post_mortem", shift, page)
     return pages.render_page(request, "post_mortem", shift, page)
 
 

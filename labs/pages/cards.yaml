@@ -38,6 +38,7 @@ brief:
   messenger: {lesson: "8.10", difficulty: hard, minutes: 60}
   free-play: {difficulty: easy, minutes: 15}
 incident:
+  five-minutes: {lesson: "8.0", difficulty: easy, minutes: 5}
   first-night: {lesson: "8.6", difficulty: easy, minutes: 15}
   bank: {lesson: "8.6", difficulty: easy, minutes: 15}
   travel: {lesson: "8.6", difficulty: medium, minutes: 20}

@@ -16,7 +16,7 @@ from labs.studio.verdict import Problem
 # type of component -> why it may get nothing although it is wired
 IDLE = {
     "queue": "A queue takes writes that may finish later, if the workers behind it can do them.",
-    "cache": "A cache needs a wire to the component that has the data.",
+    "cache": "A service must call it, for reads that the brief allows to be stale.",
     "provider": "Its setting must name a provider of the brief.",
 }
 
@@ -72,6 +72,7 @@ def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:
     visits = wiring.visits()
     if not visits or not all(wiring.serves(component, task) for component, task in visits):
         return  # the way is not finished yet, which is a problem of its own
+    visits += wiring.list_lookups()
     reached = {wiring.origin(component).id for component, _ in visits}
     keeping = {component.id for component, task in visits if cache_ttl_s(component, task)}
     for one in wiring.components.values():
@@ -91,6 +92,13 @@ def _connection(design: Design, wiring: Wiring, component: Component, text: str)
         title = f"Lead the wire from {source.title} through {component.title}"
         fix = Change(wires=(replace(wire, target=component.id),))
         return Problem(text=text, box=component.id, fix_title=title, fix=fix)
+    if component.part == "cache" and not wiring.out[component.id]:
+        for service in wiring.of_type(*SERVICES):
+            fix = fixes.join(design, service, component)
+            joined = Wiring(replace(design, wires=design.wires + fix.wires), wiring.brief)
+            if any(cache == component for cache, _ in joined.list_lookups()):
+                title = f"Connect {service.title} to {component.title}"
+                return Problem(text=text, box=component.id, fix_title=title, fix=fix)
     last = wiring.components[wiring.downstream(component.id)[-1]]
     database = next(iter(wiring.of_type("database")), None)
     if last.part not in ("cache", "workers") or wiring.out[last.id] or database is None:

@@ -34,12 +34,13 @@ from labs.studio.problems import problems
 from labs.studio.scenario_run import ScenarioRun, play
 from labs.studio.verdict import ComponentResult, DesignVerdict, Progress, ScenarioResult
 
-REWORDINGS = 3  # versions of the lab that could change no verdict
-VERSION = LAB.version - REWORDINGS  # rises whenever a design could get another verdict
+REWORDINGS = 4  # versions of the lab that left stored verdicts valid
+VERSION = LAB.version - REWORDINGS  # rises whenever stored verdicts have to be judged again
 SEEDS = (1, 2, 3)
 PARTIAL_CREDIT_PERCENT = 50  # shared among the scenarios, while one of them fails
 EXPLAINED_MAX = 8  # so many components, the most expensive ones, are tried with less
 REMEDIES_MAX = 4  # so many are tried for a missed scenario
+WITHOUT_CACHE_ASIDE = "It does better with cache-aside turned off, so those runs counted."
 SURGES = "spikes and floods"  # an item of a bill
 
 
@@ -55,7 +56,25 @@ def judge(
     is put into `known` as plain data; a later call with that dict goes on from there.
     """
     known = {} if known is None else known
-    return _Judge(as_judged(design), brief, tuple(seeds), progress, explain, known).verdict()
+    drawn = _Judge(as_judged(design), brief, tuple(seeds), progress, explain, known)
+    verdict, direct = drawn.verdict(), turn_off_cache_aside(drawn.design, brief)
+    if verdict.mark_percent == 100 or not verdict.days or direct == drawn.design:
+        return verdict
+    if not drawn.is_saved_by(direct):
+        return verdict
+    second = _Judge(direct, brief, drawn.seeds, progress, explain, known)
+    second.played = drawn.played
+    other = second.verdict()
+    if other.met and (not verdict.met or other.mark_percent > verdict.mark_percent):
+        return replace(other, text=f"{other.text} {WITHOUT_CACHE_ASIDE}", problems=verdict.problems)
+    return verdict
+
+
+def turn_off_cache_aside(design: Design, brief: Brief) -> Design:
+    """Earlier releases left such a cache idle, and a design that passed that way still passes."""
+    ids = {cache.id for cache, _ in Wiring(design, brief).list_lookups()}
+    boxes = (one.having(aside=False) if one.id in ids else one for one in design.boxes)
+    return replace(design, boxes=tuple(boxes))
 
 
 def mark_percent(results: Sequence[ScenarioResult], cost_dollars: int, budget_dollars: int) -> int:
@@ -155,6 +174,14 @@ class _Judge:
             result = worst.result if worst.result.met else self.with_cause(scenario, worst)
             extra = sum(self.extra_dollars(scenario, one.id) for one in self.components)
             self.results.append(replace(result, hours=scenario.billed_hours(), extra_dollars=extra))
+
+    def is_saved_by(self, design: Design) -> bool:
+        """Whether this other design passes the worst run of each missed scenario."""
+        return all(
+            self.run(f"Why was “{result.title}” missed?", design, scenario, result.turn).result.met
+            for scenario, result in zip(self.scenarios, self.results, strict=True)
+            if not result.met
+        )
 
     def with_cause(self, scenario: Scenario, missed: ScenarioRun) -> ScenarioResult:
         """Names the first suspect whose remedy saves the same run, or else the likeliest."""

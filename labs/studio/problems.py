@@ -42,7 +42,7 @@ def _nobody(design: Design, wiring: Wiring) -> Iterator[Problem]:
         fix = Change(
             boxes=(fixes.new_component(design, "people", wiring.brief.users[0].region, x, 0),)
         )
-        yield Problem(text="Nobody sends a request.", fix_title="Add people", fix=fix)
+        yield Problem(text="Nobody sends a request.", fix_title="Add clients", fix=fix)
 
 
 def _unused(design: Design, wiring: Wiring) -> Iterator[Problem]:

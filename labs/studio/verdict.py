@@ -2,9 +2,21 @@
 
 from __future__ import annotations
 
+import re
+
 import msgspec
 
 from labs.catalog.studio.design import Change
+
+WHAT_IF = re.compile(r" (?=Without it|Without autoscaling|With half of its|With \d+ of its)")
+
+
+def split_why(why: str) -> tuple[str, str]:
+    """Separates what a component did in the runs from what would happen with less of it. Stored
+    verdicts have both in one text.
+    """
+    measured, *what_if = WHAT_IF.split(why, maxsplit=1)
+    return measured, "".join(what_if).replace("” fails.", "” would fail.")
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):

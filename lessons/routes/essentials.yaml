@@ -8,6 +8,7 @@ steps:
   - page: 8.0/talk
   - page: 8.0/distance
   - exercise: echo
+  - incident: five-minutes
 
   # 8.1
   - page: 8.1/whole
@@ -59,6 +60,5 @@ steps:
 
   # 8.10
   - page: 8.10/sheet
-  - page: 8.10/design
   - page: 8.10/studio
   - brief: shop

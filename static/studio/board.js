@@ -18,7 +18,7 @@ const REFUSAL_MS = 8000;
 export class Board {
   /**
    * `page`: what the page around it offers, all optional: {name, fix(problem), toggleRun(),
-   * whatIf(id)}. With `page.bare`, the board has no tools.
+   * whatIf(id)}. With `page.bare`, the board has no tools, and with `page.coached` no hints.
    */
   constructor(editor, page = {}) {
     Object.assign(this, { editor, page, problems: [], run: null, readings: null });
@@ -62,8 +62,8 @@ export class Board {
         this.note,
       ),
       this.rehearsal.element,
-      this.bill.element,
       this.problemList.element,
+      this.bill.element,
       this.outline.element,
       this.voice,
       this.help,
@@ -113,11 +113,11 @@ export class Board {
     if (source) return `Choose the component that ${nameOf(this.editor.find(source))} calls.`;
     if (!this.isDraft && this.page.fix)
       return "This is the drawing of this moment. If you change it, it becomes your draft.";
-    if (readOnly) return "";
+    if (readOnly || this.page.coached) return "";
     if (this.viewport.roomier)
       return "Tap a component for its settings. “Tidy” makes the drawing larger.";
     if (design.wires.length) return "";
-    return "Select a component, then press a part to add it behind that one.";
+    return "Select a component, then choose one from the row above for it to call.";
   }
 
   /** Shows what a gesture would lead to, in the terms of Scene.draw; null ends it. */

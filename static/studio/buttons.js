@@ -3,6 +3,23 @@ import { el, setAttribute } from "../player/dom.js";
 import { COMMANDS, isOffered, isPossible } from "./commands.js";
 import { icon } from "./icons.js";
 
+// Shown below the icons, because a touch screen has no tooltips.
+const LABELS = {
+  undo: "Undo",
+  redo: "Redo",
+  several: "Select",
+  paste: "Paste",
+  snap: "Snap",
+  tidy: "Tidy",
+  picture: "SVG",
+  help: "Keys",
+  connect: "Connect",
+  duplicate: "Duplicate",
+  copy: "Copy",
+  remove: "Delete",
+  close: "Close",
+};
+
 export function button(words, onclick, attributes = {}) {
   return el("button", { type: "button", onclick, ...attributes }, words);
 }
@@ -16,6 +33,7 @@ export function commandButton(board, name, text) {
     title: `${command.words} (${command.keys[0]})`,
     "aria-label": text ? null : command.words,
     "data-command": name,
+    "data-label": LABELS[name],
   });
 }
 

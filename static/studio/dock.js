@@ -5,7 +5,11 @@ import { icon } from "./icons.js";
 
 export class Dock {
   constructor(board) {
-    this.buttons = board.editor.palette.parts.map((part) => partButton(board, part));
+    const { parts, folded } = board.editor.palette;
+    const buttons = parts.map((part) => partButton(board, part));
+    const later = buttons.filter((one) => folded?.parts.includes(one.dataset.part));
+    for (const one of later) one.hidden = true;
+    if (later.length) buttons.push(makeMoreButton(later));
     const attributes = {
       class: "board-dock",
       role: "toolbar",
@@ -15,12 +19,16 @@ export class Dock {
       onkeydown: (event) => this.pressed(event),
       onfocusin: ({ target }) => this.stopAt(target),
     };
-    this.element = el("div", attributes, ...this.buttons);
+    this.element = el("div", attributes, ...buttons);
     this.stopAt(this.buttons[0]);
   }
 
+  get buttons() {
+    return [...this.element.children].filter(({ hidden }) => !hidden);
+  }
+
   stopAt(current) {
-    for (const one of this.buttons) one.tabIndex = one === current ? 0 : -1;
+    for (const one of this.element.children) one.tabIndex = one === current ? 0 : -1;
   }
 
   focus() {
@@ -47,12 +55,23 @@ export class Dock {
   }
 }
 
+function makeMoreButton(folded) {
+  const onclick = ({ currentTarget }) => {
+    for (const one of folded) one.hidden = false;
+    folded[0].focus();
+    currentTarget.remove();
+  };
+  const attributes = { type: "button", "aria-label": "More components", onclick };
+  return el("button", attributes, icon("zoomIn"), el("span", {}, "More"));
+}
+
 function partButton(board, part) {
   const { editor, viewport, pointers } = board;
   const attributes = {
     type: "button",
     title: `${part.help} ${part.price}`,
     "aria-label": `Add ${part.title}`,
+    "data-part": part.name,
     "data-group": part.group,
     onpointerdown: (event) => pointers.begin(event, placing(board, part)),
     onclick({ detail }) {

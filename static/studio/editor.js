@@ -11,6 +11,7 @@ import { tidied } from "./layout.js";
 import { counted, firstSettings, mayAsk, regionOf, titleOf } from "./parts.js";
 import { store, stored } from "./storage.js";
 
+const PROXIES = ["balancer", "gateway"];
 const CLIPBOARD = "studio clipboard";
 
 export class Editor extends EventTarget {
@@ -114,14 +115,37 @@ export class Editor extends EventTarget {
    */
   add(part, place, axis) {
     const { design, single, palette } = this;
-    if (single?.part && mayAsk(palette, single, { part: part.name })) {
+    const entry = this.findEntry(part);
+    if (entry) this.insert(part, entry);
+    else if (single?.part && mayAsk(palette, single, { part: part.name })) {
       const behind = { ...single, [axis]: single[axis] + PITCH[axis] };
-      const [free] = clearOf([behind], design.boxes, axis === "x" ? "y" : "x");
+      const free = axis === "x" ? clearOf([behind], design.boxes, "y")[0] : this.findRoom(behind);
       const [next, id] = this.withPart(design, part, free, single);
       const words = `Added ${part.title} behind ${edits.nameOf(single)}.`;
       this.commit(edits.withWire(next, single.id, id), words, { selection: [id] });
     } else if (this.fitsInto(single, part)) this.insert(part, single);
     else this.drop(part, clearOf([place], design.boxes)[0]);
+  }
+
+  /**
+   * Clients call only one address, so a balancer or a rate limiter belongs in their wire, whichever
+   * of its ends is selected.
+   */
+  findEntry(part) {
+    const { design, single } = this;
+    if (!PROXIES.includes(part.name)) return undefined;
+    const isEntry = ({ source, target }) =>
+      this.find(source)?.part === "people" &&
+      this.find(target)?.part !== "objects" &&
+      (source === single?.id || (target === single?.id && !PROXIES.includes(single.part)));
+    return design.wires.find((wire) => isEntry(wire) && this.fitsInto(wire, part));
+  }
+
+  /** On a narrow board, a row grows to both sides of its caller. */
+  findRoom(place) {
+    const clear = (x) => clearOf([{ ...place, x }], this.design.boxes, "x")[0];
+    const [right, left] = [clear(place.x), clear(place.x - PITCH.x)];
+    return right.x - place.x > PITCH.x ? left : right;
   }
 
   drop(part, place) {

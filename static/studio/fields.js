@@ -13,14 +13,37 @@ export function fieldsOf(editor) {
   const isAlike = selected.every(({ part }) => part === selected[0].part);
   const settings = isAlike ? settingsOf(palette, selected[0]) : [];
   const options = palette.regions.map(({ name, title }) => [name, title]);
-  return [
-    single?.part && field({ label: "Name", type: "text" }, binding(editor, selected, "name")),
-    regional.length &&
+  const fields = {
+    name: single?.part && field({ label: "Name", type: "text" }, binding(editor, selected, "name")),
+    region:
+      regional.length &&
       field({ label: "Region", type: "choice", options }, binding(editor, regional, "region")),
-    zoned.length && zonesField(editor, binding(editor, zoned, "zones")),
-    single?.target && targetField(editor, single),
-    ...settings.map((setting) => settingField(editor, setting)),
-  ].filter(Boolean);
+    zones: zoned.length && zonesField(editor, binding(editor, zoned, "zones")),
+    target: single?.target && targetField(editor, single),
+    ...Object.fromEntries(settings.map((one) => [one.name, settingField(editor, one)])),
+  };
+  const isFolded = (name) =>
+    palette.folded?.settings.includes(name) && !selected.some((item) => name in item.settings);
+  const names = Object.keys(fields).filter((name) => fields[name]);
+  for (const name of names) fields[name].element.dataset.field = name;
+  const shown = names.filter((name) => !isFolded(name)).map((name) => fields[name]);
+  const folded = names.filter(isFolded).map((name) => fields[name]);
+  return folded.length ? [...shown, foldFields(folded)] : shown;
+}
+
+function foldFields(fields) {
+  const elements = fields.map(({ element }) => element);
+  return {
+    element: el(
+      "details",
+      { class: "board-more" },
+      el("summary", {}, "More settings"),
+      ...elements,
+    ),
+    update() {
+      for (const one of fields) one.update();
+    },
+  };
 }
 
 /** Reads and writes a field of some items: `values()` has one value for each. */

@@ -6,11 +6,13 @@ import { addPicture } from "../player/pictures.js";
 import { flowsAt } from "../player/series.js";
 import { Board } from "./board.js";
 import { button } from "./buttons.js";
+import { Coach, narrowPalette } from "./coach.js";
 import { SymptomWatch } from "./description.js";
 import { scenarioAt } from "./drawings.js";
 import { Editor } from "./editor.js";
 import { begun } from "./history.js";
 import { handleKey } from "./keys.js";
+import { MOVES } from "./moves.js";
 import { boxIdOf, readingsOf } from "./readings.js";
 import { Run } from "./run.js";
 import { Traffic } from "./traffic.js";
@@ -22,7 +24,10 @@ const REST_MS = 200; // between two readings while the run plays: nobody reads f
 class Picture {
   constructor(lab, { host, run, onSelect }) {
     this.studio = host.closest("studio-board");
-    this.board = this.studio?.board ?? ownBoard(lab, run.page);
+    const move = host.closest(".lab-figure") && MOVES[host.dataset.scenario];
+    this.board = this.studio?.board ?? ownBoard(lab, run.page, move);
+    if (move) this.coach = new Coach(this.board, move, run);
+    host.classList.toggle("coached", Boolean(move));
     this.closing = new AbortController();
     this.run = new Run(this.board.editor, run, onSelect, this.closing.signal);
     this.board.run = this.run;
@@ -46,6 +51,7 @@ class Picture {
     if (!view.playing || view.jumped || view.now_ms - this.shown.now_ms >= REST_MS)
       this.measure(view);
     this.nameScenario(view);
+    this.coach?.showPlaying(view.playing);
     this.traffic.draw(view);
     return false;
   }
@@ -71,7 +77,8 @@ class Picture {
       readingsOf(board.editor.palette, state.nodes, flowsAt(store, at_us, SPAN_US)),
       passed && new Set([...passed].map(boxIdOf)),
     );
-    this.announce(at_us, shown.at_us);
+    if (this.coach) this.coach.update();
+    else this.announce(at_us, shown.at_us);
     const detail = { run: this.run.session.run, t_us, state };
     this.studio?.dispatchEvent(new CustomEvent("run-measured", { bubbles: true, detail }));
   }
@@ -123,9 +130,11 @@ class Picture {
   }
 }
 
-function ownBoard({ topology }, page) {
+function ownBoard({ topology }, page, move) {
   const bare = Boolean(page.letter);
-  return new Board(new Editor(topology.palette, { boxes: [], wires: [] }, bare), { bare });
+  const palette = move ? narrowPalette(topology.palette, move) : topology.palette;
+  const editor = new Editor(palette, { boxes: [], wires: [] }, bare);
+  return new Board(editor, { bare, coached: Boolean(move) });
 }
 
 addPicture("studio/picture.js", Picture);

@@ -2,12 +2,12 @@
 import { el, setText } from "../player/dom.js";
 import { button, commandButton } from "./buttons.js";
 import { COMMANDS } from "./commands.js";
-import { same } from "./edits.js";
+import { nameOf, same } from "./edits.js";
 import { fieldsOf } from "./fields.js";
 import { partOf } from "./parts.js";
 import { figure } from "./readings.js";
 
-const SCREEN_SHARE = 0.45; // that a tap gives the sheet, where it stands below the drawing
+const SCREEN_SHARE = 0.4; // that a tap gives the sheet, where it stands below the drawing
 
 export class Sheet {
   constructor(board) {
@@ -19,6 +19,7 @@ export class Sheet {
     this.numbers = el("dl", { class: "board-numbers" });
     this.machines = el("div", { class: "board-machines" });
     this.form = el("fieldset", { disabled: board.editor.readOnly, "aria-label": "Settings" });
+    this.wires = el("div", { class: "board-wires" });
     const tools = ["connect", "duplicate", "copy", "remove", "close"];
     const buttons = tools.map((name) => commandButton(board, name));
     buttons.at(-1).addEventListener("click", () => board.choose([]));
@@ -32,6 +33,7 @@ export class Sheet {
       commandButton(board, "whatIf", COMMANDS.whatIf.words),
       this.machines,
       this.form,
+      this.wires,
       this.why,
     );
     board.viewport.element.addEventListener("click", () => this.comeIntoSight());
@@ -71,8 +73,22 @@ export class Sheet {
     setText(this.title, editor.selectionTitle);
     setText(this.about, single?.part ? partOf(palette, single).help : "");
     this.showPrice(single);
+    this.showWires(single);
     for (const field of this.fields) field.update();
     this.measure();
+  }
+
+  /** A button is easier to tap than a thin line. */
+  showWires(box) {
+    const { editor } = this.board;
+    const wires = editor.design.wires
+      .filter(({ source }) => source === box?.id)
+      .map(({ id, target }) => [id, `Wire to ${nameOf(editor.find(target))}`]);
+    if (same(wires, this.listed)) return;
+    this.listed = wires;
+    this.wires.replaceChildren(
+      ...wires.map(([id, words]) => button(words, () => this.board.choose([id]))),
+    );
   }
 
   showPrice(item) {

@@ -7,6 +7,7 @@ import { tidied } from "./layout.js";
 import { Scene } from "./scene.js";
 
 const FAR_ZOOM = 0.5; // below it, a box shows only its name and one line
+const NAMES_ZOOM = 0.35; // down to here, a phone keeps the whole drawing in view
 const NARROW_PX = 560;
 const ROOMIER = 1.5; // a tidy drawing is offered where it would be so many times as large
 const REST_MS = 200;
@@ -115,7 +116,8 @@ export class Viewport {
     const view = { ...this.view, w: this.view.w - covered_px };
     let { camera } = this;
     const whole = revealing(camera, all, this.view);
-    if (this.fitted && whole.zoom >= Math.min(camera.zoom, FAR_ZOOM)) camera = whole;
+    const readable = this.axis === "y" ? NAMES_ZOOM : FAR_ZOOM;
+    if (this.fitted && whole.zoom >= Math.min(camera.zoom, readable)) camera = whole;
     if (boxes.length) camera = revealing(camera, grown(around(boxes.map(rectOf)), 24), view);
     if (!same(camera, this.camera)) this.moveTo(camera, true);
   }

@@ -55,16 +55,8 @@ def test_the_first_night_needs_neither_eyes_nor_a_mouse(live_site, new_context, 
     expect(page.get_by_role("button", name="Wait")).to_be_in_viewport()
 
     follow("link", "Write the post-mortem")
-    page.get_by_role("radio", name=f"{began}, {letter}.").press("Space")
-    amplifiers = page.get_by_role("combobox", name="Which property")
-    options = amplifiers.get_by_role("option").all_text_contents()
-    amplifiers.focus()
-    for _ in range(options.index(f"gateway → {service}: no ejection of failing machines")):
-        page.keyboard.press("ArrowDown")
-    calls = page.get_by_role("group", name=f"Calls from gateway to {service}")
-    calls.locator("summary").press("Enter")
-    expect(calls).not_to_contain_text("the brief")
-    calls.get_by_role("spinbutton", name="Eject after").press("ArrowUp")
+    for answer in (f"A new version of {service}", "kept calling a machine", "on another machine"):
+        page.get_by_role("radio", name=answer).press("Space")
     follow("button", "Submit and replay")
     expect(page.get_by_role("heading", name="Debrief")).to_be_visible(timeout=JUDGED_MS)
     assert hear(r"Restoring the service 100 % ?Diagnosis (\d+) %") == "100"

@@ -16,7 +16,8 @@ from labs.studio.incidents.actions import Action, write_script
 from labs.studio.incidents.files import GATEWAY, Setting
 
 pytestmark = pytest.mark.full
-VARIANTS = {slug: files.pick_variant(one, 1) for slug, one in files.load_library().items()}
+LIBRARY = {slug: one for slug, one in files.load_library().items() if not one.introductory}
+VARIANTS = {slug: files.pick_variant(one, 1) for slug, one in LIBRARY.items()}
 CALL = {
     "timeout_ms": (500, 10_000),
     "attempts": (1, 2),
@@ -173,7 +174,7 @@ def test_general_safeguards_restore_at_most_two_incidents_even_in_the_right_plac
 def test_no_alert_is_the_best_in_more_than_half_of_the_incidents(seed):
     """Tries every threshold at which any result can change. A tie counts as the best."""
     nights = {}
-    for slug, incident in files.load_library().items():
+    for slug, incident in LIBRARY.items():
         variant = files.pick_variant(incident, seed)
         replays = [("happened", variant), *judge.plan_quiet_nights(variant)]
         runs = {name: judge.replay(night) for name, night in replays}

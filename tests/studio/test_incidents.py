@@ -43,6 +43,18 @@ def test_other_variants_pass_too(slug, seed):
     assert max(verdict["errors"][ARRIVAL - 2 : ARRIVAL]) > 5, "nobody would have been paged"
 
 
+@pytest.mark.parametrize("seed", sample([1, 2, 3, 4], 1))
+@pytest.mark.parametrize("slug", [slug for slug in LIBRARY if LIBRARY[slug].causes])
+def test_only_one_offered_cause_and_one_offered_fix_end_the_outage(slug, seed):
+    variant = files.pick_variant(LIBRARY[slug], seed)
+    incident = variant.incident
+    offered = {choice.setting for choice in (*incident.causes, *incident.fixes)}
+    ending = {
+        one for one in offered if not judge.is_outage(judge.replay(judge.alter(variant, (one,))))
+    }
+    assert ending == {incident.amplifier, *incident.fix}
+
+
 def test_the_seed_moves_the_fault_and_its_place_in_the_list():
     variants = [files.pick_variant(LIBRARY["shop"], seed) for seed in range(30)]
     assert len({one.incident.trigger.of for one in variants}) == 3
@@ -165,7 +177,7 @@ def guess_setting(variant, dice):
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("slug", LIBRARY)
+@pytest.mark.parametrize("slug", [slug for slug in LIBRARY if not LIBRARY[slug].introductory])
 def test_guessing_without_the_evidence_scores_badly(slug):
     """Tries every trigger and amplifier, and samples fixes and nights. `-s` prints the means."""
     variant, dice = files.pick_variant(LIBRARY[slug], 1), Random(slug)

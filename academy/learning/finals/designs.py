@@ -22,6 +22,7 @@ from labs.catalog.studio.design import Component, Design, read_design
 BOX_HEIGHT = 48  # as the template draws it
 COLUMN_WIDTH, ROW_HEIGHT = 168, 80
 LABEL_MAX = 18
+MEASURES = ("p99_ms", "p99_ms_max", "availability_percent", "availability_percent_min")
 SIZES = {"machines": "machine", "shards": "shard", "replicas": "replica"}
 
 
@@ -53,10 +54,7 @@ def describe_design(judgement: Judgement) -> dict[str, Any]:
         "scenarios": len(scenarios),
         "cost_dollars": verdict.get("cost_dollars"),
         "budget_dollars": verdict.get("budget_dollars"),
-        "p99_ms": max((scenario["p99_ms"] for scenario in scenarios), default=0),
-        "availability_percent": min(
-            (scenario["availability_percent"] for scenario in scenarios), default=0
-        ),
+        "ordinary_day": {name: day.get(name) for day in scenarios[:1] for name in MEASURES},
         "diagram": lay_out(read_design(judgement.drawing)),
     }
 

@@ -17,6 +17,7 @@ from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import HOURS
 from labs.engine import regions
 from labs.queries import compile_once, take_first
+from labs.studio.verdict import split_why
 
 register = template.Library()
 
@@ -39,6 +40,16 @@ def show_brief(task: Task, notices: Notices | None = None, slot: int = 0) -> dic
             [crowd.peak_per_s * each * crowd.percent(hour) / 100 for crowd in brief.users]
             for hour in range(HOURS)
         ],
+    }
+
+
+@register.filter
+def separate_what_ifs(verdict: dict[str, Any]) -> dict[str, Any]:
+    """The verdict with each component's `why` reduced to its measurements, and `what_ifs`."""
+    rows = [(box, *split_why(box["why"])) for box in verdict.get("boxes", ())]
+    return verdict | {
+        "boxes": [box | {"why": measured} for box, measured, _ in rows],
+        "what_ifs": [(box["name"], what_if) for box, _, what_if in rows if what_if],
     }
 
 

@@ -1,4 +1,8 @@
-"""A server of a cache, or an edge location of the CDN: read-through, with LRU eviction."""
+"""A server of a cache, or an edge location of the CDN, with LRU eviction.
+
+It reads through if one of its wires leads to the data. Otherwise it reports a miss to the service,
+which reads the database and stores the answer here (cache-aside).
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from labs.catalog.studio.server import OF, StudioServer
+from labs.catalog.studio.server import MISS, OF, STORE, StudioServer
 from labs.engine.node import Context
 from labs.engine.placement import preference
 from labs.parts.messages import OK
@@ -38,11 +42,17 @@ class CacheServer(StudioServer):
 
     def serve(self, id: int, job: Job, ctx: Context) -> None:
         ttl_us = self.config.ttls_us.get(job.request.kind, 0)
-        if self.memory.entries.lookup(_key(job), ttl_us, ctx.monotonic_us, lru=True):
+        if job.request.kind.startswith(STORE):
+            self.memory.entries.store(_key(job), ctx.monotonic_us, self.config.keys_max)
+            self.finish(id, job, ctx)
+        elif self.memory.entries.lookup(_key(job), ttl_us, ctx.monotonic_us, lru=True):
             self.count("hits")
             self.finish(id, job, ctx)
-        else:
+        elif self.config.steps[job.request.kind]:
             self.go_on(id, job, ctx)
+        else:
+            job.why = MISS
+            self.finish(id, job, ctx)
 
     def finish(self, id: int, job: Job, ctx: Context) -> None:
         if job.stage and job.status == OK and job.request.kind in self.config.ttls_us:
@@ -58,4 +68,4 @@ class CacheServer(StudioServer):
 
 
 def _key(job: Job) -> str:
-    return f"{job.request.kind} {job.request.key.partition(OF)[0]}"
+    return f"{job.request.kind.removeprefix(STORE)} {job.request.key.partition(OF)[0]}"

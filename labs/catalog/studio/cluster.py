@@ -18,7 +18,7 @@ from labs.catalog.studio.load_generator import LoadGenerator
 from labs.catalog.studio.palette import CORES, KEYS_PER_CORE, QUEUE
 from labs.catalog.studio.placement import Placement, one_way_us, placements_of
 from labs.catalog.studio.routing import Routing
-from labs.catalog.studio.server import StudioServer, StudioServerConfig
+from labs.catalog.studio.server import STORE, StudioServer, StudioServerConfig
 from labs.catalog.studio.services import (
     Autoscaler,
     FleetServer,
@@ -129,10 +129,15 @@ def _configs(
         component = component.having(synchronous=wiring.origin(component)["synchronous"])
     tasks = [task for task in wiring.tasks if wiring.serves(component, task, complete=False)]
     steps = {one.name: tuple(step.name for step in wiring.steps(component, one)) for one in tasks}
+    if component.part == "cache":
+        aside = [task for cache, task in wiring.list_lookups() if cache.id == component.id]
+        steps |= {prefix + task.name: () for task in aside for prefix in ("", STORE)}
+        tasks += aside
     workers = workers_of(component, brief)
     shared: dict[str, Any] = {
         "workers": station.name_workers(workers),
-        "by_kind": {task.name: _work_us(component, task, wiring) for task in tasks},
+        "by_kind": dict.fromkeys(steps, NODE_SPECS[component.part].work_us)
+        | {task.name: _work_us(component, task, wiring) for task in tasks},
         "shape": service_time.HALF_FIXED,
         "holds": component.part == "functions",
         "kinds": {task.name: task.kind for task in wiring.tasks},
@@ -154,6 +159,7 @@ def _configs(
             calls=tuple(routing.calls),
             routes=tuple(routing.routes),
             ways=routing.ways,
+            lookups=routing.lookups,
             group=routing.group,
             ttl_us=routing.ttl_us,
         )

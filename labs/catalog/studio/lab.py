@@ -13,6 +13,7 @@ from labs.catalog.studio.design import Design, normal, plain
 from labs.catalog.studio.figures import FIGURES, INSTANCES_MAX, NIGHT
 from labs.catalog.studio.free_play import FIRST_DESIGN, FREE_PLAY
 from labs.catalog.studio.invariants import JobsInTime, NothingLost
+from labs.catalog.studio.moves import MOVES
 from labs.catalog.studio.objectives import ObjectivesMet
 from labs.catalog.studio.services import WARM_US, DesiredState, LoadReport
 from labs.engine.definition import Lab, Objective, Scenario, step
@@ -24,7 +25,7 @@ from labs.parts.objectives.invariants import Accounted
 
 LAB = Lab(
     title="Studio",
-    version=7,
+    version=8,
     summary="Draw a system, run it, break it, and see what it costs.",
     lessons=("8.7", "8.10"),
     settings=(
@@ -38,6 +39,7 @@ LAB = Lab(
             why="Any seed will do: the small shop serves an ordinary day without a failure.",
         ),
         NIGHT,
+        *MOVES,
     ),
     actions=(*ACTIONS, *PROCESS_FAULTS, *SAMPLED_LINK_FAULTS),
     retired_actions=DUPLICATION,

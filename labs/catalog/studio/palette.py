@@ -50,10 +50,27 @@ def option(name: str, label: str, help: str) -> Parameter:
     return replace(rule(name, label, help), default=False)
 
 
-MACHINES = number("machines", "Machines", 1, 1, 16, help="They are spread over the zones in turn.")
-SIZE = choice("size", "Size", tuple(CORES), "A machine has 2, 4 or 8 cores. Each core costs rent.")
+MACHINES = number(
+    "machines",
+    "Machines",
+    1,
+    1,
+    16,
+    help="The machines share the load, and are spread evenly over the chosen zones.",
+)
+SIZE = choice(
+    "size", "Size", tuple(CORES), "Small has 2 cores, medium 4 and large 8. You pay for each core."
+)
 QUEUE = (
-    number("queue_max", "Queue", 100, 0, 500, "requests", "A machine refuses further requests."),
+    number(
+        "queue_max",
+        "Queue",
+        100,
+        0,
+        500,
+        "requests",
+        "A machine refuses new requests while this many are waiting.",
+    ),
     choice(
         "order",
         "Order of the queue",
@@ -75,12 +92,21 @@ _TYPES = (
         name="people",
         title="Clients",
         group="Edge",
-        help="The users of the brief, in all their regions. They know one address for a request.",
+        help="The users of the brief, in all their regions. They call one address, so several "
+        "machines need a load balancer.",
         shape="circle",
         placed="everywhere",
         asks=("dns", "cdn", *ENTRY_POINTS),
         settings=(
-            number("load_percent", "Load", 100, 0, 1000, "%", "The judge always takes 100 %."),
+            number(
+                "load_percent",
+                "Load",
+                100,
+                0,
+                1000,
+                "%",
+                "Scales the traffic in your own runs. The judge always uses 100 %.",
+            ),
         ),
     ),
     ComponentType(
@@ -121,9 +147,30 @@ _TYPES = (
         placed="region",
         asks=DOWNSTREAM,
         settings=(
-            choice("per", "Limit per", ("user", "key", "gateway"), "What shares one limit."),
-            number("requests", "Limit", 5, 1, 2000, "requests", "Per second, or concurrent."),
-            number("burst", "Burst", 5, 1, 500, "requests", "The capacity of the bucket."),
+            choice(
+                "per",
+                "Limit per",
+                ("user", "key", "gateway"),
+                "The limit applies to each user, to each key, or to all requests together.",
+            ),
+            number(
+                "requests",
+                "Limit",
+                5,
+                1,
+                2000,
+                "requests",
+                "Allows this many requests per second, or at once with a concurrency limit.",
+            ),
+            number(
+                "burst",
+                "Burst",
+                5,
+                1,
+                500,
+                "requests",
+                "The bucket lets this many requests arrive together.",
+            ),
             replace(
                 choice("rule", "Algorithm", limiter.RULES, "A leaky bucket lets requests wait."),
                 default=limiter.TOKEN_BUCKET,
@@ -151,8 +198,16 @@ _TYPES = (
         asks=DOWNSTREAM,
         settings=(
             replace(MACHINES, label="Fewest machines", default=2),
-            number("most", "Most machines", 6, 1, 16, help="Only those that run cost rent."),
-            number("busy_percent", "Target load", 50, 10, 95, "%", "Above it, machines start."),
+            number("most", "Most machines", 6, 1, 16, help="You pay only for running machines."),
+            number(
+                "busy_percent",
+                "Target load",
+                50,
+                10,
+                95,
+                "%",
+                "More machines start when utilisation is above this level.",
+            ),
             number("window_s", "Stabilization", 4, 0, 60, "s", "The delay before scaling in."),
             SIZE,
             *QUEUE,
@@ -167,7 +222,16 @@ _TYPES = (
         shape="circle",
         placed="region",
         asks=DOWNSTREAM,
-        settings=(number("at_once", "Instances", 50, 1, 200, help="Each serves one request."),),
+        settings=(
+            number(
+                "at_once",
+                "Instances",
+                50,
+                1,
+                200,
+                help="Each instance serves one request at a time.",
+            ),
+        ),
     ),
     ComponentType(
         name="queue",
@@ -179,8 +243,24 @@ _TYPES = (
         placed="region",
         asks=("workers", *COMPUTE),
         settings=(
-            number("at_once", "In flight", 8, 1, 200, "jobs", "The others wait."),
-            number("jobs_max", "Capacity", 2000, 1, 5000, "jobs", "Further jobs are refused."),
+            number(
+                "at_once",
+                "In flight",
+                8,
+                1,
+                200,
+                "jobs",
+                "The workers get this many jobs at once, and the others wait.",
+            ),
+            number(
+                "jobs_max",
+                "Capacity",
+                2000,
+                1,
+                5000,
+                "jobs",
+                "The queue refuses new jobs while it holds this many.",
+            ),
         ),
     ),
     ComponentType(
@@ -197,12 +277,19 @@ _TYPES = (
         name="cache",
         title="Cache",
         group="Data",
-        help=f"Serves reads that may be stale. A miss goes to the component behind it. "
-        f"It holds {KEYS_PER_CORE} keys for each core.",
+        help=f"Serves reads that may be stale. Put it beside a service's database (cache-aside), "
+        f"or in front of it (read-through). It holds {KEYS_PER_CORE} keys for each core.",
         shape="square",
         placed="zones",
         asks=("database", "provider", *ENTRY_POINTS),
-        settings=(MACHINES, SIZE, TTL),
+        settings=(
+            MACHINES,
+            SIZE,
+            TTL,
+            rule(
+                "aside", "Cache-aside", "A service that calls the database itself looks here first."
+            ),
+        ),
     ),
     ComponentType(
         name="database",
@@ -214,14 +301,25 @@ _TYPES = (
         placed="zones",
         asks=("database",),
         settings=(
-            number("shards", "Shards", 1, 1, 8, help="Each has a leader for its share of keys."),
-            number("replicas", "Replicas", 0, 0, 4, help="Followers of each shard's leader."),
+            number(
+                "shards",
+                "Shards",
+                1,
+                1,
+                8,
+                help="Each shard has its own leader and holds a part of the keys.",
+            ),
+            number("replicas", "Replicas", 0, 0, 4, help="Each leader has this many followers."),
             option(
                 "synchronous",
                 "Synchronous replication",
                 "Acknowledges a write once a replica has it. Otherwise a failover can lose it.",
             ),
-            rule("replica_reads", "Read from replicas", "For reads that may be stale."),
+            rule(
+                "replica_reads",
+                "Read from replicas",
+                "Followers answer the reads that may be stale.",
+            ),
             SIZE,
             *QUEUE,
         ),
@@ -241,32 +339,102 @@ _TYPES = (
         help="Another company's service. The brief says how fast it is.",
         shape="octagon",
         placed="region",
-        settings=(choice("provider", "Provider", ("none",), "One of those in the brief."),),
+        settings=(
+            choice("provider", "Provider", ("none",), "Choose a provider that the brief names."),
+        ),
     ),
 )
 COMPONENT_TYPES = {part.name: part for part in _TYPES}
 
 WIRE = (
-    choice("carries", "Carries", (ALL, READS, WRITES), "The requests that may take this wire."),
-    number("timeout_ms", "Timeout", 3000, 10, 10_000, "ms", "How long an attempt may take."),
+    choice("carries", "Carries", (ALL, READS, WRITES), "Only these requests use the wire."),
+    number(
+        "timeout_ms",
+        "Timeout",
+        3000,
+        10,
+        10_000,
+        "ms",
+        "The caller gives up an attempt after this time.",
+    ),
+    option(
+        "fallback",
+        "Fallback",
+        "If a call to an optional provider fails or times out, answer without it.",
+    ),
     number("attempts", "Attempts", 1, 1, 4, help="With more than one, a failed call is retried."),
     replace(
-        choice("backoff", "Backoff", backoff.BACKOFFS, "The delay before a retry, from 50 ms."),
+        choice(
+            "backoff",
+            "Backoff",
+            backoff.BACKOFFS,
+            "Sets how the delay between retries grows, starting at 50 ms.",
+        ),
         default=backoff.FULL_JITTER,
     ),
-    number("budget_percent", "Retry budget", 0, 0, 100, "%", "Of the calls. 0 is no limit."),
-    number("breaker_failures", "Circuit breaker", 0, 0, 50, "failures", "In a row. 0 is none."),
-    number("under_way_max", "Bulkhead", 0, 0, 200, "calls", "At once for a machine. 0 is none."),
-    number("hedge_ms", "Hedge after", 0, 0, 5000, "ms", "A second call goes out. 0 is never."),
+    number(
+        "budget_percent",
+        "Retry budget",
+        0,
+        0,
+        100,
+        "%",
+        "Limits retries to this share of all calls. With 0, there is no limit.",
+    ),
+    number(
+        "breaker_failures",
+        "Circuit breaker",
+        0,
+        0,
+        50,
+        "failures",
+        "Stops calling for 2 s after this many failures in a row. 0 turns it off.",
+    ),
+    number(
+        "under_way_max",
+        "Bulkhead",
+        0,
+        0,
+        200,
+        "calls",
+        "Limits how many calls each machine has in flight. With 0, there is no limit.",
+    ),
+    number(
+        "hedge_ms",
+        "Hedge after",
+        0,
+        0,
+        5000,
+        "ms",
+        "Sends a second call if the first takes longer than this. 0 turns it off.",
+    ),
     rule("passes_deadline", "Deadline propagation", "The callee learns how much time is left."),
-    option("fallback", "Fallback", "Answer without a provider that the brief calls optional."),
     choice(
         "rule",
         "Balancing rule",
         tuple(name for name in algorithms.RULES if name != algorithms.WEIGHTED),
         "Which machine is called. Caches and shards are always chosen by key.",
     ),
-    number("weight", "Weight", 1, 1, 10, help="Its share among wires to equally near targets."),
-    rule("checks", "Health checks", "Twice a second. A silent machine gets no requests."),
-    number("eject_failures", "Eject after", 0, 0, 50, "failures", "In a row. 0 is never."),
+    number(
+        "weight",
+        "Weight",
+        1,
+        1,
+        10,
+        help="A higher weight gets more of the calls when several targets are equally near.",
+    ),
+    rule(
+        "checks",
+        "Health checks",
+        "Checks each machine twice a second, and avoids those that do not answer.",
+    ),
+    number(
+        "eject_failures",
+        "Eject after",
+        0,
+        0,
+        50,
+        "failures",
+        "Avoids a machine for 2 s after this many failures in a row. 0 turns it off.",
+    ),
 )

@@ -38,6 +38,7 @@ class Routing:
         self.calls: list[Call] = []
         self.routes: list[Route] = []
         self.ways: dict[str, tuple[tuple[int, ...], ...]] = {}
+        self.lookups: dict[str, int] = {}
         self.ttl_us = 0
         self.group = tuple(one.id for one in self._servers(component))
         if component.part == "database":
@@ -46,6 +47,9 @@ class Routing:
             for task in wiring.tasks:
                 if wires := self._wires(task):
                     self._add_ways(task, wires)
+                if wire := wiring.find_lookup(component, task):
+                    call = self.lookups[task.name] = self._call(wire, optional=False)
+                    self.routes[call] = replace(self.routes[call], checked=wire["checks"])
 
     def _servers(self, component: Component) -> list[Placement]:
         servers = self.placements[component.id]

@@ -33,9 +33,11 @@ from labs.parts.balancing.algorithms import Backend
 from labs.parts.calls.rpc_client import FOREVER_US, GIVE_UP, TRY_AGAIN, Call, Pending, Target
 from labs.parts.messages import FAILED, Probe, ProbeReply, Request
 from labs.parts.pricing import GATEWAY_MACHINES, Price
-from labs.parts.servers.server import LOOK_US, Job, Server, ServerConfig
+from labs.parts.servers.server import LOOK_US, NO_JOB, Job, Server, ServerConfig
 
 OF = " of "  # a key names an item and a user: "k7 of u123"
+MISS = "cache miss"  # the reply to a lookup that found nothing
+STORE = "store: "  # before the name of a task, asks a cache to keep its answer
 STALE = "stale answer"  # older than the brief allows, which only its user can tell
 
 
@@ -82,6 +84,7 @@ class StudioServerConfig(ServerConfig, frozen=True, kw_only=True):
     group: tuple[str, ...] = ()
     ttl_us: int = 0  # of the name that people look up
     keys_max: int = 0
+    lookups: dict[str, int] = {}  # the call to a cache that is asked first (cache-aside)
 
 
 class StudioServer(Server):
@@ -123,7 +126,8 @@ class StudioServer(Server):
         for pending in memory.pending.values():
             pending.call = indexes.get(old.routes[pending.call].name, -1)
         for id in [id for id, pending in memory.pending.items() if pending.call < 0]:
-            self.fail(memory.pending.pop(id).job, "wire removed", ctx)
+            if (job := memory.pending.pop(id).job) != NO_JOB:
+                self.fail(job, "wire removed", ctx)
 
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
         if type(body) is Probe:
@@ -234,7 +238,7 @@ class StudioServer(Server):
             copies = len(servers) // route.shards
             servers = servers[seed_of(item) % route.shards * copies :][:copies]
         healthy = [server for server in servers if backends[server].is_well(now_us)] or [*servers]
-        kind = self.config.kinds[pending.request.kind]
+        kind = self.config.kinds[pending.request.kind.removeprefix(STORE)]
         if route.shards and not (route.replica_reads and kind.stale_s):
             return healthy[0]
         if pending.sent:  # a retry or a hedge prefers another server

@@ -8,11 +8,11 @@ from typing import Any, ClassVar
 import msgspec
 
 from labs.catalog.studio.palette import THREADS_PER_CORE
-from labs.catalog.studio.server import StudioServer
+from labs.catalog.studio.server import MISS, STORE, StudioServer
 from labs.engine.node import Context
 from labs.parts.autoscaling import autoscaler
-from labs.parts.messages import Request
-from labs.parts.servers.server import Job
+from labs.parts.messages import OK, Request
+from labs.parts.servers.server import NO_JOB, Job
 
 START_US = 2_000_000  # of a machine of a fleet
 DRAIN_US = 1_500_000  # a machine that is given back serves until its callers have noticed
@@ -32,7 +32,43 @@ class LoadReport(msgspec.Struct, frozen=True, array_like=True, tag="LoadReport")
     busy_percent: int
 
 
-class Service(StudioServer):
+class Application(StudioServer):
+    """The base of services and functions. With a cache beside its database, it looks there first,
+    and stores what it had to read. A cache that fails counts as a miss.
+    """
+
+    class Memory(StudioServer.Memory):
+        lookups: dict[int, tuple[Request, int]] = {}  # by job: the read, and its deadline
+
+    memory: Memory
+
+    def pass_on(self, id: int, request: Request, until_us: int, ctx: Context) -> None:
+        cache = self.config.lookups.get(request.kind)
+        if cache is not None and self.reaches(cache, ctx.monotonic_us):
+            self.memory.lookups[id] = (request, until_us)
+            self.ask(id, cache, request, until_us, ctx)
+        else:
+            super().pass_on(id, request, until_us, ctx)
+
+    def answered(self, job: int, call: int, status: str, why: str, ctx: Context) -> None:
+        if job in self.memory.lookups:
+            read, until_us = self.memory.lookups[job]
+            cache = self.config.lookups.get(read.kind)
+            if why == MISS or (call == cache and status != OK):
+                super().pass_on(job, read, until_us, ctx)
+                return
+            del self.memory.lookups[job]
+            if cache is not None and call != cache and status == OK:
+                store = msgspec.structs.replace(read, kind=STORE + read.kind)
+                self.ask(NO_JOB, cache, store, until_us, ctx)
+        super().answered(job, call, status, why, ctx)
+
+    def finish(self, id: int, job: Job, ctx: Context) -> None:
+        self.memory.lookups.pop(id, None)
+        super().finish(id, job, ctx)
+
+
+class Service(Application):
     def on_request(self, src: str, request: Request, ctx: Context) -> None:
         if reason := self.refusal():
             self.memory.arrived += 1
@@ -51,7 +87,7 @@ class FleetServer(Service):
     class Disk(StudioServer.Disk):
         wanted: bool = False
 
-    class Memory(StudioServer.Memory):
+    class Memory(Application.Memory):
         serving: bool = False
 
     disk: Disk
@@ -136,14 +172,14 @@ class Autoscaler(StudioServer):
         return autoscaler.stabilise(running, memory.asked)
 
 
-class Functions(StudioServer):
+class Functions(Application):
     """Each worker is an instance. Those that the first second of a run needs are warm.
 
     Its work is slowed by the brief's `sample`, so it already stands for that many requests. Its
     wait for other components is paid once for each of them.
     """
 
-    class Memory(StudioServer.Memory):
+    class Memory(Application.Memory):
         idle_us: list[int] = []  # since when each warm instance is idle, the newest last
         waits_from_us: dict[int, int] = {}  # by job
 

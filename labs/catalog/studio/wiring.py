@@ -122,6 +122,26 @@ class Wiring:
         )  # it must not acknowledge what cannot get done
         return accepts(component, task) and all(self.ways(component, s, complete) for s in steps)
 
+    def find_lookup(self, service: Component, task: Task) -> Wire | None:
+        """The wire to a cache that stands beside the service's database (cache-aside)."""
+        if service.part not in SERVICES or task.need != DATA or not self.ways(service, task):
+            return None
+        for wire in self.out[service.id]:
+            cache = self.components[wire.target]
+            is_aside = cache.part == "cache" and cache["aside"] and not self.ways(cache, task)
+            if is_aside and carries(wire, task) and cache_ttl_s(cache, task):
+                return wire
+        return None
+
+    def list_lookups(self) -> list[tuple[Component, Task]]:
+        """Every cache that services use cache-aside, with each task that they look up there."""
+        return [
+            (self.components[wire.target], step)
+            for service, task in self.visits()
+            for step in self.steps(service, task)
+            if (wire := self.find_lookup(service, step))
+        ]
+
     def visits(self) -> list[tuple[Component, Task]]:
         """Every component that requests can reach, with each task that it gets."""
         people = self.of_type("people")

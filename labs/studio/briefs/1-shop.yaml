@@ -7,7 +7,7 @@ story: |-
 
   A machine of the service can crash. A few requests may then fail, but only for three seconds. Where do the others go?
 
-  The reviews sometimes take many seconds, and a page without them is better than no page. How long should the service wait, and what should it do then? Select a wire to decide that.
+  The reviews sometimes take many seconds, and a page without them is better than no page. How long should the service wait, and what should it do then? Select its wire to the provider to decide that.
 users:
   - {region: washington, peak_per_s: 20}
 requests:

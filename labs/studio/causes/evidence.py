@@ -32,7 +32,8 @@ class Evidence:
         for server in servers:
             if server.config.role != "autoscaler":
                 self.servers[server.config.component.id].append(server)
-        reached = {component.id: component for component, _ in wiring.visits()}.values()
+        visits = wiring.visits() + wiring.list_lookups()
+        reached = {component.id: component for component, _ in visits}.values()
         self.components = sorted(reached, key=lambda one: len(wiring.downstream(one.id)))
         self.wires = [wire for component in self.components for wire in wiring.out[component.id]]
         self.limit_ms = stats.objectives.p99_ms

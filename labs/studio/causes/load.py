@@ -84,7 +84,9 @@ def find_uncached_reads(run: Evidence) -> Iterator[Suspect]:
 
 def find_short_ttls(run: Evidence) -> Iterator[Suspect]:
     stale_s = max(kind.stale_s if kind.data_ms else 0 for kind in run.wiring.brief.requests)
-    for cache, database in map(run.ends, run.wires):
+    aside = dict.fromkeys(cache.id for cache, _ in run.wiring.list_lookups())
+    beside = [(run.wiring.components[id], one) for id in aside for one in run.of_type("database")]
+    for cache, database in (*map(run.ends, run.wires), *beside):
         is_short = cache.part == "cache" and cache["ttl_s"] < stale_s
         if (
             is_short

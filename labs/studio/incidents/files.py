@@ -85,8 +85,18 @@ class Debrief(Document, frozen=True, kw_only=True):
     url: Annotated[str, Meta(pattern=r"^https://")]
 
 
+class Choice(Document, frozen=True):
+    """An answer that a short post-mortem offers, and the setting with which the judge tests it."""
+
+    text: str
+    setting: Setting
+
+
 class Incident(Document, frozen=True, kw_only=True):
-    """`service` has the request, providers, boxes and wires that each of `names` gets, as `$x`."""
+    """`service` has the request, providers, boxes and wires that each of `names` gets, as `$x`.
+    With `causes` and `fixes`, the post-mortem is multiple choice. An `introductory` incident also
+    has a simpler console and debrief.
+    """
 
     title: str
     summary: str
@@ -100,6 +110,9 @@ class Incident(Document, frozen=True, kw_only=True):
     amplifier: Setting
     fix: tuple[Setting, ...]
     hints: tuple[str, ...] = ()
+    causes: tuple[Choice, ...] = ()
+    fixes: tuple[Choice, ...] = ()
+    introductory: bool = False
     debrief: Debrief
 
 
@@ -137,6 +150,11 @@ def _check_names(variant: Variant) -> None:
     incident, ids = variant.incident, [box.id for box in variant.design.boxes]
     events = (incident.trigger, *incident.lookalikes, *incident.decoys)
     configure(variant.design, (incident.amplifier, *incident.fix))
+    configure(variant.design, tuple(one.setting for one in (*incident.causes, *incident.fixes)))
+    if bool(incident.causes) != bool(incident.fixes):
+        raise ParameterError("A short post-mortem needs both `causes` and `fixes`.")
+    if incident.introductory and not incident.trigger.reversible:
+        raise ParameterError("An introductory incident needs a trigger that can be rolled back.")
     if len({event.text for event in events}) < len(events):
         raise ParameterError("Two changes have the same text.")
     for event in events:
@@ -183,6 +201,11 @@ def pick_variant(incident: Incident, seed: int) -> Variant:
 
     a, b, c = sorted(incident.names, key=draw)
     incident = read(_fill(plain(incident), a=a, b=b, c=c), Incident)
+    causes, fixes = (
+        tuple(sorted(choices, key=lambda choice: draw(choice.text)))
+        for choices in (incident.causes, incident.fixes)
+    )
+    incident = replace(incident, causes=causes, fixes=fixes)
     decoys = sorted(incident.decoys, key=lambda event: draw(event.text))
     events = [incident.trigger, *incident.lookalikes, *decoys][: len(MINUTES_OF_CHANGES)]
     events.sort(key=lambda event: draw(f"at {event.text}"))

@@ -159,7 +159,8 @@ def plan_replays(
     for name, test in _plan_tests(variant, write_reference(variant)):
         if is_outage(runs[name]):
             yield REFERENCE + name, test
-    yield from plan_quiet_nights(variant)
+    if not variant.incident.introductory:
+        yield from plan_quiet_nights(variant)
 
 
 def plan_quiet_nights(variant: Variant) -> Iterator[tuple[str, Variant]]:

@@ -62,6 +62,8 @@ def test_a_night_is_restored_explained_and_replayed(hers, alice, shift, monkeypa
     assert len(replayed) == len(shift.replays) + 1
     step = steps.find_step(Line("incident", "shop"), ())
     assert Completion([alice.pk]).find_goal(step, {}).reached_at(alice.pk)
+    introduction = steps.find_step(Line("incident", "five-minutes"), ())
+    assert Completion([alice.pk]).find_goal(introduction, {}).reached_at(alice.pk)
     assert shift.verdict["diagnosis"]["mark"] == 100
     assert shift.verdict["restoration"]["mark"] >= 80
     calm, jumpy = (
@@ -72,6 +74,18 @@ def test_a_night_is_restored_explained_and_replayed(hers, alice, shift, monkeypa
     assert "Detected" in calm
     assert ("0 false alarms" in calm, "0 false alarms" in jumpy) == (True, False)
     assert str(hers.post(f"{url}watch/").url).endswith(f"{Run.objects.get().pk}/")
+
+
+@pytest.mark.quick
+def test_a_short_post_mortem_takes_only_its_own_choices(hers, alice):
+    url = hers.post("/on-call/start/", {"incident": "five-minutes"}).url + "post-mortem/"
+    step = steps.find_step(Line("incident", "five-minutes"), ())
+    assert not Completion([alice.pk]).find_goal(step, {}).reached_at(alice.pk)
+    assert hers.get(url).text.count('name="cause"') == 4
+    for cause in ("", "-1", "4"):
+        assert "Choose an answer" in hers.post(url, {"trigger": 0, "cause": cause, "fix": 0}).text
+    hers.post(url, {"trigger": 0, "cause": 3, "fix": 0})
+    assert Shift.objects.get().post_mortem
 
 
 def test_every_lost_mark_is_explained(hers, shift, monkeypatch):

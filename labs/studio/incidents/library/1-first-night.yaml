@@ -24,6 +24,24 @@ decoys:
   - {text: An index of $c-db was rebuilt., what: slow, of: $c-db, minutes: 2, log: rebuilding an index}
 amplifier: {of: gateway-to-$a, name: eject_failures, value: 1}
 fix: [{of: gateway-to-$a, name: attempts, value: 2}]
+causes:
+  - text: The gateway kept calling a machine that only returned errors.
+    setting: {of: gateway-to-$a, name: eject_failures, value: 1}
+  - text: The gateway waited too long for answers from the failing service.
+    setting: {of: gateway-to-$a, name: timeout_ms, value: 500}
+  - text: The failing service's database served its oldest requests first.
+    setting: {of: $a-db, name: order, value: newest-first}
+  - text: The gateway let each user send too many requests.
+    setting: {of: gateway, name: requests, value: 2}
+fixes:
+  - text: Let the gateway retry a failed call on another machine.
+    setting: {of: gateway-to-$a, name: attempts, value: 2}
+  - text: Let the failing service retry the calls to its database.
+    setting: {of: $a-to-$a-db, name: attempts, value: 2}
+  - text: Shorten the gateway's timeout for the failing service.
+    setting: {of: gateway-to-$a, name: timeout_ms, value: 500}
+  - text: Give the failing service a database with twice the cores.
+    setting: {of: $a-db, name: size, value: medium}
 hints:
   - Choose the gateway on the map, and see which of its calls fail. Follow those calls to the last component that has errors.
   - Compare that component's machines, and read its logs. Do all of them fail, or only one? What happened there just before?

@@ -1,0 +1,63 @@
+"""Decides which components and settings a board folds away at first."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from itertools import takewhile
+
+from academy.learning.paths import Path
+from academy.learning.summaries import Summary
+from labs.catalog.studio.brief import Brief
+from lessons.content.route_lines import Line
+
+# The concept that explains each. The studio's own lesson teaches those that are not listed.
+PARTS = {
+    "dns": "ip-dns",
+    "cdn": "cdn",
+    "gateway": "rate-limiting",
+    "fleet": "elasticity",
+    "functions": "serverless",
+    "queue": "async-processing",
+    "workers": "async-processing",
+    "objects": "object-storage",
+}
+SETTINGS = {
+    "region": "regions-zones",
+    "zones": "regions-zones",
+    "load_percent": "load-testing",
+    "queue_max": "backpressure",
+    "order": "backpressure",
+    "drops_late": "backpressure",
+    "aside": "cache-strategies",
+    "shards": "sharding-hash",
+    "replicas": "leader-follower",
+    "synchronous": "replication-sync",
+    "replica_reads": "leader-follower",
+    "carries": "api-gateway",
+    "attempts": "retries",
+    "backoff": "retries",
+    "budget_percent": "retries",
+    "breaker_failures": "circuit-breaker",
+    "under_way_max": "bulkhead",
+    "hedge_ms": "latency-budget",
+    "passes_deadline": "latency-budget",
+    "rule": "lb-strategies",
+    "weight": "global-load-distribution",
+    "checks": "health-monitoring",
+    "eject_failures": "health-monitoring",
+}
+
+
+def list_untaught(path: Path, brief: Brief) -> dict[str, list[str]]:
+    """Nothing is folded unless the student's route leads through lessons to this brief."""
+    line = Line("brief", brief.slug)
+    before = list(takewhile(lambda step: step.line != line, path.steps))
+    if not 0 < len(before) < len(path.steps):
+        return {"parts": [], "settings": []}
+    taught = {one.slug for one in Summary(path=path, route=path.route, steps=before).concepts}
+    parts = ["people", *select_untaught(PARTS, taught)]  # every design begins with its clients
+    return {"parts": parts, "settings": select_untaught(SETTINGS, taught)}
+
+
+def select_untaught(concepts: dict[str, str], taught: Collection[str]) -> list[str]:
+    return [name for name, concept in concepts.items() if concept not in taught]
