@@ -73,7 +73,7 @@ def draft_items(steps: Sequence[Step], weeks: Sequence[Week], course: Course) ->
     """A page's checks that the route lacks follow it as optional items, ready to be graded."""
     on_route = {step.line for step in steps}
     items: dict[Line, Item] = {}
-    for week, own in zip(weeks, divide_steps(steps, len(weeks)), strict=True):
+    for week, own in zip(weeks, divide_steps(steps, len(weeks), course), strict=True):
         optional = {}
         for step in own:
             optional[step.line] = starts_optional(step)

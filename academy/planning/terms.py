@@ -42,7 +42,7 @@ WEEK = timedelta(days=7)
 DUE_TIME = time(23, 59)
 NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|midterm|final|test|challenges?)\b", re.IGNORECASE)
 STATUSES = ("required", "optional", "graded")
-TOPIC_SHARE_MIN = 0.3  # of a week's minutes, for a second subject in its title
+TOPIC_SHARE_MIN = 0.2  # of a week's minutes, for a further subject in its title
 SCHEDULES = "quizzes_quizschedule WHERE school_class_id = %(school_class)s"
 ITEMS = "planning_item WHERE plan_id = %(plan)s"
 PLAN_VERSION = shared_rows.write_version_query(  # of every row that `read_plan` reads
@@ -136,18 +136,22 @@ class TermWeek:
 
     @property
     def topic(self) -> str:
-        """The instructor's title, or else the lessons or tasks that take most of the week."""
+        """The instructor's title, or else the week's main lessons and exams, or else its tasks."""
         if self.own_topic:
             return self.own_topic
+        work = [
+            entry
+            for entry in (*self.entries, *self.begun)
+            if entry.minutes and not (entry.item.is_optional or entry.is_missing)
+        ]
         minutes: Counter[str] = Counter()
-        for entry in (*self.entries, *self.begun):
-            if entry.minutes and not (entry.item.is_optional or entry.is_missing):
-                is_reading = entry.kind in ("page", "lesson") or (
-                    entry.follows_page and not entry.schedule
-                )
-                minutes[entry.lesson_title if is_reading else entry.title] += entry.weekly_minutes
+        for entry in [entry for entry in work if entry.kind not in TASKS] or work:
+            is_reading = entry.kind in ("page", "lesson") or (
+                entry.follows_page and not entry.schedule
+            )
+            minutes[entry.lesson_title if is_reading else entry.title] += entry.weekly_minutes
         least = min(max(minutes.values(), default=0), TOPIC_SHARE_MIN * minutes.total())
-        main = {subject for subject, count in minutes.most_common(2) if count >= least}
+        main = {subject for subject, count in minutes.most_common(3) if count >= least}
         return " · ".join(subject for subject in minutes if subject in main)
 
     @property
