@@ -70,7 +70,7 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
         list(school_class.letter_grades.all()),
     )
     dropped = {score.of for step in explained.steps for score in step.dropped}
-    shares = compute_shares(all_columns)
+    shares = compute_shares([column for column in all_columns if column not in dropped])
     final = final_grades.load_released(school_class, user=enrolment.user_id).get(enrolment.user_id)
     page = {
         "class": school_class,

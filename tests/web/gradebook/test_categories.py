@@ -91,6 +91,13 @@ def test_which_scores_are_dropped(scores, drop, dropped, total):
     assert (found.dropped, found.fraction) == (dropped, total and Decimal(total))
 
 
+def test_a_dropped_score_leaves_its_share_to_the_others(as_user, school, alice):
+    response = as_user(alice).get(f"/classes/{school.pk}/marks/")
+    shares = [share for _, share in response.context["marks"]]
+    assert shares == [None, Decimal("0.2"), Decimal("0.2"), Decimal("0.6")]
+    assert response.text.count("of the final grade") == 3
+
+
 def test_a_hidden_score_cannot_be_deduced_from_what_is_dropped(as_user, school, alice):
     columns.change_column(school.columns.get(title="H1"), hidden_from_students=True)
     shown = page(as_user(alice).get(f"/classes/{school.pk}/marks/"))
