@@ -18,6 +18,7 @@ from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeRun
 from academy.quizzes.regrades import class_keys, effects, requests, wrong_answers
 from academy.quizzes.schedules import layouts
 from lessons.item_bank import question_store
+from lessons.models import QuestionVersion
 
 WRONG_SHOWN = 3
 ANSWERS_MIN = 3  # fewer equal mistakes say nothing about the key
@@ -33,6 +34,7 @@ class Review:
     doubts: list[str]
     regrades: list[RegradeRun]
     can_correct: bool
+    key: str  # the one in force, unless each student has another
 
     @property
     def words(self) -> str:
@@ -62,9 +64,21 @@ def review_questions(schedule: QuizSchedule, questions: Sequence[marking.Progres
                 doubts=doubts[uid],
                 regrades=regrades,
                 can_correct=class_keys.can_correct(versions[uid]),
+                key=describe_key(versions[uid], regrades),
             )
         )
     return sorted(reviews, key=lambda review: (not review.doubts, not review.progress.waiting))
+
+
+def describe_key(version: QuestionVersion, regrades: Sequence[RegradeRun]) -> str:
+    corrections = [rule for rule in regrades if rule.is_in_force and rule.corrects_key]
+    if corrections:
+        version = max(corrections, key=lambda rule: rule.position).to_version
+    question = question_store.load_question(version)
+    kind = question_store.get_question_type(question)
+    if question.is_template or kind.simulates or not (kind.shared_key and kind.can_check):
+        return ""
+    return kind.describe_key(question, {})
 
 
 def number_questions(slots: Sequence[layouts.Slot]) -> dict[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import copy
-from collections import Counter
+from collections import Counter, defaultdict
 from dataclasses import dataclass
 from decimal import Decimal
 from statistics import mean, median
@@ -12,14 +12,15 @@ from typing import Any, NamedTuple
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 from django.db.models import QuerySet
+from django.urls import reverse
 
 from academy.audit.models import Entry, record
 from academy.classes import names
-from academy.classes.models import Role
+from academy.classes.models import Membership, Role
 from academy.gradebook import cell_values
 from academy.gradebook.numbers import round_points
 from academy.quiz_management import scheduling
-from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models import OVER, QuizSchedule
 from academy.quizzes.regrades.reach import Unreached
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.site.refusals import Refused
@@ -36,6 +37,13 @@ class Change(NamedTuple):
     after: Decimal
 
 
+class StudentRow(NamedTuple):
+    enrolment: Membership
+    change: Change | None  # None without a marked attempt, or if the grade was set by hand
+    override: str
+    url: str
+
+
 class Bin(NamedTuple):
     low: int
     high: int
@@ -45,9 +53,17 @@ class Bin(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preview:
-    changes: list[Change]
-    unreached: list[Unreached]
-    ungraded: list[str]  # who has no marked attempt
+    students: list[StudentRow]
+
+    @property
+    def changes(self) -> list[Change]:
+        return [row.change for row in self.students if row.change]
+
+    @property
+    def unreached(self) -> list[Unreached]:
+        return [
+            Unreached(row.enrolment.name, row.override) for row in self.students if row.override
+        ]
 
     @property
     def bins(self) -> list[Bin]:
@@ -75,18 +91,34 @@ class Preview:
 
 def preview_curve(schedule: QuizSchedule, curve: Curve) -> Preview:
     members = schedule.school_class.memberships.agreed().filter(role=Role.STUDENT)
-    students = {one.user_id: one.name for one in names.by_last_name(members.select_related("user"))}
+    students = {one.user_id: one for one in names.by_last_name(members.select_related("user"))}
     overrides = cell_values.find_overrides(schedule)
     reached = [user for user in students if user not in overrides]
     before = compute_percentages(schedule, NO_CURVE, reached)
     after = compute_percentages(schedule, curve, reached) if curve else before
+    changes = {user: Change(students[user].name, before[user], after[user]) for user in before}
+    urls = locate_work(schedule, students)
     return Preview(
-        changes=[Change(students[user], before[user], after[user]) for user in before],
-        unreached=[
-            Unreached(students[user], overrides[user]) for user in students if user in overrides
-        ],
-        ungraded=[students[user] for user in reached if user not in before],
+        students=[
+            StudentRow(enrolment, changes.get(user), overrides.get(user, ""), urls[user])
+            for user, enrolment in students.items()
+        ]
     )
+
+
+def locate_work(schedule: QuizSchedule, students: dict[int, Membership]) -> dict[int, str]:
+    """By user, the address of their only attempt, or else of their page in the gradebook."""
+    pk = schedule.school_class_id
+    over = schedule.school_class.attempts.filter(quiz=schedule.quiz_id, state__in=OVER)
+    attempts = defaultdict(list)
+    for user, attempt in over.values_list("user", "pk"):
+        attempts[user].append(attempt)
+    return {
+        user: reverse("quiz_management:attempt", args=[pk, schedule.pk, *attempts[user]])
+        if len(attempts[user]) == 1
+        else reverse("gradebook:student", args=[pk, enrolment.pk])
+        for user, enrolment in students.items()
+    }
 
 
 def compute_percentages(

@@ -273,11 +273,13 @@ def describe_reach(school_class: SchoolClass, run: RegradeRun) -> dict[str, Any]
         to_version=run.to_version, mode=run.mode, accepted=run.accepted
     )
     done = {run.schedule_id, *(other.schedule_id for other in same if other.is_in_force)}
+    draws = list(reach.list_draws(run, run.schedule))
     return {
         "unreached": reach.list_unreached(run, [run.schedule]),
         "overridden": reach.find_overrides(run.schedule),
         "skippers": reach.list_skippers(run.schedule, run.question),
-        "draws": list(reach.list_draws(run, run.schedule)),
+        "draws": draws,
+        "misses_versions": not all(draw.is_covered for draw in draws),
         "variants": reach.list_variants(run, run.schedule) if run.accepted_key else [],
         "elsewhere": [schedule for schedule in assessments if schedule.pk not in done],
         "has_key_form": class_keys.can_correct(run.to_version),
