@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -14,7 +15,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from academy.audit.models import record
 from academy.classes import matching, member_details, members, names
-from academy.classes.models import Invitation
+from academy.classes.models import Invitation, SchoolClass
 from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
@@ -39,12 +40,17 @@ def links(request: HttpRequest, pk: int) -> HttpResponse:
     """
     found = managed(request, pk)
     waiting = matching.waiting(found)
-    chosen = request.POST.get("invitation", "")
-    if chosen:
+    if chosen := request.POST.get("invitation", ""):
         asked = waiting.filter(pk=get_object_or_404(waiting, pk=number(chosen)).pk)
-    else:
-        without = waiting.filter(token_hash=None)
-        asked = waiting.filter(pk__in=list(without.values_list("pk", flat=True)[:LINKS_MAX]))
+        return show_new_links(request, found, asked)
+    return show_new_links(request, found, waiting.filter(token_hash=None))
+
+
+def show_new_links(
+    request: HttpRequest, found: SchoolClass, wanted: QuerySet[Invitation]
+) -> HttpResponse:
+    keys = list(wanted.values_list("pk", flat=True))
+    asked = wanted.filter(pk__in=keys[:LINKS_MAX])
     rows = [(one, address(request, token)) for one, token in members.make_links(found, asked)]
     for one, _ in rows:
         record(one, "made an invitation's link")
@@ -52,7 +58,9 @@ def links(request: HttpRequest, pk: int) -> HttpResponse:
         "class": found,
         "rows": rows,
         "days": members.INVITATION_DAYS,
-        "left": 0 if chosen else without.count(),
+        "left": len(keys[LINKS_MAX:]),
+        "invitations": matching.waiting(found),
+        "has_addresses": any(one.email for one, _ in rows),
     }
     return render(request, "classes/links.html", page)
 

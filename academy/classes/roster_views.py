@@ -9,10 +9,12 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.audit.models import record
-from academy.classes import member_details, names, roster, roster_import
+from academy.classes import matching, member_details, names, roster, roster_import
+from academy.classes.invitation_views import show_new_links
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed, report_closed_work
 from academy.classes.views import seen
@@ -39,6 +41,7 @@ DONE = {
 }
 
 
+@never_cache
 @login_required
 @require_http_methods(["GET", "POST"])
 def upload(request: HttpRequest, pk: int) -> HttpResponse:
@@ -93,6 +96,9 @@ def apply(request: HttpRequest, found: SchoolClass, read: roster.Roster) -> Http
         messages.error(request, str(refused))
         return redirect("classes:roster", found.pk)
     messages.success(request, f"{told(done, DONE)}.")
+    # Programs that post a roster expect the redirect, and ask for the links themselves.
+    if done["invites"] and "with_links" in request.POST:
+        return show_new_links(request, found, matching.waiting(found).filter(token_hash=None))
     return redirect("classes:people", found.pk)
 
 

@@ -198,6 +198,8 @@ def enrol_students(site, instructor, student, laggard, photograph):
     instructor.choose("Preview the changes")
     photograph(instructor.page, "roster", 444)
     instructor.choose("Apply the changes")
+    expect(instructor.page.locator(".link-list code")).to_have_count(len(STUDENTS))
+    instructor.choose("Done")
     instructor.sees("Invited")
 
     for n, one in (("01", student), ("02", laggard)):

@@ -270,6 +270,17 @@ def link(ines, school):
     return re.search(r"http://testserver(/classes/invited/[^<]+)", found)[1]
 
 
+def test_an_import_ends_with_links_and_a_second_one_keeps_them(ines, school, as_user, alice):
+    address, text = f"/classes/{school.pk}/roster/", HEAD + ",grace@example.org,Grace\n"
+    assert 'name="with_links"' in page(ines.post(address, {"text": text}))
+    links = []
+    for roster in (text, text + ",ada@example.org,Ada\n"):
+        response = ines.post(address, {"text": roster, "do": "apply", "with_links": "1"})
+        assert "no-store" in response["Cache-Control"]
+        links += re.findall(r"http://testserver(/classes/invited/[^<]+)", page(response))
+    assert [as_user(alice).get(link).status_code for link in links] == [200, 200]
+
+
 def test_missing_links_are_offered_only_while_some_are_missing(ines, school):
     apply(ines, school, HEAD + ",grace@example.org,Grace\n")
     assert "Create the missing links" in page(ines.get(f"/classes/{school.pk}/people/"))
