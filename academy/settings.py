@@ -98,6 +98,7 @@ INSTALLED_APPS = [
     "academy.calendars",
     "academy.class_progress",
     "academy.privacy",
+    "academy.sample_class",
     "lessons",
     "labs",
     "unfold",

@@ -23,6 +23,7 @@ urlpatterns = [
     path("classes/", include("academy.privacy.class_deletion.urls")),
     path("classes/", include("academy.student_view.urls")),
     path("classes/", include("academy.class_progress.urls")),
+    path("classes/", include("academy.sample_class.urls")),
     path("bank/", include("academy.question_bank.urls")),
     path("calendar/", include("academy.calendars.urls")),
     path("", include("academy.lti.urls")),

@@ -44,6 +44,8 @@ class AccountAdapter(DefaultAccountAdapter):
         return ["academy.accounts.second_factor.CodeStage"]
 
     def pre_login(self, request: HttpRequest, user: Any, **login: Any) -> HttpResponse | None:
+        if user.is_simulated:
+            return self.respond_user_inactive(request, user)
         is_by_password = read_method(login) is logins.Method.PASSWORD
         if is_by_password and (refusal := policy.explain_refused_password(user)):
             messages.error(request, refusal)

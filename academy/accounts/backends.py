@@ -18,7 +18,8 @@ from labs.queries import compile_once, take_first
 def _select_active(pk: int) -> QuerySet[User]:
     """`writing` saves the hold of an exam a query on every page."""
     writing = import_string(settings.ACCOUNTS_SELECT_WRITING)().filter(user=OuterRef("pk"))
-    return User.objects.filter(pk=pk, is_active=True).annotate(writing=Subquery(writing[:1]))
+    people = User.objects.filter(pk=pk, is_active=True, is_simulated=False)
+    return people.annotate(writing=Subquery(writing[:1]))
 
 
 _list_active = compile_once(_select_active)

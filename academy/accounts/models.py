@@ -12,6 +12,8 @@ class User(AbstractUser):
     is_guest = models.BooleanField(
         "guest", default=False, help_text="Came in without an account; expires when idle."
     )
+    # A student of a sample class, who cannot log in and is deleted with that class.
+    is_simulated = models.BooleanField(default=False, db_default=False, editable=False)
     # The last day this account opened a page. A day, not a moment: one write per account and day.
     seen_on = models.DateField("last seen", null=True, blank=True, editable=False)
 

@@ -55,7 +55,7 @@ def may_hand_out_reset_link(actor: Any, user: Any) -> bool:
     """A password link is the account: handing one out for staff would hand out staff's rights, so
     only a superuser may.
     """
-    if not is_instructor(actor) or user.is_guest or not user.is_active:
+    if not is_instructor(actor) or user.is_guest or user.is_simulated or not user.is_active:
         return False
     if actor.is_superuser:
         return True

@@ -23,6 +23,7 @@ def is_exam_time(now: datetime) -> bool:
     opening = QuizSchedule.objects.filter(
         Q(time_limit_s__isnull=False) | Q(closes_at__lte=F("opens_at") + EXAM_LENGTH_MAX),
         opens_at__range=(now - MARGIN, now + MARGIN),
+        school_class__is_sample=False,
     )
     recent = attempts.filter(started_at__gt=now - CROWD_WINDOW)
     return timed.exists() or opening.exists() or recent.count() >= CROWD_SIZE

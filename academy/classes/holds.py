@@ -34,7 +34,8 @@ def select_withheld(school_class: SchoolClass) -> QuerySet[Lesson]:
     for all of them.
     """
     instructors = select_instructors().filter(user__is_active=True, user__is_staff=True)
-    held = Lesson.objects.filter(audience=Audience.DATED, held_by__in=instructors.values("user"))
+    teaching = instructors.filter(school_class__is_sample=False).values("user")
+    held = Lesson.objects.filter(audience=Audience.DATED, held_by__in=teaching)
     return held.exclude(held_by__in=instructors.filter(school_class=school_class).values("user"))
 
 

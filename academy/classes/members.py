@@ -33,6 +33,7 @@ NO_SUCH_LINK = (
     "is missing there, ask your instructor for another link."
 )
 ARCHIVED = "This class is archived. Unarchive it to change it."
+SAMPLE_IS_CLOSED = "Nobody can join a sample class. Create a class of your own for real students."
 
 
 def lock(pk: int) -> SchoolClass:
@@ -50,6 +51,11 @@ def lock_open(pk: int) -> SchoolClass:
     return held
 
 
+def check_joinable(school_class: SchoolClass) -> None:
+    if school_class.is_sample:
+        raise Refused(SAMPLE_IS_CLOSED)
+
+
 @transaction.atomic
 def open_class(user: Any, school_class: SchoolClass) -> SchoolClass:
     """A new class with its first instructor."""
@@ -59,7 +65,7 @@ def open_class(user: Any, school_class: SchoolClass) -> SchoolClass:
             "over, then try again."
         )
     school_class.created_by = user
-    school_class.join_code = codes.new_code()
+    school_class.join_code = None if school_class.is_sample else codes.new_code()
     school_class.save()
     Membership.objects.create(
         school_class=school_class,
@@ -133,6 +139,9 @@ def enrol(
     Who has an enrolment keeps it, in whatever role; one that waited for an answer is taken by a
     code or a link. The caller holds the class's row.
     """
+    check_joinable(school_class)
+    if user.is_authenticated and user.is_simulated:
+        raise Refused("A simulated student cannot join another class.")
     if school_class.archived:
         raise Refused("This class is archived. Nobody can join it any more.")
     if not is_somebody(user):
@@ -265,6 +274,8 @@ def check_an_instructor_stays(membership: Membership) -> None:
         and membership.agreed_at is not None
         and not others.exists()
     ):
+        if membership.school_class.is_sample:
+            raise Refused("A sample class needs its instructor. Remove the sample class first.")
         raise Refused(
             "This is the only instructor of the class. Make somebody else an instructor "
             "first, or archive the class."
@@ -274,6 +285,7 @@ def check_an_instructor_stays(membership: Membership) -> None:
 @transaction.atomic
 def replace_code(school_class: SchoolClass, expires_at: Any = None) -> None:
     held = lock(school_class.pk)
+    check_joinable(held)
     held.join_code, held.code_expires_at = codes.new_code(), expires_at
     held.save()
 

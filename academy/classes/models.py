@@ -40,6 +40,8 @@ class SchoolClass(models.Model):
     # Whether its staff see which items of the plan are done. The database's default is for the
     # classes that began when progress was private.
     shows_progress = models.BooleanField(default=True, db_default=False, editable=False)
+    # Its students are simulated, and nothing in it affects anybody else (`academy.sample_class`).
+    is_sample = models.BooleanField(default=False, db_default=False, editable=False)
 
     class Meta:
         verbose_name = "class"
@@ -52,7 +54,10 @@ class SchoolClass(models.Model):
                 condition=Q(opens_on__isnull=True)
                 | Q(closes_on__isnull=True)
                 | Q(opens_on__lte=F("closes_on")),
-            )
+            ),
+            models.UniqueConstraint(
+                fields=["created_by"], condition=Q(is_sample=True), name="one_sample_each"
+            ),
         ]
 
     def __str__(self) -> str:
@@ -66,6 +71,11 @@ class SchoolClass(models.Model):
     def file_name(self) -> str:
         """What files of the class begin with."""
         return re.sub(r"[^a-z0-9]+", "-", self.name.lower()).strip("-") or f"class-{self.pk}"
+
+    @property
+    def sample_prefix(self) -> str:
+        """Begins the names of a sample's accounts and the ids of its questions."""
+        return f"sample_{self.pk}_"
 
     @cached_property
     def _names(self) -> dict[int, str]:

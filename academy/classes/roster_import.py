@@ -128,7 +128,7 @@ def planned(row: Row, user: Any, known: Known) -> Plan:
             text="This is a guest, whose account may be gone in a month. Ask them to sign up "
             "first.",
         )
-    if not user.is_active:
+    if not user.is_active or user.is_simulated:
         return Plan(row=row, kind="refused", text="This account is switched off.")
     text = "Is asked to join as student."
     if user.pk in known.removed:
@@ -220,6 +220,7 @@ def apply(school_class: SchoolClass, rows: Sequence[Row]) -> dict[str, int]:
     kind. Raises Refused.
     """
     held = members.lock_open(school_class.pk)
+    members.check_joinable(held)
     plans = plan(held, rows)
     room = members.MEMBERS_MAX - held.memberships.count() - matching.waiting(held).count()
     if sum(one.kind in ("joins", "invites") for one in plans) > room:

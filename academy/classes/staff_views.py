@@ -149,7 +149,9 @@ def code(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, "The code is disabled. Nobody can join with it any more.")
         return redirect("classes:people", pk)
     form = CodeForm(found, request.POST)
-    if form.is_valid():
+    if found.is_sample:
+        messages.error(request, members.SAMPLE_IS_CLOSED)
+    elif form.is_valid():
         members.replace_code(found, form.cleaned_data["expires_at"])
         messages.success(request, "Created a new code. The old one no longer works.")
     else:

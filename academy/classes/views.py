@@ -101,7 +101,7 @@ def school_class(request: HttpRequest, pk: int) -> HttpResponse:
     if may.manage and not found.archived:
         page |= {
             "matches": len(matching.guesses(found)),
-            "steps": find_next_steps(found),
+            "steps": None if found.is_sample else find_next_steps(found),
             "code": spelled(found.join_code) if found.join_code else "",
         }
     return render(request, "classes/overview.html", page)

@@ -33,7 +33,9 @@ def is_graded(slug: str) -> bool:
     """A deadline is not enough to open it, because an extension can follow until the class ends."""
     asking = Question.objects.filter(versions__spec__slug__in=sorted(list_related(slug)))
     uids, now = set(asking.values_list("uid", flat=True)), policy.now()
-    schedules = QuizSchedule.objects.filter(school_class__archived_at=None, ungraded_at=None)
+    schedules = QuizSchedule.objects.filter(
+        school_class__archived_at=None, school_class__is_sample=False, ungraded_at=None
+    )
     current = schedules.filter(
         Q(school_class__closes_on=None)
         | Q(school_class__closes_on__gte=now.date())

@@ -195,6 +195,7 @@ def keep_student_number(school_class: SchoolClass, user: User, person: Person) -
 
 @transaction.atomic
 def connect(course: Course, school_class: SchoolClass) -> None:
+    members.check_joinable(school_class)
     held = Course.objects.select_for_update(no_key=True).get(pk=course.pk)
     if held.school_class is not None:
         raise Refused(f"{course} is already connected to a class.")

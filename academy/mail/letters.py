@@ -37,7 +37,8 @@ def addressed() -> QuerySet[Membership]:
     domain `.invalid` is reserved for addresses that are none, as simulated students have.
     """
     address = Coalesce(NullIf("user__email", Value("")), "email", output_field=EmailField())
-    present = Membership.objects.agreed().filter(user__is_active=True).annotate(address=address)
+    real = Membership.objects.agreed().filter(user__is_active=True, school_class__is_sample=False)
+    present = real.annotate(address=address)
     return present.exclude(address="").exclude(address__endswith=".invalid")
 
 

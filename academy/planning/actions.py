@@ -110,7 +110,9 @@ def list_grading_notes(school_class: SchoolClass, entries: Sequence[Entry]) -> l
     """Notes for the instructor about the entries that have just become graded."""
     names = [entry.name for entry in entries if entry.kind == "quiz"]
     closing = school_class.quiz_schedules.filter(quiz__name__in=names, practice_open=False)
-    closed = describe_closed_practice(Quiz.objects.filter(schedules__in=closing))
+    closed = describe_closed_practice(
+        Quiz.objects.filter(schedules__in=closing, schedules__school_class__is_sample=False)
+    )
     notes = (*describe_rules(school_class, entries), closed, *list_twins(school_class, entries))
     graded = [name_quiz(editing.name_line(entry)) for entry in entries]
     public = describe_public_solutions(Quiz.objects.filter(name__in=graded))

@@ -109,6 +109,8 @@ def copy(
 ) -> SchoolClass:
     """The new class, whose only member is `user`. Raises Refused."""
     source = members.lock(source.pk)
+    if source.is_sample:
+        raise Refused("A sample class cannot be copied. Create a class of your own instead.")
     same = SchoolClass.objects.filter(created_by=user, name=name, opens_on=opens_on)
     if same.filter(archived_at=None).exists():  # the form was sent twice
         raise Refused(

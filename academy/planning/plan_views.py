@@ -186,7 +186,7 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     if entry.kind in ("page", "lesson") and not is_built_in(entry.lesson):
         lesson = Lesson.objects.filter(number=entry.lesson).first()
         page["own_lesson"] = lesson if rights.may_publish(request.user, lesson) else None
-    if entry.kind == "quiz" and not entry.schedule:
+    if entry.kind == "quiz" and not entry.schedule and not found.is_sample:
         page["closed_practice"] = describe_closed_practice(Quiz.objects.filter(name=entry.name))
     return show_form(request, "item", page | {"title": entry.label})
 

@@ -32,7 +32,7 @@ WITH firsts AS (
   JOIN lessons_questionversion v ON v.id = i.question_version_id
   JOIN accounts_user u ON u.id = a.user_id
   LEFT JOIN quizzes_responseevent r ON r.item_id = i.id AND r.kind = '{ResponseEvent.Kind.FINAL}'
-  WHERE v.question_id = %(question)s AND a.state = ANY(%(over)s)
+  WHERE v.question_id = %(question)s AND a.state = ANY(%(over)s) AND NOT u.is_simulated
     AND CASE WHEN %(is_practice)s
       THEN a.school_class_id IS NULL AND NOT u.is_staff AND r.answer <> 'null'
       ELSE a.school_class_id IS NOT NULL AND (a.school_class_id, a.quiz_id) NOT IN (

@@ -33,6 +33,7 @@ def select_published(question: Question) -> QuerySet[Quiz]:
 
 def list_schedules(question: Question, user: Any) -> list[QuizSchedule]:
     schedules = QuizSchedule.objects.filter(
-        quiz__in=select_quizzes(question.uid), school_class__in=managed_by(user)
+        quiz__in=select_quizzes(question.uid),
+        school_class__in=managed_by(user).filter(is_sample=False),
     )
     return list(schedules.select_related("quiz", "school_class").order_by("-pk"))

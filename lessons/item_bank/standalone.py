@@ -30,6 +30,11 @@ def add_questions(owner: Any, questions: Sequence[model.Question]) -> list[str]:
         question_store.parse_question(f"q_{secrets.token_hex(6)}", question.source)
         for question in questions
     ]
+    store_new(owner, named)
+    return [question.uid for question in named]
+
+
+def store_new(owner: Any, named: Sequence[model.Question]) -> None:
     Question.objects.bulk_create(
         Question(
             uid=question.uid, type=question.type, owner=owner, stands_alone=True, is_private=True
@@ -37,7 +42,6 @@ def add_questions(owner: Any, questions: Sequence[model.Question]) -> list[str]:
         for question in named
     )
     question_store.store_questions(None, named)
-    return [question.uid for question in named]
 
 
 @transaction.atomic
@@ -62,7 +66,12 @@ def delete_unused(owner: Any) -> None:
     """Deletes the owner's questions that no colleague, exam or attempt needs."""
     asked = {uid for quiz in Quiz.objects.only("slots") for uid in quiz.uids}
     own = Question.objects.filter(Q(is_shared=False) | Q(is_withdrawn=True), owner=owner)
-    for question in own.exclude(uid__in=asked):
+    delete_questions(own.exclude(uid__in=asked))
+
+
+def delete_questions(questions: QuerySet[Question]) -> None:
+    """Leaves those that an attempt or a regrade refers to."""
+    for question in questions:
         with suppress(ProtectedError), transaction.atomic():
             Question.objects.filter(pk=question.pk).update(current=None)
             question.versions.all().delete()

@@ -30,7 +30,7 @@ def named(name: str) -> str:
 
 
 def real_classes() -> int:
-    return SchoolClass.objects.exclude(name__startswith=PREFIX).count()
+    return SchoolClass.objects.filter(is_sample=False).exclude(name__startswith=PREFIX).count()
 
 
 @transaction.atomic

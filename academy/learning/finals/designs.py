@@ -32,7 +32,10 @@ def find_judgement(summary: Summary) -> Judgement | None:
     """
     path = summary.path
     still_open = closing.select_open(
-        QuizSchedule.objects.filter(school_class__archived_at=None, ungraded_at=None), path.now
+        QuizSchedule.objects.filter(
+            school_class__archived_at=None, school_class__is_sample=False, ungraded_at=None
+        ),
+        path.now,
     )
     is_released = Q(kind=Judgement.Kind.MARK, item__attempt__in=mastery.seen(path.user))
     is_released &= ~Q(item__attempt__quiz__in=still_open.values("quiz"))

@@ -46,7 +46,7 @@ def connect(request: HttpRequest, pk: int) -> HttpResponse:
         raise PermissionDenied
     if course.school_class_id is not None:
         return redirect("lti:courses", course.school_class_id)
-    classes = managed_by(user).filter(archived_at=None)
+    classes = managed_by(user).filter(archived_at=None, is_sample=False)
     is_new = request.method == "POST" and "class" not in request.POST
     form = ClassForm(
         request.POST if is_new else None,

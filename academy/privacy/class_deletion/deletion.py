@@ -1,4 +1,4 @@
-"""Deletes an archived class with all its records, in one transaction.
+"""Deletes an archived class or a sample with all its records, in one transaction.
 
 The locks are taken in the order that `academy.privacy.erasure` describes. At the commit, the
 gradebook's trigger checks that the class is gone with its log.
@@ -22,6 +22,7 @@ from academy.privacy.class_deletion import export, records
 from academy.privacy.class_deletion.records import select_rows
 from academy.quizzes.regrades import class_keys
 from academy.site.refusals import Refused
+from lessons.item_bank import standalone
 from lessons.models import Quiz
 
 NOT_ARCHIVED = "Only an archived class can be deleted."
@@ -50,15 +51,19 @@ def delete_class(pk: int) -> None:
         school_class = members.lock(pk)
     except SchoolClass.DoesNotExist:
         return
-    if not school_class.archived:
+    if not (school_class.is_sample or school_class.archived):
         raise Refused(NOT_ARCHIVED)
-    if not export.is_exported(school_class):
+    if not (school_class.is_sample or export.is_exported(school_class)):
         raise Refused(NOT_EXPORTED)
     for model in ("quizzes.Attempt", "classes.Membership"):
         erasure.hold(select_rows(school_class, model).select_for_update())
     record_deletion(school_class)
     with disable_auditlog():  # it would copy every deleted row into the trail
+        members.archive(school_class)  # the trigger demands it of a sample too
         delete_records(school_class)
+        if school_class.is_sample:
+            records.select_simulated_students(school_class).delete()
+            standalone.delete_questions(records.select_sample_questions(school_class))
 
 
 def record_deletion(school_class: SchoolClass) -> None:

@@ -15,6 +15,7 @@ from academy.jobs.models import Job
 from academy.mail.models import Message
 from academy.privacy import erasure
 from labs.models import Run
+from lessons.models import Question
 
 VIA_ITEM = "item__attempt__school_class"
 # The path to the class, for the models that have no `school_class` of their own.
@@ -96,6 +97,15 @@ def select_former_students(school_class: SchoolClass) -> QuerySet[User]:
         has_marks |= Q(pk__in=select_rows(school_class, model).values("user"))
     pseudonym = f"^{erasure.PSEUDONYM.pattern}$"
     return User.objects.filter(has_marks, is_active=False, username__regex=pseudonym)
+
+
+def select_simulated_students(sample: SchoolClass) -> QuerySet[User]:
+    """Includes those whom the instructor has removed from the class."""
+    return User.objects.filter(is_simulated=True, username__startswith=sample.sample_prefix)
+
+
+def select_sample_questions(sample: SchoolClass) -> QuerySet[Question]:
+    return Question.objects.filter(stands_alone=True, uid__startswith=sample.sample_prefix)
 
 
 def count_records(school_class: SchoolClass) -> dict[str, int]:

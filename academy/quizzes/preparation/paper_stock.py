@@ -35,6 +35,7 @@ def select_upcoming() -> QuerySet[QuizSchedule]:
         quiz__task="",
         ungraded_at=None,
         school_class__archived_at=None,
+        school_class__is_sample=False,
     )
     return online.filter(opens, lasts).distinct().select_related("quiz").order_by()
 

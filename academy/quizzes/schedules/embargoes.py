@@ -101,6 +101,7 @@ def schedules(at: datetime) -> QuerySet[QuizSchedule]:
     rows = QuizSchedule.objects.filter(
         Q(practice_open=False) | Q(quiz__is_exam=True),
         school_class__archived_at=None,
+        school_class__is_sample=False,
         ungraded_at=None,
         quiz__task="",
     )
@@ -114,7 +115,9 @@ def schedules(at: datetime) -> QuerySet[QuizSchedule]:
 
 @compile_once
 def list_exams() -> QuerySet[Quiz]:
-    taken = QuizSchedule.objects.filter(quiz=OuterRef("pk"), school_class__archived_at=None)
+    taken = QuizSchedule.objects.filter(
+        quiz=OuterRef("pk"), school_class__archived_at=None, school_class__is_sample=False
+    )
     return Quiz.objects.filter(Q(is_asked=True) | Exists(taken), is_exam=True).order_by()
 
 

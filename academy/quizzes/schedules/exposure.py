@@ -77,7 +77,9 @@ def counted(quiz: Quiz, school_class: SchoolClass) -> Any:
     told = practice & (Q(attempt__state__in=OVER) | Q(Exists(checked)))
     items = AttemptItem.objects.filter(question_version__question__uid__in=quiz.uids)
     asked = items.filter(
-        attempt__user__is_staff=False, question_version__question__current__has_fixed_key=True
+        attempt__user__is_staff=False,
+        attempt__user__is_simulated=False,
+        question_version__question__current__has_fixed_key=True,
     )
     todays = Q(question_version=F("question_version__question__current"))
     return (

@@ -24,7 +24,9 @@ def of(quiz: Quiz, asker: Any = None, change: Change | None = None) -> list[str]
     """One text for each class that is not archived. Without an `asker` it may end up in a log, so
     it names the class and no students.
     """
-    rows = quiz.schedules.filter(school_class__archived_at=None).select_related("school_class")
+    rows = quiz.schedules.filter(
+        school_class__archived_at=None, school_class__is_sample=False
+    ).select_related("school_class")
     return [f"{predict_effect(one, change)} {told(one, asker)}".lstrip() for one in rows]
 
 
