@@ -105,6 +105,14 @@ class Entry:
         return self.item.name
 
     @property
+    def is_reading(self) -> bool:
+        return self.kind in ("page", "lesson") or self.follows_page
+
+    @property
+    def is_exam(self) -> bool:
+        return self.schedule is not None and self.schedule.quiz.is_exam
+
+    @property
     def label(self) -> str:
         return label_material(self.kind, self.title)
 
@@ -145,11 +153,8 @@ class TermWeek:
             if entry.minutes and not (entry.item.is_optional or entry.is_missing)
         ]
         minutes: Counter[str] = Counter()
-        for entry in [entry for entry in work if entry.kind not in TASKS] or work:
-            is_reading = entry.kind in ("page", "lesson") or (
-                entry.follows_page and not entry.schedule
-            )
-            minutes[entry.lesson_title if is_reading else entry.title] += entry.weekly_minutes
+        for entry in [entry for entry in work if entry.is_reading or entry.is_exam] or work:
+            minutes[entry.lesson_title if entry.is_reading else entry.title] += entry.weekly_minutes
         least = min(max(minutes.values(), default=0), TOPIC_SHARE_MIN * minutes.total())
         main = {subject for subject, count in minutes.most_common(3) if count >= least}
         return " · ".join(subject for subject in minutes if subject in main)
