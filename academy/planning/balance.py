@@ -19,7 +19,9 @@ from lessons.routes.steps import Step, count_minutes, name_page
 
 Weeks = list[list[Step]]
 # Each is as bad as one week that misses the mean by this share.
-SPLIT_LESSON_COST, MIXED_WEEK_COST, NO_READING_COST = 0.3, 0.83, 0.85
+SPLIT_LESSON_COST, MIXED_WEEK_COST = 0.3, 0.83
+# The same as a share of the mean reading, so that a practical route gets more project weeks.
+NO_READING_COST = 2.5
 SITTING_MINUTES_MAX = 60  # a task of this length is never spread over weeks
 LIMIT_GROWTH = 1.1
 
@@ -40,7 +42,9 @@ def divide_steps(steps: Sequence[Step], week_count: int, course: Course = ()) ->
 def measure_cost(weeks: Weeks, mean: float) -> float:
     without_reading = sum(all(step.kind in TASKS for step in week) for week in weeks)
     unevenness = sum((count_required_minutes(week) - mean) ** 2 for week in weeks)
-    return unevenness + without_reading * (NO_READING_COST * mean) ** 2
+    reading = [step for week in weeks for step in week if step.kind not in TASKS]
+    mean_reading = count_required_minutes(reading) / len(weeks)
+    return unevenness + without_reading * (NO_READING_COST * mean_reading) ** 2
 
 
 def starts_optional(step: Step) -> bool:

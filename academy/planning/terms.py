@@ -42,7 +42,7 @@ WEEK = timedelta(days=7)
 DUE_TIME = time(23, 59)
 NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|midterm|final|test|challenges?)\b", re.IGNORECASE)
 STATUSES = ("required", "optional", "graded")
-TOPIC_SHARE_MIN = 0.2  # of a week's minutes, for a further subject in its title
+TOPIC_SHARE_MIN = 0.3  # of a week's minutes, for a further subject in its title
 SCHEDULES = "quizzes_quizschedule WHERE school_class_id = %(school_class)s"
 ITEMS = "planning_item WHERE plan_id = %(plan)s"
 PLAN_VERSION = shared_rows.write_version_query(  # of every row that `read_plan` reads
