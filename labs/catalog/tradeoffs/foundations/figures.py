@@ -7,7 +7,7 @@ from labs.catalog.tradeoffs.foundations.fleet import SIZES, RushExperiment
 from labs.catalog.tradeoffs.foundations.moves import BAD_DAY, QUOTAS, SERVERS, SIZE
 from labs.engine.actions import at
 from labs.engine.events import NoteEvent
-from labs.engine.figures import Figure, toggle
+from labs.engine.figures import Figure, click, toggle
 from labs.engine.goals import Challenge, NoteGoal
 from labs.engine.simulation import Simulation
 
@@ -153,5 +153,8 @@ HEADROOM = Challenge(
     solution=(SERVERS.at(2, 4), SIZE.at(3, 10), at(4, "crash", node="s1")),
     near_miss=(SERVERS.at(2, 6), at(4, "crash", node="s1")),
     figure="fleet",
-    controls=FLEET_CONTROLS,
+    controls=(
+        *FLEET_CONTROLS,
+        click("power", "node", "Click a server to stop or start it.", "crash", "restart"),
+    ),
 )
