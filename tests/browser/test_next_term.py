@@ -68,7 +68,8 @@ def test_a_term_is_graded_and_copied_into_summer_time(page, live_site, school):
     page.get_by_label("Scale").fill("A 90\nB 80\nF 0")
     press(page, "Save the scale")
 
-    press(page, "Grades", "link")
+    with page.expect_navigation():
+        page.get_by_label("Class tabs").get_by_text("Grades").click()
     page.locator("select[name=section]").select_option(label="Monday")
     press(page, "Find")
     expect(page.locator(".grades tbody th a")).to_have_text(["Zoë Adler", "Émile Éluard"])
