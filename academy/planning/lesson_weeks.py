@@ -36,7 +36,9 @@ def build_offer(user: Any, lesson: Lesson) -> dict[str, Any]:
     if not (is_own and may_open_classes(user)):
         return {}
     taught = holds.select_instructors().filter(user=user).values("school_class")
-    classes = SchoolClass.objects.filter(pk__in=taught, archived_at=None).order_by("-pk")
+    classes = SchoolClass.objects.filter(pk__in=taught, archived_at=None).order_by(
+        "is_sample", "-pk"
+    )
     items = select_items().filter(number=lesson.number)
     week_ids = set(items.values_list("week", flat=True))
     planned, choices = [], []

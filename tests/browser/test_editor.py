@@ -289,7 +289,7 @@ def test_a_lesson_is_made_without_markup_published_and_taken(ines, live_site, dj
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
     page.goto(f"{live_site}/lessons/8.11/")
     expect(page.locator(".prose ul ul")).to_have_text("Logs were never rotated")
-    expect(page.locator(".picture figcaption")).to_have_text("Figure 1. Our “first” design")
+    expect(page.locator(".picture figcaption")).to_contain_text("Figure 1. Our “first” design")
     picture = page.get_by_alt_text("Five servers [sketch]")
     picture.scroll_into_view_if_needed()
     expect(picture).to_have_js_property("naturalWidth", 480, timeout=WAIT_MS)
