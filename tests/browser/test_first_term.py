@@ -152,8 +152,9 @@ def plan_the_term(instructor, photograph):
     expect(instructor.week(3)).to_contain_text("Lab: The ticket office")
     for box in page.locator(".plan-week").get_by_role("checkbox", name="and distance").all():
         box.check()
+    page.locator('[data-key="incident:five-minutes"]').get_by_role("checkbox").check()
     instructor.choose("Optional")
-    instructor.is_told("Made 2 items optional.")
+    instructor.is_told("Made 3 items optional.")
     photograph(page, "plan", 640)
 
 
