@@ -13,14 +13,12 @@ from django.utils.text import Truncator
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from academy.learning.paths import find_path
 from academy.quizzes.attempts import endings
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.attempts import asks
 from academy.quizzes.pages.drafts import item_of
 from academy.studio import board, briefs, estimates, gallery_entries, judgements
 from academy.studio.models import Design, Judgement
-from academy.studio.taught import list_untaught
 from academy.studio.workspaces import Workspace, in_workspace
 from labs.pages.cards import Card, in_course_order
 
@@ -127,10 +125,7 @@ def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         page["sheet"] = estimates.sheet(found.estimate)
     if workspace.can_change:
         page |= judgement_context(workspace) | sharing_context(request, workspace)
-    page["board"] = board.data(workspace)
-    if workspace.can_change:
-        page["board"]["palette"]["folded"] = list_untaught(find_path(request), workspace.task.brief)
-    return render(request, "studio/design.html", page)
+    return render(request, "studio/design.html", page | {"board": board.data(workspace)})
 
 
 def sharing_context(request: HttpRequest, workspace: Workspace) -> dict[str, Any]:

@@ -120,6 +120,7 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     def tap(name, within=page):
         within.get_by_role("button", name=name, exact=True).tap()
 
+    expect(page.get_by_role("button", name="Add Functions")).to_be_hidden()
     tap("Clients", outline)
     for part in ("Load balancer", "Service", "Cache", "Database"):
         tap(f"Add {part}")

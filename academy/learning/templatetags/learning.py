@@ -11,8 +11,10 @@ from academy.learning import reviews
 from academy.learning.agendas import Agenda, Assignment, find_agenda, group_work, list_graded_next
 from academy.learning.paths import Turn, find_path
 from academy.learning.summaries import KINDS, Summary, sum_up_route
+from academy.learning.taught import list_untaught
 from academy.quizzes.models import Attempt
 from academy.quizzes.pages.presentation import Row
+from labs.catalog.studio.brief import Brief
 from lessons.content.pages import Page, label_page
 from lessons.content.route_lines import Kind, Line
 from lessons.course.outlines import load_open_shape
@@ -126,3 +128,10 @@ register.filter(group_work)
 def show_graded_next(shown: Agenda | list[Agenda]) -> dict[str, Any]:
     listed = [shown] if isinstance(shown, Agenda) else shown
     return {"agendas": listed, "graded_next": list_graded_next(listed)}
+
+
+@register.simple_tag(takes_context=True)
+def fold_untaught(context: Any, board: dict[str, Any], brief: Brief) -> dict[str, Any]:
+    """Returns the data of a studio's board, with what the route has not taught folded away."""
+    folded = list_untaught(find_path(context.request), brief)
+    return board | {"palette": board["palette"] | {"folded": folded}}

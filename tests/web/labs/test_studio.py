@@ -25,6 +25,7 @@ from labs.models import Run
 from labs.replay import sweeps
 from labs.runs import files as run_files
 from labs.studio import library
+from labs.studio.verdict import split_why
 from lessons.publishing import revisions
 from tests.exercise_cases import play
 from tests.quiz_source import quiz_of
@@ -330,3 +331,10 @@ def test_only_its_maker_names_an_exhibit(gallery, hers, as_user, person, alice, 
     hers.post(url)
     Membership.objects.filter(user=bob).delete()
     assert not Exhibit.objects.exists()
+
+
+def test_what_ifs_are_separated_from_the_measurements_of_a_stored_verdict():
+    why = "It stores 3 GB. With 2 of its 4 machines, “A rush” fails. The p99 was 900 ms."
+    measured, what_if = split_why(why)
+    assert measured == "It stores 3 GB."
+    assert what_if.startswith("With 2 of its 4 machines, “A rush” would fail.")
