@@ -153,7 +153,7 @@ def read_choices(form: Mapping[str, Any], variant: Variant) -> PostMortem:
         "cause": len(incident.causes),
         "fix": len(incident.fixes),
     }
-    if any(form.get(name) not in map(str, range(count)) for name, count in counts.items()):
+    if any(form.get(name, "") not in map(str, range(count)) for name, count in counts.items()):
         raise ParameterError("Choose an answer to each of the three questions.")
     return PostMortem(
         trigger=int(form["trigger"]),

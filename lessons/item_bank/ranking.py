@@ -82,7 +82,7 @@ def rank_candidates(
     offered = Counter(slug for candidate in free for slug in candidate.version.concepts)
     offered += count_dependants()
     parts = Counter(candidate.part for candidate in chosen)
-    sizes = Counter(candidate.part for candidate in (*free, *chosen))
+    sizes = parts + Counter(candidate.part for candidate in free)
     mean_size = sizes.total() / max(1, len(sizes))
     types = Counter(candidate.question.type for candidate in chosen)
     difficulties = Counter(candidate.question.difficulty for candidate in chosen)

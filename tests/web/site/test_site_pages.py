@@ -248,24 +248,23 @@ def test_narrow_screens_have_a_menu_with_all_the_bar_leaves_out(client, as_user,
     ]
     own = re.search(menu, as_user(alice).get("/").content.decode(), re.S)[0]
     listed = [
+        "/classes/",
         "/labs/",
         "/exercises/",
         "/studio/",
         "/on-call/",
         "/concepts/",
         "/path/",
-        "/path/review/",
         "/progress/",
-        "/quizzes/",
-        "/runs/",
-        "/classes/",
         "/calendar/",
-        "/accounts/tokens/",
         "/accounts/data/",
-        "/accounts/password/change/",
-        "/accounts/2fa/",
     ]
     assert re.findall(r'href="([^"]+)"', own) == listed
+    pages = as_user(alice).get("/progress/").text + as_user(alice).get("/accounts/data/").text
+    assert set(re.findall(r'href="([^"]+)"', pages)) >= {
+        *("/path/review/", "/quizzes/", "/runs/"),
+        *("/accounts/tokens/", "/accounts/password/change/", "/accounts/2fa/"),
+    }
 
 
 # --- how large a request may be ---

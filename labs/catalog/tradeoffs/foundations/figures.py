@@ -19,6 +19,7 @@ FLEET_CONTROLS = (
 FIGURES = (
     Figure(
         name="fleet",
+        picture="rented-servers",
         title="Lose a server",
         task="Stop a server. Can the others serve everybody, within the budget?",
         alt="Orders travel from customers to servers, where they queue. A full queue turns "
