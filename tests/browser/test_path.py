@@ -31,7 +31,13 @@ def test_the_story_on_the_home_page_ends_at_the_first_step(page, live_site):
     page.locator(".guide-strip").get_by_role("button", name="Next").click(timeout=30_000)
     page.get_by_role("slider", name="Servers").press("ArrowRight")
     expect(page.locator(".guide-strip")).to_contain_text("Three medium servers", timeout=30_000)
-    page.locator(".guide-strip").get_by_role("link", name="Start the course").click()
+    strip = page.locator(".guide-strip")
+    expect(strip.get_by_role("link", name="Start the course")).to_be_visible()
+    height = strip.bounding_box()["height"]
+    page.get_by_role("slider", name="Servers").press("ArrowRight")
+    expect(strip).to_be_hidden()
+    assert page.locator(".figure-task").bounding_box()["height"] == pytest.approx(height, abs=1)
+    page.locator("lab-run").get_by_role("link", name="Start the course").click()
     expect(page).to_have_url(re.compile(r"/lessons/8\.0/page/"))
 
 

@@ -47,6 +47,7 @@ export class GuideStrip {
   /** `guide` is null where nothing is left to guide. */
   show(guide) {
     const hadFocus = this.element.contains(document.activeElement);
+    if (!guide && !this.element.hidden) this.handOverToTask();
     this.element.hidden = !guide;
     const isIntroducing = Boolean(guide?.isOwn) && !this.lab.dataset.figure;
     this.pause.hidden = !isIntroducing;
@@ -65,6 +66,14 @@ export class GuideStrip {
     this.buttons.replaceChildren(...buttons);
     if (hadFocus && !this.element.contains(document.activeElement))
       this.element.focus({ preventScroll: true });
+  }
+
+  /** The task takes the strip's height and link, because a drag can be what ends the guide. */
+  handOverToTask() {
+    const task = this.lab.querySelector(".figure .figure-task");
+    if (!task || this.lab.classList.contains("introducing")) return;
+    task.style.minHeight = `${this.element.offsetHeight}px`;
+    if (!task.querySelector("a")) task.append(...this.buttons.querySelectorAll("a"));
   }
 
   /** The picture learns what the step waits for, and is framed while it shows a reached goal. */

@@ -110,7 +110,8 @@ function drawScore(scene, view, area, score) {
   const { scores, before, is_over } = readRound(view);
   const [value, earlier, limit] = [scores, before, findLimits(view)].map((all) => all[score.name]);
   const [{ x, y }, isTall] = [centre(area), area.height > 100];
-  const tone = value > limit ? "bad" : is_over && value <= limit ? "ok" : undefined;
+  const isFinal = is_over && !(score.isLate && !value);
+  const tone = value > limit ? "bad" : isFinal && value <= limit ? "ok" : undefined;
   const sign = tone ? { ok: "✓ ", bad: "✕ " }[tone] : "";
   const remarks = [
     ...(limit === undefined ? [] : [`goal: ${limit ? "≤ " : ""}${formatScore(score, limit)}`]),
