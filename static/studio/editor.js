@@ -114,30 +114,46 @@ export class Editor extends EventTarget {
    * Otherwise it stands alone near `place`. Requests go along `axis`.
    */
   add(part, place, axis) {
-    const { design, single, palette } = this;
+    const { design, single } = this;
     const entry = this.findEntry(part);
+    const caller = this.findCaller(part);
     if (entry) this.insert(part, entry);
-    else if (single?.part && mayAsk(palette, single, { part: part.name })) {
-      const behind = { ...single, [axis]: single[axis] + PITCH[axis] };
+    else if (caller) {
+      const behind = { ...caller, [axis]: caller[axis] + PITCH[axis] };
       const free = axis === "x" ? clearOf([behind], design.boxes, "y")[0] : this.findRoom(behind);
-      const [next, id] = this.withPart(design, part, free, single);
-      const words = `Added ${part.title} behind ${edits.nameOf(single)}.`;
-      this.commit(edits.withWire(next, single.id, id), words, { selection: [id] });
+      const [next, id] = this.withPart(design, part, free, caller);
+      const words = `Added ${part.title} behind ${edits.nameOf(caller)}.`;
+      this.commit(edits.withWire(next, caller.id, id), words, { selection: [id] });
     } else if (this.fitsInto(single, part)) this.insert(part, single);
     else this.drop(part, clearOf([place], design.boxes)[0]);
   }
 
+  /** The selected box if it can call the part, or else the only service that calls that box. */
+  findCaller(part) {
+    const { design, single, palette } = this;
+    if (!single?.part) return undefined;
+    const callers = design.wires
+      .filter(({ target }) => target === single.id)
+      .map(({ source }) => this.find(source));
+    const services = callers.filter((box) => box?.part === "service");
+    const candidates = services.length === 1 ? [single, ...services] : [single];
+    return candidates.find((box) => mayAsk(palette, box, { part: part.name }));
+  }
+
   /**
    * Clients call only one address, so a balancer or a rate limiter belongs in their wire, whichever
-   * of its ends is selected.
+   * of its ends is selected. The first one goes there without a selection too.
    */
   findEntry(part) {
     const { design, single } = this;
     if (!PROXIES.includes(part.name)) return undefined;
+    const isFirst = !single && !design.boxes.some((box) => PROXIES.includes(box.part));
     const isEntry = ({ source, target }) =>
       this.find(source)?.part === "people" &&
       this.find(target)?.part !== "objects" &&
-      (source === single?.id || (target === single?.id && !PROXIES.includes(single.part)));
+      (isFirst ||
+        source === single?.id ||
+        (target === single?.id && !PROXIES.includes(single.part)));
     return design.wires.find((wire) => isEntry(wire) && this.fitsInto(wire, part));
   }
 

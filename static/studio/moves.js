@@ -29,7 +29,7 @@ export const MOVES = {
         return single?.id === "people"
           ? ["Press Load balancer. It goes into the clients' wire.", "[data-part=balancer]"]
           : [
-              "One machine is overloaded, and more need a balancer. Select the Clients.",
+              "The shop needs more machines, behind a load balancer. Select the Clients.",
               select("people"),
             ];
       if (design.boxes.find(({ id }) => id === "shop")?.settings.machines >= 3) return undefined;

@@ -83,7 +83,7 @@ export class Sheet {
     const { editor } = this.board;
     const wires = editor.design.wires
       .filter(({ source }) => source === box?.id)
-      .map(({ id, target }) => [id, `Wire to ${nameOf(editor.find(target))}`]);
+      .map(({ id, target }) => [id, `Edit the wire to ${nameOf(editor.find(target))}`]);
     if (same(wires, this.listed)) return;
     this.listed = wires;
     this.wires.replaceChildren(

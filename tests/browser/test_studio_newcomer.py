@@ -45,15 +45,14 @@ def test_the_lesson_teaches_three_moves(phone, live_site):
     expect(words).to_contain_text("cannot reach its data", **SIMULATED)
 
     figure, words = begin("component")
-    select(figure, "people")
-    tap(figure, "Add Load balancer")
+    tap(figure, "Add Load balancer")  # before the clients are selected
     select(figure, "shop")
     figure.get_by_role("spinbutton", name="Machines").fill("3")
     expect(words).to_contain_text("It works", **SIMULATED)
 
     figure, words = begin("timeout")
     select(figure, "shop")
-    tap(figure, "Wire to Reviews")
+    tap(figure, "Edit the wire to Reviews")
     figure.get_by_role("spinbutton", name="Timeout").fill("300")
     expect(words).to_contain_text("Turn on Fallback")
     figure.get_by_role("checkbox", name="Fallback").tap()
@@ -68,14 +67,15 @@ def test_those_moves_solve_the_shop(phone, live_site):
     select(phone, "people")
     expect(phone.get_by_role("button", name="Add Functions")).to_be_hidden()
     tap(phone, "Add Service")
-    for part in ("Database", "Cache", "Outside provider"):
-        select(phone, "service")
+    for part in ("Database", "Outside provider", "Cache"):
         tap(phone, f"Add {part}")
+    view, zoom = (phone.locator(f".board-{name}").bounding_box() for name in ("viewport", "zoom"))
+    assert view["y"] + view["height"] <= zoom["y"] + 1
     select(phone, "people")
     tap(phone, "Add Load balancer")
     select(phone, "service")
     phone.get_by_role("spinbutton", name="Machines").fill("4")
-    tap(phone, "Wire to Outside provider")
+    tap(phone, "Edit the wire to Outside provider")
     expect(phone.get_by_label("Bulkhead")).to_be_hidden()
     phone.get_by_role("spinbutton", name="Timeout").fill("300")
     phone.get_by_role("checkbox", name="Fallback").tap()
