@@ -162,10 +162,6 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
             )
         ):
             drafts.save_draft(lesson, request.user, new_form.write_source(), base=0, saves=None)
-            messages.success(
-                request,
-                f"Created lesson {lesson.number} as a draft. Readers see it after you publish it.",
-            )
             return redirect("admin:lessons_lesson_change", lesson.pk)
         if new_form.is_valid():
             new_form.add_error("number", "Somebody has just begun a lesson with this number.")

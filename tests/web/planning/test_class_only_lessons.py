@@ -244,7 +244,7 @@ def test_a_new_lesson_is_held_back_until_a_publisher_chooses_otherwise(
     form = staff.get(editor).context["form"].initial | {"source": lesson_source()}
     fields = {name: value for name, value in form.items() if value is not None}
     published = staff.post(editor, fields | {"action": "publish"}, follow=True)
-    assert "once their class’s plan contains it" in published.text
+    assert "from its week or date in their class’s plan" in published.text
     choice = reverse("admin:lessons_lesson_audience", args=[Lesson.objects.get().pk])
     assert choice in published.text
     as_user(alice).post(choice, {"audience": "everyone"})
