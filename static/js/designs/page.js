@@ -87,7 +87,10 @@ if (judgement) {
   });
   board.addEventListener("design-saved", () => {
     if (!judgement.querySelector("script")) return;
-    htmx.ajax("GET", judgement.dataset.url, { source: judgement, target: judgement });
+    // Asking the judge again aborts this request, and htmx then rejects the promise.
+    htmx
+      .ajax("GET", judgement.dataset.url, { source: judgement, target: judgement })
+      .catch(() => {});
   });
   followJudge();
 }
