@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from lessons.item_bank import question_store, variant_picks
@@ -62,6 +62,27 @@ def deal_paper(
     if len(paper) < len(seeds):
         raise NotReady
     return paper
+
+
+def deal_final(seeds: Mapping[QuestionVersion, str]) -> dict[QuestionVersion, dict[str, Any]]:
+    """Deals variants for practice, because anybody can take a final, but prefers those that meet
+    their question's condition for marks. Raises what `deal_paper` does.
+    """
+    paper = deal_paper(seeds, Purpose.PRACTICE)
+    for version, seed in seeds.items():
+        question = question_store.load_question(version)
+        if version.has_fixed_key or not trials.read_marks_condition(question):
+            continue
+        if is_simulated(version):
+            paper[version] = variant_picks.pick_demanding(version, seed)
+        else:
+            wants = partial(is_for_practice, version)
+            paper[version] = deal_question(question, seed, wants, Purpose.MARKS)
+    return paper
+
+
+def is_for_practice(version: QuestionVersion, variant_id: str) -> bool:
+    return find_purpose(version.question, variant_id) == Purpose.PRACTICE
 
 
 def deal_unused(

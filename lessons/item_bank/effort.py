@@ -10,6 +10,7 @@ from lessons.questions import registry
 # Rules of thumb, which have not been measured with students.
 CHOICE_S = 60  # for one choice of a few; other types take a multiple of it
 WORKING_S = 50  # more if the answer must be worked out
+WORKING_EACH_S = 70  # instead, if each choice must be worked out by itself
 DIFFICULTY_FACTORS = {"easy": 0.75, "medium": 1, "hard": 1.5}
 POINT_S = 80
 
@@ -17,7 +18,8 @@ POINT_S = 80
 def estimate_time_s(version: QuestionVersion) -> float:
     question, kind = version.question, registry.type_of(version.question.type)
     is_worked_out = kind.skill == CALCULATION or not version.has_fixed_key
-    usual_s = CHOICE_S * kind.slowness + WORKING_S * is_worked_out
+    working_s = WORKING_EACH_S if question.type == "multiple" else WORKING_S
+    usual_s = CHOICE_S * kind.slowness + working_s * is_worked_out
     return usual_s * DIFFICULTY_FACTORS[question.difficulty]
 
 

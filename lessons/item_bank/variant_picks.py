@@ -64,6 +64,13 @@ def pick_ready(
     return {version: json.loads(dealt) for version, dealt in picked.items() if dealt}
 
 
+def pick_demanding(version: QuestionVersion, seed: str) -> dict[str, Any]:
+    """Picks a run for practice that meets the condition for marks, if the stock has one."""
+    runs = PreparedVariant.objects.filter(stock__version=version, purpose=Purpose.PRACTICE)
+    avoided = [run.digest for run in runs if not variant_stock.meets_condition(version, run.dealt)]
+    return pick_variants({version: seed}, Purpose.PRACTICE, avoided)[version]
+
+
 def pick_pinned(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any]:
     """Gives the same variant for the same seed, although the stock grows meanwhile."""
     pin, variants = [f"{purpose}/{seed}"], PreparedVariant.objects.filter(stock__version=version)

@@ -147,10 +147,13 @@ def choose_purpose(version: QuestionVersion, dealt: dict[str, Any]) -> str:
     """A spare stays out of practice, because an exam may have kept a version that deals it."""
     if find_purpose(version.question, dealt[VARIANT]["id"]) == Purpose.PRACTICE:
         return Purpose.PRACTICE
+    return Purpose.MARKS if meets_condition(version, dealt) else SPARE
+
+
+def meets_condition(version: QuestionVersion, dealt: dict[str, Any]) -> bool:
     with suppress(FormulaError):
-        if suits_marks(question_store.load_question(version), dealt):
-            return Purpose.MARKS
-    return SPARE
+        return suits_marks(question_store.load_question(version), dealt)
+    return False
 
 
 def store_variant(stock: VariantStock, dealt: dict[str, Any], is_public: bool) -> None:

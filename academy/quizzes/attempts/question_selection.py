@@ -116,7 +116,10 @@ def deal_items(
         version: derive_seed(attempt.seed, "item", version.question.uid) for version in versions
     }
     purpose = Purpose.PRACTICE if attempt.practice else Purpose.MARKS
-    dealt = dealing.deal_paper(seeds, purpose, used=used)
+    if attempt.final_of:
+        dealt = dealing.deal_final(seeds)
+    else:
+        dealt = dealing.deal_paper(seeds, purpose, used=used)
     for version in versions if attempt.final_of else ():
         if points := effort.override_points(version):
             dealt[version] = {**dealt[version], question_store.OWN_POINTS: points}

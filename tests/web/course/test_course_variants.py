@@ -29,6 +29,20 @@ def test_each_choice_has_feedback_of_its_own_in_every_known_variant():
             assert all(feedback) and len(set(feedback)) == len(feedback), uid
 
 
+def list_tips(variant):
+    """Lists what a student could pass on: the key, or which of the given values it repeats."""
+    key = next(answer for answer in variant.answers if answer.is_right)
+    values = variant.encode()["values"]
+    return {key.id or key.text, *(name for name in values if str(values[name]) == key.text)}
+
+
+def test_no_condition_for_marks_leaves_an_answer_that_is_always_right():
+    for uid, question in TEMPLATES.items():
+        template = registry.find_template(question)
+        if template.marks_condition:
+            assert not set.intersection(*map(list_tips, template.for_marks.known_good)), uid
+
+
 @pytest.mark.slow
 def test_the_course_passes_the_trials_that_an_import_leaves_out():
     assert course_files.problems(LESSONS, embeds.find_lab_info) == {}

@@ -249,3 +249,7 @@ def test_each_built_in_final_asks_about_every_lesson_of_its_route(alice):
         assert not (mix.lacks_reasoning or mix.has_excess_calculation), slug
         lessons = [candidate.part for candidate in paper]
         assert all(lessons.count(number) >= 2 for number in final.lessons), slug
+    final = papers.find_final(Path(alice), "essentials")
+    varied = [one for one in final.candidates if not one.can_be_memorised]
+    reasoned = [one.part for one in varied if one.skill == skills.REASONING]
+    assert [number for number in final.lessons if reasoned.count(number) < 3] == []

@@ -39,6 +39,11 @@ def deal_many(version, purpose):
     return [dealing.deal(version, str(seed), purpose)[VARIANT] for seed in range(30)]
 
 
+def measure_gap(variant):
+    """From the last entry that a quorum has to the first of the leader's own term."""
+    return variant["values"]["own"] - sorted(variant["values"]["ends"])[2]
+
+
 def stock_runs(version):
     stock = variant_stock.open_stock(version)
     for _ in range(20):
@@ -47,13 +52,12 @@ def stock_runs(version):
 
 
 @pytest.mark.quick
-def test_every_variant_for_marks_has_the_trap_and_practice_stays_as_it_was():
+def test_variants_for_marks_lie_on_both_sides_of_the_boundary_and_practice_stays_as_it_was():
     old = store(find_block("q-8-5-commit-index", without="for-marks"))
     new = store(find_block("q-8-5-commit-index"))
     marks, practice = deal_many(new, Purpose.MARKS), deal_many(new, Purpose.PRACTICE)
-    trap = "counting its replicas commits nothing"
-    assert {trap in variant["source"] for variant in marks} == {True}
-    assert {trap in variant["source"] for variant in practice} == {True, False}
+    assert set(map(measure_gap, marks)) == {0, 1}
+    assert set(map(measure_gap, practice)) == {-1, 0, 1, 2}
     assert practice == deal_many(old, Purpose.PRACTICE)
     assert {dealing.find_purpose(old.question, variant["id"]) for variant in marks} == {"marks"}
     assert is_rewording(old, new) and not question_changes.changes(old, new)
@@ -71,6 +75,26 @@ def test_runs_that_are_too_easy_or_too_hard_are_not_dealt_for_marks(uid, trait, 
     variants, kind = stock_runs(version), registry.type_of(version.question.type)
     sizes = {kind.list_traits(one.dealt)[trait] for one in variants.filter(purpose=Purpose.MARKS)}
     assert sizes and sizes <= allowed
+
+
+@pytest.mark.parametrize(
+    ("uid", "is_demanding"),
+    [
+        ("q-8-5-commit-index", lambda question, dealt: measure_gap(dealt[VARIANT]) in (0, 1)),
+        ("q-8-3-predict-modulo", trials.suits_marks),
+    ],
+)
+def test_a_final_gets_demanding_variants_but_none_that_is_kept_for_marks(uid, is_demanding):
+    version, question = store(find_block(uid)), read(find_block(uid))
+    if dealing.is_simulated(version):
+        stock_runs(version)
+    seeds = [{version: str(seed)} for seed in range(20)]
+    usual = [dealing.deal_paper(seed, Purpose.PRACTICE)[version] for seed in seeds]
+    assert not all(is_demanding(question, dealt) for dealt in usual)
+    for seed in seeds:
+        dealt = dealing.deal_final(seed)[version]
+        assert is_demanding(question, dealt)
+        assert dealing.find_purpose(version.question, dealt[VARIANT]["id"]) == Purpose.PRACTICE
 
 
 def test_a_spare_that_practice_has_shown_never_moves_to_marks():

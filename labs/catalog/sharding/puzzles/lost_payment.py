@@ -56,7 +56,7 @@ class LostPayment(Puzzle):
             "where a payment is lost, and Ben at the latest point where one is kept.",
             (
                 "Follow the runbook in order. Ana and Ben each pay once into their own account, "
-                "after its first step and before its last. A paused router refuses payments.",
+                "between the runbook's first and last steps. A paused router refuses payments.",
                 "The changes are the rows written since the snapshot that s1 has not yet sent.",
                 "When a row arrives twice, s2 keeps the newer version."
                 if self.case["newer_wins"]
