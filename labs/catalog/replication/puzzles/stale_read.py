@@ -56,7 +56,7 @@ class StaleRead(Puzzle):
             (
                 "N = {n}, W = {w} and R = {r}. Every replica begins with the old value, and Ana "
                 "is writing a new one.".format(**self.case),
-                "A read may begin only after the event before it in the goal.",
+                "Follow the goal's order: a read begins only when the previous part is complete.",
                 "Replicas do not repair each other. One that is wiped has the old value again.",
             ),
         )
