@@ -22,11 +22,16 @@ import {
  * @property {(value: number) => string} [format]
  * @property {number} [per] 1000, if the run counts milliseconds and the reader sees seconds.
  * @property {boolean} [isLate] Whether zero means that there is no value yet.
+ * @property {boolean} [isExact] Whether the limit is the only value that meets the goal.
  */
 /** @typedef {ReturnType<typeof layOutBoard>} Board */
 
 /** @param {View} view */
 export const readRound = (view) => view.state.nodes.customers.state;
+
+/** @param {View} view */
+export const hasStoppedNode = (view) =>
+  Object.values(view.state.nodes).some(({ status }) => status === "down");
 
 /** @param {string} id */
 export const capitalise = (id) => id[0].toUpperCase() + id.slice(1);
@@ -89,14 +94,15 @@ export function drawStart(scene, view, board, label, again = "Replay") {
  * @param {DrawingView} view
  * @param {Board} board
  * @param {Score[]} scores
+ * @param {boolean} hasFault No score turns green without the fault that the goal is about.
  */
-export function drawScores(scene, view, { isWide, width, height }, scores) {
+export function drawScores(scene, view, { isWide, width, height }, scores, hasFault = true) {
   const step = ((isWide ? height : width) + 4) / scores.length;
   for (const [index, score] of scores.entries()) {
     const area = isWide
       ? { x: width + 24, y: index * step + 2, width: 158, height: step - 10 }
       : { x: index * step + 1, y: height - 63, width: step - 6, height: 61 };
-    drawScore(scene, view, area, score);
+    drawScore(scene, view, area, score, hasFault);
   }
 }
 
@@ -105,16 +111,18 @@ export function drawScores(scene, view, { isWide, width, height }, scores) {
  * @param {DrawingView} view
  * @param {Area} area
  * @param {Score} score
+ * @param {boolean} hasFault
  */
-function drawScore(scene, view, area, score) {
+function drawScore(scene, view, area, score, hasFault) {
   const { scores, before, is_over } = readRound(view);
   const [value, earlier, limit] = [scores, before, findLimits(view)].map((all) => all[score.name]);
   const [{ x, y }, isTall] = [centre(area), area.height > 100];
-  const isFinal = is_over && !(score.isLate && !value);
+  const isFinal = hasFault && is_over && !(score.isLate && !value);
   const tone = value > limit ? "bad" : isFinal && value <= limit ? "ok" : undefined;
   const sign = tone ? { ok: "✓ ", bad: "✕ " }[tone] : "";
+  const bound = limit && !score.isExact ? "≤ " : "";
   const remarks = [
-    ...(limit === undefined ? [] : [`goal: ${limit ? "≤ " : ""}${formatScore(score, limit)}`]),
+    ...(limit === undefined ? [] : [`goal: ${bound}${formatScore(score, limit)}`]),
     ...(earlier === undefined ? [] : [`before: ${formatScore(score, earlier)}`]),
   ];
   rect(scene, area, { tone: tone ?? "track", fill: "tint", radius: 10 });
@@ -151,8 +159,9 @@ export function describeScores(view, scores) {
   return {
     title: round.is_over ? "Result" : "So far",
     items: scores.map((score) => {
+      const bound = score.isExact ? "" : "at most ";
       const goal =
-        score.name in limits ? ` (goal: at most ${formatScore(score, limits[score.name])})` : "";
+        score.name in limits ? ` (goal: ${bound}${formatScore(score, limits[score.name])})` : "";
       return `${score.label}: ${formatScore(score, round.scores[score.name])}${goal}`;
     }),
   };

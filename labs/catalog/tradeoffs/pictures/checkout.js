@@ -24,6 +24,7 @@ import {
   drawScores,
   drawStart,
   formatSeconds,
+  hasStoppedNode,
   layOutBoard,
   listFlights,
   makeNumbers,
@@ -85,7 +86,7 @@ function draw(scene, view) {
   }
   text(scene, 2, board.controls, `Mails sent: ${readRound(view).mails}`, HEADING);
   drawStart(scene, view, board, "Replay");
-  drawScores(scene, view, board, SCORES);
+  drawScores(scene, view, board, SCORES, hasStoppedNode(view));
   return board.height;
 }
 

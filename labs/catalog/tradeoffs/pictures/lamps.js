@@ -14,6 +14,7 @@ import {
   drawSwitch,
   HEADING,
   NAMES,
+  offerTap,
   path,
   rect,
   SMALL,
@@ -76,7 +77,15 @@ function draw(scene, view) {
   // The first button stands between the replicas, where a phone shows it without scrolling.
   const middle = { ...board, width: board.width / 2 + 62, controls: MIDDLE };
   drawStart(scene, view, readRound(view).round ? board : middle, "Open the sale");
-  drawScores(scene, view, board, "shared" in findLimits(view) ? SCORES : SCORES.slice(0, 2));
+  if (readRound(view).round)
+    offerTap(scene, view, "wires", {
+      area: around({ x: board.width / 2, y: MIDDLE }, board.width - 2 * MARGIN, 2 * EDGE),
+      label: isCut(view) ? "Reconnect the cities" : "Disconnect the cities",
+      action: "set_cable",
+      args: { state: isCut(view) ? "connected" : "cut" },
+    });
+  const scores = "shared" in findLimits(view) ? SCORES : SCORES.slice(0, 2);
+  drawScores(scene, view, board, scores, isCut(view));
   return board.height;
 }
 

@@ -131,7 +131,13 @@ function draw(scene, view) {
     y: (step * bottom) / 12,
   }));
   if (isCut(view)) path(scene, crack, { tone: "bad", thick: true });
-  drawScores(scene, view, board, SCORES);
+  offerTap(scene, view, "wires", {
+    area: { x: width, y: TOP, width: gap, height: 4 * ROW },
+    label: isCut(view) ? "Reconnect the cities" : "Disconnect the cities",
+    action: "set_link",
+    args: { state: isCut(view) ? "connected" : "cut" },
+  });
+  drawScores(scene, view, board, SCORES, isCut(view));
   return board.height;
 }
 
@@ -201,7 +207,7 @@ function drawStock(scene, view, area, record, value) {
     return text(scene, x + 14, y, `$${value}`, { size: "big", strong: true });
   }
   const count = view.constants.records[record];
-  const step = Math.min(28, (area.width - 4) / count);
+  const step = Math.min(28, (area.width - 10) / count);
   for (let index = 0; index < count; index++) {
     const point = { x: x + (index - (count - 1) / 2) * step, y };
     if (index >= value) circle(scene, point, 7, { tone: "empty", dashed: true });

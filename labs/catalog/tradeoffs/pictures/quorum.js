@@ -36,7 +36,7 @@ const formatMs = (/** @type {number} */ ms) => `${ms} ms`;
 const SCORES = [
   { name: "write", label: "The write took", format: formatMs, isLate: true },
   { name: "read", label: "The read took", format: formatMs, isLate: true },
-  { name: "price", label: "Ben sees", format: (price) => `$${price}`, isLate: true },
+  { name: "price", label: "Ben sees", format: (price) => `$${price}`, isLate: true, isExact: true },
 ];
 /** @type {Quorum[]} The `sign` says whether it is drawn above the replicas or below them. */
 const QUORUMS = [
@@ -87,7 +87,7 @@ function draw(scene, view) {
   drawPerson(scene, { x: 2, y: 2, width: 250, height: 36 }, mia);
   drawPerson(scene, { x: board.width - 252, y: 2 * MIDDLE - 38, width: 250, height: 36 }, ben);
   drawSwitch(scene, view, "reboot", { x: 2, y: board.controls });
-  drawScores(scene, view, board, SCORES);
+  drawScores(scene, view, board, SCORES, readRound(view).reboot);
   return board.height;
 }
 

@@ -22,6 +22,7 @@ import {
   describeScores,
   drawScores,
   formatDollars,
+  hasStoppedNode,
   layOutBoard,
   listFlights,
   makeNumbers,
@@ -105,7 +106,7 @@ function draw(scene, view) {
     `Size: ${rate}`,
     "orders a second",
   ]);
-  drawScores(scene, applyRush(view), board, SCORES);
+  drawScores(scene, applyRush(view), board, SCORES, hasStoppedNode(view));
   return board.height;
 }
 

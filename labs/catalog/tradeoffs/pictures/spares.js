@@ -72,7 +72,7 @@ function draw(scene, view) {
   if ("lost" in findLimits(view) || readRound(view).bad_day)
     drawSwitch(scene, view, "bad_day", { x: 2, y: board.controls });
   drawStart(scene, view, board, "Replay");
-  drawScores(scene, view, board, SCORES);
+  drawScores(scene, view, board, SCORES, readRound(view).bad_day);
   return board.height;
 }
 

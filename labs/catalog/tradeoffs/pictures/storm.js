@@ -1,5 +1,5 @@
 // @ts-check
-// Customers, the winding queue of their queries, and its length in this try and the earlier ones.
+// Customers, the winding queue of their queries, and its length in this run and the earlier ones.
 import {
   between,
   CAPTION,
@@ -195,7 +195,7 @@ function drawLengths(scene, view, area) {
     ...CAPTION,
     anchor: "end",
   });
-  text(scene, 2, area.y - 10, "Queue length (earlier tries are dashed)", NOTE);
+  text(scene, 2, area.y - 10, "Queue length (earlier runs are dashed)", NOTE);
   text(scene, area.x - 5, area.y + 6, queue_max, { ...CAPTION, anchor: "end" });
   text(scene, area.x - 5, bottom, 0, { ...CAPTION, anchor: "end" });
   for (const earlier of keepTries(view, "lengths", lengths.length === shoppers ? [lengths] : []))
