@@ -18,7 +18,7 @@ POINT_S = 80
 def estimate_time_s(version: QuestionVersion) -> float:
     question, kind = version.question, registry.type_of(version.question.type)
     is_worked_out = kind.skill == CALCULATION or not version.has_fixed_key
-    working_s = WORKING_EACH_S if question.type == "multiple" else WORKING_S
+    working_s = WORKING_EACH_S if kind.has_several_keys else WORKING_S
     usual_s = CHOICE_S * kind.slowness + working_s * is_worked_out
     return usual_s * DIFFICULTY_FACTORS[question.difficulty]
 
