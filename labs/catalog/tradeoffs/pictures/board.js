@@ -1,5 +1,5 @@
 // @ts-check
-// What the experiments' pictures share: a stage, a row of controls, and the scores with their limits.
+// The experiments' pictures share a stage, a row of controls, and the scores with their limits.
 import {
   around,
   CAPTION,
