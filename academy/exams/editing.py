@@ -140,6 +140,8 @@ def swap_slot(exam: Exam, user: Any, slot_id: str) -> None:
         ranked = drop_rejected(exam, balance.rank_candidates(free, others, exam.seed))
         if not ranked:
             raise Refused("The exam's pages have no other question. Add one from the whole bank.")
+        uncovered = {own.part for own in row.pool[:1]} - {other.part for other in others}
+        ranked.sort(key=lambda candidate: candidate.part not in uncovered)
         if row.is_opener:
             ranked.sort(key=lambda candidate: not candidate.is_easy)
         if not (row.pool and row.slot.get("points")) or row.points == row.pool[0].points:

@@ -135,6 +135,15 @@ def test_questions_are_pinned_swapped_removed_and_added(exam, ines):
     assert not Exam.objects.exists()
 
 
+def test_a_swap_leaves_no_week_without_a_question(exam, instructor):
+    editing.pin_question(exam, instructor, "q-1-b")
+    slots = read(exam).exam.slots
+    for seed in range(40):
+        Exam.objects.update(seed=seed, slots=slots, rejected=[])
+        editing.swap_slot(Exam.objects.get(), instructor, slots[1]["id"])
+        assert list_pools(exam)[1] == ["q-2-fixed"], seed
+
+
 def test_only_a_search_finds_own_questions_without_pages(exam, instructor, ines, bob):
     store_alone("q-own", instructor, pages=[], difficulty="easy")
     store_alone("q-later", instructor, pages=["9.3/b"], difficulty="easy")
