@@ -10,13 +10,16 @@ import socket
 import sys
 import threading
 import time
+import uuid
 from contextlib import contextmanager
 from pathlib import Path
+from random import Random
 from urllib.parse import urlsplit
 
 import pytest
 import redis
 import uvicorn
+from django.db.models.signals import pre_init
 from django.middleware import csrf
 from django.utils.crypto import get_random_string
 from playwright.sync_api import expect
@@ -94,6 +97,26 @@ def keep_words_out_of_csrf_tokens():
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(csrf, "_get_new_csrf_string", lambda: get_random_string(32, "xz"))
         yield
+
+
+@pytest.fixture(autouse=True)
+def repeat_draws(request):
+    """A test draws the same drafts, papers and variants in every run, unless a worker draws."""
+    rng = Random(request.node.nodeid)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("lessons.item_bank.selection.token_hex", lambda n: rng.randbytes(n).hex())
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def repeat_question_secrets():
+    """A question's secret decides which of its variants are dealt for marks."""
+
+    def derive_secret(kwargs, **_):
+        if "uid" in kwargs:
+            kwargs.setdefault("secret", uuid.uuid5(uuid.NAMESPACE_OID, kwargs["uid"]))
+
+    pre_init.connect(derive_secret, sender="lessons.Question", weak=False)
 
 
 @pytest.fixture(scope="session")

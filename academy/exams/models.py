@@ -7,6 +7,7 @@ from typing import NotRequired, TypedDict
 from django.db import models
 
 from academy.quizzes.models import QuizSchedule
+from lessons.item_bank import selection
 
 MINUTES_MIN, MINUTES_MAX = 5, 240
 SLOTS_MAX = 120
@@ -36,7 +37,8 @@ def make_slot(candidates: Iterable[str], *, is_pinned: bool = False) -> Slot:
 
 
 def generate_seed() -> str:
-    return secrets.token_hex(16)
+    """The migrations refer to it here."""
+    return selection.generate_seed()
 
 
 class Exam(models.Model):

@@ -13,7 +13,7 @@ import msgspec
 
 from academy.lectures.cues import KEEP_SECONDS
 from labs.live import stream
-from lessons.item_bank import dealing
+from lessons.item_bank import dealing, selection
 from lessons.models import QuestionVersion
 
 Stage = Literal["preview", "open", "revealed"]
@@ -69,7 +69,7 @@ def store_poll(class_id: int, poll: Poll) -> None:
 
 def begin_poll(class_id: int, version: QuestionVersion) -> None:
     """Deals one practice variant for everybody, so they can discuss it. Raises LabError."""
-    dealt = dealing.deal(version, secrets.token_hex(16), dealing.Purpose.PRACTICE)
+    dealt = dealing.deal(version, selection.generate_seed(), dealing.Purpose.PRACTICE)
     close_poll(class_id)
     store_poll(class_id, Poll(id=secrets.token_hex(8), version_id=version.pk, dealt=dealt))
 

@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import blake2b
+from secrets import token_hex
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -130,6 +131,10 @@ def divide_candidates(
         )
         sizes[holders[uid]] += 1
     return [[uid for uid in draw if holders.get(uid) == n] for n, draw in enumerate(draws)]
+
+
+def generate_seed() -> str:
+    return token_hex(16)
 
 
 def derive_seed(seed: str, *purpose: str) -> str:

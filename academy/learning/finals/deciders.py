@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
-
 from django.db.models import Q
 
 from academy.learning import reviews
@@ -17,6 +15,7 @@ from academy.learning.finals.answers import (
 from academy.learning.finals.papers import Final
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.site.refusals import Refused
+from lessons.item_bank import selection
 from lessons.item_bank.ranking import Candidate, rank_candidates
 
 
@@ -58,7 +57,7 @@ def begin_deciders(final: Final) -> Attempt:
     if not undecided:
         raise Refused("No subject is waiting for a deciding question.")
     uids = [
-        min(rank_candidates(candidates, [], secrets.token_hex(16)), key=rate_guessing).uid
+        min(rank_candidates(candidates, [], selection.generate_seed()), key=rate_guessing).uid
         for candidates in undecided.values()
     ]
     return reviews.ask_questions(final.summary.path.user, uids, is_retry=True, final_of=final.key)

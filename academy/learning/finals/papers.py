@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -153,7 +152,7 @@ def begin_final(final: Final) -> Attempt:
     user = final.summary.path.user
     items = AttemptItem.objects.filter(attempt__user=user).exclude(attempt__final_of="")
     asked = Counter(items.values_list("question_version__question__uid", flat=True))
-    paper = draw_paper(final.candidates, asked, secrets.token_hex(16))
+    paper = draw_paper(final.candidates, asked, selection.generate_seed())
     opener = paper[0] if paper[0].is_easy else None
     paper.sort(key=lambda candidate: (candidate is not opener, final.lessons.index(candidate.part)))
     return reviews.ask_questions(user, [candidate.uid for candidate in paper], final_of=final.key)

@@ -7,7 +7,6 @@ log, and is graded only if an instructor accepts it (`marking.late_answers`).
 
 from __future__ import annotations
 
-import secrets
 import uuid
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
@@ -53,6 +52,7 @@ from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.web import arrivals
 from labs.queries import compile_once, prepare_throughout, take_first
+from lessons.item_bank import selection
 from lessons.models import QuestionVersion, Quiz
 
 PRACTICE_PER_HOUR_MAX = 60  # of one user
@@ -103,7 +103,7 @@ def begin(
                 may_practise(user, quiz, policy.now())
             return running
         with suppress(IntegrityError):  # another tab was faster
-            made = _begin(user, quiz, school_class, secrets.token_hex(16), device)
+            made = _begin(user, quiz, school_class, selection.generate_seed(), device)
             if made is not None:
                 return made
     raise Refused("Another tab changed this attempt at the same moment. Try again.")
@@ -159,7 +159,7 @@ def begin_review(
                 "quiz": quiz,
                 "is_retry": is_retry,
                 "number": reviews.filter(is_retry=is_retry).count() + 1,
-                "seed": secrets.token_hex(16),
+                "seed": selection.generate_seed(),
                 "started_at": at,
             },
         )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
 import time
 from datetime import timedelta
 
@@ -14,7 +13,7 @@ from academy.quizzes.attempts import papers
 from academy.quizzes.attempts.papers import Recipe
 from academy.quizzes.models import Attempt, Mode, PreparedItem, PreparedPaper, QuizSchedule, State
 from academy.quizzes.schedules import policy
-from lessons.item_bank import dealing, question_store, variant_stock
+from lessons.item_bank import dealing, question_store, selection, variant_stock
 from lessons.models import VariantStock
 from lessons.questions.trials import SURVEY_RUNS
 
@@ -72,7 +71,7 @@ def take_turn(schedule_id: int) -> bool:
             variant_stock.add_run(stock)
         return True
     while missing and time.monotonic() < until_s:
-        papers.deal_paper(recipe, secrets.token_hex(16))
+        papers.deal_paper(recipe, selection.generate_seed())
         missing -= 1
     return True
 

@@ -916,7 +916,7 @@ def test_who_acts_before_the_scenario_does_goes_on_in_a_branch(
     publish, taught, alice, name, lab, monkeypatch
 ):
     """Under one seed: a solution meets its goal under nearly every one."""
-    monkeypatch.setattr(lifecycle.secrets, "token_hex", "1".zfill)
+    monkeypatch.setattr("lessons.item_bank.selection.token_hex", "1".zfill)
     quiz = publish(challenge(name, lab))
     school = taught(alice)
     QuizSchedule.objects.create(quiz=quiz, school_class=school)

@@ -8,17 +8,16 @@ from datetime import timedelta
 from decimal import Decimal
 from fractions import Fraction
 from random import Random
-from types import SimpleNamespace
 
 import pytest
 from django.utils import timezone
 
 from academy.gradebook import consistency
 from academy.quiz_management import curving, scheduling
-from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import accepted_answers, interventions, marks, reopening
 from academy.quizzes.regrades import requests, wrong_answers
 from academy.quizzes.schedules.curves import Curve
+from lessons.item_bank import selection
 from lessons.models import Question
 from lessons.publishing import revisions
 from tests import rule_cases as cases
@@ -183,8 +182,7 @@ def test_equal_answers_get_equal_grades_whenever_they_are_handed_in(
     db, seed, lesson_source, taught, person, instructor, monkeypatch
 ):
     dice = Random(seed)
-    seeds = SimpleNamespace(token_hex=lambda size: dice.randbytes(size).hex())
-    monkeypatch.setattr(lifecycle, "secrets", seeds)
+    monkeypatch.setattr(selection, "generate_seed", lambda: dice.randbytes(16).hex())
     revisions.take_file(lesson_source(extra=PAPER))
     Question.objects.update(secret=f"{seed:032}")
     students, absent = [person(f"s{n}") for n in range(STUDENTS)], person("absent")
