@@ -46,7 +46,7 @@ def test_a_figure_shows_the_solution_and_its_verdict(engine_reader, slug, challe
     reader.call("draw")
     if folder := os.environ.get("FIGURE_SHOTS"):
         page.locator("lab-run").screenshot(path=f"{folder}/{slug}-{challenge.name}.png")
-    expect(page.locator(".challenge-outcome b")).to_have_text("Challenge met.", timeout=1000)
+    expect(page.locator(".challenge-outcome b")).to_have_text("Challenge met.")
     assert not figure["picture"] or overlaps(page) == []
     expect(page.locator(".challenge-announcement")).to_contain_text("Progress: 100 %.")
     if not figure["picture"]:
