@@ -80,6 +80,17 @@ def of_class(school_class: SchoolClass) -> tuple[list[Line], list[ConceptInsight
     return lines, measures.concepts_of(measures.summed(rows))
 
 
+def list_doubtful(school_class: SchoolClass, schedules: Sequence[QuizSchedule]) -> list[Line]:
+    """The assessments among these whose answers speak against a key."""
+    counts = states(school_class) if schedules else {}
+    taken = [schedule for schedule in schedules if schedule.quiz_id in counts]
+    if not taken:
+        return []
+    found = summaries(school_class, {one.quiz_id: counts[one.quiz_id]["over"] for one in taken})
+    lines = [line(one, found.get(one.quiz_id), counts[one.quiz_id]) for one in taken]
+    return [one for one in lines if one.check]
+
+
 def states(school_class: SchoolClass) -> dict[int, Any]:
     """How many attempts of each quiz are in progress, wait for marks, are over; these change
     without a mark.

@@ -38,5 +38,6 @@ def test_a_new_instructor_corrects_the_doubtful_question(live_site, page):
     assert page.locator(".grades thead th > *").evaluate_all(OVERFLOWING) == []
 
     page.goto(overview)
+    expect(page.get_by_role("region", name="Needs you")).not_to_contain_text("to check")
     click("button", "Remove the sample class")
     expect(page.get_by_role("button", name="Explore a sample class")).to_be_visible()

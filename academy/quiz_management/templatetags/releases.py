@@ -35,7 +35,9 @@ def reveal_statement(schedule: QuizSchedule) -> dict[str, Any]:
 @register.inclusion_tag("quizzes/staff/release_reminders.html")
 def release_reminders(school_class: SchoolClass) -> dict[str, Any]:
     own = releases.select_unreleased().filter(school_class=school_class)
-    return {"class": school_class, "turnouts": releases.list_ready(own)}
+    turnouts = releases.list_ready(own)
+    schedules = [turnout.schedule for turnout in turnouts]
+    return {"class": school_class, "turnouts": turnouts, "schedules": schedules}
 
 
 @register.filter

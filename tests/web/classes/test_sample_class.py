@@ -101,6 +101,8 @@ def test_it_has_work_to_do_and_leaves_no_trace(instructor, ines):
     assert sum(question.waiting for question in marking.questions(schedule)) == 1
     [doubtful] = list_doubtful(sample)
     assert (doubtful.key, doubtful.wrong[0].text) == ("Three servers", "Two servers")
+    overview = ines.get(home).text
+    assert overview.index("1 key to check") < overview.index("Release the results of")
     listed = ines.get(f"{home}quizzes/{schedule.pk}/results/").text
     link = re.search(r'href="([^"]+/attempts/[^"]+)">Simulated student 01<', listed)[1]
     assert "Simulated student 01" in ines.get(link).text
