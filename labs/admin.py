@@ -9,7 +9,7 @@ from labs.models import LabFault, Run
 class RunAdmin(ModelAdmin):
     """Runs can be looked up, not edited: a run is what its log says."""
 
-    list_display = ["id", "lab", "scenario", "owner", "revision", "created_at"]
+    list_display = ["lab", "scenario", "owner", "revision", "created_at"]
     list_filter = ["lab", "scenario"]
     search_fields = ["id", "owner__username"]
     list_select_related = ["owner"]

@@ -82,7 +82,7 @@ class Run(models.Model):
         ordering = ["-created_at"]
 
     def __str__(self) -> str:
-        return self.name or f"{self.lab} {str(self.id)[:8]}"
+        return self.name or f"{self.lab}: {self.scenario}, seed {self.seed}"
 
     @property
     def branched_at_s(self) -> str:

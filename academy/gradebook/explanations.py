@@ -46,7 +46,7 @@ class Line:
     """A question of an attempt, with the event that counts. Without one it waits for its mark."""
 
     slot: int
-    uid: str
+    label: str
     grade: GradeEvent | None
 
     @property
@@ -177,7 +177,7 @@ def explain_attempt(
             why = describe_continuation(continued) if continued else VOIDED
         return AttemptExplanation(attempt=attempt, counted=False, sums=[why])
     lines = [
-        Line(slot=row.item.slot, uid=row.item.question_version.question.uid, grade=row.grade)
+        Line(slot=row.item.slot, label=row.item.question_version.question.label, grade=row.grade)
         for row in rows
     ]
     score = marks.score(rows)

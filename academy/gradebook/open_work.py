@@ -136,7 +136,7 @@ def check_regrades(school_class: SchoolClass) -> Check:
     runs = school_class.regrades.filter(state__in=UNDECIDED).select_related("question")
     links = [
         Link(
-            run.question.uid,
+            run.question.label,
             reverse("class_regrades:regrade", args=[school_class.pk, run.pk]),
             run.get_state_display(),
         )
@@ -158,6 +158,10 @@ def check_unreached(school_class: SchoolClass) -> Check:
     )
 
 
+def describe_regrade(run: RegradeRun) -> str:
+    return f"{run.question.label}: {run.get_mode_display()}"
+
+
 def link_corrections(school_class: SchoolClass) -> Iterator[Link]:
     """Links to each regrade and curve, with the names of all students whom it does not reach."""
     schedules = school_class.quiz_schedules.select_related("quiz").in_bulk()
@@ -170,15 +174,15 @@ def link_corrections(school_class: SchoolClass) -> Iterator[Link]:
         )
         names = sorted({student.name for student in reach.list_unreached(run, own)})
         url = reverse("class_regrades:regrade", args=[school_class.pk, run.pk])
-        yield Link(str(run), url, ", ".join(names))
+        yield Link(describe_regrade(run), url, ", ".join(names))
     for gap in reach.list_gaps(school_class):
         names = sorted({school_class.name_of(attempt.user) for attempt in gap.missed})
         url = reverse("class_regrades:regrades", args=[school_class.pk], fragment="missed")
-        yield Link(f"{gap.batch}, in {gap.schedule.quiz}", url, ", ".join(names))
+        yield Link(f"{describe_regrade(gap.batch)}, in {gap.schedule.quiz}", url, ", ".join(names))
     for schedule in schedules.values():
         url = reverse("quiz_management:attempts", args=[school_class.pk, schedule.pk])
         for question in reach.list_counted_again(schedule):
-            label = f"Told to skip {question.uid} in {schedule.quiz}, which counts again"
+            label = f"Told to skip {question.label} in {schedule.quiz}, which counts again"
             yield Link(label, url, ", ".join(reach.list_skippers(schedule, question)))
     for schedule in filter(read_curve, schedules.values()):
         members = school_class.memberships.filter(user__in=cell_values.find_overrides(schedule))

@@ -12,6 +12,7 @@ from django.conf import settings
 from django.contrib.postgres.functions import RandomUUID
 from django.db import models
 from django.db.models import Q
+from django.utils.text import Truncator
 
 from lessons.content.quiz_display import Display, is_listed, make_title
 from lessons.content.route_lines import Line
@@ -57,6 +58,11 @@ class Question(models.Model):
 
     def __str__(self) -> str:
         return f"{self.uid} ({self.type})"
+
+    @property
+    def label(self) -> str:
+        """Names it for staff, to whom a generated id means nothing."""
+        return f"“{Truncator(self.words).words(12)}”" if self.words else self.uid
 
 
 class QuestionVersion(models.Model):

@@ -61,7 +61,7 @@ class QuestionPreview:
 
     @property
     def title(self) -> str:
-        return question_store.summarise_prompt(self.question)
+        return question_store.summarise_prompt(self.question, 300)
 
     @property
     def kind(self) -> QuestionType:

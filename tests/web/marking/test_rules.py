@@ -132,7 +132,9 @@ def by(instructor):
 
 
 def list_unreached(school):
-    return [link.detail for link in open_work.check_unreached(school).links]
+    links = open_work.check_unreached(school).links
+    assert not any("q-" in link.label for link in links), "questions are named by their text"
+    return [link.detail for link in links]
 
 
 def test_a_question_is_left_out_for_all_sittings_and_a_writer_is_told(
