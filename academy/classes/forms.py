@@ -58,6 +58,20 @@ class WallField(forms.CharField):
         )
 
 
+class TimeZoneField(forms.CharField):
+    def __init__(self, help_text: str = "") -> None:
+        super().__init__(
+            label="Time zone",
+            max_length=64,
+            validators=[time_zones.check_name],
+            widget=forms.TextInput(attrs={"list": "zones", "autocomplete": "off"}),
+            help_text=help_text,
+        )
+
+    def to_python(self, value: Any) -> str:
+        return time_zones.complete_name(super().to_python(value) or "")
+
+
 class DayField(forms.DateField):
     def __init__(self, **kwargs: Any) -> None:
         said = {"invalid": "This is not a date. Expected: year-month-day. Example: 2027-03-01"}
@@ -76,11 +90,7 @@ class ClassForm(forms.ModelForm):
         validators=[check_printable],
         help_text="Systems, autumn 2027.",
     )
-    time_zone = forms.CharField(
-        label="Time zone",
-        max_length=64,
-        validators=[time_zones.check_name],
-        widget=forms.TextInput(attrs={"list": "zones", "autocomplete": "off"}),
+    time_zone = TimeZoneField(
         help_text="For example Europe/Berlin. Dates are entered and shown in this time zone. If "
         "you change it later, each date stays the same moment.",
     )

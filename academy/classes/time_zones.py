@@ -27,6 +27,13 @@ def names() -> tuple[str, ...]:
     )
 
 
+def complete_name(typed: str) -> str:
+    """Reads "new york" as America/New_York. Returns the text itself unless one zone fits."""
+    ending = "/" + "_".join(typed.casefold().split())
+    fitting = [name for name in names() if f"/{name.casefold()}".endswith(ending)]
+    return fitting[0] if len(fitting) == 1 and typed not in available_timezones() else typed
+
+
 def check_name(name: str) -> None:
     """Raises ValidationError for what is no zone."""
     try:

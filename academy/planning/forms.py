@@ -7,8 +7,7 @@ from typing import Any
 
 from django import forms
 
-from academy.classes import time_zones
-from academy.classes.forms import check_printable
+from academy.classes.forms import TimeZoneField, check_printable
 from academy.classes.models import EXTRA_ATTEMPTS_MAX, TIME_FACTOR_MAX, RosterDetails, SchoolClass
 from academy.gradebook.forms import NumberField
 from academy.planning import copies, section_dates
@@ -21,12 +20,7 @@ from academy.quizzes.models import QuizSchedule, SectionDates
 class CopyForm(forms.Form):
     name = forms.CharField(label="Name", max_length=120, validators=[check_printable])
     opens_on = FirstDayField()
-    time_zone = forms.CharField(
-        label="Time zone",
-        max_length=64,
-        validators=[time_zones.check_name],
-        widget=forms.TextInput(attrs={"list": "zones", "autocomplete": "off"}),
-    )
+    time_zone = TimeZoneField()
     sections = forms.BooleanField(label="Copy the sections and their dates", required=False)
     archive = forms.BooleanField(label="Archive the old class now", required=False)
 

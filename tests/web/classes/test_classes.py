@@ -92,6 +92,15 @@ def test_a_class_that_cannot_be_says_why(ines, wrong, said):
     assert not SchoolClass.objects.exists()
 
 
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [("london", "Europe/London"), ("america/new york", "America/New_York"), ("utc", "UTC")],
+)
+def test_a_time_zone_is_found_by_its_city_in_any_case(ines, typed, meant):
+    ines.post("/classes/new/", NEW | {"time_zone": typed})
+    assert SchoolClass.objects.get().time_zone == meant
+
+
 # --- joining by code ---
 
 
