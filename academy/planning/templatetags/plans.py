@@ -9,6 +9,7 @@ from django.utils import timezone
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
 from academy.planning import lesson_weeks
+from academy.planning.catalogue import TASKS
 from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
 from academy.planning.terms import Entry, Term, TermWeek, date_weeks, load_term
@@ -34,6 +35,15 @@ def name_lessons(week: TermWeek, lessons: Mapping[str, Lesson]) -> list[Lesson]:
     """Those of which the week has a page."""
     numbers = (entry.lesson for entry in week.entries if entry.kind in ("page", "lesson"))
     return [lessons[number] for number in dict.fromkeys(numbers) if number in lessons]
+
+
+@register.filter
+def group_tasks(week: TermWeek) -> list[tuple[str, list[str]]]:
+    """The titles of the week's required practical work and graded quizzes, by kind."""
+    due = [entry for entry in week.entries if entry.status != "optional"]
+    tasks = [(kind, [entry.title for entry in due if entry.kind == kind]) for kind in TASKS]
+    graded = [entry.title for entry in due if entry.kind == "quiz" and entry.schedule]
+    return [(kind, titles) for kind, titles in [*tasks, ("assessment", graded)] if titles]
 
 
 @register.filter

@@ -50,7 +50,7 @@ function catchUp() {
   for (const box of board.querySelectorAll(".plan-select input"))
     box.checked = selected.has(box.value);
   countSelected();
-  labelUnfold();
+  showButtons();
   const undo = status.querySelector("button"); // the item that had the focus has been removed
   const fallback = focused === "#plan-removed" ? board.querySelector("#plan-unfold") : null;
   (undo ?? (focused && board.querySelector(focused)) ?? fallback)?.focus({ preventScroll: true });
@@ -60,9 +60,10 @@ function catchUp() {
 
 const isAnyFolded = () => board.querySelector(".plan-fold:not([open]) .plan-item") !== null;
 
-function labelUnfold() {
+function showButtons() {
   const button = board.querySelector("#plan-unfold");
   button.hidden = false;
+  board.querySelector("#plan-print").hidden = false;
   button.textContent = isAnyFolded() ? "Show all items" : "Fold the weeks";
 }
 
@@ -83,8 +84,8 @@ board.addEventListener("focusin", ({ target }) => {
   focused = describeFocus(target);
 });
 board.addEventListener("change", countSelected);
-board.addEventListener("toggle", labelUnfold, { capture: true });
-labelUnfold();
+board.addEventListener("toggle", showButtons, { capture: true });
+showButtons();
 
 page.addEventListener("click", (event) => {
   const { target } = event;
@@ -95,6 +96,8 @@ page.addEventListener("click", (event) => {
   } else if (target.id === "plan-unfold") {
     const open = isAnyFolded();
     for (const fold of board.querySelectorAll(".plan-fold")) fold.open = open;
+  } else if (target.id === "plan-print") {
+    print();
   } else if (target.matches("[data-select-week]")) {
     const week = target.closest(".plan-week");
     for (const box of week.querySelectorAll("[name=keys]")) box.checked = true;

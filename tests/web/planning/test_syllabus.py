@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from bs4 import BeautifulSoup
 
 from academy.planning import editing
 from academy.planning.balance import count_required_minutes, divide_steps
@@ -16,7 +17,7 @@ from tests.web.course.course_text import LESSONS
 COURSE = outline_texts({lesson.number: lesson.text for lesson in LESSONS})
 
 
-def test_each_of_twelve_weeks_reads_one_lesson_and_is_named_after_it(taught):
+def test_each_of_twelve_weeks_reads_one_lesson_and_is_named_after_it(taught, as_user, instructor):
     put_course(searchable=False)
     term = editing.start(taught(), list_routes()["whole-module"], date(2037, 3, 16), 12)
     titles = dict(Lesson.objects.values_list("number", "title"))
@@ -25,6 +26,11 @@ def test_each_of_twelve_weeks_reads_one_lesson_and_is_named_after_it(taught):
         assert read == {week.topic}
         assert week.minutes <= 1.5 * term.minutes / 12
     assert len(term.weeks[0].entries) <= 25
+    page = as_user(instructor).get(f"/classes/{term.school_class.pk}/plan/").text
+    outline = " ".join(
+        line.text for line in BeautifulSoup(page, "html.parser").select(".plan-tasks")
+    )
+    assert "Exercises Raft 3: persistence" in outline and "Short check" not in outline
 
 
 @pytest.mark.parametrize("route", ["essentials", "build-it", "whole-module"])
