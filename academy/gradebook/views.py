@@ -38,6 +38,7 @@ from academy.gradebook.forms import ReasonForm, SetForm
 from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
+from academy.quizzes.models import RegradeRun
 from academy.site.refusals import Refused
 
 
@@ -101,6 +102,7 @@ def show_grid(request: HttpRequest, pk: int) -> HttpResponse:
         "uncategorised": categories.find_uncategorised(school_class, grid.columns),
         "missing_changes": rule_changes.preview_counting_missing(grid),
         "drop_changes": rule_changes.preview_best_drops(grid),
+        "is_regrading": school_class.regrades.filter(state=RegradeRun.State.APPLYING).exists(),
         "sections": filters,
         "section": section,
         "kept": urlencode(

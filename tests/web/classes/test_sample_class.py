@@ -101,6 +101,7 @@ def test_it_has_work_to_do_and_leaves_no_trace(instructor, ines):
     assert sum(question.waiting for question in marking.questions(schedule)) == 1
     [doubtful] = list_doubtful(sample)
     assert (doubtful.key, doubtful.wrong[0].text) == ("Three servers", "Two servers")
+    assert "<b>Assessment</b> Midterm" in ines.get(f"{home}plan/").text
     overview = ines.get(home).text
     assert overview.index("1 key to check") < overview.index("Release the results of")
     listed = ines.get(f"{home}quizzes/{schedule.pk}/results/").text
@@ -113,7 +114,9 @@ def test_it_has_work_to_do_and_leaves_no_trace(instructor, ines):
     regrade = ines.post(f"{question}/new/", chosen).url
     run_jobs()
     ines.post(f"{regrade}apply/", {"reason": "Three must remain."})
+    assert "A regrade is being applied" in ines.get(f"{home}gradebook/").text
     run_jobs()
+    assert "A regrade is being applied" not in ines.get(f"{home}gradebook/").text
     assert list_doubtful(sample) == []
     assert set(access.select_listed(instructor).values_list("current")) == bank
 

@@ -245,7 +245,7 @@ def test_the_number_of_queries_does_not_grow(
             more, user, "override", actor=instructor, reason="Heard", points=Decimal(5)
         )
     assert [queries(url) for url in urls] == before
-    assert before[0] <= 20  # two of them for the header of the class
+    assert before[0] <= 21  # two of them for the header of the class
 
 
 def test_titles_and_names_are_text(as_user, instructor, school, alice):
