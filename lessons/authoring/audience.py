@@ -14,7 +14,8 @@ from lessons.content import course_files
 from lessons.models import Audience, Lesson
 
 EFFECTS: dict[str, str] = {
-    Audience.DATED: "Students can read it from its week or date in their class’s plan. "
+    Audience.DATED: "Once it is planned, students can read it from its week or date in their "
+    "class’s plan. "
     "It is reserved for the classes of the instructor in charge of the lesson.",
     Audience.CLASSES: "Students can read it as soon as their class’s plan contains it.",
     Audience.EVERYONE: "It is on the home page and in the search for every visitor.",

@@ -342,7 +342,7 @@ def test_staff_see_what_the_class_got_wrong_and_present_it(
     ]
     base = f"/classes/{school.pk}/"
     panel = staff.get(f"{base}topics/panel/")
-    assert "<b>3 of 5</b> predicted wrongly" in panel.text
+    assert "<b>3 of the first 5</b> predicted wrongly" in panel.text
     first, second = panel.context["topics"]
     assert first.figure == second.figure == "9.1#first"
 

@@ -34,9 +34,10 @@ const FACES = {
       const facts = [titleIn(lab?.challenges, options.challenge)];
       return { label: "Challenge", facts, words: options.caption ?? body };
     }
+    const title = titleIn(lab?.figures, options.figure) ?? lab?.title;
     return {
       label: options.figure ? "Lab figure" : "Lab workbench",
-      facts: [titleIn(lab?.figures, options.figure) ?? lab?.title],
+      facts: [title === options.caption ? lab?.title : title],
       words: options.caption ?? body,
     };
   },

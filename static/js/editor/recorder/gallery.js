@@ -19,7 +19,7 @@ function filterCards() {
     section.hidden = !section.querySelector(".gallery-card:not([hidden])");
   const count = cards.filter((card) => !card.hidden).length;
   status.textContent = count
-    ? `${count} figure${count === 1 ? "" : "s"} found.`
+    ? `${count} figure${count === 1 ? "" : "s"} found. Choose a picture to insert it.`
     : "No figure has these words. Try fewer or shorter ones.";
   scrollTo(0, 0);
 }
