@@ -134,12 +134,12 @@ def test_a_refused_name_does_not_reach_the_header(as_user, school, instructor):
     assert "There is no time zone" in html and ">Systems</a>" in html
 
 
-@pytest.mark.parametrize("page", ["/classes/", "/classes/{}/"])
-def test_an_instructor_without_a_password_is_reminded(as_user, school, instructor, page):
-    assert "so that you can log in" not in as_user(instructor).get(page.format(school.pk)).text
+@pytest.mark.parametrize("address", ["/classes/", "/classes/{}/"])
+def test_an_instructor_without_a_password_is_reminded(as_user, school, instructor, address):
+    assert "so that you can log in" not in as_user(instructor).get(address.format(school.pk)).text
     instructor.set_unusable_password()
     instructor.save()
-    assert "so that you can log in" in as_user(instructor).get(page.format(school.pk)).text
+    assert "so that you can log in" in as_user(instructor).get(address.format(school.pk)).text
 
 
 def test_the_overview_lists_what_waits_for_each_role(
