@@ -31,9 +31,11 @@ def test_a_finger_moves_an_item_and_a_move_that_fails_is_taken_back(live_site, n
     school = members.open_class(ines, SchoolClass(name="Systems"))
     editing.start(school, list_routes()["whole-module"], date.today(), 12)
     phone = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
-    page = new_context(**phone, color_scheme="dark").new_page()
+    # Without reduced motion, the page would still be scrolling to the week when the finger lands.
+    page = new_context(**phone, color_scheme="dark", reduced_motion="reduce").new_page()
     log_in(page, live_site, ines)
     page.goto(f"{live_site}/classes/{school.pk}/plan/#week-1")
+    page.evaluate("async () => { await document.fonts.ready; }")
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 390
     expect(page.locator("#week-2 .plan-item").first).to_be_hidden()
     items = page.locator("#week-1 .plan-item")
