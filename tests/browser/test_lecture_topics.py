@@ -66,7 +66,9 @@ def test_a_wrong_prediction_becomes_the_figure_of_a_lecture(
     eventually("the prediction", Prediction.objects.filter(user=alice).exists)
 
     presenter.goto(f"{live_site}/classes/{school.pk}/")
-    expect(presenter.locator(".topic")).to_contain_text("3 of 5 predicted", timeout=ANSWER_MS)
+    expect(presenter.locator(".topic")).to_contain_text(
+        "3 of the first 5 predicted", timeout=ANSWER_MS
+    )
     presenter.get_by_role("button", name="Present this figure").click()
     until(presenter, "p.playback.here")
     student.goto(f"{live_site}/classes/{school.pk}/lecture/")
