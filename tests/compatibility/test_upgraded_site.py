@@ -145,3 +145,11 @@ def test_a_site_of_0_4_0_keeps_its_exam_and_its_final_grades(site, empty_databas
     count_kept_rows(made / "site.backup", empty_database)
     expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
     assert ask(site, ROOT, "upgraded_exam", found="survey()")["found"] == expected
+
+
+def test_a_site_of_0_5_0_keeps_its_room_its_puzzles_and_its_own_files(site, empty_database):
+    made = HERE / "made_with_0.5.0"
+    site(ROOT, "restore", made / "site.backup")
+    count_kept_rows(made / "site.backup", empty_database)
+    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
+    assert ask(site, ROOT, "upgraded_room", found="survey()")["found"] == expected

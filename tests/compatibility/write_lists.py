@@ -127,8 +127,8 @@ def list_addresses(regex):
 
 
 def list_websocket_patterns():
-    modules = filter(None, map(import_first, ("labs.urls", "academy.lectures.urls")))
-    return [one for module in modules for one in module.websocket_urlpatterns]
+    modules = map(import_first, ("labs.urls", "academy.lectures.urls", "academy.quizzes.urls"))
+    return [one for module in modules for one in getattr(module, "websocket_urlpatterns", ())]
 
 
 def list_routes():
