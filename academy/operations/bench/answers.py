@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection
+from typing import Any
 
 
-def audit(saved: list[str], handed_in: Collection[str]) -> dict[str, int]:
+def audit(saved: list[str], handed_in: Collection[str]) -> dict[str, Any]:
     """`saved`: the ids of confirmed autosaves, each student's in order. `handed_in`: the ids of
     attempts whose receipt was shown.
 
     An answer is lost if its autosave is not in the log, or if its attempt was handed in with
-    another answer than the last one saved. It is doubled if the log has it twice.
+    another answer than the last one saved. It is doubled if the log has it twice. `losses` says
+    what happened to each lost autosave.
     """
     from academy.quizzes.models import ResponseEvent
 
@@ -20,17 +22,18 @@ def audit(saved: list[str], handed_in: Collection[str]) -> dict[str, int]:
     last = {by_id[id].item_id: by_id[id] for id in saved if id in by_id}
     finals = [one for one in log if one.kind == ResponseEvent.Kind.FINAL]
     final_answers = {one.item_id: one.answer for one in finals}
-    replaced = sum(
-        final_answers.get(item) != one.answer
+    losses = {id: "is not in the log" for id in saved if id not in by_id} | {
+        str(one.client_event_id): f"was handed in as {final_answers.get(item)!r}"
         for item, one in last.items()
-        if str(one.item.attempt_id) in handed_in
-    )
+        if str(one.item.attempt_id) in handed_in and final_answers.get(item) != one.answer
+    }
     # No student of the benchmark comes back to an earlier answer.
     copies = Counter((one.item_id, one.kind, repr(one.answer)) for one in log)
     return {
         "saved": len(saved),
         "handed_in": len(finals),
-        "lost": sum(id not in by_id for id in saved) + replaced,
+        "lost": len(losses),
+        "losses": losses,
         "doubled": len(log) - len(copies),
     }
 

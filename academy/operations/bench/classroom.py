@@ -23,6 +23,7 @@ import os
 import random
 import sys
 import time
+from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, TypeVar
@@ -82,8 +83,10 @@ def main() -> int:
     wait_for_papers()
     ahead = {"dealing_ahead_cpu_s": dealing.count_seconds()["total"]}
     result = asyncio.run(classroom.measure()) | ahead
-    saved = [id for one in classroom.people for id in one.saved]
-    result["answers"] = found = answers.audit(saved, set(classroom.handed_in))
+    saved = {id: one.descriptions[id] for one in classroom.people for id in one.saved}
+    result["answers"] = found = answers.audit(list(saved), set(classroom.handed_in))
+    found["losses"] = [f"{saved[id]} {fate}" for id, fate in found["losses"].items()]
+    result["server_errors"] = Counter(one.what for one in classroom.visits if one.status == 500)
     refused = [at for one in classroom.people for at in one.refused_at]
     found["refused_in_time"] = sum(at < classroom.closes_at for at in refused)
     result["busy_replies"] = sum(one.busy for one in (*classroom.people, classroom.instructor))
@@ -92,6 +95,8 @@ def main() -> int:
 
 
 def has_failed(result: dict[str, Any]) -> bool:
+    if result.get("server_errors"):
+        return True
     if result["receipts"] < result["handing_in"] or any(
         restart["back_s"] is None for restart in result.get("restarts", {}).values()
     ):
@@ -280,7 +285,7 @@ class Classroom:
         if not self.rush:
             self.closes_at = time.monotonic() + self.options["last"]
             await asyncio.wrap_future(self.database.submit(close_quiz_in, self.options["last"]))
-        self.visits.clear()
+        earlier = len(self.visits)
         usage, self.seen.counting = Usage(self.options["processes"]), True
         began = self.last_receipt = time.monotonic()
         finishing = (self.finish(one) for one in students if one.page and one.page.questions)
@@ -292,7 +297,7 @@ class Classroom:
             "handing_in": len(students),
             "receipts": len(self.handed_in),
             "all_receipts_s": round(self.last_receipt - began, 1),
-            "hand_in": summed(list(self.visits), percentiles),
+            "hand_in": summed(self.visits[earlier:], percentiles),
             "cores_used_handing_in": usage.report()["cores_used"],
         }
 
@@ -323,12 +328,12 @@ class Classroom:
             await asyncio.sleep(student.rng.uniform(0, len(self.people) / RESULTS_PER_S))
             await self.do(student.visit, "see the results", "GET", student.attempt)
 
-        self.visits.clear()
+        earlier = len(self.visits)
         if await asyncio.wrap_future(self.database.submit(release_results)):
             await asyncio.gather(
                 *(look(student) for student in self.people if student.receipt_page)
             )
-        return summed(list(self.visits), percentiles)
+        return summed(self.visits[earlier:], percentiles)
 
     async def marking(self) -> float | None:
         """None where the marks did not come."""

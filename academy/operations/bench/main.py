@@ -4,6 +4,7 @@ asked for, and what was measured as JSON. `bench sandbox` needs no site.
 
 import argparse
 import json
+import shutil
 import sys
 import tempfile
 from collections.abc import Callable
@@ -74,7 +75,16 @@ def on_a_site(what: str, options: dict[str, Any]) -> int:
             f"academy.operations.bench.{MODULES.get(what, what)}",
             json.dumps(asked),
         ]
-        return running.supervisor.processes.foreground(command, running.environment, ROOT)
+        status = running.supervisor.processes.foreground(command, running.environment, ROOT)
+        if status:
+            keep_logs(DataDirectory(Path(directory)))
+        return status
+
+
+def keep_logs(data: DataDirectory) -> None:
+    kept = tempfile.mkdtemp(prefix="academy-bench-logs-")
+    shutil.copytree(data.logs, kept, dirs_exist_ok=True)
+    print(f"The benchmark failed. The site's logs are in {kept}.", file=sys.stderr)
 
 
 def stream() -> argparse.ArgumentParser:

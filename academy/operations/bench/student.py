@@ -106,6 +106,7 @@ class Student(Browser):
         self.attempt = ""
         self.page: AttemptPage | None = None
         self.saved: list[str] = []  # ids of answers that the site said it has
+        self.descriptions: dict[str, str] = {}  # of those answers, by id
         self.refused_at: list[float] = []  # when answers were sent that the site called late
         self.busy = 0  # how often the site was busy, so that the request was repeated
         self.status = NO_ANSWER  # of the last visit
@@ -232,6 +233,7 @@ class Student(Browser):
         if outcome["status"] == 200:
             question.revision = str(outcome["rev"])
             self.saved.append(event)
+            self.descriptions[event] = f"{self.attempt}, question {number + 1}: {question.answer}"
 
     def change_an_answer(self) -> None:
         assert self.page
@@ -277,7 +279,8 @@ def chosen(question: Question, rng: random.Random) -> dict[str, str]:
     found = {name: str(place) for name, place in zip(places, order, strict=True)}
     for name, choices in question.fields.items():
         if name.endswith("-moves"):
-            found[name] = " ".join(rng.sample("ABCDEF", 2))
+            # Sorted, because "B A" is no change from "A B" in a puzzle whose moves have no order.
+            found[name] = " ".join(sorted(rng.sample("ABCDEF", 2)))
         found.setdefault(name, rng.choice(choices) if choices else str(rng.randint(1, 9)))
     return found
 

@@ -1,12 +1,14 @@
 """The benchmark of a class notices lost and doubled answers."""
 
 import uuid
+from contextlib import nullcontext
+from random import Random
 from unittest.mock import Mock
 
 import pytest
 from django.utils import timezone
 
-from academy.operations.bench import classroom, student
+from academy.operations.bench import classroom, main, student
 from academy.operations.bench.answers import audit
 from academy.quizzes.attempts import answer_log, lifecycle
 from lessons.models import Quiz
@@ -33,6 +35,8 @@ def test_a_missing_a_replaced_and_a_repeated_answer_are_counted(alice):
     logged(second, "final", "b")
     assert faults(saved[0]) == (0, 0)
     assert faults(*saved, str(uuid.uuid4())) == (2, 0)
+    losses = audit([*saved, "unsent"], [str(attempt.pk)])["losses"]
+    assert losses == {"unsent": "is not in the log", saved[1]: "was handed in as 'b'"}
     logged(first, "draft", "a")
     assert faults(saved[0]) == (0, 1)
 
@@ -58,3 +62,26 @@ def test_a_rolling_restart_fails_without_every_receipt_process_and_answer():
     assert classroom.has_failed({"answers": counts, "handing_in": 2, "receipts": 1})
     assert classroom.has_failed(good | {"restarts": {"web": {"back_s": None}}})
     assert classroom.has_failed(good | {"answers": counts | {"lost": 1}})
+    assert classroom.has_failed(good | {"server_errors": {"read a lesson": 1}})
+
+
+def test_a_student_never_changes_only_the_order_of_a_puzzles_moves():
+    puzzle, rng = student.Question(url="", fields={"q1-moves": []}), Random(1)
+    answers = {student.chosen(puzzle, rng)["q1-moves"] for _ in range(200)}
+    assert len(answers) == len({frozenset(answer) for answer in answers}) > 1
+
+
+@pytest.mark.parametrize(("status", "kept"), [(0, []), (1, ["Traceback"])])
+def test_only_a_failed_benchmark_keeps_its_logs(status, kept, tmp_path, monkeypatch, capsys):
+    def start_site(data, *_, **__):
+        data.logs.mkdir()
+        (data.logs / "web.log").write_text("Traceback")
+        running = Mock(address="", supervisor=Mock(watched=[]))
+        running.supervisor.processes.foreground.return_value = status
+        return nullcontext(running)
+
+    monkeypatch.setattr(main, "site", start_site)
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
+    assert main.on_a_site("class", {}) == status
+    assert [log.read_text() for log in tmp_path.rglob("web.log")] == kept
+    assert (str(tmp_path) in capsys.readouterr().err) == bool(kept)
