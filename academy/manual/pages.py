@@ -20,6 +20,7 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 from academy.runtime.paths import shipped
+from labs.markdown_parsers import warm_up
 
 FOLDER = shipped("docs/teaching")
 INDEX = "README"
@@ -27,6 +28,7 @@ MOVED: dict[str, dict[str, str]] = tomllib.loads(
     Path(__file__).with_name("moved.toml").read_text(encoding="utf-8")
 )
 MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
+warm_up(MARKDOWN)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -38,6 +38,8 @@ from labs.engine.definition import Lab
 from labs.engine.node import Node
 from labs.runs import known_labs
 
+# Made at import, because Pygments compiles a lexer's rules for its first instance, without a lock.
+LEXER = PythonLexer(stripnl=False, ensurenl=False)
 # Token of the lexer -> the letter the style sheet knows; the first that fits. The rest is plain
 # text.
 LETTERS: tuple[tuple[_TokenType, str], ...] = (
@@ -163,7 +165,7 @@ def _lines(text: str) -> list[list[list[str]]]:
     plain text.
     """
     lines: list[list[list[str]]] = [[]]
-    for token, value in PythonLexer(stripnl=False, ensurenl=False).get_tokens(text):
+    for token, value in LEXER.get_tokens(text):
         letter = _letter(token)
         for i, piece in enumerate(value.split("\n")):
             if i:

@@ -16,6 +16,7 @@ from mdit_py_plugins.dollarmath import dollarmath_plugin
 from mdit_py_plugins.footnote import footnote_plugin
 from mdit_py_plugins.front_matter import front_matter_plugin
 
+from labs.markdown_parsers import warm_up
 from labs.studio import library
 from lessons.content import links, maths, media
 
@@ -88,7 +89,7 @@ def reader() -> MarkdownIt:
     md.inline.ruler.at("math_inline", maths.read_inline)
     md.add_render_rule("math_inline", maths.render_inline)
     md.add_render_rule("math_block", maths.render_block)
-    return md
+    return warm_up(md)
 
 
 MARKDOWN = reader()

@@ -6,6 +6,7 @@ from decimal import Decimal
 from html import escape
 from typing import Any
 
+from labs.markdown_parsers import warm_up
 from lessons.content import markdown, media
 from lessons.questions import numbers, rendering, typed_text
 from lessons.questions.model import Question
@@ -14,6 +15,7 @@ from lessons.questions.written import Written
 # Both Moodle and Canvas typeset LaTeX between these signs.
 MARKDOWN = markdown.reader()
 MARKDOWN.disable("smartquotes")
+warm_up(MARKDOWN)
 MARKDOWN.add_render_rule(
     "math_inline", lambda _, tokens, at, *rest: rf"\({escape(tokens[at].content)}\)"
 )

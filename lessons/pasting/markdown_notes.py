@@ -6,6 +6,8 @@ from html import escape
 from markdown_it import MarkdownIt
 from mdit_py_plugins.dollarmath import dollarmath_plugin
 
+from labs.markdown_parsers import warm_up
+
 SIGNS = re.compile(
     r"^#{1,6} [^\t\n]++$|^```|^={3,}$|^\|? ?:?-{3,}+:? ?\||(?<![\w*])\*\*\w[^*\n]*+\*\*|\]\(http",
     re.MULTILINE,
@@ -26,6 +28,7 @@ def write_formula(latex: str, options: dict[str, bool]) -> str:
 
 PARSER = MarkdownIt("commonmark", {"html": False}).enable(["table", "strikethrough"])
 PARSER.use(dollarmath_plugin, allow_space=False, allow_digits=False, renderer=write_formula)
+warm_up(PARSER)
 
 
 def remove_wiki_links(text: str, remarks: list[str]) -> str:
