@@ -26,6 +26,8 @@ BY_POSITION = re.compile(
     rf"|(?i:both |only )?{OPTIONS}{LETTER}, ?{LETTERS})"
     r"(?: only| above| are (?:correct|right|true))?\.?"
 )
+NUMERAL = r"\(?#?(?:[1-9]|I{1,3}|IV|VI?|i{1,3}|iv|vi?)\)?"
+BY_NUMBER = re.compile(BY_POSITION.pattern.replace(LETTER, NUMERAL))
 CASE_IGNORED = "Upper and lower case no longer matter."
 ONLY_EXACT = "Only the listed answers are now accepted, and not longer or similar ones."
 LISTED_BELOW = "Its choices are now listed below the sentence."
@@ -135,9 +137,14 @@ def pin(entry: Entry, answers: Sequence[Answer]) -> list[bool]:
     by_letter = any(BY_POSITION.fullmatch(one.text) for one in answers)
     if by_letter and not any(re.match(rf"{LETTER}(?:$|\\?[.)] )", one.text) for one in answers):
         entry.note("A choice seems to name others by their letters, but choices have none here.")
+    by_number = names_choices_by_number(answers)
+    if by_number:
+        entry.note("A choice seems to name others by their numbers, but choices have none here.")
     if all(given):
         return given
-    if by_letter or about_others != sorted(about_others):  # such a choice is not at the end
+    if (
+        by_letter or by_number or about_others != sorted(about_others)
+    ):  # such a choice is not at the end
         entry.note("A choice refers to other choices, so they now keep their order.")
         return [True] * len(answers)
     pinned = [
@@ -146,6 +153,16 @@ def pin(entry: Entry, answers: Sequence[Answer]) -> list[bool]:
     if pinned != given:
         entry.note("A choice refers to the choices above it, so it is now pinned to its place.")
     return pinned
+
+
+def names_choices_by_number(answers: Sequence[Answer]) -> bool:
+    """The numbers may also be the answer itself, or those of statements in the question."""
+    naming = [one.text for one in answers if BY_NUMBER.fullmatch(one.text)]
+    others = [one.text for one in answers if one.text not in naming]
+    highest = max(map(int, re.findall(r"\d", " ".join(naming))), default=0)
+    label = re.compile(rf"(?i:only )?{NUMERAL}(?:$| only|\\?[.)] )")
+    is_labelled = any(map(label.match, others))
+    return bool(naming) and len(others) > 1 and highest <= len(answers) and not is_labelled
 
 
 def single(entry: Entry, answers: Sequence[Answer]) -> None:

@@ -102,6 +102,8 @@ def test_what_only_looks_stray_is_kept():
         ("named-letters.txt", "by their letters"),
         (WHO.replace("You", "All of the above but (a) and (c)"), "by their letters"),
         (WHO.replace("You", "Same as option A"), "by their letters"),
+        ("Who votes?\n1) Clients\n2) Followers\n3) Leaders\n*4) Both 2 and 3\n", "their numbers"),
+        ("Question,1,2,3,Answer\nWho?,We,They,Options I and II,We\n", "their numbers"),
         ("unread-points.csv", "“#REF!” are not a number"),
         (f"1. {WHO}Points: 1/2\n", "“1/2” are not a number"),
         ("Question,A,B,Answer\nSum?,4,#DIV/0!,A\n", "#DIV/0!"),
