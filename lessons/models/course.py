@@ -276,6 +276,8 @@ VECTOR = (
     + SearchVector("words", weight="B", config="simple")
     + SearchVector("text", weight="C", config="english")
     + SearchVector("text", weight="D", config="simple")
+    + SearchVector("spellings", weight="C", config="english")
+    + SearchVector("spellings", weight="D", config="simple")
 )
 
 
@@ -298,6 +300,8 @@ class SearchEntry(models.Model):
     text = models.TextField()
     # By which readers look for it, a phrase a line: abbreviations, everyday words, symptoms.
     words = models.TextField(blank=True, default="")
+    # The words of its title and text as readers may type them: see `lessons.search.spellings`.
+    spellings = models.TextField(blank=True, default="", db_default="")
     vector = models.GeneratedField(
         expression=VECTOR, output_field=SearchVectorField(), db_persist=True
     )

@@ -23,10 +23,11 @@ from lessons.content.sections import plain, sections, tidy
 from lessons.content.text import Text, parse
 from lessons.models import Lesson, SearchEntry
 from lessons.search.english import replace_idioms
+from lessons.search.spellings import list_spellings
 
 logger = logging.getLogger(__name__)
 TITLE_MAX = 300
-FIELDS = ["lesson", "place", "title", "text", "words", "updated_at"]
+FIELDS = ["lesson", "place", "title", "text", "words", "spellings", "updated_at"]
 
 
 @transaction.atomic
@@ -87,6 +88,7 @@ def make_entry(
         title=tidy(title)[:TITLE_MAX],
         text=tidy(text),
         words="\n".join(map(tidy, names)),
+        spellings=" ".join(list_spellings(f"{title} {text}")),
     )
 
 

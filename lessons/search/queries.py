@@ -29,6 +29,7 @@ from lessons.concepts import own_concepts
 from lessons.course.outlines import list_hidden_anchors, load_shape
 from lessons.models import SearchEntry
 from lessons.search.english import FILLERS, SYNONYMS, replace_idioms
+from lessons.search.spellings import find_respelled, remove_accents
 
 LENGTH_MAX = 200  # characters asked for
 SHOWN_MAX = 30
@@ -55,6 +56,7 @@ WAYS = {"by_stem": "english", "as_written": "simple"}
 START, STOP, LESS, GREATER = "\x02", "\x03", "\x04", "\x05"
 # how much of a piece is held against its text; the database leaves out the marks at its end
 EDGE, ENDS = 30, ".,:;!?)”"
+AROUND = 20  # words on each side of a match that the database cannot mark
 WORD = re.compile(r"\w+")
 OPERATORS = re.compile(r'"|(^|\s)-\w')
 TITLE_OPTIONS = {"start_sel": START, "stop_sel": STOP, "highlight_all": True}
@@ -114,7 +116,8 @@ def search_entries(words: str, user: Any = readers.VISITOR) -> SearchResults:
 
 
 def build_results(words: str, meant: str, query: SearchQuery, chosen: list[int]) -> SearchResults:
-    results = tuple(map(build_result, load_highlighted(chosen[:SHOWN_MAX], query)))
+    entries = load_highlighted(chosen[:SHOWN_MAX], query)
+    results = tuple(build_result(entry, split_words(meant or words)) for entry in entries)
     return SearchResults(words=words, meant=meant, count=len(chosen), results=results)
 
 
@@ -146,6 +149,8 @@ def parse_terms(words: str, entries: QuerySet[SearchEntry]) -> tuple[list[Term],
     if typed and typed[-1] not in FILLERS:  # it may be unfinished, unless there is such a word
         queries[BEGUN] = make_raw_query(f"{quote_word(typed[-1])}:*")
     others = {word: load_synonyms().get(stemmed.get(word, [""])[0], ()) for word in queries}
+    for word in stemmed:
+        others[word] += () if word.isascii() else (remove_accents(word),)
     wider = {
         word: reduce(or_, (make_raw_query(quote_word(other)) for other in others[word]), query)
         for word, query in queries.items()
@@ -290,12 +295,12 @@ def make_headlines(field: str, query: SearchQuery, **options: Any) -> dict[str, 
     }
 
 
-def build_result(entry: Any) -> Result:
+def build_result(entry: Any, typed: set[str]) -> Result:
     return Result(
         kind=describe_kind(entry),
         url=build_url(entry),
-        title=highlight_field(entry, "title"),
-        text=highlight_field(entry, "text"),
+        title=highlight_field(entry, "title", typed),
+        text=highlight_field(entry, "text", typed),
     )
 
 
@@ -315,10 +320,14 @@ def build_url(entry: SearchEntry) -> str:
     return load_shape(entry.lesson).address(entry.lesson.number, entry.place)
 
 
-def highlight_field(entry: Any, field: str) -> SafeString:
+def highlight_field(entry: Any, field: str, typed: set[str]) -> SafeString:
     """Escapes the text before it marks the matches, so that no character of it becomes markup."""
     ways = [getattr(entry, f"{field}_{way}") for way in WAYS]
     best = max(ways, key=lambda text: text.count(START)).replace(LESS, "<").replace(GREATER, ">")
+    if START not in best and (word := find_respelled(getattr(entry, field), typed)):
+        before = " ".join(word.string[: word.start()].split(" ")[-AROUND:])
+        after = " ".join(word.string[word.end() :].split(" ")[:AROUND])
+        best = f"{before}{START}{word[0]}{STOP}{after}"
     bare = best.replace(START, "").replace(STOP, "")
     if not getattr(entry, field).startswith(bare[:EDGE]):
         best = f"… {best}"

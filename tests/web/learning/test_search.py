@@ -75,6 +75,14 @@ def test_results_lead_to_the_section(course):
     assert queries.search_entries("queues").results[0].url == "/lessons/9.2/"
 
 
+def test_a_word_is_found_without_its_accents_and_within_a_name(lesson_source):
+    text = "Take an Erdős graph, and call `node.flushWombat()` in Łódź or Zurich on /var/quux."
+    revisions.take_file(lesson_source("9.1", "Clocks", f"\n## Gossip\n\n{'So on. ' * 40}{text}\n"))
+    for words in ("Erdos", "Erdős", "flushWombat", "wombats", "lodz", "Zürich", "quux", '"Erdos"'):
+        assert titles(words) == ["Gossip"], words
+    assert "an <mark>Erdős</mark> graph" in queries.search_entries("Erdos").results[0].text
+
+
 def test_labs_and_concepts_are_found():
     put_course()
     found = {(one.kind, one.url) for one in queries.search_entries("raft").results}
