@@ -202,7 +202,8 @@ SHAPES: dict[str, ExportedColumns] = {
         told=("route", "declined_plans", "chosen_at"), left={"id": OURS}
     ),
     "lessons.Draft": ExportedColumns(
-        told=("lesson", "source", "base", "settles", "note", "saves", "saved_at"), left={"id": OURS}
+        told=("lesson", "source", "base", "settles", "note", "saves", "saved_at", "import_report"),
+        left={"id": OURS},
     ),
     "lessons.GuideDone": ExportedColumns(told=("lesson", "guide", "done_at"), left={"id": OURS}),
     "lessons.Prediction": ExportedColumns(

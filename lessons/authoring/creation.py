@@ -1,8 +1,7 @@
-"""A new lesson, from a template, a Word document or a file; and a file as one's draft of an
-existing lesson. Readers see nothing of either.
+"""A new lesson, from a template, a Word document, notes or its own file; and a file as one's draft
+of an existing lesson. Readers see nothing of either.
 """
 
-import re
 from collections.abc import Sequence
 from pathlib import PurePath
 from typing import Any
@@ -18,7 +17,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from lessons.access import rights
-from lessons.authoring import drafts, first_texts
+from lessons.authoring import drafts, first_texts, import_reports
 from lessons.authoring.admin_pages import build_site_context
 from lessons.content import encoding
 from lessons.content.front_matter import NOTHING, NUMBER
@@ -26,9 +25,11 @@ from lessons.content.text import parse
 from lessons.course import modules
 from lessons.media import bundles, store
 from lessons.models import Audience, Lesson
+from lessons.pasting import notes
+from lessons.pasting.report import Remark, list_without_places
 
 PICTURE_STARTS = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
-LESSON_ID = re.compile(rb"[\r\n]id: *[\"']?\d")
+DOCUMENT_SUFFIXES = (".docx", ".doc", ".odt", ".rtf", ".pdf", ".zip", ".ipynb", ".qmd", ".rmd")
 IS_A_PICTURE = "This is a picture. Open its lesson in the editor, and drop it on the text."
 
 
@@ -44,10 +45,12 @@ def make_audience_field(**more: Any) -> forms.ChoiceField:
     )
 
 
-def is_notes(data: bytes, path: PurePath) -> bool:
-    """A lesson's own file has its number in its name or its front matter, and notes do not."""
-    has_number = NUMBER.fullmatch(path.stem) or LESSON_ID.search(data[:4000].replace(b"\0", b""))
-    return path.suffix.lower() == ".txt" and not has_number
+def needs_converting(data: bytes, path: PurePath) -> bool:
+    """A lesson's own file is never converted, so that its mistakes get their errors."""
+    if path.suffix.lower() in DOCUMENT_SUFFIXES:
+        return True
+    is_own = NUMBER.fullmatch(path.stem) or bundles.is_lesson(data)
+    return path.suffix.lower() in (".txt", *notes.SUFFIXES) and not is_own
 
 
 class NewForm(forms.Form):
@@ -84,7 +87,9 @@ class UploadForm(forms.Form):
 
     file = forms.FileField(
         label="Lesson file",
-        widget=forms.FileInput(attrs={"accept": ".docx,.md,.markdown,.txt,.zip"}),
+        widget=forms.FileInput(
+            attrs={"accept": ",".join([".docx", ".txt", ".zip", *notes.SUFFIXES])}
+        ),
         allow_empty_file=True,
     )
     audience = make_audience_field(help_text="A lesson that exists already keeps its readers.")
@@ -92,10 +97,10 @@ class UploadForm(forms.Form):
         label="Put it in the place of my draft of this lesson, if there is one", required=False
     )
     source = number = ""
-    remarks: Sequence[str] = ()
+    report: Sequence[Remark] = ()
 
     def __init__(self, free_number: str, *args: Any) -> None:
-        """`free_number` is for a Word document, which does not say which lesson it is."""
+        """`free_number` is for documents and notes, which do not say which lesson they are."""
         super().__init__(*args)
         self.fields["audience"].widget.attrs["id"] = "id_file_audience"
         self.number = free_number
@@ -105,14 +110,12 @@ class UploadForm(forms.Form):
         data, path = upload.read(store.BYTES_MAX + 1), PurePath(upload.name)
         try:
             store.require_size(data)
-            if path.suffix.lower() in (".docx", ".doc", ".odt", ".rtf", ".pdf") or is_notes(
-                data, path
-            ):
-                self.read_document(data, path)
-            elif path.suffix.lower() == ".zip":
-                lesson, files = bundles.unpacked(data)
+            if path.suffix.lower() == ".zip" and (bundle := bundles.unpacked(data)):
+                lesson, files = bundle
                 self.read_lesson(lesson, path)
                 bundles.keep(self.source, files)
+            elif needs_converting(data, path):
+                self.read_document(data, path)
             else:
                 self.read_lesson(data, path)
         except store.Refused as error:
@@ -124,10 +127,15 @@ class UploadForm(forms.Form):
 
         converted = uploads.import_document(data, path.name, titled=True)
         title = (converted.title or path.stem)[:200]
-        self.source = first_texts.add_pages(
-            first_texts.write_source(self.number, title, f"{converted.text}\n")
-        )
-        self.remarks = converted.remarks
+        source = first_texts.write_source(self.number, title, f"{converted.text}\n")
+        if converted.pages:
+            self.source = first_texts.mark_pages(source, converted.pages)
+        else:
+            self.source = first_texts.add_pages(source)
+        self.report = converted.report
+        lines_above = self.source.count("\n") - converted.text.count("\n") - 1
+        for place in (place for remark in self.report for place in remark["places"]):
+            place["line"] += lines_above if place["line"] else 0
 
     def read_lesson(self, data: bytes, path: PurePath) -> None:
         try:
@@ -136,7 +144,7 @@ class UploadForm(forms.Form):
             if data.startswith(PICTURE_STARTS):
                 raise store.Refused(IS_A_PICTURE) from error
             raise forms.ValidationError(f"{path.name}, {error.problem}") from error
-        text, self.remarks = parse(self.source), [remark] if remark else []
+        text, self.report = parse(self.source), list_without_places([remark] if remark else [])
         self.number = text.matter.number if text.matter is not NOTHING else path.stem
         if not NUMBER.fullmatch(self.number):
             raise forms.ValidationError([f"{path.name}, {problem}" for problem in text.problems])
@@ -217,7 +225,7 @@ def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | Non
             "it your draft.",
         )
         return None
-    drafts.save_draft(
+    draft = drafts.save_draft(
         lesson,
         request.user,
         form.source,
@@ -227,6 +235,5 @@ def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | Non
     messages.success(
         request, f"The file is your draft of lesson {lesson.number}. Readers see no difference."
     )
-    for remark in form.remarks:
-        messages.warning(request, remark)
+    import_reports.store_report(draft, form.report)
     return lesson

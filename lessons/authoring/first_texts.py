@@ -73,9 +73,11 @@ def add_pages(source: str) -> str:
         if words >= PAGE_WORDS_MIN:
             starts.append(section)
             words = 0
-    if len(starts) < 2:
-        return source
-    pages = "".join(f'  {json.dumps(start.id, ensure_ascii=False)}: ""\n' for start in starts)
+    return mark_pages(source, [start.id for start in starts]) if len(starts) > 1 else source
+
+
+def mark_pages(source: str, section_ids: list[str]) -> str:
+    pages = "".join(f'  {json.dumps(id, ensure_ascii=False)}: ""\n' for id in section_ids)
     return source.replace("\n---\n", f"\npages:\n{pages}---\n", 1)
 
 

@@ -26,15 +26,22 @@ def upload_media(request: HttpRequest) -> JsonResponse:
 def upload_document(request: HttpRequest) -> JsonResponse:
     def read(data: bytes, name: str) -> dict[str, Any]:
         document = import_document(data, name)
-        return {"text": document.text, "remarks": document.remarks, "title": document.title}
+        return {
+            "text": document.text,
+            "remarks": document.remarks,
+            "report": document.report,
+            "title": document.title,
+        }
 
     return respond_to_upload(request, read)
 
 
 def import_document(data: bytes, filename: str, *, titled: bool = False) -> documents.Document:
-    """Converts it and stores its pictures. Raises Refused."""
+    """Converts it and stores its files. Raises Refused."""
     converted = process.run(documents.convert, data, filename, titled)
     store.put_pictures(converted.pictures)
+    for name, content in converted.attachments.items():
+        store.put(name, content)
     return converted
 
 

@@ -1,20 +1,35 @@
 """ZIP archives from outside, of which a Word file is one. They are read in memory."""
 
 import io
+import re
 import zipfile
 import zlib
+from collections.abc import Callable
 
 from lessons.conversion.refusal import Refused
 
 MEMBERS_MAX = 1000
 UNPACKED_MEGABYTES_MAX = 60
+# Hidden files, and what programs install or generate.
+CLUTTER = re.compile(
+    r"(?:^|[/\\])(?:\.(?!gitbook|attachments)\w"
+    r"|(?:__MACOSX|node_modules|venv|vendor|_site|_book|_build|_freeze)[/\\])"
+)
 
 
-def unpack_archive(data: bytes) -> dict[str, bytes]:
+def unpack_folder(data: bytes) -> dict[str, bytes]:
+    """Of a folder that somebody has packed with everything in it. Raises Refused."""
+    return unpack_archive(data, CLUTTER.search)
+
+
+def unpack_archive(
+    data: bytes, is_skipped: Callable[[str], object] = lambda name: False
+) -> dict[str, bytes]:
     """Returns the content of each file by its name. Raises Refused."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             files = [member for member in archive.infolist() if not member.is_dir()]
+            files = [member for member in files if not is_skipped(member.filename)]
             size = sum(member.file_size for member in files)
             if len(files) > MEMBERS_MAX or size > UNPACKED_MEGABYTES_MAX * 1024 * 1024:
                 raise Refused(

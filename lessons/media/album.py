@@ -1,10 +1,10 @@
-"""The pictures of one import. They are stored only when the whole import has succeeded."""
+"""The pictures and attachments of one import. They are stored only when all of it has succeeded."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from lessons.conversion import progress
+from lessons.conversion import limits, progress
 from lessons.conversion.refusal import Refused
 
 if TYPE_CHECKING:
@@ -15,6 +15,7 @@ class Album:
     def __init__(self, pictures_max: int) -> None:
         self.pictures_max = pictures_max
         self.pictures: dict[str, Picture] = {}  # by name
+        self.attachments: dict[str, bytes] = {}
         self.outcomes: dict[tuple[bytes, Crop], Picture | str] = {}  # or why it was refused
 
     def add(self, data: bytes, filename: str = "picture", crop: Crop = (0, 0, 0, 0)) -> str:
@@ -37,4 +38,18 @@ class Album:
             raise Refused(made)
         name = names.name_for(filename, made.data, made.extension)
         self.pictures[name] = made
+        return name
+
+    def attach(self, data: bytes, filename: str) -> str:
+        """Returns the name of a file that the text links to. Raises Refused."""
+        from lessons.media import attachments, names
+
+        extension = filename.rpartition(".")[2].lower()
+        if extension not in attachments.ATTACHMENTS:
+            return self.add(data, filename)
+        if len(data) > limits.FILE_MEGABYTES_MAX * limits.MEGABYTE:
+            raise Refused(f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB.")
+        attachments.require_known_kind(data, extension)
+        name = names.name_for(filename, data, extension)
+        self.attachments[name] = data
         return name

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from lessons.content.media import NAME, PICTURE_TYPES, extension_of
 from lessons.conversion import limits, process
 from lessons.conversion.refusal import Refused as Refused
+from lessons.media.attachments import require_known_kind
 from lessons.media.names import name_for
 from lessons.models import MediaFile
 
@@ -18,14 +19,6 @@ if TYPE_CHECKING:  # Pillow is slow to import, and only uploads need it
 
 MEGABYTES_MAX = limits.FILE_MEGABYTES_MAX
 BYTES_MAX = MEGABYTES_MAX * 1024 * 1024
-ZIP = b"PK"
-# By extension, what the first kilobyte must contain. Text has no such mark.
-ATTACHMENTS = {
-    "pdf": b"%PDF-",
-    **dict.fromkeys(("docx", "xlsx", "pptx", "odt", "ods", "odp", "epub", "zip"), ZIP),
-    **dict.fromkeys(("txt", "md", "csv", "tsv", "json", "yaml", "yml", "log", "tex"), b""),
-    **dict.fromkeys(("py", "ipynb", "go", "java", "rs", "c", "sql"), b""),
-}
 
 
 def picture(data: bytes, filename: str = "picture") -> str:
@@ -109,17 +102,7 @@ def require_size(data: bytes) -> None:
 
 def require_attachment(data: bytes, extension: str) -> None:
     require_size(data)
-    if extension not in ATTACHMENTS:
-        raise Refused(
-            f"Files of this kind cannot be attached. The site takes {', '.join(ATTACHMENTS)} and "
-            "pictures. Put another file into a ZIP archive, and link to a video."
-        )
-    if not data:
-        raise Refused("The file is empty.")
-    if ATTACHMENTS[extension] not in data[:1024]:
-        raise Refused(
-            f"The file is called .{extension} but is something else, or it has a password."
-        )
+    require_known_kind(data, extension)
 
 
 def put(name: str, data: bytes, width: int | None = None, height: int | None = None) -> str:

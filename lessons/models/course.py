@@ -219,6 +219,8 @@ class Draft(models.Model):
     # counts; a form that shows an older count does not overwrite
     saves = models.PositiveIntegerField(default=1)
     saved_at = models.DateTimeField(auto_now=True)
+    # of the file that it was made from, as `lessons.authoring.import_reports` writes it
+    import_report = models.JSONField(default=list, db_default=[], blank=True)
 
     class Meta:
         ordering = ["-saved_at"]

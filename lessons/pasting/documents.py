@@ -5,21 +5,24 @@ child process, and stores nothing.
 from __future__ import annotations
 
 import base64
+import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from pathlib import PurePath
 from typing import TYPE_CHECKING
 from unicodedata import normalize
 from urllib.parse import unquote_to_bytes
 
-from lessons.content import charsets, text_limits
-from lessons.conversion import limits, progress, separated
+from lessons.content import charsets, encoding, text_limits
+from lessons.conversion import archives, limits, progress, separated
 from lessons.conversion.refusal import Refused
 from lessons.media.album import Album
-from lessons.pasting import html, markdown_notes, mojibake, plain, tree
+from lessons.pasting import html, mojibake, plain, report, tree
+from lessons.pasting.notes import SUFFIXES
+from lessons.pasting.result import Document as Document
 from lessons.pasting.word import omml
 
 if TYPE_CHECKING:
-    from lessons.media.pictures import Crop, Picture
+    from lessons.media.pictures import Crop
 
 BYTES_MAX = limits.FILE_MEGABYTES_MAX * limits.MEGABYTE
 PICTURES_MAX = 60
@@ -29,14 +32,11 @@ OTHER_FORMATS = {
     b"{\\rtf": f"This is an RTF document. {SAVE_AS}",
     b"%PDF": "This is a PDF document. Attach it as a file, or copy and paste its text.",
 }
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Document:
-    text: str
-    remarks: list[str]
-    title: str  # if it was asked for and the document has one
-    pictures: dict[str, Picture]  # by the names that the text uses
+MARKDOWN_SIGNS = re.compile(
+    r"^#{1,6} [^\t\n]++$|^```|^={3,}$|^\|? ?:?-{3,}+:? ?\||(?<![\w*])\*\*\w[^*\n]*+\*\*|\]\(http"
+    r"|<!--|(?<!\S)%%|!\[|^\[\^\w+\]:|^> ?\[!|^!!! \w|^:::|\{% ?comment|\A---\n\w+:",
+    re.MULTILINE,
+)
 
 
 def convert(data: bytes, filename: str, titled: bool = False) -> Document:
@@ -46,6 +46,10 @@ def convert(data: bytes, filename: str, titled: bool = False) -> Document:
     for mark, why in OTHER_FORMATS.items():
         if data.startswith(mark):
             raise Refused(why)
+    if notes := list_notes(data, filename):
+        from lessons.pasting.notes import assembly  # a paste should not wait for its parser
+
+        return assembly.convert_notes(notes, titled)
     content_of: Callable[[str], bytes | None] = embedded
     if data.startswith(b"PK\3\4"):
         from lessons.pasting import docx  # a paste should not wait for Mammoth to load
@@ -70,7 +74,28 @@ def convert(data: bytes, filename: str, titled: bool = False) -> Document:
     if len(converted.text.encode()) > text_limits.SOURCE_BYTES_MAX:
         raise Refused(html.TOO_LONG)
     return Document(
-        text=converted.text, remarks=remarks, title=converted.title, pictures=album.pictures
+        text=converted.text,
+        report=report.list_without_places(remarks),
+        title=converted.title,
+        pictures=album.pictures,
+    )
+
+
+def list_notes(data: bytes, filename: str) -> dict[str, bytes]:
+    """Returns the files by their paths, or nothing if this is another kind of document."""
+    name = filename.lower()
+    if data.startswith(b"PK\3\4"):
+        if not name.endswith(".zip"):
+            return {}
+        files = archives.unpack_folder(data)
+        return {} if "[Content_Types].xml" in files else files
+    if name.endswith(SUFFIXES):
+        return {filename: data}
+    if name.endswith((".html", ".htm")) or len(data) > encoding.BYTES_MAX:
+        return {}
+    text = text_limits.LINE_END.sub("\n", text_of(data)[0]).replace("\xa0", " ")
+    return (
+        {f"{PurePath(filename).stem or 'notes'}.txt": data} if MARKDOWN_SIGNS.search(text) else {}
     )
 
 
@@ -88,11 +113,7 @@ def html_of(text: str, filename: str, remarks: list[str]) -> str:
             raise Refused(html.TOO_LONG)
         text, repairs = mojibake.repair_text(text_limits.LINE_END.sub("\n", text))
         remarks += repairs
-        text = markdown_notes.remove_wiki_links(
-            normalize("NFC", text).replace("\xa0", " "), remarks
-        )
-        if markdown_notes.SIGNS.search(text):
-            return markdown_notes.convert_to_html(text, remarks)
+        text = plain.remove_wiki_links(normalize("NFC", text).replace("\xa0", " "), remarks)
         return plain.to_html(text)
     tree.require_short(text)
     return omml.replace_in_clipboard(text)

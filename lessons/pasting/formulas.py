@@ -45,6 +45,7 @@ SCRIPTS = {
 }
 # Its digits stay as they are, because the import of questions writes one in place of a variable.
 LONG_NUMBER = re.compile("[0-9]{10}")
+UNREADABLE = "A formula could not be read, so it is shown as its source."
 READS_THE_SAME = re.compile(r"st|nd|rd|th|TM|[®™©°*†‡′″]+|\[.*\]|")  # when it is not raised
 
 
@@ -94,10 +95,12 @@ class Formulas:
     def as_text(self, text: str) -> str:
         return PLACEHOLDER.sub(lambda found: self.held[int(found[1])].source, text)
 
-    def put_back(self, markdown: str) -> str:
-        return IN_MARKDOWN.sub(self.replace, markdown) if self.held else markdown
+    def put_back(self, markdown: str, has_cells: bool = True) -> str:
+        if not self.held:
+            return markdown
+        return IN_MARKDOWN.sub(lambda found: self.replace(found, has_cells), markdown)
 
-    def replace(self, found: re.Match[str]) -> str:
+    def replace(self, found: re.Match[str], has_cells: bool) -> str:
         if not found["formulas"]:
             return self.as_text(found[0])
         formulas = [self.held[int(n)] for n in PLACEHOLDER.findall(found["formulas"])]
@@ -114,13 +117,14 @@ class Formulas:
         if formulas[0].is_displayed and not base and not (before + after).strip("\n"):
             return f"$${latex}$$"
         # A bar would end a table's cell, and a dollar sign next to a digit would be a price.
-        latex = re.sub(r"\\\||\|", lambda bar: r"\vert " if bar[0] == "|" else r"\Vert ", latex)
+        if has_cells:
+            latex = re.sub(r"\\\||\|", lambda bar: r"\vert " if bar[0] == "|" else r"\Vert ", latex)
         gap = " " * (before + base)[-1:].isdigit()
         return f"{base}{gap}${latex.strip()}${' ' * after[:1].isdigit()}"
 
     def mark(self, formula: Formula) -> str:
         if formula.latex:
-            self.remarks.append("A formula could not be read, so it is shown as its source.")
+            self.remarks.append(UNREADABLE)
             return f"`{formula.latex.replace('`', chr(39)).replace('|', '∣')}`"
         self.remarks.append("A formula could not be read, and its place is marked.")
         return "(Missing formula)"

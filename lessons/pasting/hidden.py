@@ -26,8 +26,7 @@ CONTEXT_LENGTH = 30
 
 def remove(soup: BeautifulSoup) -> list[str]:
     """Returns the remark, if anything was hidden."""
-    found: list[Tag | NavigableString] = []
-    collect(soup, set(), found)
+    found = find_hidden(soup)
     places = [one for one in found if has_content(one)]
     before = words_before(places[0]) if places else ""
     for one in found:
@@ -36,6 +35,12 @@ def remove(soup: BeautifulSoup) -> list[str]:
         return []
     where = f"after “{before}”" if before else "at the beginning"
     return [f"Hidden text was left out, {'starting ' * (len(places) > 1)}{where}."]
+
+
+def find_hidden(soup: BeautifulSoup) -> list[Tag | NavigableString]:
+    found: list[Tag | NavigableString] = []
+    collect(soup, set(), found)
+    return found
 
 
 def collect(parent: Tag, hiding: set[str], found: list[Tag | NavigableString]) -> None:

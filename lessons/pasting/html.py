@@ -89,6 +89,11 @@ def describe_missing(kind: str) -> str:
     return f"Something was left out, and “(Missing {kind})” marks its place."
 
 
+def write_missing_picture(words: str) -> str:
+    """The editor lets the author drop a file on it, and ends it at the first closing bracket."""
+    return f"(Missing picture: {re.sub('[()]', '', words)})" if words else "(Missing picture)"
+
+
 def visible(text: str) -> str:
     return INVISIBLE.sub("", SPACES.sub(" ", text))
 
@@ -204,8 +209,7 @@ class Writer(MarkdownConverter):
             name, why = None, str(error)
         if name is None:
             self.remarks.append(f"A picture is missing, and its place is marked. {why}")
-            words = " ".join(filter(None, (alt, caption)))
-            return f"(Missing picture: {words})" if words else "(Missing picture)"
+            return write_missing_picture(" ".join(filter(None, (alt, caption))))
         title = re.sub(r'[\\"]', r"\\\g<0>", caption)
         return f'![{alt}](media:{name} "{title}")' if title else f"![{alt}](media:{name})"
 
@@ -240,9 +244,12 @@ class Writer(MarkdownConverter):
         rows[0] = [re.sub(r"^\*\*([^*]+)\*\*$", r"\1", cell) for cell in rows[0]]
         head, *body = (f"| {' | '.join(row + [''] * (width - len(row)))} |" for row in rows)
         parts = chunks(body) if len(head) < CHUNK_MAX else [body]  # each repeats the header
-        tables = ["\n".join([head, "|---" * width + "|", *part]) for part in parts]
+        tables = ["\n".join([head, self.write_rule(el, width), *part]) for part in parts]
         caption = self.cells.get(id(el.find("caption")), "")
         return "\n\n" + "\n\n".join(filter(None, [caption, *tables])) + "\n\n"
+
+    def write_rule(self, table: Tag, width: int) -> str:
+        return "|---" * width + "|"
 
     def grid(self, rows: list[Tag]) -> list[list[str]]:
         """A merged cell keeps its text in the first of the cells that it covered. The grid may

@@ -17,6 +17,19 @@ ITEM = re.compile(
 BULLET_LEVELS = {"◦": 2, "○": 2, "▪": 3, "■": 3, "§": 3, "\uf0a7": 3}
 SENTENCE_END = tuple(".!?:;,…”\"')")
 HEADING_LENGTH_MAX = 70
+WIKI_LINK = re.compile(r"`[^`\n]++`|(?<!\w)\[\[(?!\s)([^\[\]\n]++)\]\]")
+
+
+def remove_wiki_links(text: str, remarks: list[str]) -> str:
+    def write_words(match: re.Match[str]) -> str:
+        if not match[1]:
+            return match[0]
+        return re.sub(r"#(?=\w)", ": ", match[1].rpartition("|")[2].lstrip("#"))
+
+    result = WIKI_LINK.sub(write_words, text)
+    if result != text:
+        remarks.append("Wiki links became plain text, because their targets are not in the file.")
+    return result
 
 
 def to_html(text: str) -> str:

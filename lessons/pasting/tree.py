@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from collections.abc import Iterable
 from contextlib import suppress
 from itertools import accumulate
 from typing import Any
@@ -64,7 +65,7 @@ def require_short(html: str) -> None:
         raise Refused(TOO_LONG)
 
 
-def parse(html: str, remarks: list[str]) -> BeautifulSoup:
+def parse(html: str, remarks: list[str], more_attributes: Iterable[str] = ()) -> BeautifulSoup:
     """The rules of its style sheets become `style` attributes. Raises Refused."""
     require_shallow(html)
     if re.search("<style", html, re.IGNORECASE):
@@ -74,7 +75,7 @@ def parse(html: str, remarks: list[str]) -> BeautifulSoup:
     clean = nh3.clean(
         html,
         tags=names - WITHOUT_TEXT - UNWRAPPED,
-        attributes=ATTRIBUTES,
+        attributes=ATTRIBUTES | {"*": ATTRIBUTES["*"].union(more_attributes)},
         clean_content_tags=WITHOUT_TEXT,
         url_schemes={"http", "https", "mailto", "data", "file", "blob"},
         link_rel=None,

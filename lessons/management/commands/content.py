@@ -76,7 +76,9 @@ class Command(BaseCommand):
         reader = actions.add_parser(
             "read", help="print a document as the editor would import it; store nothing"
         )
-        reader.add_argument("file", type=Path, help="a .docx, .html or .txt file")
+        reader.add_argument(
+            "file", type=Path, help="a .docx, .html, .txt, .md, .qmd, .ipynb or .zip file"
+        )
         reader.add_argument(
             "--json", action="store_true", help="print one object with `text` and `remarks`"
         )

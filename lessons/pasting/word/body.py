@@ -207,7 +207,7 @@ class Rewriter:
         path = self.package.target(self.path, reference)
         if not path:
             self.remarks.append("Pictures that the document only links to were left out.")
-            return f"(Missing picture: {escape(alt)})" if alt else "(Missing picture)"
+            return html.write_missing_picture(escape(alt))
         if (cut := child(picture, "pic:blipFill", "a:srcRect")) is not None:
             shares = [read_share(cut.get(side[0], "0"), 100_000) for side in SIDES]
         else:

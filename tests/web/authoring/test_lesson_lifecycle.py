@@ -124,7 +124,13 @@ def test_what_is_wrong_with_a_file_is_said_line_by_line_and_readers_see_no_diffe
     assert Lesson.objects.get().published.n == 1
     assert "are not text." in upload(b"\x7fELF\0\0").content.decode()
     assert "This is a picture." in upload(b"\x89PNG\0\0").content.decode()
-    assert "There is no front matter." in upload("# One\n", "notes.md").content.decode()
+    assert "There is no front matter." in upload("# One\n", "9.2.md").content.decode()
+
+
+def test_a_range_that_is_a_subtraction_gets_a_warning(upload, lesson_source):
+    question = ":type: numeric\n:let-n: 10 - 50\nWhat is twice {{ n }}?\n\n- [x] {{ 2 * n }}"
+    quiz = f"\n::::{{quiz}} twice\n:::{{question}} q-twice\n{question}\n:::\n::::\n"
+    assert "Write the range of n as 10..50." in upload(lesson_source(extra=quiz)).content.decode()
 
 
 def test_a_file_takes_the_place_of_a_draft_only_when_told_to(upload, lesson, lesson_source):

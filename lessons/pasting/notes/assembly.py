@@ -1,0 +1,112 @@
+"""Makes one lesson's text of a folder of notes."""
+
+import re
+from collections.abc import Mapping
+
+from bs4 import Tag
+
+from lessons.conversion import progress
+from lessons.conversion.refusal import Refused
+from lessons.media.album import Album
+from lessons.pasting import tree
+from lessons.pasting.formulas import PLACEHOLDER, Formulas
+from lessons.pasting.notes import contents, division, rendering, structure
+from lessons.pasting.notes.folder import Folder
+from lessons.pasting.notes.latex import Latex
+from lessons.pasting.notes.links import Linker
+from lessons.pasting.notes.pages import Page
+from lessons.pasting.notes.writer import NotesWriter
+from lessons.pasting.report import MARKER, Report
+from lessons.pasting.result import Document
+
+PICTURES_MAX = 300
+SOURCE_LESSONS_MAX = 3  # the source may be this much longer than its result, as HTML tables are
+OTHER_DOCUMENT = re.compile(r"\.(?:docx?|pptx?|odt|pdf|txt|rst|tex|mdx|canvas|zip)$", re.IGNORECASE)
+
+
+def convert_notes(files: Mapping[str, bytes], titled: bool) -> Document:
+    """With `titled`, the lesson's title is taken out of the text. Raises Refused."""
+    report, album = Report(), Album(PICTURES_MAX)
+    folder, writer = Folder(files, report), NotesWriter(album)
+    try:
+        pages = read_pages(folder, writer.formulas)
+        title = arrange_titles(pages, titled, writer.formulas)
+        Linker(pages, album).connect()
+        texts = write_pages(pages, writer, report)
+    except RecursionError:
+        raise Refused(tree.TOO_LONG) from None
+    division.require_fit(texts)
+    for path in filter(OTHER_DOCUMENT.search, sorted(folder.files.keys() - folder.used - {*texts})):
+        report.add("Files in other formats were left out.", path)
+    return Document(
+        text="\n\n".join(texts.values()),
+        report=report.list_remarks(),
+        title=title if titled else "",
+        pictures=album.pictures,
+        attachments=album.attachments,
+        pages=[str(page.blocks[0]["anchor"]) for page in pages] if len(pages) > 1 else [],
+    )
+
+
+def read_pages(folder: Folder, formulas: Formulas) -> list[Page]:
+    notes, latex, pages = contents.read_notes(folder), Latex(formulas), []
+    sources = {note.path: MARKER.sub("", "\n\n".join(note.cells)) for note in notes}
+    division.require_fit(sources, SOURCE_LESSONS_MAX)
+    for number, note in enumerate(notes, 1):
+        progress.report(f"Converting file {number} of {len(notes)}")
+        page = Page(note, structure.parse_note(rendering.render_note(note, latex), note), formulas)
+        if page.blocks:
+            pages.append(page)
+        elif len(notes) > 1:
+            folder.report.add("Files without text were left out.", note.path)
+    if not pages:
+        remarks = (remark["text"] for remark in folder.report.list_remarks())
+        raise Refused(" ".join(["There is no text in it.", *remarks]))
+    return pages
+
+
+def arrange_titles(pages: list[Page], titled: bool, formulas: Formulas) -> str:
+    """Begins each of several pages with its title, and returns the title of the whole."""
+    first, folder = pages[0], pages[0].note.folder
+    if len(pages) == 1 and not titled and not first.note.get_property("title"):
+        first.rank_headings()
+        return ""
+    listed = contents.list_contents(folder)
+    for page in pages:
+        title = page.take_title(listed.get(page.note.path) or page.note.name)
+        page.blocks.insert(0, title)
+    words = read_heading(first.blocks[0], formulas)
+    if len(pages) > 1:
+        is_front = first.note.is_index and first.note.path.removeprefix("docs/").count("/") == 0
+        return contents.find_title(folder) or (
+            words if is_front and words != first.note.name else ""
+        )
+    if titled:  # what a title cannot hold stays in the text
+        heading = first.blocks[0]
+        kept = [tag.extract() for tag in heading.find_all(["img", "call"])]
+        heading.name = "p"
+        heading.clear()
+        heading.extend(kept)
+    return words
+
+
+def read_heading(heading: Tag, formulas: Formulas) -> str:
+    words = structure.get_words(heading)
+    return PLACEHOLDER.sub(lambda held: formulas.held[int(held[1])].latex, words)
+
+
+def write_pages(pages: list[Page], writer: NotesWriter, report: Report) -> dict[str, str]:
+    """Returns the Markdown of each file, and gives the remarks their places."""
+    texts, line, section = {}, 1, "the beginning"
+    for page in pages:
+        written, start = [], line
+        for block in page.blocks:
+            if block.name in ("h2", "h3"):
+                section = read_heading(block, writer.formulas)
+            text, markers = writer.write_block(block, page.note)
+            if text.strip():
+                written.append(text)
+                start, line = line, line + text.count("\n") + 2
+            report.place(markers, start, section)
+        texts[page.note.path] = "\n\n".join(written)
+    return texts

@@ -1,0 +1,62 @@
+"""Removes comments and speaker notes before anything else reads the text. One that is never closed
+reaches to the end of its file, as in the programs that it was written for.
+"""
+
+import re
+
+from lessons.pasting.notes.folder import get_suffix
+from lessons.pasting.notes.note import Note, compile_outside_code
+
+LEFT_OUT = "Comments and speaker notes were left out."
+UNCLOSED = "A comment is never closed, so the rest of its file or cell was left out."
+HIDING = r"\.(?:notes|speaker-notes?|hidden|content-hidden|d-none)(?![\w-])"
+OPENING = compile_outside_code(
+    r"(?P<html>(?<!\\)<!(?=--))"
+    r"|(?P<obsidian>(?<!\\)(?<!%[a-z])(?<!\.\df)(?:(?<!\d)|(?=%%.*\D%%))%%)"
+    r"|(?P<liquid>\{%-?\s*comment\s*-?%\})|(?P<kramdown>\{::comment\})|(?P<critic>\{>>)"
+    r"|(?P<remark>^\?\?\? *$)"
+    rf"|(?P<div>:{{3,}}+ *+(?:(?:notes|hidden|\{{notes\}})[ :]*$"
+    rf"|\{{.*?(?:{HIDING}|\.content-visible.*when-(?:profile|meta)).*))"
+    r"|\{#\s(?s:.{0,2000}?)#\}|\{%-?\s*#[^%]*%\}"
+    r"|\[[^\]\n^]*+\]: *+(?:#|<>) *+(?:\((?:.|\n(?!\n))*?\) *$|[\"'].*|$)|\[//\]:.*"
+)
+CLOSINGS = {
+    "html": re.compile(r"--!?>"),
+    "obsidian": re.compile("%%"),
+    "liquid": re.compile(r"\{%-?\s*endcomment\s*-?%\}"),
+    "kramdown": re.compile(r"\{:/(?:comment)?\}"),
+    "critic": re.compile(r"<<\}"),
+    "remark": re.compile(r"(?=\n--- *\n)|\Z"),
+}
+DIV_FENCE = compile_outside_code(r"^[ \t>]*+:{3,}+ *+(?P<attributes>.*)")
+# Hidden only in print, and so shown on a site.
+FOR_PRINT = re.compile(r"content-hidden +(?:when-format=.?(?:pdf|latex)|unless-format=.?html).?\}")
+
+
+def remove_comments(text: str, note: Note) -> str:
+    is_percent_code = get_suffix(note.path) in (".ipynb", ".qmd", ".rmd")  # `%%time`, `7 %% 2`
+    pieces, kept_from, position = [], 0, 0
+    while opening := OPENING.search(text, position):
+        position = opening.end()
+        is_code = opening["code"] or (opening["obsidian"] and is_percent_code)
+        if is_code or FOR_PRINT.search(opening[0]):
+            continue
+        end = find_end(opening)
+        pieces += [text[kept_from : opening.start()], note.mark(LEFT_OUT if end else UNCLOSED)]
+        kept_from = position = end or len(text)
+    return "".join(pieces) + text[kept_from:]
+
+
+def find_end(opening: re.Match[str]) -> int | None:
+    if opening.lastgroup is None:  # the whole comment has matched
+        return opening.end()
+    if not opening["div"]:
+        closing = CLOSINGS[opening.lastgroup].search(opening.string, opening.end())
+        return closing.end() if closing else None
+    depth = 1
+    for fence in DIV_FENCE.finditer(opening.string, opening.end()):
+        if not fence["code"]:
+            depth += 1 if fence["attributes"].strip() else -1
+        if not depth:
+            return fence.end()
+    return None

@@ -1,0 +1,82 @@
+"""One file of notes, with the properties at its top."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import PurePosixPath
+from typing import Any
+
+from lessons.pasting.notes.folder import Folder, clean_text, get_suffix, load_yaml
+
+PROPERTIES = re.compile(r"\s*+(?:---|\+\+\+) *\n((?:.*\n){0,300}?)(?:---|\.\.\.|\+\+\+) *(?:\n|\Z)")
+PROPERTY = re.compile(r"^([\w-]+) ?[:=] *[\"']?(.*?)[\"']? *$", re.MULTILINE)
+INDEX_NAMES = ("index", "_index", "readme", "home")
+# A fenced block, a span of code or an escaped backtick.
+CODE = (
+    r"^[ \t>]*+(?:[-*+] +|\d+[.)] +)?(?P<fence>`{3,}+|~{3,}+)[^`\n]*+\n"
+    r"(?:.*+\n)*?[ \t>]*+(?P=fence)[`~]*+[ \t]*+$"
+    r"|\\`|(?<!`)(?P<ticks>`++)(?:.|\n(?=[^\W\d])){1,1000}?(?<!`)(?P=ticks)(?!`)"
+)
+
+
+@dataclass(slots=True, kw_only=True)
+class Note:
+    path: str
+    folder: Folder
+    properties: dict[str, Any] = field(default_factory=dict)
+    cells: list[str] = field(default_factory=list)  # Markdown; only a notebook has several
+
+    @property
+    def is_index(self) -> bool:
+        return PurePosixPath(self.path).stem.lower() in INDEX_NAMES
+
+    @property
+    def is_pandoc(self) -> bool:
+        return get_suffix(self.path) in (".qmd", ".rmd") or "format" in self.properties
+
+    @property
+    def is_marp(self) -> bool:
+        return bool(self.properties.keys() & {"marp", "paginate", "headingdivider"})
+
+    @property
+    def name(self) -> str:
+        """The title of a file that has no other, without the date of a Jekyll post."""
+        path = PurePosixPath(self.path)
+        stem = path.parent.name if self.is_index and path.parent.name else path.stem
+        return re.sub(r"^\d{4}-\d\d-\d\d-", "", stem)
+
+    def get_property(self, name: str) -> str:
+        return get_text(self.properties, name)
+
+    def mark(self, remark: str, label: str = "") -> str:
+        return self.folder.report.mark(remark, label)
+
+
+def get_text(data: Any, path: str) -> str:
+    """Returns the string at a path such as "book.title", on one line, or else ""."""
+    for key in path.split("."):
+        data = data.get(key) if isinstance(data, dict) else None
+    return " ".join(clean_text(data).split()) if isinstance(data, str) else ""
+
+
+def split_properties(text: str) -> tuple[dict[str, Any], str]:
+    """A text may also begin with a rule. Properties that are not YAML are read line by line."""
+    if not (match := PROPERTIES.match(text)):
+        return {}, text
+    properties = load_yaml(match[1])
+    if not properties and PROPERTY.match(match[1]):
+        properties = {key.lower(): value for key, value in PROPERTY.findall(match[1])}
+    if match[1].strip() and (not properties or re.match(r"\n+#", match[1])):
+        return {}, text
+    return properties or {}, text[match.end() :]
+
+
+def compile_outside_code(pattern: str) -> re.Pattern[str]:
+    """For `replace_outside_code`. The pattern's groups need names."""
+    return re.compile(f"(?P<code>{CODE})|{pattern}", re.MULTILINE)
+
+
+def replace_outside_code(
+    pattern: re.Pattern[str], replace: Callable[[re.Match[str]], str], text: str
+) -> str:
+    return pattern.sub(lambda match: match["code"] or replace(match), text)

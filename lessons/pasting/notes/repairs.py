@@ -1,0 +1,65 @@
+"""Rewrites what people and lenient programs read in one way, and CommonMark in another."""
+
+import re
+
+from lessons.pasting.notes.folder import get_suffix
+from lessons.pasting.notes.note import Note, compile_outside_code, replace_outside_code
+from lessons.pasting.report import MARKER
+
+BULLET = compile_outside_code(r"^(?P<indent> *+)(?:•|[✓✔✅]\ufe0f?) ")
+SUB_ITEM = compile_outside_code(r"^(?P<indent>\t++| {3,}+)(?P<letter>[a-h])[.)] ")
+NEW_LINE = compile_outside_code(r"\n(?=\**+[A-Z])")
+UNWRAPPED = re.compile(r"^[^|/\n]{121}", re.MULTILINE)  # so the file's line breaks are meant
+TIGHT_HEADING = compile_outside_code(r"^#{2,6}(?=[^\W_])")
+LOOSE_ADDRESS = compile_outside_code(
+    r"\]\((?P<address>[^()<>\"\n]+\.\w{2,5}(?:#[\w -]+)?)(?: =\d*x\d*)?(?=\)| \")"
+)
+TABLE = compile_outside_code(
+    r"^(?P<rows>(?=.*\|).*+\n(?P<rule>(?=.*\|)(?=.*-)[ \t>|:-]++)$(?:\n(?=.*\||\ue002).*+)*)"
+    r"(?:\n\n?(?:Table)?: (?P<caption>.+))?"
+)
+BAR = re.compile(r"(?<!\\)\|")
+ENCLOSED = re.compile(r"`[^`]+`|\[\[[^\]]+\]\]|!\[[^\]]+\]|\$(?!\d+ *\|)[^$]+\$(?!\d)|\\\(.+?\\\)")
+EXTRA_CELLS = "A row had more cells than its table has columns, so its last cell holds the rest."
+
+
+def repair_markdown(text: str, note: Note) -> str:
+    text = replace_outside_code(SUB_ITEM, number_sub_item, text)
+    text = replace_outside_code(TIGHT_HEADING, lambda match: f"{match[0]} ", text)
+    text = replace_outside_code(LOOSE_ADDRESS, repair_address, text)
+    text = replace_outside_code(TABLE, lambda match: repair_table(match, note), text)
+    if get_suffix(note.path) == ".txt":
+        text = replace_outside_code(BULLET, lambda match: f"{match['indent']}- ", text)
+        if UNWRAPPED.search(text):
+            text = replace_outside_code(NEW_LINE, lambda match: "  \n", text)
+    return text
+
+
+def number_sub_item(match: re.Match[str]) -> str:
+    """Markdown has no lists with letters."""
+    return f"{match['indent']}{ord(match['letter']) - ord('a') + 1}. "
+
+
+def repair_address(match: re.Match[str]) -> str:
+    """A file's name may have spaces, and a picture's size may follow it."""
+    return "](" + match["address"].strip().replace(" ", "%20")
+
+
+def repair_table(match: re.Match[str], note: Note) -> str:
+    """CommonMark ends a cell at a bar in a formula, and drops the cells that are then too many."""
+    columns = len(re.findall("-+", match["rule"]))
+    rows = []
+    for row in match["rows"].split("\n"):
+        if len(find_bars(row)) >= columns:
+            row = ENCLOSED.sub(lambda span: BAR.sub(r"\\|", span[0]), row)
+        for at in reversed(find_bars(row)[columns - 1 :] if rows and "|" in row else []):
+            row = f"{row[:at]}\\{row[at:]}{note.mark(EXTRA_CELLS)}"
+        rows.append(row)
+    return "\n".join(rows) + (f"\n\n{match['caption']}" if match["caption"] else "")
+
+
+def find_bars(row: str) -> list[int]:
+    """Returns the positions of those between its cells."""
+    row = MARKER.sub(lambda marker: " " * len(marker[0]), row)
+    start, end = len(row) - len(row.lstrip(" \t>")), len(row.rstrip(" \t|"))
+    return [bar.start() for bar in BAR.finditer(row, start + 1, end)]

@@ -1,0 +1,56 @@
+"""What an import changed or left out, and where.
+
+A line number means nothing until the text is written. Until then, a numbered marker stands for
+each remark, and travels with the text around it.
+"""
+
+import re
+from collections.abc import Iterable
+from typing import TypedDict
+
+MARKER = re.compile("\ue002([0-9]+)\ue003")
+LABEL_LENGTH_MAX = 120
+
+
+class Place(TypedDict):
+    line: int  # from 1, or 0 for something that has no place in the text, such as a file
+    label: str
+
+
+class Remark(TypedDict):
+    text: str
+    places: list[Place]
+
+
+class Report:
+    def __init__(self) -> None:
+        self.marked: list[tuple[str, str]] = []
+        self.places: dict[str, dict[tuple[int, str], None]] = {}
+
+    def mark(self, text: str, label: str = "") -> str:
+        """Returns the marker. A place without a label is called after its section."""
+        self.marked.append((text, label))
+        return f"\ue002{len(self.marked) - 1}\ue003"
+
+    def place(self, markers: str, line: int, section: str) -> None:
+        for number in MARKER.findall(markers):
+            text, label = self.marked[int(number)]
+            self.add(text, label or section, line)
+
+    def add(self, text: str, label: str = "", line: int = 0) -> None:
+        places = self.places.setdefault(text, {})
+        if label := "".join(filter(str.isprintable, " ".join(label.split()))):
+            places[line, label[:LABEL_LENGTH_MAX] + "…" * (len(label) > LABEL_LENGTH_MAX)] = None
+
+    def list_remarks(self) -> list[Remark]:
+        """Includes those whose marker was dropped with the text around it."""
+        for text, _ in self.marked:
+            self.add(text)
+        return [
+            Remark(text=text, places=[Place(line=line, label=label) for line, label in places])
+            for text, places in self.places.items()
+        ]
+
+
+def list_without_places(texts: Iterable[str]) -> list[Remark]:
+    return [Remark(text=text, places=[]) for text in texts]
