@@ -416,6 +416,7 @@ LESSONS_PAGES_CHANGED = (
     "academy.exams.page_changes.follow_pages",
 )
 LESSONS_PAGE_USES = ("academy.planning.page_changes.list_uses", "academy.lti.page_links.list_uses")
+LESSONS_LOAD_DRAWING = "lessons.diagrams.store.load_drawing"  # the parser knows no tables
 LESSONS_TEACH_TOGETHER = "academy.classes.holds.teach_together"
 LESSONS_MAY_SEE_QUESTION_FILE = "academy.quizzes.pages.media.may_see"
 GRADEBOOK_LINKED_COLUMNS = "academy.lti.linked_columns.find"  # gradebook may not import lti

@@ -12,7 +12,7 @@ from academy.quizzes.models import AttemptItem, Notice, QuizSchedule, State
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from lessons.content import media, text_limits
-from lessons.content.text import Text, inner
+from lessons.content.text import Text, render_in_question
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import registry, typed_text
@@ -48,7 +48,7 @@ def wording_of(schedule: QuizSchedule, version: QuestionVersion) -> str:
 def render(source: str) -> str:
     """Sanitised HTML, as for a question's text. Raises ValidationError."""
     text = Text(problems=list(text_limits.too_large(source)))
-    html = "" if text.problems else inner(source, 1, text)
+    html = "" if text.problems else render_in_question(source, 1, text)
     if text.problems:
         raise forms.ValidationError(
             [f"{one.what} Expected: {one.expected}" for one in text.problems[:3]]

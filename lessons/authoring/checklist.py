@@ -193,6 +193,7 @@ def report_lost_anchor(text: Text, anchor: str, referrer: str) -> Problem:
 
 
 def find_warnings(text: Text, source: str) -> Iterator[Problem]:
+    yield from dict.fromkeys(text.warnings)
     yield from check_page_lengths(text)
     yield from check_labs_on_other_pages(text)
     yield from check_outdated_guides(text)

@@ -22,6 +22,7 @@ from lessons.access import rights
 from lessons.concepts import own_concepts
 from lessons.content.front_matter import NUMBER
 from lessons.content.problems import Problem
+from lessons.content.text import Text
 from lessons.conversion.refusal import Refused
 from lessons.course import embeds, outlines
 from lessons.item_bank import dealing, question_store
@@ -38,7 +39,7 @@ from lessons.questions import (
 )
 from lessons.questions.model import Question
 from lessons.questions.variants import survey
-from lessons.questions.variants.substitution import PLACEHOLDER
+from lessons.questions.variants.substitution import PLACEHOLDER, mask_diagrams
 from lessons.questions.written import Written
 
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
@@ -136,7 +137,8 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
     """
     question, problems = read_form(request)
     kind, block = registry.type_of(question.type), written.block(question)
-    parsed, faults = (None, []) if problems else question_store.read_block(block)
+    text = Text()
+    parsed, faults = (None, []) if problems else question_store.read_block(block, text)
     preview, warnings = "", []
     if parsed is not None and not faults:
         faults = kind.problems(parsed, embeds.find_lab_info) + survey.find_problems(parsed)
@@ -144,9 +146,10 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
         preview = render_student_preview(request, parsed)
         flaws = (*kind.warnings(parsed), *item_flaws.tells(parsed), *trials.find_warnings(parsed))
         warnings = [flaw.what for flaw in flaws]
+    warnings += dict.fromkeys(describe_problems(text.warnings))
     warnings += [fault.what for fault in faults if fault.is_pending]
     is_template = variable_table.is_template(question.options)
-    if kind.takes_variables and not is_template and PLACEHOLDER.search(block):
+    if kind.takes_variables and not is_template and PLACEHOLDER.search(mask_diagrams(block)):
         warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
     return {
         "form": describe_form(question),

@@ -157,6 +157,7 @@ class GuideStep:
     is_anytime: bool = False  # it also counts if the reader solves it during an earlier step
     hint: str = ""  # html
     comments: tuple[tuple[str, str], ...] = ()  # on near misses: a condition and its html
+    keyed_html: tuple[str, ...] = ()  # the question and the choices, from `to_former_html`
 
     @property
     def conditions(self) -> str:
@@ -188,7 +189,8 @@ class GuideStep:
     @property
     def key(self) -> str:
         """Names the prediction in this version of the text."""
-        parts = (self.question, *(choice.html for choice in self.choices), self.see)
+        shown = (self.question, *(choice.html for choice in self.choices))
+        parts = (*(self.keyed_html or shown), self.see)
         return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 
 

@@ -42,7 +42,7 @@ from html import unescape
 from markdown_it.token import Token
 
 from lessons.content import blocks
-from lessons.content.markdown import MARKDOWN
+from lessons.content.markdown import QUESTION_MARKDOWN
 from lessons.content.problems import Problem
 
 NAME = r"[a-z][a-z0-9_-]{0,60}"
@@ -89,7 +89,7 @@ class StepError(Exception):
 
 def read(raw: blocks.Raw, problems: list[Problem]) -> Iterator[tuple[Step, int]]:
     """Each step, with its line in the file."""
-    tokens = MARKDOWN.parse(raw.body)
+    tokens = QUESTION_MARKDOWN.parse(raw.body)
     steps = list(items(tokens))
     if len(top_blocks(tokens)) != 1 or tokens[0].tag != "ol" or len(steps) > STEPS_MAX:
         problems.append(

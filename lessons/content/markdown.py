@@ -18,7 +18,7 @@ from mdit_py_plugins.front_matter import front_matter_plugin
 
 from labs.markdown_parsers import warm_up
 from labs.studio import library
-from lessons.content import links, maths, media
+from lessons.content import bare_addresses, comments, diagrams, links, maths, media, tables
 
 TAGS = {
     "a",
@@ -40,6 +40,7 @@ TAGS = {
     "pre",
     "s",
     "section",
+    "span",
     "strong",
     "sub",
     "sup",
@@ -51,6 +52,7 @@ TAGS = {
     "tr",
     "ul",
     *maths.TAGS,
+    *("b", "i", "u"),  # in the words of a formula
 }
 ATTRIBUTES = {
     "a": {"href", "title", "class", "id", "data-lab", "data-step", "data-params", "data-moment"},
@@ -64,6 +66,7 @@ ATTRIBUTES = {
     "ol": {"start", "class"},
     "li": {"id", "class"},
     "section": {"class"},
+    "span": {"class"},
     "sup": {"class"},
     **dict.fromkeys(maths.TAGS, maths.ATTRIBUTES),
 }
@@ -74,7 +77,10 @@ CLEANER = nh3.Cleaner(
 ALIGN = re.compile(r"text-align:(left|right|center)")
 
 
-def reader() -> MarkdownIt:
+def reader(*, for_questions: bool = False) -> MarkdownIt:
+    """In questions and guides, a comment or an address may be the very thing that is asked about,
+    and a click on a choice must not leave the page. So both stay text there.
+    """
     md = MarkdownIt("commonmark", {"html": False, "typographer": True}).enable(
         ["table", "smartquotes", "strikethrough"]
     )
@@ -87,19 +93,34 @@ def reader() -> MarkdownIt:
         allow_blank_lines=False,
     )
     md.inline.ruler.at("math_inline", maths.read_inline)
-    md.add_render_rule("math_inline", maths.render_inline)
-    md.add_render_rule("math_block", maths.render_block)
+    md.inline.ruler.before("math_inline", "math_inline_double", maths.read_double)
+    for name in ("math_inline", "math_inline_double", "math_block"):
+        md.add_render_rule(name, maths.render_formula)
+    md.block.ruler.at("table", tables.read_table, {"alt": ["paragraph", "reference"]})
+    if not for_questions:
+        md.use(comments.hide_comments)
+        md.core.ruler.push("bare_addresses", bare_addresses.link_addresses)
     return warm_up(md)
 
 
 MARKDOWN = reader()
+QUESTION_MARKDOWN = reader(for_questions=True)
 BACK_LINK = re.compile(r'<a href="#fnref[\d:]+" class="footnote-backref"')  # shows only an arrow
 
 
 def to_html(tokens: Sequence[Token]) -> str:
     """Sanitised HTML of these tokens."""
     html = sanitise(MARKDOWN.renderer.render(list(tokens), MARKDOWN.options, {}))
-    return BACK_LINK.sub(r'\g<0> title="Back to the text"', html)
+    return diagrams.replace_listings(BACK_LINK.sub(r'\g<0> title="Back to the text"', html))
+
+
+def to_former_html(tokens: Sequence[Token]) -> str:
+    """With formulas and diagrams as in 0.5.0, for keys that must stay the same."""
+    return sanitise(MARKDOWN.renderer.render(list(tokens), MARKDOWN.options, {"as_formerly": True}))
+
+
+def count_line_ends(child: Token) -> int:
+    return (child.type in ("softbreak", "hardbreak")) + child.content.count("\n")
 
 
 @lru_cache(maxsize=1024)
@@ -128,7 +149,7 @@ def resolve(tokens: Sequence[Token], line: int) -> tuple[list[Any], list[tuple[i
         align_by_class(token)
         at = here
         for child in token.children or ():
-            at += child.type in ("softbreak", "hardbreak")
+            at += count_line_ends(child)
             if child.type == "link_open":
                 resolve_link(child, at, read, unread)
             elif child.type == "image":

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from html.parser import HTMLParser
 
 from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, NoteBlock, PictureBlock
+from lessons.content.maths import INVISIBLE
 from lessons.content.text import Prose, Text
 
 SPACES = re.compile(r"[\s\x00-\x1f\x7f]+")
@@ -62,7 +63,7 @@ def plain(html: str) -> str:
 
 
 def tidy(text: str) -> str:
-    return SPACES.sub(" ", text).strip()
+    return SPACES.sub(" ", text.translate(INVISIBLE)).strip()
 
 
 @dataclass(slots=True, kw_only=True)

@@ -22,7 +22,7 @@ from lessons.content.text import Prose, Text
 PIECES = re.compile(r"""(<(?:"[^"]*"|'[^']*'|[^'">])*>)""")
 TAG = re.compile(r"<(?P<end>/?)(?P<name>[a-z][a-z0-9]*)")
 LINKED = re.compile(r'<a [^>]*href="/concepts/(?P<slug>[a-z0-9-]+)/"')
-CLOSED = {"a", "code", "pre", "h1", "h2", "h3", "h4", "math", "table", "sup", "section"}
+CLOSED = {"a", "code", "pre", "h1", "h2", "h3", "h4", "math", "table", "sup", "section", "figure"}
 NAME_WORDS_MAX = 4  # a longer name tells a story, and no text has it in these words
 PUNCTUATION = re.compile(r"[:;,?]")
 

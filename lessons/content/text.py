@@ -9,13 +9,16 @@ from functools import lru_cache
 from itertools import chain, count, takewhile
 from typing import Any
 
+from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 from lessons.content import (
     blocks,
+    diagrams,
     footnotes,
     guides,
     links,
+    losses,
     maths,
     media,
     no_break_spaces,
@@ -25,8 +28,17 @@ from lessons.content import (
 )
 from lessons.content import front_matter as front
 from lessons.content.bank_references import read_references
-from lessons.content.markdown import MARKDOWN, resolve, sanitise, to_html
+from lessons.content.markdown import (
+    MARKDOWN,
+    QUESTION_MARKDOWN,
+    count_line_ends,
+    resolve,
+    sanitise,
+    to_former_html,
+    to_html,
+)
 from lessons.content.problems import ContentError, Problem, one_of
+from lessons.questions import rendering
 from lessons.questions.model import Question
 
 HEADINGS_MAX = 200
@@ -66,6 +78,8 @@ class Text:
     # the lines of each block, also of those that are too wrong to be among the parts
     spans: list[range] = field(default_factory=list)
     problems: list[Problem] = field(default_factory=list)
+    warnings: list[Problem] = field(default_factory=list)  # which do not stop its publication
+    diagrams_left: int = diagrams.COUNT_MAX  # any further ones stay listings
 
     @property
     def sections(self) -> list[Heading]:
@@ -230,7 +244,12 @@ def name_headings(tokens: list[Token], text: Text) -> None:
         if token.tag in ("h2", "h3"):
             if len(text.outline) < HEADINGS_MAX:
                 text.outline.append(
-                    Heading(level=int(token.tag[1]), id=identifier, text=plain(inline), line=line)
+                    Heading(
+                        level=int(token.tag[1]),
+                        id=identifier,
+                        text=spell_heading(inline),
+                        line=line,
+                    )
                 )
             token.attrSet("id", identifier)
     return None
@@ -274,14 +293,38 @@ def plain(inline: Token) -> str:
     ).strip()
 
 
+def spell_heading(inline: Token) -> str:
+    """With its formulas, which its id leaves out because stored progress refers to that."""
+    return "".join(
+        rendering.words(to_html([child])) if child.tag == "math" else child.content
+        for child in inline.children or ()
+        if child.type in ("text", "code_inline") or child.tag == "math"
+    ).strip()
+
+
 def render(tokens: Sequence[Token], line: int, text: Text) -> str:
     """Sanitised HTML, with links collected. `line` is the file's line of the tokens' line 0."""
+    paragraph = ""
     for token, at in with_lines(tokens, line):
-        text.problems.extend(wrong_token(token, at))
+        paragraph = token.content if token.type == "inline" else "" if token.block else paragraph
+        # Earlier releases saw no formula in these places, and published whatever stood there.
+        is_tolerated = token.tag == "math" and ("$$" in paragraph or "|" in paragraph)
+        (text.warnings if is_tolerated else text.problems).extend(wrong_token(token, at))
+        if diagrams.is_diagram(token):
+            count_diagram(token, at, text)
+        text.warnings.extend(losses.find_losses(token, at))
     read, unread = resolve(tokens, line)
     text.links.extend(read)
     text.problems.extend(wrong_link(href, at) for at, href in unread)
     return to_html([token for token in tokens if token.type != "colon_fence"])
+
+
+def count_diagram(token: Token, line: int, text: Text) -> None:
+    text.diagrams_left -= 1
+    if text.diagrams_left < 0:
+        token.info = ""
+        fault = f"A lesson can have {diagrams.COUNT_MAX} diagrams."
+        text.warnings.append(losses.report_diagram(line, fault))
 
 
 def with_lines(tokens: Sequence[Token], line: int) -> Iterator[tuple[Token, int]]:
@@ -291,8 +334,8 @@ def with_lines(tokens: Sequence[Token], line: int) -> Iterator[tuple[Token, int]
         at = here = line + token.map[0] if token.map else here
         yield token, at
         for child in token.children or ():
-            at += child.type in ("softbreak", "hardbreak")
             yield child, at
+            at += count_line_ends(child)
 
 
 def wrong_link(href: str, line: int) -> Problem:
@@ -312,10 +355,10 @@ def wrong_token(token: Token, line: int) -> Iterator[Problem]:
             expected="it at the left margin.",
             example=blocks.KINDS["lab"],
         )
-    elif token.type.startswith("math_") and maths.unreadable(token.content):
+    elif token.type.startswith("math_") and (fault := maths.convert_token(token).fault):
         yield Problem(
             line=line,
-            what=f"The formula {token.content.strip()[:60]!r} cannot be read.",
+            what=f"The formula “{token.content.strip()[:60]}” cannot be read. {fault}",
             expected=f"LaTeX of at most {maths.SOURCE_MAX} characters.",
             example=maths.EXAMPLE,
         )
@@ -342,17 +385,21 @@ def read_block(token: Token, text: Text) -> None:
         text.parts.append(BUILDERS[raw.kind](raw, text))
 
 
-def inner(source: str, line: int, text: Text) -> str:
+def inner(source: str, line: int, text: Text, parser: MarkdownIt = MARKDOWN) -> str:
     """Of what stands in a block. It is read alone, so it can have no footnotes: their numbers and
     places would be the lesson's.
     """
-    tokens = MARKDOWN.parse(source)
+    tokens = parser.parse(source)
     if any(token.type == "footnote_block_open" for token in tokens):
         what = "A block has a footnote of its own."
         text.problems.append(
             Problem(line=line, what=what, expected=footnotes.EXPECTED, example=footnotes.EXAMPLE)
         )
     return render(tokens, line, text)
+
+
+def render_in_question(source: str, line: int, text: Text) -> str:
+    return inner(source, line, text, QUESTION_MARKDOWN)
 
 
 def lab_block(raw: blocks.Raw, text: Text) -> blocks.LabBlock:
@@ -432,6 +479,7 @@ def guide_block(raw: blocks.Raw, text: Text) -> blocks.GuideBlock:
             is_anytime=step.is_anytime,
             hint=html(step.hint),
             comments=tuple((condition, html(words)) for condition, words in step.comments),
+            keyed_html=tuple(map(to_former_html, (step.question, *(c for c, _ in step.choices)))),
             line=line,
         )
         for step, line in guides.read(raw, text.problems)
@@ -457,7 +505,7 @@ def quiz_block(raw: blocks.Raw, text: Text) -> blocks.QuizBlock:
     references = read_references(raw.options, raw.line, text.problems)
     borrowed = sum(reference.count for reference in references)
     questions = quizzes.read(
-        raw, text.problems, lambda source, line: inner(source, line, text), borrowed
+        raw, text.problems, lambda source, line: render_in_question(source, line, text), borrowed
     )
     picks = quizzes.read_picks(raw, questions, text.problems)
     title = inner(raw.options.get("title", ""), raw.line_of("title"), text)

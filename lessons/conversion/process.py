@@ -60,9 +60,25 @@ def run(read: Callable[..., Result], *arguments: Any, needs_django: bool = False
     watcher.begin_waiting()
     with take_turn(watcher), start_child(needs_django) as (program, connection):
         watcher.show("Reading the file")
-        with suppress(ConnectionError):  # its exit status says why it has ended
-            connection.send((read, arguments))
-        kind, value = await_outcome(program, connection, watcher)
+        return call_child(program, connection, watcher, read, arguments)
+
+
+def run_at_once(read: Callable[..., Result], *arguments: Any, cpu_s: int) -> Result:
+    """Like `run`, for brief work that neither waits in the queue nor shows its progress."""
+    with start_child(False, cpu_s) as (program, connection):
+        return call_child(program, connection, Watcher(), read, arguments)
+
+
+def call_child(
+    program: subprocess.Popen[bytes],
+    connection: Connection,
+    watcher: Watcher,
+    read: Callable[..., Result],
+    arguments: tuple[Any, ...],
+) -> Result:
+    with suppress(ConnectionError):  # its exit status says why it has ended
+        connection.send((read, arguments))
+    kind, value = await_outcome(program, connection, watcher)
     if kind == "refused":
         raise Refused(value)
     if kind == "failed":
@@ -93,9 +109,11 @@ def take_turn(watcher: Watcher) -> Iterator[None]:
 
 
 @contextmanager
-def start_child(needs_django: bool) -> Iterator[tuple[subprocess.Popen[bytes], Connection]]:
+def start_child(
+    needs_django: bool, cpu_s: int | None = None
+) -> Iterator[tuple[subprocess.Popen[bytes], Connection]]:
     ours, theirs = Pipe()
-    options = [theirs.fileno(), limits.MEMORY_MEGABYTES_MAX, limits.CPU_S_MAX]
+    options = [theirs.fileno(), limits.MEMORY_MEGABYTES_MAX, cpu_s or limits.CPU_S_MAX]
     command = [sys.executable, "-P", "-m", child.__name__, *map(str, options)]
     environment = os.environ | {
         "PYTHONPATH": os.pathsep.join(filter(None, sys.path)),

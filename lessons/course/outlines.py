@@ -22,7 +22,7 @@ from lessons.content.text import Text, parse
 from lessons.models import Lesson, LessonShape, Quiz
 
 # of what is kept; another one is read anew. Raise it when the same text comes to another shape
-FORM = 7
+FORM = 8
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

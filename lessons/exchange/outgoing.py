@@ -7,18 +7,19 @@ from html import escape
 from typing import Any
 
 from labs.markdown_parsers import warm_up
-from lessons.content import markdown, media
+from lessons.content import diagrams, markdown, media
 from lessons.questions import numbers, rendering, typed_text
 from lessons.questions.model import Question
 from lessons.questions.written import Written
 
 # Both Moodle and Canvas typeset LaTeX between these signs.
-MARKDOWN = markdown.reader()
+MARKDOWN = markdown.reader(for_questions=True)
 MARKDOWN.disable("smartquotes")
 warm_up(MARKDOWN)
-MARKDOWN.add_render_rule(
-    "math_inline", lambda _, tokens, at, *rest: rf"\({escape(tokens[at].content)}\)"
-)
+for rule in ("math_inline", "math_inline_double"):
+    MARKDOWN.add_render_rule(
+        rule, lambda _, tokens, at, *rest: rf"\({escape(tokens[at].content)}\)"
+    )
 MARKDOWN.add_render_rule(
     "math_block", lambda _, tokens, at, *rest: rf"<p>\[{escape(tokens[at].content)}\]</p>"
 )
@@ -62,6 +63,8 @@ class Outgoing:
     def html(self, source: str) -> str:
         tokens = MARKDOWN.parse(source)
         for token in tokens:
+            if diagrams.is_diagram(token):
+                self.note("A diagram was replaced by its Mermaid source.")
             in_own_link = False
             for child in token.children or ():
                 if child.type == "link_open":

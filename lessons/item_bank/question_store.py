@@ -17,8 +17,9 @@ from labs.queries import compile_once, match_any
 from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
 from lessons.content.problems import Problem
-from lessons.content.text import Text, inner, parse
+from lessons.content.text import Text, parse, render_in_question
 from lessons.course.outlines import may_read_quiz
+from lessons.diagrams.store import store_drawings
 from lessons.item_bank import fixed_predictions
 from lessons.item_bank.borrowing import locate_questions, resolve_references
 from lessons.item_bank.twins import fingerprint_question
@@ -70,6 +71,7 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
     """Give each question its row, with this text as the current version. A text that was asked
     before is the version it was. The number of queries does not grow with the questions.
     """
+    store_drawings(question.source for question in questions)
     Question.objects.bulk_create(
         [Question(uid=question.uid, type=question.type) for question in questions],
         ignore_conflicts=True,
@@ -302,19 +304,22 @@ def make_raw_question(uid: str, source: str) -> model.Raw:
 @lru_cache(maxsize=CACHED_MAX // 2)
 def render_words(words: str) -> str:
     """The variants of a question share most of their choices and feedback."""
-    return inner(words, 1, Text())
+    return render_in_question(words, 1, Text())
 
 
 def read_block(block: str, into: Text | None = None) -> tuple[model.Question | None, list[Problem]]:
     """One question with its fences, outside any lesson but within the limits of a lesson's text.
-    `into` collects its links and pictures.
+    `into` collects its links, pictures and warnings. Without it, no diagram is drawn, so that no
+    database is needed.
     """
-    text = into or Text()
+    text = into or Text(diagrams_left=0)
     text.problems.extend(text_limits.too_large(block))
     if text.problems:
         return None, text.problems
     raw = blocks.Raw(kind="quiz", argument="", options={}, body=block, line=1, body_line=1)
-    questions = quizzes.read(raw, text.problems, lambda words, line: inner(words, line, text))
+    questions = quizzes.read(
+        raw, text.problems, lambda words, line: render_in_question(words, line, text)
+    )
     return next(iter(questions), None), text.problems
 
 

@@ -15,6 +15,7 @@ from lessons.models.course import (
     SearchEntry,
     sha256_of,
 )
+from lessons.models.diagrams import Diagram
 from lessons.models.questions import OwnConcept, Question, QuestionVersion, Quiz
 from lessons.models.reading import GuideDone, LessonPlace, Prediction, SectionRead
 from lessons.models.variants import PreparedVariant, VariantStock
@@ -22,6 +23,7 @@ from lessons.models.variants import PreparedVariant, VariantStock
 __all__ = [
     "VECTOR",
     "Audience",
+    "Diagram",
     "Draft",
     "FileFault",
     "GuideDone",

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils.html import escape, format_html, strip_tags
 from django.utils.safestring import mark_safe
 
-from lessons.content import maths
+from lessons.content import diagrams, maths
 
 if TYPE_CHECKING:
     from lessons.questions.model import Item, Question, QuestionType
@@ -45,7 +45,7 @@ def words(html: str) -> str:
 
 def summarise(html: str) -> str:
     """The words for a list of questions, without tables, whose cells make no sense in one line."""
-    return words(TABLE.sub(" [table] ", html))
+    return words(TABLE.sub(" [table] ", diagrams.FIGURE.sub(" [diagram] ", html)))
 
 
 def html_of(question: Question, parts: Iterable[Mapping[str, str]]) -> dict[str, str]:

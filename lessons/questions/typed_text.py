@@ -10,7 +10,7 @@ import secrets
 from collections.abc import Callable, Iterator
 from itertools import groupby
 
-from lessons.content.markdown import MARKDOWN, READERS, SCHEMES
+from lessons.content.markdown import QUESTION_MARKDOWN, READERS, SCHEMES
 from lessons.questions.variants.substitution import PLACEHOLDER
 
 TARGETS = "|".join(sorted({*SCHEMES, *READERS, "video", "studio"}))
@@ -75,7 +75,7 @@ def mask_formulas(text: str) -> tuple[str, Callable[[str], str]]:
 def look_of(source: str) -> str:
     """Quotation marks are straightened, because an escaped one stays straight."""
     return re.sub(
-        "[‘’]", "'", re.sub("[“”]|&quot;", '"', " ".join(MARKDOWN.render(source).split()))
+        "[‘’]", "'", re.sub("[“”]|&quot;", '"', " ".join(QUESTION_MARKDOWN.render(source).split()))
     )
 
 

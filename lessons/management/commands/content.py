@@ -149,6 +149,7 @@ class Command(BaseCommand):
             )
 
     def do_import(self, options: dict[str, Any]) -> None:
+        from lessons.diagrams.store import refresh_drawings
         from lessons.item_bank import borrowing, question_store, quiz_changes, task_quizzes
         from lessons.models import Lesson
         from lessons.publishing import importing
@@ -181,6 +182,7 @@ class Command(BaseCommand):
         self.stdout.write(f"{indexing.rebuild_index()} entries to search.")
         importing.store_shapes()
         task_quizzes.refresh_quizzes()
+        refresh_drawings()
         question_store.index_older_questions()
         for file in valid:  # only now does the bank have the questions of all files
             for problem in borrowing.refresh_references(file.number):

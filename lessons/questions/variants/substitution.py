@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 
+from lessons.content import diagrams
 from lessons.questions.variants import notation, reals
 from lessons.questions.variants.errors import FormulaError
 from lessons.questions.variants.formulas import Budget, Formula, Values, parse_formula
@@ -107,16 +108,22 @@ def require_exact(value: Value, formula: Formula) -> Value:
     )
 
 
+def mask_diagrams(text: str) -> str:
+    """In a diagram, `{{ }}` is Mermaid's hexagon."""
+    return diagrams.FENCED.sub(lambda diagram: " " * len(diagram[0]), text)
+
+
 def parse_pattern(text: str, *, is_markdown: bool = True, has_separators: bool = True) -> Pattern:
     """Raises FormulaError."""
-    masked = PLACEHOLDER.sub(lambda found: "0" * len(found[0]), text)
+    prose = mask_diagrams(text)
+    masked = PLACEHOLDER.sub(lambda found: "0" * len(found[0]), prose)
     spans = [span for span in SPANS.finditer(masked) if span.lastgroup]
     if "{{" in SPANS.sub("", masked):
         raise FormulaError("A formula begins with {{ but does not end with }} on the same line.")
     parts: list[str | Placeholder] = []
     lists = [range(*found.span()) for found in NUMBER_LIST.finditer(masked)]
     start = 0
-    for found in PLACEHOLDER.finditer(text):
+    for found in PLACEHOLDER.finditer(prose):
         at = found.start()
         context = next((span.lastgroup for span in spans if span.start() < at < span.end()), None)
         context = (context or "prose") if is_markdown else "code"

@@ -298,4 +298,4 @@ def test_any_text_is_read_or_refused_and_never_breaks(body):
 
 
 def test_a_space_in_a_formula_keeps_its_width():
-    assert '<mspace width="0.167em">' in parse(HEAD + r"$\ln\,n$").parts[0].html
+    assert '<mspace width="0.16666667em">' in parse(HEAD + r"$\ln\,n$").parts[0].html

@@ -1,0 +1,149 @@
+"""A Mermaid block becomes a picture that is drawn once, with its equivalent in words."""
+
+import re
+from base64 import b64decode
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from lessons.content import diagrams
+from lessons.content.text import Text, inner
+from lessons.conversion import limits
+from lessons.diagrams import store
+from lessons.item_bank import question_store, standalone
+from lessons.models import Diagram
+from lessons.publishing import revisions
+from lessons.questions import registry
+
+SEQUENCE = """sequenceDiagram
+  %% the key is ready
+  participant S as Shop
+  S->>Bank: <prepare, 3>
+  alt funds
+    Bank-->>S: ready<br>now
+  else none
+    Bank--xS: abort
+  end
+  Note over S: decides
+"""
+TEMPLATE = """:type: numeric
+:points: 1
+:concepts: majority
+:let-n: 3..90
+What is twice {{ n }}?
+
+```mermaid
+flowchart LR
+  a{{n}} --> b{{Load balancer}}
+```
+
+- [x] {{ 2 * n }}
+"""
+
+
+@pytest.fixture(autouse=True)
+def new_process():
+    forget_caches()
+
+
+def forget_caches():
+    diagrams.find_drawing.cache_clear()
+    question_store.parse_question.cache_clear()
+    question_store.render_words.cache_clear()
+
+
+def fence(source):
+    return f"\n```mermaid\n{source.strip()}\n```\n"
+
+
+@pytest.mark.parametrize(
+    ("source", "description"),
+    [
+        (
+            SEQUENCE,
+            "Participants: Shop, Bank|From Shop to Bank: <prepare, 3>|Start of alt|[funds]|"
+            "From Bank to Shop: ready now|[none]|From Bank to Shop: abort (ends in a cross)|"
+            "End of alt|Note: decides",
+        ),
+        (
+            "graph LR\n accDescr: A vote\n a_1[<b>List</b><T>] -->|<vote, 3>| b --- c[R & D]\n d",
+            "A vote|From List<T> to b: <vote, 3>|Between b and R & D|Other labels: d",
+        ),
+        (
+            'stateDiagram-v2\n state "Half open" as h\n [*] --> h\n h --> Open: a < b',
+            "From the start to Half open|From Half open to Open: a < b",
+        ),
+        ('pie\n "Reads": 3\n "Writes": 1', "Labels: 75%; 25%; Reads; Writes"),
+    ],
+)
+def test_a_diagram_is_described_in_words(source, description):
+    assert "|".join(store.draw_within_limits(source).description) == description
+
+
+@pytest.mark.parametrize(
+    ("source", "line"),
+    [
+        ("sequenceDiagram\n%% remark\n\n loop\n A=>B y\n end\n A->>B: z", 5),
+        ("sequenceDiagram\n loop\n A->>B: z", 3),
+        ("flowchart LR\n A-->B\n B-->C[x\n C-->D", 3),
+        ("stateDiagram-v2\n A -> -->\n C --> D", 2),
+        ("A --> B\nB --> C", 1),
+    ],
+)
+def test_an_error_names_its_line(source, line):
+    assert store.draw_within_limits(source).line == line
+
+
+def test_the_page_contains_the_picture_and_not_its_source(db, client, lesson_source):
+    revisions.take_file(lesson_source(extra=fence(SEQUENCE)))
+    html = client.get("/lessons/9.1/", follow=True).text
+    svg = b64decode(re.search('svg\\+xml;base64,(.*?)"', html)[1]).decode()
+    assert ">&lt;prepare, 3&gt;</text>" in svg
+    assert "<li>From Shop to Bank: &lt;prepare, 3&gt;</li>" in html
+    assert "the key is" not in html + svg
+
+
+def test_a_faulty_diagram_and_one_too_many_stay_code_with_a_warning(db):
+    text = Text(diagrams_left=1)
+    html = inner(fence("graph LR\na-->b\nb-->[") + fence("graph LR\na"), 1, text)
+    assert (html.count("<pre>"), text.problems) == (2, [])
+    assert [warning.line for warning in text.warnings] == [5, 8]
+
+
+def test_a_diagram_is_drawn_within_limits(monkeypatch):
+    assert "5,000 characters" in store.draw_within_limits("graph LR\n" + "a-->b\n" * 900).fault
+    monkeypatch.setattr(limits, "ELAPSED_S_MAX", 0)
+    assert "too much time" in store.draw_within_limits(SEQUENCE).fault
+
+
+def test_every_variant_shows_the_picture_that_was_stored_with_its_question(instructor, monkeypatch):
+    question = question_store.parse_question("q", TEMPLATE)
+    Diagram.objects.all().delete()  # as if that request had been rolled back
+    standalone.add_questions(instructor, [question])
+    forget_caches()
+    monkeypatch.delattr(store, "draw_within_limits")
+    variant = registry.find_template(question).sample
+    html = question_store.parse_question("q", variant.source).prompt_html
+    assert re.search(r"twice \d+", html)
+    assert "From n to Load balancer" in html
+
+
+def test_an_import_draws_older_questions_and_deletes_old_previews(instructor):
+    standalone.add_questions(instructor, [question_store.parse_question("q", TEMPLATE)])
+    digest = Diagram.objects.get().sha256
+    Diagram.objects.update(sha256="a preview", created_at=timezone.now() - timedelta(days=8))
+    store.refresh_drawings()
+    assert Diagram.objects.get().sha256 == digest
+
+
+def test_a_bank_is_read_without_a_database():
+    assert question_store.read_block(f":::{{question}} q\n{TEMPLATE}:::\n")[1] == []
+
+
+def test_only_authors_get_a_preview(as_user, instructor, alice, client):
+    def preview(client):
+        return client.post("/lessons/diagrams/preview/", {"source": SEQUENCE})
+
+    assert "Note: decides" in preview(as_user(instructor)).json()["html"]
+    assert [preview(other).status_code for other in (as_user(alice), client)] == [403, 403]
