@@ -2,6 +2,7 @@
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { addCards } from "./cards.js";
 import { addCompletion } from "./completion.js";
+import { addDiagramTools } from "./diagram_dialog.js";
 import { followLines } from "./findings.js";
 import { addHelp } from "./help.js";
 import { addLabTools } from "./lab_tools.js";
@@ -27,6 +28,7 @@ const TOOLS = [
   addLabTools,
   addQuestionTools,
   addTextTools,
+  addDiagramTools,
   addPageTools,
 ];
 

@@ -1,6 +1,7 @@
 // The insert menu's entries for text, and the forms that edit what they insert.
 import { el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
+import { toLatex } from "./calculator.js";
 import { field, fillSelect, markdownInput, openDialog, select, textInput } from "./dialog.js";
 import { escaped, isInternal, link, linksIn, unescaped } from "./markup.js";
 import { settingsDialog } from "./settings_dialog.js";
@@ -265,7 +266,7 @@ const SYMBOLS = {
 };
 
 function formulaDialog(editor) {
-  const formula = textInput({ required: true, maxlength: 400, placeholder: "n/2 + 1" });
+  const formula = textInput({ required: true, maxlength: 2000, placeholder: "n/2 + 1" });
   const place = select([{ name: "Within the sentence" }, { name: "On its own line" }]);
   const symbols = Object.entries(SYMBOLS).map(([sign, latex]) => {
     const onclick = () => {
@@ -282,7 +283,7 @@ function formulaDialog(editor) {
       field("Place", place),
     ],
     submit() {
-      const latex = formula.value.replace(/^[\s$]+|[\s$]+$/g, "").replace(/(?<!\\)%/g, "\\%");
+      const latex = toLatex(formula.value);
       if (place.selectedIndex) editor.insertBlock(`$$${latex}$$`);
       else insertWords(editor, `$${latex}$`);
     },

@@ -1,6 +1,7 @@
 // The form for one question, beside the question as students will see it. The site describes the
 // fields of each type and writes the block, so nothing here knows a type or its markup.
 import { button, el } from "../../../player/dom.js";
+import { diagramDialog } from "../diagram_dialog.js";
 import { field, openDialog } from "../dialog.js";
 import { pictureDialog } from "../media_tools.js";
 import { chipPicker } from "./chips.js";
@@ -117,7 +118,7 @@ export class QuestionDialog {
       el("div", { class: "question-grid" }, field("Type", type), field("Points", this.points)),
       this.about,
       field("Question", prompt),
-      el("div", {}, pictureButton(editor, prompt)),
+      el("div", { class: "academy-inline" }, ...pictureButtons(editor, prompt)),
       this.variants,
       this.own,
       field("Hint", option("hint-text"), "Optional. Practice offers it before the solution."),
@@ -296,9 +297,10 @@ function restoreFocus(container, former) {
   controls.find((control) => nameOf(control) === nameOf(former))?.focus();
 }
 
-/** Opens the editor's own dialog for pictures, which here writes into the prompt. */
-function pictureButton(editor, prompt) {
+/** Opens the editor's own dialogs for pictures and diagrams, which here write into the prompt. */
+function pictureButtons(editor, prompt) {
   const target = {
+    post: (...request) => editor.post(...request),
     storePicture: (file, signal) => editor.storePicture(file, signal),
     blockAt: () => null,
     insertBlock(picture) {
@@ -306,7 +308,10 @@ function pictureButton(editor, prompt) {
       prompt.dispatchEvent(new Event("input"));
     },
   };
-  return button("Add a picture…", () => pictureDialog(target), "academy-button academy-small");
+  return [
+    button("Add a picture…", () => pictureDialog(target), "academy-button academy-small"),
+    button("Add a diagram…", () => diagramDialog(target), "academy-button academy-small"),
+  ];
 }
 
 function folded(summary, children, open = false) {

@@ -1,0 +1,51 @@
+// Turns a formula that is typed as on a calculator into LaTeX. LaTeX itself stays as it is.
+
+/** @type {Record<string, string[]>} */
+const BRACKETS = {
+  "floor(": ["\\lfloor ", " \\rfloor "],
+  "ceil(": ["\\lceil ", " \\rceil "],
+  "abs(": ["\\lvert ", " \\rvert "],
+  "sqrt(": ["\\sqrt{", "}"],
+  "^(": ["^{", "}"],
+  "(": ["(", ")"],
+};
+/** @type {Record<string, string>} */
+const SIGNS = {
+  "<=": "\\le ",
+  ">=": "\\ge ",
+  "!=": "\\ne ",
+  "->": "\\to ",
+  "*": "\\cdot ",
+  "%": "\\%",
+  log2: "\\log_2 ",
+  log10: "\\log_{10} ",
+  mod: "\\bmod ",
+};
+const NAME = /^(min|max|log|ln|exp|sin|cos|tan|gcd|pi|alpha|beta|delta|lambda|mu|rho|sigma)$/;
+const TOKEN =
+  /(floor|ceil|abs|sqrt|\^)?\(|\)|[<>!]=|->|\^(-?\d+(\.\d+)?|-[a-z]|\*)|[*%]|log(2|10)\b|[a-z]+/;
+const LATEX =
+  /\\(text\w*|math\w+|operatorname|begin|end)\*?\{[^}]*\}|\\[a-z]+\*?|\\.|[_^]\{[\w*]*\}/;
+
+/** @param {string} typed */
+export function toLatex(typed) {
+  /** @type {string[]} */
+  const closers = [];
+  /** @param {string} token */
+  const translate = (token) => {
+    if (Object.hasOwn(BRACKETS, token)) {
+      closers.push(BRACKETS[token][1]);
+      return BRACKETS[token][0];
+    }
+    if (token === ")") return closers.pop() ?? token;
+    if (/^\^[-\d]./.test(token)) return `^{${token.slice(1)}}`;
+    if (Object.hasOwn(SIGNS, token)) return SIGNS[token];
+    return NAME.test(token) ? `\\${token} ` : token;
+  };
+  return typed
+    .replace(/^[\s$]+|[\s$]+$/g, "")
+    .replaceAll("**", "^")
+    .replace(new RegExp(`${LATEX.source}|${TOKEN.source}`, "gi"), translate)
+    .replace(/ +/g, " ")
+    .trim();
+}

@@ -1,0 +1,15 @@
+// @ts-check
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { toLatex } from "../../static/js/editor/calculator.js";
+
+test("a calculator's notation becomes LaTeX", () => {
+  assert.equal(toLatex("floor((n-1)/2) + 1"), "\\lfloor (n-1)/2 \\rfloor + 1");
+  assert.equal(toLatex("$sqrt(2^64) <= 2**(n+1)$"), "\\sqrt{2^{64}} \\le 2^{n+1}");
+  assert.equal(toLatex("99% * min(a, admin)"), "99\\% \\cdot \\min (a, admin)");
+});
+
+test("LaTeX stays as it is", () => {
+  const latex = "\\min(t_{max}, x^*) \\text{log -> disk} \\left( 5\\% \\right) \\lfloor(a)";
+  assert.equal(toLatex(latex), latex);
+});
