@@ -89,7 +89,6 @@ def cut_woff2(face: Face) -> bytes:
     plan.layout_feature_tag_set.discard(int.from_bytes(b"calt"))  # would draw "->" as an arrow
     plan.name_id_set.update(LICENCE_NAME_IDS)
     if face.is_for_maths:
-        plan.layout_feature_tag_set.add(int.from_bytes(b"ssty"))  # primes and other scripts
         plan.flags |= uharfbuzz.SubsetFlags.NO_HINTING
     else:
         plan.pin_axis_location(source, "opsz", face.optical_size)

@@ -17,7 +17,7 @@ from markdown_it.token import Token
 
 SOURCE_MAX = 5000  # characters
 COUNT_MAX = 50  # in one text
-SCALE_MIN = 0.7  # a wide picture shrinks this far, and then scrolls
+SCALE_MIN = 0.8  # a wide picture shrinks this far, and then scrolls
 FENCED = re.compile(
     r"^[ >]*+(?P<marks>`{3,}+|~{3,}+) *mermaid\b.*\n(?:.*\n)*?[ >]*+(?P=marks)",
     re.MULTILINE | re.IGNORECASE,

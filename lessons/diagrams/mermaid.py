@@ -55,11 +55,19 @@ SETTINGS = {
 STYLE = """
 text { font-size-adjust: ch-width 0.545 }
 .edgeLabel rect { opacity: 1 !important; fill: #fff !important }
-.statediagram .edgeLabel text { transform: translateY(-9px) }
+.statediagram text { font-size-adjust: ch-width 0.51 }
+.statediagram .edgeLabel text { transform: translateY(-50%); transform-box: fill-box }
 .messageText, .loopText, .loopText tspan {
   stroke: #fff !important; stroke-width: 4px; stroke-linejoin: round; paint-order: stroke
 }
 """
+REASONS = {
+    "statement separator": "a part is missing, or a semicolon needs to be written as “#59;”",
+    "structural characters": 'put a label with brackets in quotation marks, as in a["f(x)"]',
+    "no actorOrder": "add a message below it",
+}
+NUMBER_SIGN = re.compile(r"(?<![\"'])(?<!rect )(?<!box )#(?=\d++(?!;))")  # "entry #3" is no comment
+OUTLINE, EXTRA_DIGITS = re.compile(r"<path [^<>]*>"), re.compile(r"(?<=\.\d\d)\d+")
 ENTITY = re.compile(r"&#?\w+;")
 FORMATTING = re.compile(r"<(b|i|u|em|strong|small|code)>(.*?)</\1>")
 # Mermaid would drop <vote, 3> as a tag, so a letter of the same width stands in for its bracket.
@@ -73,6 +81,7 @@ def draw_diagram(source: str) -> dict[str, Any]:
         svg = render_svg(source)
     except ValueError as error:
         return explain_error(source, str(error))
+    svg = OUTLINE.sub(lambda path: EXTRA_DIGITS.sub("", path[0]), svg)
     if len(svg.encode()) > SVG_BYTES_MAX:
         return {"fault": "Its picture is too large. Divide it into smaller diagrams."}
     root = fromstring(svg)
@@ -98,6 +107,8 @@ def draw_diagram(source: str) -> dict[str, Any]:
 def render_svg(source: str) -> str:
     import mmdr  # the web process does not need it
 
+    if "sequenceDiagram" in source:
+        source = NUMBER_SIGN.sub("#35;", source)
     text = f"{BRACKET.sub(STAND_IN, source).strip()}\n%%{{init: {json.dumps(SETTINGS)}}}%%"
     return str(mmdr.render(text).svg()).replace(STAND_IN, "&lt;")
 
@@ -119,6 +130,7 @@ def explain_error(source: str, error: str) -> dict[str, Any]:
         return {"fault": "It ends too early. Is an “end” or a bracket missing?", "line": len(lines)}
     line = bisect_left(range(len(lines)), True, lo=1, key=fails_alike)
     reason = re.sub(r"^Diagram parse error \(.*?\): | at \d+$|; expected.*", "", error)[:120]
+    reason = next((plain for term, plain in REASONS.items() if term in error), reason)
     reason = reason[:1].lower() + reason[1:].rstrip(".")
     return {"fault": f"“{lines[line - 1].strip()[:60]}” cannot be read: {reason}.", "line": line}
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from lessons.content.markdown import MARKDOWN
+from lessons.content.markdown import QUESTION_MARKDOWN
 from lessons.item_bank import question_store
 from lessons.questions import form_values, typed_text, written
 from lessons.questions.variants.substitution import PLACEHOLDER
@@ -78,7 +78,7 @@ def test_every_field_shows_what_was_typed_and_opens_that_way_again(ask, kind):
 @pytest.mark.parametrize("typed", [*PLAIN, "if a:\n    b = 2*c*d\n# done\n==="])
 def test_plain_text_is_not_taken_for_markup(typed):
     source = typed_text.to_markdown(typed)
-    assert shown(MARKDOWN.render(source)) == typed
+    assert shown(QUESTION_MARKDOWN.render(source)) == typed
     assert typed_text.from_markdown(source) == typed
 
 
@@ -104,7 +104,7 @@ def test_no_text_without_deliberate_markup_changes(signs):
     lines = [line.strip() for line in "".join(signs).split("\n")]
     typed = "\n".join(filter(None, lines))
     assume(not re.search(r"(?s)([`$]).*\1|(^|[\s(])\*.+\*|~~~|\n[-+*1]|\n[|:]", typed))
-    assert shown(MARKDOWN.render(typed_text.to_markdown(typed))) == typed
+    assert shown(QUESTION_MARKDOWN.render(typed_text.to_markdown(typed))) == typed
 
 
 def test_a_question_with_other_markdown_opens_as_markdown(ask):

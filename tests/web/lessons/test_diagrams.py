@@ -25,7 +25,7 @@ SEQUENCE = """sequenceDiagram
   else none
     Bank--xS: abort
   end
-  Note over S: decides
+  Note over S: decides #3
 """
 TEMPLATE = """:type: numeric
 :points: 1
@@ -64,7 +64,7 @@ def fence(source):
             SEQUENCE,
             "Participants: Shop, Bank|From Shop to Bank: <prepare, 3>|Start of alt|[funds]|"
             "From Bank to Shop: ready now|[none]|From Bank to Shop: abort (ends in a cross)|"
-            "End of alt|Note: decides",
+            "End of alt|Note: decides #3",
         ),
         (
             "graph LR\n accDescr: A vote\n a_1[<b>List</b><T>] -->|<vote, 3>| b --- c[R & D]\n d",

@@ -15,7 +15,14 @@ from lessons.questions.rendering import words
 
 pytestmark = pytest.mark.quick
 TABLE = "| a | b |\n|---|---|\n"
-QUESTION = ":type: single\n:points: 1\n:concepts: majority\n{}\n\n- [x] {{a}} Yes\n- [ ] {{b}} No | Look again.\n"
+QUESTION = """:type: single
+:points: 1
+:concepts: majority
+{}
+
+- [x] {{a}} Yes
+- [ ] {{b}} No | Look again.
+"""
 
 
 def render(source):
