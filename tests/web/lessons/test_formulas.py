@@ -147,6 +147,6 @@ def test_the_upgrade_renews_fingerprints_and_makes_no_version(instructor):
     rows = Question.objects.filter(uid=uid).values_list("fingerprint", "words", "current")
     expected = rows.get()
     rows.update(fingerprint="of the former rendering", words="Is a/→b?")
-    import_module("lessons.migrations.0023_diagrams").forget_words(apps, None)
+    import_module("lessons.migrations.0025_diagrams").forget_words(apps, None)
     question_store.index_older_questions()
     assert rows.get() == expected

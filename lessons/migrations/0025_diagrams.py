@@ -13,7 +13,7 @@ def forget_words(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("lessons", "0022_class_keys")]
+    dependencies = [("lessons", "0024_import_report")]
 
     operations = [
         migrations.CreateModel(
