@@ -57,8 +57,12 @@ class Shift(NamedTuple):
     after: Decimal
 
 
-def shift_score(rows: Sequence[Graded], item: int, new: marks.Score, curve: Curve) -> Shift:
-    """What becomes of the attempt if this item gets a new mark."""
+def shift_score(rows: Sequence[Graded], item: int, new: marks.Score, curve: Curve) -> Shift | None:
+    """What becomes of the attempt if this item gets a new mark. None if it is only partly
+    marked, because it then has no grade.
+    """
+    if marks.score(rows).open:
+        return None
     rest = marks.score([row for row in rows if row.item.pk != item])
     after = marks.Score(points=rest.points + new.points, max=rest.max + new.max)
     return Shift(100 * marks.score(rows).apply_curve(curve), 100 * after.apply_curve(curve))
@@ -74,7 +78,7 @@ def preview_shifts(run: RegradeRun, deltas: Sequence[RegradeDelta]) -> dict[int,
         return {}
     curve = read_curve(run.schedule) if run.schedule else NO_CURVE
     papers = marks.graded(delta.item.attempt for delta in deltas)
-    return {
+    shifts = {
         delta.pk: shift_score(
             papers[delta.item.attempt_id],
             delta.item_id,
@@ -84,6 +88,7 @@ def preview_shifts(run: RegradeRun, deltas: Sequence[RegradeDelta]) -> dict[int,
         for delta in deltas
         if not delta.new.get("waits")
     }
+    return {pk: shift for pk, shift in shifts.items() if shift}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
