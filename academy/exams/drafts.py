@@ -17,6 +17,7 @@ from academy.exams import candidates, scope
 from academy.exams.candidates import Candidate
 from academy.exams.models import Exam, Slot
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
 from lessons.content import course_files
@@ -73,6 +74,20 @@ class Draft:
     @property
     def points(self) -> Decimal:
         return sum((row.points for row in self.rows), Decimal(0))
+
+    @property
+    def counted_points(self) -> str:
+        """Under the class's rules."""
+        if self.schedule:
+            return corrections.describe_points(self.schedule)
+        return f"{self.points.normalize():f}"
+
+    @cached_property
+    def left_out(self) -> set[str]:
+        rules, asked = corrections.list_rules(self.schedule), self.questions
+        return {
+            uid for uid in asked if corrections.apply_rules(rules, asked[uid].version).is_left_out
+        }
 
     @property
     def memorisable_percent(self) -> int:

@@ -10,12 +10,12 @@ from academy.classes.models import SchoolClass
 from academy.exams import scope
 from academy.exams.drafts import Draft
 from academy.exams.models import MINUTES_MAX, MINUTES_MIN, Exam
-from academy.exams.papers import VERSIONS_MAX
 from academy.gradebook import categories
 from academy.gradebook.models import WEIGHT_MAX, Category
 from academy.question_bank.filters import FilterForm
 from academy.quiz_management.fields import ExactField, WholeField
 from academy.quiz_management.forms import POINTS_MAX, SittingForm
+from academy.quiz_management.paper_totals import VERSIONS_MAX
 from academy.quizzes.models import Mode
 from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.schedules import policy

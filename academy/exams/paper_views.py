@@ -14,8 +14,11 @@ from academy.classes.staff_views import managed
 from academy.exams import papers
 from academy.exams.drafts import load_draft
 from academy.exams.forms import PrintForm
+from academy.exams.sheets import lay_out
 from academy.exams.views import get_exam, render_exam, return_to_exam
+from academy.quiz_management.paper_totals import VERSIONS_MAX
 from academy.quiz_management.views import schedule_of
+from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 
 STUDENTS = (1, 2, 3)
@@ -34,7 +37,7 @@ def preview_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     except Refused as refused:
         messages.error(request, str(refused))
         return return_to_exam(exam)
-    [sheet] = papers.lay_out([paper], show_key=show_key, is_printed=False)
+    [sheet] = lay_out([paper], exam.find_schedule(), show_key=show_key, is_printed=False)
     return render_exam(request, "preview", exam, sheet=sheet, students=STUDENTS, show_key=show_key)
 
 
@@ -56,6 +59,7 @@ def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
         exam,
         form=form,
         papers=stored,
+        is_corrected=bool(corrections.list_rules(draft.schedule)),
         current=[paper.number for paper in stored if paper.digest == draft.digest],
         online_count=sum(not papers.fits_on_paper(asked.kind) for asked in draft.sample),
     )
@@ -67,18 +71,19 @@ def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> HttpResponse:
     """The versions that `?version=` names, or their keys."""
     exam = get_exam(request, pk, exam_id, archived=True)
-    numbers = [number(text) for text in request.GET.getlist("version")[: papers.VERSIONS_MAX]]
+    numbers = [number(text) for text in request.GET.getlist("version")[:VERSIONS_MAX]]
     chosen = list(exam.papers.filter(number__in=numbers))
     if not chosen:
         raise Http404("The exam has no such version.")
-    sheets = papers.lay_out(chosen, show_key=show_key, is_printed=True)
     draft = load_draft(exam, request.user)
+    sheets = lay_out(chosen, draft.schedule, show_key=show_key, is_printed=True)
     return render_exam(
         request,
         "papers",
         exam,
         sheets=sheets,
         show_key=show_key,
+        published=draft.schedule,
         minutes=draft.limit_minutes,
         instructions=draft.settings.instructions,
     )
@@ -91,8 +96,8 @@ def print_quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """`?count=` versions of the quiz of a lesson, or with `?key` their keys."""
     assessment = schedule_of(managed(request, pk, archived=True), schedule)
     count, show_key = number(request.GET.get("count", "1")), "key" in request.GET
-    if not 1 <= count <= papers.VERSIONS_MAX:
-        raise Http404(f"You can print 1 to {papers.VERSIONS_MAX} versions.")
+    if not 1 <= count <= VERSIONS_MAX:
+        raise Http404(f"You can print 1 to {VERSIONS_MAX} versions.")
     try:
         dealt = [papers.deal_lesson_paper(assessment, n + 1) for n in range(count)]
     except Refused as refused:
@@ -101,7 +106,8 @@ def print_quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     page = {
         "class": assessment.school_class,
         "schedule": assessment,
-        "sheets": papers.lay_out(dealt, show_key=show_key, is_printed=True),
+        "published": assessment,
+        "sheets": lay_out(dealt, assessment, show_key=show_key, is_printed=True),
         "show_key": show_key,
         "minutes": (assessment.time_limit_s or 0) // 60,
         "instructions": assessment.instructions,

@@ -140,4 +140,19 @@ def remove_from_plan(instance: QuizSchedule, **signal: Any) -> None:
 def copy_exams(source: SchoolClass, copy: SchoolClass, **signal: Any) -> None:
     """Receives `class_copied`. With another seed, next term's printed versions are new."""
     for exam in source.exams.all():
-        copies.clone(exam, school_class_id=copy.pk, seed=generate_seed())
+        copied = copies.clone(exam, school_class_id=copy.pk, seed=generate_seed())
+        if (schedule := copied.find_schedule()) and schedule.left_out:
+            remove_left_out(copied, schedule)
+
+
+def remove_left_out(exam: Exam, schedule: QuizSchedule) -> None:
+    """Takes those questions out of the exam itself, so that editing it does not bring them back."""
+    for slot in exam.slots:
+        slot["candidates"] = [uid for uid in slot["candidates"] if uid not in schedule.left_out]
+    exam.slots = [slot for slot in exam.slots if slot["candidates"]]
+    exam.rejected = [*exam.rejected, *schedule.left_out]
+    if exam.slots:
+        update_quiz(load_draft(exam, exam.school_class.created_by), schedule)
+        schedule.left_out = []
+        schedule.save(update_fields=["left_out"])
+    exam.save()

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.exams import paper_views, views
+from academy.exams import paper_views, puzzle_views, views
 
 app_name = "exams"
 EXAM = "<int:pk>/exams/<int:exam_id>"
@@ -10,6 +10,7 @@ urlpatterns = [
     path("<int:pk>/exams/new/", views.create_exam, name="new"),
     path("<int:pk>/quizzes/<int:schedule>/exam/", views.find_exam, name="find"),
     path("<int:pk>/quizzes/<int:schedule>/print/", paper_views.print_quiz, name="print_quiz"),
+    path("<int:pk>/quizzes/<int:schedule>/puzzles/", puzzle_views.check_puzzles, name="puzzles"),
     path(f"{EXAM}/", views.show_exam, name="exam"),
     path(f"{EXAM}/outline/", views.change_outline, name="outline"),
     path(f"{EXAM}/edit/", views.edit_exam, name="edit"),

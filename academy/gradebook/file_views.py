@@ -28,6 +28,8 @@ from academy.gradebook.csv_files import Plan
 from academy.gradebook.forms import LmsFileForm, ReasonForm
 from academy.gradebook.marks_table import LIMITS
 from academy.gradebook.views import find_class_for_staff
+from academy.quizzes.models import Mode
+from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
 
@@ -177,7 +179,13 @@ def render_preview(
 def render_import_page(
     request: HttpRequest, school_class: SchoolClass, status: int = 0, **context: Any
 ) -> HttpResponse:
-    heads = [make_heading(column) for column in grid.list_columns(school_class)]
+    columns, plan = grid.list_columns(school_class), context.get("plan")
+    heads = [make_heading(column) for column in columns]
+    context["papers"] = [
+        (column, corrections.describe_points(column.schedule))
+        for column in (dict.fromkeys(mark.column for mark in plan.marks) if plan else columns)
+        if column.schedule and column.schedule.mode == Mode.PAPER
+    ]
     return render(
         request,
         "gradebook/import.html",

@@ -66,7 +66,13 @@ def read_table(data: bytes, usernames: Container[str] = ()) -> Marks:
     Raises TableRefused.
     """
     table = tables.read(data, HEADINGS, LIMITS)
-    positions = places(table.heads)
+    return collect_marks(table, places(table.heads), usernames)
+
+
+def collect_marks(
+    table: tables.Table, positions: ColumnPositions | None, usernames: Container[str]
+) -> Marks:
+    """Raises TableRefused."""
     assert positions is not None, "HEADINGS knows no row without them"
     others = [
         at

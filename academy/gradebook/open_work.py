@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
-from academy.gradebook import categories, cell_values, signals
+from academy.gradebook import categories, cell_values, paper_marks, signals
 from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
 from academy.quizzes.marking import displaced_answers, late_answers
@@ -48,6 +48,7 @@ def run_checks(school_class: SchoolClass, table: Grid) -> list[Check]:
         check_late_answers(table),
         check_releases(table.columns),
         check_regrades(school_class),
+        *check_papers(table.columns),
         check_unreached(school_class),
         *check_scheme(school_class, table),
         *(check for _, check in answers if check),
@@ -130,6 +131,17 @@ def link_displaced_answers(table: Grid) -> Iterator[Link]:
         if schedule and schedule.mode == Mode.ROOM and displaced_answers.has_undecided(schedule):
             url = reverse("invigilation:live", args=[column.school_class_id, schedule.pk])
             yield Link(column.title, url, "from a device that had been replaced")
+
+
+def check_papers(columns: Sequence[Column]) -> Iterator[Check]:
+    links = [
+        link_quiz(column, "questions", counted(count, "paper"))
+        for column in columns
+        if column.schedule and (count := paper_marks.count_outdated(column.schedule))
+    ]
+    if links:
+        consequence = "Their totals were entered before a correction, and count as they are."
+        yield Check(title="Papers to mark again", consequence=consequence, links=links)
 
 
 def check_regrades(school_class: SchoolClass) -> Check:

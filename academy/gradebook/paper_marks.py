@@ -2,6 +2,9 @@
 
 It has no attempts, so a score is kept in the explanation of its grade, as `"paper": [points, out
 of]`. Unlike an override, the grade then follows the curve and the points of the column.
+
+No rule can change a total. A score that was entered under rules therefore has their ids as a third
+entry, its stamp, and the paper needs marking again while other rules are in force.
 """
 
 from __future__ import annotations
@@ -10,8 +13,10 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
+from academy.classes.models import Role
 from academy.gradebook.models import Column, GradebookEvent
 from academy.quizzes.models import Mode, QuizSchedule
+from academy.quizzes.regrades import corrections
 from academy.quizzes.schedules.curves import read_curve
 
 PAPER = "paper"
@@ -27,6 +32,27 @@ def load_scores(schedule: QuizSchedule, *, last_event: int | None = None) -> dic
         events = events.filter(pk__lte=last_event)
     newest = events.order_by("user", "-pk").distinct("user").values_list("user", "why")
     return {user: why[PAPER] for user, why in newest if why[PAPER]}
+
+
+def stamp_rules(schedule: QuizSchedule) -> str:
+    return " ".join(sorted(str(rule.pk) for rule in corrections.list_rules(schedule)))
+
+
+def stamp_score(score: Score, stamp: str) -> Score:
+    return [*score[:2], stamp] if stamp else score[:2]
+
+
+def get_stamp(score: Score) -> str:
+    return score[2] if len(score) > 2 else ""
+
+
+def count_outdated(schedule: QuizSchedule) -> int:
+    """The papers of present students that need marking again."""
+    if not (scores := load_scores(schedule)):
+        return 0
+    stamp = stamp_rules(schedule)
+    users = [user for user, score in scores.items() if get_stamp(score) != stamp]
+    return schedule.school_class.memberships.filter(role=Role.STUDENT, user__in=users).count()
 
 
 def compute_grade(

@@ -1,10 +1,10 @@
-"""Copying a class for another term: its plan, quizzes, rules, sections and gradebook, without its
-people and their work.
+"""Copying a class for another term: its plan, quizzes, corrections, sections and gradebook, without
+its people and their work.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, TypeVar
@@ -18,10 +18,13 @@ from django.dispatch import Signal
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import SchoolClass
+from academy.planning import carried_corrections
 from academy.planning.models import Plan
 from academy.planning.shifts import Shift
 from academy.planning.terms import load_term
+from academy.quiz_management import scheduling
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import layouts
 from academy.quizzes.schedules.curves import NO_CURVE
 from academy.quizzes.schedules.placements import DATES
 from academy.site.refusals import Refused
@@ -48,6 +51,11 @@ def can_be_set(schedule: QuizSchedule) -> bool:
 def schedules_of(source: SchoolClass) -> list[QuizSchedule]:
     rows = source.quiz_schedules.select_related("quiz__lesson")
     return list(rows.prefetch_related("section_dates__section"))
+
+
+def list_corrections(source: SchoolClass) -> Iterator[carried_corrections.Carried]:
+    for schedule in filter(can_be_set, schedules_of(source)):
+        yield from carried_corrections.list_carried(schedule)
 
 
 def dated(source: SchoolClass, *, sections: bool) -> Iterator[tuple[str, Any]]:
@@ -106,8 +114,11 @@ def copy(
     time_zone: str,
     sections: bool = False,
     archive: bool = False,
+    choices: Mapping[str, bool] | None = None,
 ) -> SchoolClass:
-    """The new class, whose only member is `user`. Raises Refused."""
+    """The new class, whose only member is `user`. `choices` says by the id of a correction whether
+    to take it along. Raises Refused.
+    """
     source = members.lock(source.pk)
     if source.is_sample:
         raise Refused("A sample class cannot be copied. Create a class of your own instead.")
@@ -126,8 +137,16 @@ def copy(
         one.pk: clone(one, school_class_id=made.pk).pk for one in source.sections.all() if sections
     }
     copy_plan(source, made, shift, section_ids)
-    copy_gradebook(source, made, copy_quizzes(source, made, shift, section_ids))
+    schedule_ids = copy_quizzes(source, made, shift, section_ids)
+    copy_gradebook(source, made, schedule_ids)
+    for carried in list_corrections(source):
+        if carried.is_taken(choices or {}):
+            schedule = made.quiz_schedules.get(pk=schedule_ids[carried.schedule.pk])
+            carried_corrections.take_along(carried, schedule, user)
     class_copied.send(SchoolClass, source=source, copy=made)
+    for schedule in made.quiz_schedules.exclude(left_out=[]):
+        if not layouts.list_slots(schedule):
+            scheduling.remove(schedule)
     record(made, "copied a class", {"from": ["", source.name], "days": ["", str(shift.days)]})
     if archive:
         members.archive(source)
@@ -176,8 +195,8 @@ def copy_quizzes(
             extends_dates=schedule.quiz.is_exam,
             curve_added=NO_CURVE.added,
             curve_full=NO_CURVE.full,
-            # The pools of an exam from the bank are fair only with the versions that it kept.
-            kept_versions=schedule.kept_versions if schedule.quiz.is_from_bank else {},
+            kept_versions=carried_corrections.get_kept_versions(schedule),
+            left_out=[],
             kept_slots=None,
             **shift.dates(schedule),
         ).pk

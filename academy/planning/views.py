@@ -23,6 +23,7 @@ from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
 from academy.quiz_management.closed_practice import count_closed_questions
 from academy.quiz_management.views import schedule_of
+from academy.quizzes.regrades import originals
 from academy.quizzes.schedules import placements, policy, rule_warnings
 from academy.site.refusals import Refused
 
@@ -38,15 +39,43 @@ def copy(request: HttpRequest, pk: int) -> HttpResponse:
     page: dict[str, Any] = {"class": found, "form": form, "zones": time_zones.names()}
     if form.is_valid() and request.POST.get("do") == "copy" and not is_stale(request, form):
         try:
-            made = copies.copy(found, request.user, **form.cleaned_data)
+            made = copies.copy(
+                found, request.user, choices=read_choices(request), **form.cleaned_data
+            )
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
             messages.success(request, f"This is your copy of {found}. It has no students yet.")
+            correct_originals(request, found)
             return redirect("classes:class", made.pk)
     elif form.is_valid():
         page |= preview(found, form.cleaned_data)
+    if form.is_bound:
+        page["corrections"] = describe_corrections(request, found)
     return render(request, "planning/copy.html", page, status=422 if form.errors else 200)
+
+
+def read_choices(request: HttpRequest) -> dict[str, bool]:
+    return {id: id in request.POST.getlist("take") for id in request.POST.getlist("listed")}
+
+
+def describe_corrections(request: HttpRequest, source: SchoolClass) -> list[dict[str, Any]]:
+    return [
+        {
+            "carried": carried,
+            "is_taken": carried.is_taken(read_choices(request)),
+            "original": carried.key and originals.locate_original(carried.key, request.user),
+            "corrects_original": carried.id in request.POST.getlist("original"),
+        }
+        for carried in copies.list_corrections(source)
+    ]
+
+
+def correct_originals(request: HttpRequest, source: SchoolClass) -> None:
+    if ids := request.POST.getlist("original"):
+        keys = (carried.key for carried in copies.list_corrections(source) if carried.id in ids)
+        for key in dict.fromkeys(filter(None, keys)):
+            originals.correct_and_report(request, key)
 
 
 def is_stale(request: HttpRequest, form: CopyForm) -> bool:

@@ -396,6 +396,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "versions": OURS,
             "accepted": OURS,
             "accepted_key": OURS,
+            "accepted_answer": OURS,
             "variants": OURS,
             "swept_to": OURS,
             "error": OURS,

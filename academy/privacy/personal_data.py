@@ -328,6 +328,7 @@ WORDS = (
         "reason",
         "stays where its class keeps marks: the log is never changed",
     ),
+    Words("quizzes.RegradeRun", "accepted_answer", "stays: it is part of a key, and has no author"),
     Words("quizzes.RegradeRun", "reason", "stays: it is about a question"),
     Words("quizzes.ResponseEvent", "answer", "stays in work that was handed in, else deleted"),
     Words("quizzes.ResponseEvent", "typed", "stays in work that was handed in, else deleted"),

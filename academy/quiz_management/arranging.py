@@ -83,6 +83,15 @@ def save_layout(schedule: QuizSchedule, layout: Layout, *, shuffle: bool) -> Non
 
 
 @transaction.atomic
+def ask_again(schedule: QuizSchedule, uid: str) -> None:
+    """For a question that was left out when the class was copied. Raises Refused."""
+    locked = scheduling.lock(schedule)
+    check_unbegun(locked)
+    locked.left_out = [other for other in locked.left_out if other != uid]
+    locked.save(update_fields=["left_out"])
+
+
+@transaction.atomic
 def save_instructions(schedule: QuizSchedule, text: str) -> None:
     locked = scheduling.lock(schedule)
     locked.instructions = text

@@ -18,7 +18,7 @@ from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
-from lessons.models import QuestionVersion
+from lessons.models import Question, QuestionVersion
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +71,7 @@ def show_content(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "may": may,
         "schedule": assessment,
         "rows": list_rows(assessment),
+        "left_out": Question.objects.filter(uid__in=assessment.quiz.uids & {*assessment.left_out}),
         "has_begun": has_begun,
         "may_change": may_change,
         "may_edit": may_change and not (has_begun or assessment.quiz.task),
@@ -84,6 +85,9 @@ def save_content(schedule: QuizSchedule, request: HttpRequest) -> str:
     if "instructions" in data:
         arranging.save_instructions(schedule, arranging.read_instructions(data))
         return "Saved the instructions."
+    if "ask" in data:
+        arranging.ask_again(schedule, data["ask"])
+        return "The class is asked this question again."
     if "layout" not in data or schedule.quiz.task:
         raise Refused("There was nothing to save.")
     rows, shuffle = list_rows(schedule), arranging.read_shuffle(data)

@@ -19,7 +19,8 @@ from academy.formats.plurals import counted
 from academy.gradebook import grid, paper_marks, total
 from academy.quiz_management import overview
 from academy.quizzes.models import Mode, QuizSchedule
-from academy.quizzes.schedules import layouts, policy
+from academy.quizzes.regrades import corrections
+from academy.quizzes.schedules import policy
 
 LIVE_AHEAD = timedelta(hours=1)  # before the opening, when the room fills
 OWN = "quiz_management"
@@ -32,7 +33,7 @@ PARTS = {
         "invigilation",
         *(f"{OWN}:{name}" for name in ("notices", "wording", "late", "accept_late", "give_back")),
     ),
-    "Marking": (f"{OWN}:questions", OWN, "class_regrades"),
+    "Marking": (f"{OWN}:questions", OWN, "class_regrades", "exams:puzzles"),
     "Results": (f"{OWN}:results", f"{OWN}:curve", f"{OWN}:release", "insight"),
 }
 
@@ -104,8 +105,8 @@ def list_facts(schedule: QuizSchedule) -> Iterator[str]:
     if schedule.time_limit_s:
         yield counted(schedule.time_limit_s // 60, "minute")
     if not schedule.quiz.task:
-        points = layouts.sum_points(schedule)
-        yield f"{points.normalize():f} point{'s' * (points != 1)}"
+        points = corrections.describe_points(schedule)
+        yield "1 point" if points == "1" else f"{points} points"
     columns = grid.list_columns(schedule.school_class)
     shares = total.compute_shares(columns)
     for column in columns:

@@ -11,9 +11,11 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from academy.classes.access import Access
 from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
-from academy.quiz_management import marking, overview
+from academy.gradebook.marks_table import LIMITS
+from academy.quiz_management import mark_files, marking, overview
 from academy.quiz_management.attempt_views import markable
 from academy.quiz_management.mark_sheet import MarkSheet
 from academy.quiz_management.marking import Answer, Progress, RubricForm
@@ -22,6 +24,7 @@ from academy.quizzes.marking import interventions, marks
 from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
+from academy.tables import TableRefused
 
 ANONYMOUS = "marks_without_names"  # in the session
 
@@ -34,7 +37,7 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     found, may = taught(request, pk)
     held = schedule_of(found, schedule)
     if held.mode == Mode.PAPER:
-        return enter_marks(request, held)
+        return enter_marks(request, held, may)
     if request.method == "POST":
         request.session[ANONYMOUS] = request.POST.get("names") == "hide"
         return redirect("quiz_management:questions", pk, schedule)
@@ -52,16 +55,31 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     return render(request, "assessments/marking.html", page)
 
 
-def enter_marks(request: HttpRequest, schedule: QuizSchedule) -> HttpResponse:
+def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> HttpResponse:
+    """A table is never saved unseen, whichever button sent it."""
     form = MarkSheet(schedule, request.POST if request.method == "POST" else None)
+    upload, pasted = request.FILES.get("file"), request.POST.get("pasted", "")
+    page: dict[str, Any] = {"class": schedule.school_class, "may": may, "schedule": schedule}
     try:
-        if form.is_valid():
+        if upload or pasted.strip():
+            data = upload.read(LIMITS.size_bytes + 1) if upload else pasted.encode()
+            page["filling"] = filling = mark_files.fill_sheet(form, data)
+            shown = {field.name: field.initial for field in form}
+            form = MarkSheet(schedule, shown | request.POST.dict() | filling.values)
+        elif "fill" in request.POST:
+            page["problems"] = ["Choose a file, or paste some rows."]
+        elif form.is_valid():
             messages.success(request, f"Saved {counted(form.save(request.user), 'mark')}.")
             return redirect(request.path)
+    except TableRefused as refused:
+        page |= {"problems": refused.problems, "pasted": pasted}
     except Refused as refused:
         form.add_error(None, str(refused))
-    page = {"class": schedule.school_class, "schedule": schedule, "form": form}
-    return render(request, "assessments/mark_sheet.html", page, status=422 if form.errors else 200)
+    listed = marking.questions(schedule)
+    has_puzzles = any("puzzle" in progress.question.spec for progress in listed)
+    page |= {"form": form, "questions": listed, "has_puzzles": has_puzzles}
+    status = 422 if form.errors or "problems" in page else 200
+    return render(request, "assessments/mark_sheet.html", page, status=status)
 
 
 def progress_of(schedule: QuizSchedule, uid: str) -> tuple[Progress, list[Answer]]:

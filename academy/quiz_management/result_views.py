@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.classes.staff_views import managed
+from academy.gradebook import paper_marks
 from academy.quiz_management import curving
 from academy.quiz_management.fields import ExactField, ReasonField
 from academy.quiz_management.views import schedule_of, taught
@@ -91,6 +92,7 @@ def render_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse
         "decision": decision if wanted not in (None, present) else None,
         "preview": curving.preview_curve(assessment, wanted or present),
         "is_regrading": assessment.rules.filter(state=RegradeRun.State.APPLYING).exists(),
+        "outdated_count": paper_marks.count_outdated(assessment),
         "history": curving.list_history(assessment),
     }
     status = 422 if form.errors or decision.errors else 200

@@ -9,6 +9,7 @@ from django.db.models import Count, Exists, F, OuterRef, Q
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import SchoolClass
+from academy.gradebook import paper_marks
 from academy.quiz_management import lost_time, marking
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import late_answers, marks
@@ -16,6 +17,7 @@ from academy.quizzes.models import (
     OVER,
     Attempt,
     GradeEvent,
+    Mode,
     Outage,
     QuizSchedule,
     ResponseEvent,
@@ -36,6 +38,7 @@ class Waiting:
     schedule: QuizSchedule
     to_mark: int = 0  # essays and files
     to_review: int = 0  # attempts that wait for another reason, such as a failed grader
+    to_mark_again: int = 0  # papers
     late: int = 0
     lost_time: int = 0  # attempts
 
@@ -48,6 +51,10 @@ def find_unmarked(school_class: SchoolClass) -> list[Waiting]:
         to_mark = sum(question.waiting for question in marking.questions(schedule))
         to_review = 0 if to_mark else by_quiz[schedule.quiz_id]
         found.append(Waiting(schedule=schedule, to_mark=to_mark, to_review=to_review))
+    on_paper = school_class.quiz_schedules.filter(mode=Mode.PAPER, ungraded_at=None)
+    for schedule in on_paper.select_related("quiz"):
+        if count := paper_marks.count_outdated(schedule):
+            found.append(Waiting(schedule=schedule, to_mark_again=count))
     return found
 
 

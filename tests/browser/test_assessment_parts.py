@@ -128,4 +128,11 @@ def test_an_exam_on_paper(page, school):
     page.keyboard.type("1.5\n")
     expect(page.get_by_text("Saved 2 marks.")).to_be_visible()
     assert sorted(read_grades(school).values()) == [37.5, 75]
+    page.get_by_text("Import or paste the totals").click()
+    page.get_by_label("Or paste the rows").fill("student1\t2\nstudent2\t4")
+    faults += find_faults(page)
+    press(page, "Fill in the sheet")
+    expect(page.get_by_text("Replaces 1.5 of 4.")).to_be_visible()
+    press(page, "Save the marks")
+    assert sorted(read_grades(school).values()) == [50, 75, 100]
     assert faults + find_faults(page) == []

@@ -4,6 +4,8 @@ from django import template
 
 from academy.classes.access import access
 from academy.quiz_management import frame
+from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models.regrades import IN_FORCE
 
 register = template.Library()
 
@@ -17,3 +19,8 @@ def load_frame(context: template.Context) -> frame.Frame | None:
         may = context.get("may") or access(request.user, context["class"])
         return frame.build_frame(schedule, may, part)
     return frame.build_draft_frame(exam, part) if exam and exam.pk else None
+
+
+@register.filter
+def count_corrections(schedule: QuizSchedule) -> int:
+    return schedule.rules.filter(state__in=IN_FORCE).count() + len(schedule.left_out)

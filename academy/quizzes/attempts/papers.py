@@ -71,7 +71,7 @@ def read_recipe(schedule: QuizSchedule) -> Recipe:
     labs = {lab for *_, lab in current if isinstance(lab, str)}
     inputs = [
         [quiz.slots, rules.kept_slots, schedule.layout, rules.shuffle, rules.shuffle_choices],
-        [current, versions],
+        [current, versions, schedule.left_out],
         {slug: lab.version for slug in labs if (lab := installed.lab(slug))},
         [ENGINE_VERSION, prerendering.identify_renderer()],
     ]

@@ -67,6 +67,7 @@ def items(
         slots = list_practice_slots(quiz, attempt.user, attempt.started_at)
     else:
         slots = layouts.arrange(kept_questions.list_slots(quiz, rules.kept_slots), rules.layout)
+        slots = layouts.leave_out(slots, rules.left_out)
     if not (uids := draw_paper(slots, attempt.seed, rules.shuffle)):
         raise LookupError("None of its questions is available.")
     found = question_store.load_versions(uids, rules.kept_versions)

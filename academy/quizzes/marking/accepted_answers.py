@@ -54,8 +54,10 @@ def describe_text_key(row: Graded) -> str:
 def covers_version(rule: RegradeRun, asked: QuestionVersion) -> bool:
     """A rule of an assessment outlasts an edit that changes neither the wording nor the key."""
     own = rule.to_version
-    if asked.pk == own.pk or rule.schedule_id is None:
-        return asked.pk == own.pk
+    if asked.pk in (own.pk, *rule.versions):
+        return True
+    if rule.schedule_id is None:
+        return False
     return asked.key == own.key and corrected_keys.ask_the_same(asked, own)
 
 

@@ -51,7 +51,7 @@ class RegradeRun(models.Model):
     adopts = models.ForeignKey(
         "self", null=True, on_delete=models.CASCADE, related_name="adoptions"
     )
-    # Ids of the versions whose key it corrects. It also covers later ones that ask the same.
+    # Ids of the versions that it is about. It also covers later ones that ask the same.
     versions = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     to_version = models.ForeignKey(
         "lessons.QuestionVersion", on_delete=models.PROTECT, related_name="+"
@@ -62,6 +62,8 @@ class RegradeRun(models.Model):
     # An accepted text holds for the variants with this key, or for those of them in `variants`.
     accepted_key = models.TextField(blank=True, default="", db_default="")
     variants = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
+    # In a copy of the class, which has no attempt to read it from: its `text` and its `variant`.
+    accepted_answer = models.JSONField(null=True, blank=True)
     # The last attempt that the job has visited since the rule was applied or undone.
     swept_to = models.UUIDField(null=True, blank=True)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)

@@ -116,6 +116,10 @@ class QuizSchedule(models.Model):
     layout = models.JSONField(
         default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
     )
+    # The ids of that quiz's questions which this class is never dealt.
+    left_out = models.JSONField(
+        default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
+    )
     instructions = models.TextField(blank=True, default="", db_default="")  # plain text
     # The plan no longer grades it. The row stays for its attempts, but it sets no deadline, imposes
     # no embargo and takes no new attempts.

@@ -20,6 +20,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.pages import assignments, available_quizzes, door
 from academy.quizzes.pages.attempts import whole
 from academy.quizzes.preparation import demand
+from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
 from lessons.access.rights import may_write
@@ -68,6 +69,8 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
     if not (found.is_asked or found.task or found.schedules.exists()):
         raise Http404("There is no such quiz.")
     page = {"quiz": found, **available_quizzes.of_quiz(request.user, found)}
+    left_out = {uid for offer in page["offers"] for uid in offer.schedule.left_out}
+    page["asked"] = Quiz(slots=layouts.leave_out(found.slots, left_out))
     if found.is_from_bank and not page["offers"]:
         staff = Membership.objects.agreed().filter(user=request.user.pk, role__in=STAFF)
         taught = found.schedules.filter(school_class__in=staff.values("school_class")).last()

@@ -46,7 +46,7 @@ def is_own(school_class: SchoolClass, version: QuestionVersion) -> bool:
 
 @transaction.atomic
 def store_key(
-    school_class: SchoolClass, base: QuestionVersion, corrected: model.Question
+    school_class: SchoolClass, base: QuestionVersion, corrected: model.Question | QuestionVersion
 ) -> QuestionVersion:
     versions = Question.objects.select_for_update(no_key=True).get(pk=base.question_id).versions
     published = base.corrects_id or base.pk

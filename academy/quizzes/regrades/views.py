@@ -21,11 +21,13 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed
-from academy.quizzes.marking import accepted_answers, marks
-from academy.quizzes.models import AttemptItem, RegradeRun
+from academy.quizzes.marking import accepted_answers
+from academy.quizzes.models import RegradeRun
 from academy.quizzes.regrades import (
     class_keys,
+    corrections,
     effects,
+    originals,
     question_changes,
     reach,
     requests,
@@ -245,12 +247,20 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         "means": effects.means(held.mode, by_hand=row.by_hand),
         "pass_percent": PASS_PERCENT,
         "mark_by_hand": "by_hand",
-        "accepted": describe_accepted(deltas[0].item) if held.accepted and deltas else "",
+        "accepted": held.accepted and corrections.find_accepted_answer(held).get("text"),
+        "original": locate_original(held, request.user),
         "offer": describe_own_key(held.to_version) if held.corrects_key else None,
         **describe_reach(found, held),
         **state_of(held),
     }
     return render(request, "quizzes/regrade/regrade.html", told)
+
+
+def locate_original(rule: RegradeRun, user: Any) -> str:
+    """Where the user can correct the question itself, if the rule replaces its key."""
+    replaces_key = rule.mode in (RegradeRun.Mode.NEW_KEY, RegradeRun.Mode.BEST_OF)
+    is_real = rule.school_class and not rule.school_class.is_sample
+    return originals.locate_original(rule.to_version, user) if replaces_key and is_real else ""
 
 
 def is_outdated(subject: Subject) -> bool:
@@ -284,11 +294,6 @@ def describe_reach(school_class: SchoolClass, run: RegradeRun) -> dict[str, Any]
         "elsewhere": [schedule for schedule in assessments if schedule.pk not in done],
         "has_key_form": class_keys.can_correct(run.to_version),
     }
-
-
-def describe_accepted(item: AttemptItem) -> str:
-    rows = marks.graded([item.attempt])[item.attempt_id]
-    return wrong_answers.describe_answer(next(row for row in rows if row.item.pk == item.pk))
 
 
 def state_of(run: RegradeRun) -> dict[str, Any]:
@@ -327,7 +332,9 @@ def decide(
         )
         return change_scope(request, pk, run)
     try:
-        does(held.pk, actor=request.user, reason=request.POST.get("reason", ""))
+        decided = does(held.pk, actor=request.user, reason=request.POST.get("reason", ""))
+        if "original" in request.POST and decided.is_in_force and not held.is_in_force:
+            originals.correct_and_report(request, held.to_version)
     except Refused as refused:
         messages.error(request, str(refused))
     return redirect("class_regrades:regrade", pk, run)
@@ -386,6 +393,8 @@ def change_scope(request: HttpRequest, pk: int, run: int) -> HttpResponse:
 def read_scope(request: HttpRequest, rule: RegradeRun) -> dict[str, Any]:
     if rule.schedule is None:
         raise Refused("This regrade covers the whole class.")
+    if rule.accepted and not rule.accepted_key:
+        return {}
     if not rule.accepted_key:
         drawn = reach.list_versions(rule.schedule, rule.question)
         added = [version.pk for version in drawn if str(version.n) == request.POST.get("version")]

@@ -7,13 +7,11 @@ lesson, so there the schedule has a layout: `[key of a slot, its points or ""]`,
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from decimal import Decimal
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import kept_questions
-from lessons.item_bank import question_store
 from lessons.item_bank.question_store import OWN_POINTS
 
 Slot = dict[str, Any]
@@ -38,20 +36,22 @@ def arrange(slots: Iterable[Slot], layout: Layout) -> list[Slot]:
     return arranged + [slot for slot in rest if get_key(slot) not in keys]
 
 
+def leave_out(slots: Iterable[Slot], uids: Collection[str]) -> list[Slot]:
+    """A pool draws its other questions instead, as far as it has any."""
+    kept = []
+    for slot in slots:
+        if pool := [uid for uid in list_uids(slot) if uid not in uids]:
+            smaller = {"of": pool, "pick": min(slot["pick"], len(pool))} if "of" in slot else {}
+            kept.append(slot | smaller)
+    return kept
+
+
 def list_slots(schedule: QuizSchedule) -> list[Slot]:
-    return arrange(kept_questions.list_slots(schedule.quiz, schedule.kept_slots), schedule.layout)
+    slots = arrange(kept_questions.list_slots(schedule.quiz, schedule.kept_slots), schedule.layout)
+    return leave_out(slots, schedule.left_out)
 
 
 def deal_points(slots: Iterable[Slot], uid: str) -> Mapping[str, str]:
     """What is added to the `dealt` of this question."""
     points = next((slot.get("points") for slot in slots if uid in list_uids(slot)), None)
     return {OWN_POINTS: points} if points else {}
-
-
-def sum_points(schedule: QuizSchedule) -> Decimal:
-    """The points of one paper."""
-    slots = list_slots(schedule)
-    uids = [uid for slot in slots for uid in list_uids(slot)[: slot.get("pick", 1)]]
-    versions = question_store.load_versions(uids, schedule.kept_versions)
-    points = (question_store.get_points(versions[uid], deal_points(slots, uid)) for uid in versions)
-    return sum(points, Decimal(0))

@@ -57,6 +57,7 @@ class Policy:
     kept_versions: Mapping[str, int] = field(default_factory=dict, compare=False)
     kept_slots: list[dict[str, Any]] | None = field(default=None, compare=False)
     layout: list[list[str]] = field(default_factory=list, compare=False)
+    left_out: list[str] = field(default_factory=list, compare=False)
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
     curve: Curve = NO_CURVE
@@ -176,6 +177,7 @@ def of_schedule(
         kept_versions=schedule.kept_versions,
         kept_slots=schedule.kept_slots,
         layout=schedule.layout,
+        left_out=schedule.left_out,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         curve=read_curve(schedule),

@@ -255,6 +255,8 @@ def test_only_the_instructors_of_its_class_see_it(exam, instructor, as_user, per
     for user, status in ((alice, 403), (bob, 403), (charlie, 404)):
         client = as_user(user)
         for route in urls.urlpatterns:
+            if user == bob and route.name == "puzzles":  # assistants mark papers too
+                continue
             url = reverse(f"exams:{route.name}", args=[*map(values.get, route.pattern.converters)])
             assert {client.get(url).status_code, client.post(url).status_code} - {405} == {status}
     assert client.get(reverse("exams:exam", args=[other.pk, exam.pk])).status_code == 404

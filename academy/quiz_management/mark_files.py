@@ -1,0 +1,211 @@
+"""Fills in a mark sheet from a spreadsheet or from pasted rows. The marker then saves it as usual.
+
+An empty cell changes nothing, and a line that cannot be read holds back the whole table.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from academy import tables
+from academy.classes import roster_headings
+from academy.classes.models import SchoolClass
+from academy.classes.roster_headings import ColumnPositions
+from academy.gradebook import column_headings, grid, marks_table, numbers
+from academy.gradebook.cell_values import format_exact
+from academy.gradebook.marks_table import BLANK, LIMITS, Marks, Row
+from academy.gradebook.students import Students
+from academy.quiz_management.mark_sheet import OUT_OF, MarkSheet, join_scales
+from academy.tables import Problem, TableRefused
+from academy.tables.limits import PROBLEMS_MAX
+from academy.tables.notes import listed
+from academy.tables.numbers import readings
+from academy.tables.reader import clean
+
+# Headings as `roster_headings.key` spells them. The earlier ones are preferred.
+TOTALS = ("total", "totalpoints", "totalscore", "sum", "points", "score", "mark", "marks", "grade")
+MAXIMA = ("outof", "max", "maximum", "maxpoints")
+ABSENT = ("absent", "abs", "n/a", "na", "missing", "—")
+DECLARED = re.compile(  # "Total:20", "Total /20", "Total (out of 20)", "Total [20 points]"
+    r"(?P<title>.{1,120}?) ?(?:[:/(\[]|out of) ?(?:/|out of|of|max\.?)? ?"
+    r"(?P<points>\d{1,3}(?:[.,]\d+)?) ?(?:points|pts|marks)?[)\]]?",
+    re.IGNORECASE,
+)
+BEFORE_MARK = re.compile(rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|-)?$)", re.IGNORECASE)
+EXAMPLE = "username,Total"
+
+
+@dataclass(slots=True, kw_only=True)
+class Filling:
+    values: dict[str, str] = field(default_factory=dict)  # by the name of the sheet's field
+    notes: list[str] = field(default_factory=list)
+
+
+class Candidates(Students):
+    """Also finds students by what they write on a paper: their full name or their number."""
+
+    def __init__(self, school_class: SchoolClass, rows: Sequence[grid.Row]) -> None:
+        super().__init__(school_class, rows)
+        self.named: dict[str, list[grid.Row]] = {}
+        for row in rows:
+            for name in {sort_words(row.name), sort_words(row.enrolment.student_number)} - {""}:
+                self.named.setdefault(name, []).append(row)
+
+    def find_candidates(self, line: Row) -> list[grid.Row]:
+        return super().find_candidates(line) or self.named.get(sort_words(line.label), [])
+
+
+def sort_words(name: str) -> str:
+    return " ".join(sorted(map(roster_headings.key, name.replace(",", " ").split())))
+
+
+def locate_people(heads: Sequence[str]) -> ColumnPositions | None:
+    """A column of full names is enough."""
+    if positions := roster_headings.places(heads):
+        return positions
+    named = roster_headings.places([*heads, "username"])
+    return replace(named, username=named.name) if named and named.name is not None else None
+
+
+def count_known(heads: Sequence[str]) -> int:
+    return len(positions.used) if (positions := locate_people(heads)) else 0
+
+
+def read_table(data: bytes, usernames: Container[str]) -> Marks:
+    """Raises TableRefused."""
+    headings = replace(marks_table.HEADINGS, known=count_known, example=EXAMPLE)
+    try:
+        table = tables.read(data, headings, LIMITS)
+    except TableRefused:
+        if not (rows := read_pairs(data)):
+            raise
+        table = tables.Table(
+            line=1, heads=["username", "Total"], rows=rows, notes=[], separator="\t"
+        )
+    return marks_table.collect_marks(table, locate_people(table.heads), usernames)
+
+
+def read_pairs(data: bytes) -> list[tables.Row]:
+    """Lines of a student and a total, without headings. Empty if the text is anything else."""
+    lines = data.decode("utf-8-sig", errors="replace").splitlines()
+    if len(data) > LIMITS.size_bytes or len(lines) > LIMITS.rows:
+        return []
+    rows = []
+    for number, line in enumerate(map(str.strip, lines), 1):
+        cells = re.split(r"[\t;]", line)
+        cells = cells if len(cells) > 1 else BEFORE_MARK.split(line, maxsplit=1)
+        if len(cells) > 2:
+            return []
+        if line:
+            rows.append(tables.Row(line=number, cells=[*map(clean, cells), ""][:2]))
+    first = next((row.cells[1] for row in rows if row.cells[1] not in BLANK), "")
+    return rows if is_mark(first) else []
+
+
+def is_mark(text: str) -> bool:
+    return bool(readings(OUT_OF.split(text)[0])) or has_no_paper(text)
+
+
+def has_no_paper(text: str) -> bool:
+    return text.lower() in ABSENT or marks_table.is_excused(text)
+
+
+def split_heading(head: str) -> tuple[str, str]:
+    """Its title, and the points that it names."""
+    match = DECLARED.fullmatch(head)
+    return (match["title"], match["points"]) if match else (head, "")
+
+
+def find_columns(table: Marks, *keys: str) -> list[int]:
+    def list_keys(head: str) -> Iterator[str]:
+        titles = (split_heading(head)[0], *column_headings.guess_titles(head))
+        return map(roster_headings.key, titles)
+
+    heads = enumerate(table.heads)
+    return [at for at, head in heads if not is_percentage(head) and {*keys} & {*list_keys(head)}]
+
+
+def is_percentage(head: str) -> bool:
+    return "%" in head or "percent" in head.lower()
+
+
+def locate_totals(table: Marks, sheet: MarkSheet, grades: grid.Grid) -> int:
+    """The column with the exam's title, or with a usual heading, or the only one that has numbers
+    and is not about other work. Raises TableRefused.
+    """
+    title = sheet.schedule.column.title
+    own = map(roster_headings.key, (title, str(sheet.schedule.quiz)))
+    titles = (roster_headings.key(column.title) for column in grades.columns)
+    taken = find_columns(table, "version", *MAXIMA, *titles)
+    numeric = [
+        at
+        for at, head in enumerate(table.heads)
+        if at not in taken
+        and not is_percentage(head)
+        and any(is_mark(row.cells[at]) for row in table.rows)
+    ]
+    places = next(filter(None, (find_columns(table, key) for key in (*own, *TOTALS))), numeric)
+    if len(places) == 1:
+        return places[0]
+    heads = listed([head for head in table.heads if head]) if any(table.heads) else "no other"
+    what = f"It is not clear which column has the totals. Beside the students, there is: {heads}."
+    expected = f"one column called “{title}” or “Total”, in points."
+    raise TableRefused(Problem(line=table.line, what=what, expected=expected, example=EXAMPLE))
+
+
+def read_declared_scale(table: Marks, at: int, sheet: MarkSheet) -> str:
+    """Refuses a column on another scale, such as that of the gradebook's export."""
+    head = table.heads[at]
+    declared = "" if head == sheet.schedule.column.title else split_heading(head)[1]
+    declared = table.possible.cells[at] if table.possible else declared
+    if declared and sheet.scales.keys().isdisjoint(readings(declared)):
+        scales = join_scales(sheet.scales)
+        what = f"“{head[:60]}” is out of {declared[:20]}, but the paper has {scales} points."
+        expected = "each paper’s total, before any curve."
+        raise TableRefused(Problem(line=table.line, what=what, expected=expected, example=EXAMPLE))
+    return declared
+
+
+def list_scales(table: Marks, sheet: MarkSheet, declared: str) -> Iterator[str]:
+    """For each row, the maximum that the table gives or that its version has, or else ""."""
+    by_version = {str(n): format_exact(scale) for scale, own in sheet.scales.items() for n in own}
+    maxima, versions = find_columns(table, *MAXIMA), find_columns(table, "version")
+    for row in table.rows:
+        given = [row.cells[at] for at in maxima] + [
+            by_version.get(row.cells[at]) for at in versions
+        ]
+        yield next(filter(None, given), declared)
+
+
+def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
+    """Raises TableRefused."""
+    grades = grid.build_grid(sheet.schedule.school_class)
+    students = Candidates(sheet.schedule.school_class, grades.rows)
+    table = read_table(data, students.accounts)
+    at = locate_totals(table, sheet, grades)
+    filling, problems, skipped = Filling(notes=list(table.notes)), [], []
+    scales = list_scales(table, sheet, read_declared_scale(table, at, sheet))
+    for line, scale in zip(table.rows, scales, strict=True):
+        text = line.cells[at]
+        if isinstance(student := students.match_row(line), Problem):
+            problems.append(student)
+        elif (row := sheet.rows.get(student.enrolment.user_id)) is None or has_no_paper(text):
+            skipped.append(student.name)
+        elif text not in BLANK:
+            written = f"{text}/{scale}" if scale and not OUT_OF.search(text) else text
+            try:
+                score = row.field.parse_score(written, table.decimal_mark)
+                filling.values[row.name] = row.field.format_score(score)
+            except numbers.Unreadable as error:
+                problems.append(error.to_problem(line.line, student.name))
+    if problems:
+        raise TableRefused(*problems[:PROBLEMS_MAX])
+    if len(table.heads) > 1:
+        filling.notes.append(f"The totals come from the column “{table.heads[at]}”.")
+    if skipped:
+        filling.notes.append(
+            f"Skipped as absent, excused or no longer enrolled: {listed(skipped)}."
+        )
+    return filling
