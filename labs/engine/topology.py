@@ -61,7 +61,7 @@ def _wrong_look(role: str, look: Any) -> Iterator[str]:
     if not isinstance(look, Mapping):
         yield f"{role} is {look!r:.60}; expected {EXAMPLE}."
         return
-    yield from _strange(role, look, (*LOOK, "load"))
+    yield from _strange(role, look, (*LOOK, "load", "members"))
     yield from _strange(f"The load of {role.lower()}", look.get("load", {}), LOAD)
     for name, known in (("tone", TONES), ("shape", SHAPES)):
         if look.get(name) not in known:

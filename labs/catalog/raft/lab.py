@@ -275,7 +275,12 @@ LAB = Lab(
             "leader": {"tone": "leader", "shape": "crowned", "word": "leader"},
             "candidate": {"tone": "candidate", "shape": "diamond", "word": "candidate"},
             "pre-candidate": {"tone": "candidate", "shape": "diamond", "word": "pre-vote"},
-            "follower": {"tone": "follower", "shape": "circle", "word": "follower"},
+            "follower": {
+                "tone": "follower",
+                "shape": "circle",
+                "word": "follower",
+                "members": "members",
+            },
         },
     },
     panels=(

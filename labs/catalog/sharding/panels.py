@@ -19,9 +19,9 @@ MESSAGES = style_messages(
     (m.TransferReply, "append", "ring", "batch {batch} is on disk"),
     (m.Ping, "vote", "dot", "are you there?"),
     (m.Pong, "vote", "ring", "here"),
-    (m.MapUpdate, "vote", "diamond", "the map; {keys_per_s} keys per second"),
-    (m.MapAck, "vote", "ring", "epoch {epoch}, {left} keys to send"),
-    (m.Progress, "vote", "ring", "epoch {epoch}, {left} keys to send"),
+    (m.MapUpdate, "vote", "diamond", "the map; keys per second: {keys_per_s}"),
+    (m.MapAck, "vote", "ring", "epoch {epoch}, keys to send: {left}"),
+    (m.Progress, "vote", "ring", "epoch {epoch}, keys to send: {left}"),
     (m.GetMap, "vote", "dot", "anything newer than epoch {epoch}?"),
     (m.Trending, "client", "diamond", "{key} is famous"),
     (m.MoveStep, "vote", "triangle", "next step: {step}"),
@@ -29,8 +29,8 @@ MESSAGES = style_messages(
 NOTES = style_notes(
     ("shard_moved", "moved", "The shard has moved. Payments lost: {lost}, refused: {refused}"),
     ("migration_began", "migration", "{node} begins epoch {epoch}: {scheme} over {shards} shards"),
-    ("fenced", "", "Every shard goes by epoch {epoch}; {keys} keys begin to move"),
-    ("cut_over", "cut-over", "Cut-over to epoch {epoch}: {keys} keys moved in {ms} ms"),
+    ("fenced", "", "Every shard goes by epoch {epoch}, so {keys} keys can move"),
+    ("cut_over", "cut-over", "Cut-over to epoch {epoch}: {keys} keys transferred in {ms} ms"),
     (
         "change_refused",
         "",

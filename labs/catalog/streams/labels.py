@@ -29,7 +29,7 @@ NOTES = style_notes(
     (
         "batch_done",
         "batch",
-        "The batch job read {count} events and reported all windows up to {until} s",
+        "The batch job reported all windows up to {until} s. Events read: {count}",
     ),
     ("batch_waits", "", "The batch job has no new result: the data is complete up to {until} s"),
 )

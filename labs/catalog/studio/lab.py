@@ -58,7 +58,7 @@ LAB = Lab(
     messages=MESSAGES
     | {
         Replicate: {"tone": "append", "shape": "box", "text": "the log of term {term}"},
-        Replicated: {"tone": "append", "shape": "ring", "text": "has {length} writes"},
+        Replicated: {"tone": "append", "shape": "ring", "text": "writes stored: {length}"},
         DesiredState: {"tone": "vote", "shape": "dot", "text": "wanted: {wanted}"},
         LoadReport: {"tone": "vote", "shape": "ring", "text": "ready: {ready}"},
     },

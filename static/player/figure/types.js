@@ -11,7 +11,8 @@
 /**
  * A meaning, to which figure.css gives a colour. The numbers are for things that only differ.
  * @typedef {"plain" | "muted" | "info" | "accent" | "ok" | "warn" | "bad" | "leader" | "highlight"
- *   | "token" | "wire" | "empty" | "track" | "inverse" | "ink" | 1 | 2 | 3 | 4 | 5 | 6} Tone
+ *   | "token" | "wire" | "empty" | "track" | "inverse" | "ink" | 1 | 2 | 3 | 4 | 5 | 6
+ *   | "term-3" | "term-4" | "term-5"} Tone
  */
 
 /**

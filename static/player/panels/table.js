@@ -3,7 +3,7 @@
 
 import { el, setText, setTone } from "../dom.js";
 import { say } from "../text/descriptions.js";
-import { look } from "../text/roles.js";
+import { isSpare, look } from "../text/roles.js";
 
 /** spec: {fields: [{name, label}], nodes} */
 export function createPanel(spec, player) {
@@ -58,10 +58,11 @@ class Table {
   draw(node, quietly) {
     const { head, cells } = this.columns.get(node.id);
     const { family, tone, word } = look(node, this.lab.topology);
+    const isOut = node.status === "down" || isSpare(node, this.lab.topology);
     setTone(head, family, tone);
     for (const [i, field] of this.spec.fields.entries()) {
-      const isStale = field.name === this.lab.topology.role && node.status === "down";
-      const text = isStale ? word : cellText(node.state[field.name]);
+      const isRole = field.name === this.lab.topology.role;
+      const text = isRole && isOut ? word : cellText(node.state[field.name]);
       const changed = setText(cells[i], text);
       if (changed && !quietly)
         cells[i].animate(

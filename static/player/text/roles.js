@@ -14,9 +14,16 @@ const STATUS = {
 export function look(node, topology) {
   const role = topology.roles?.[node.state[topology.role]];
   const own = { family: "role", tone: "follower", shape: "circle", word: "", ...role };
+  if (isSpare(node, topology)) own.word = "spare";
   return STATUS[node.status]
     ? { ...own, ...STATUS[node.status], shape: node.status === "paused" ? own.shape : "circle" }
     : own;
+}
+
+/** Whether its role belongs to the members of a cluster, and it is not one of them. */
+export function isSpare({ id, state }, topology) {
+  const members = state[topology.roles?.[state[topology.role]]?.members];
+  return members?.length > 0 && !members.includes(id);
 }
 
 /** "term 4"; nothing where the one field that it shows is empty. */

@@ -2,12 +2,18 @@
 
 /**
  * `"{node} became leader of term {term}"` with the values given; an unknown name stays visible, as
- * a fault of the lab's text.
+ * a fault of the lab's text. A noun that repeats its count's name agrees with it, so
+ * `"{keys} keys"` can give "1 key".
  */
 export function fill(template, values) {
-  return template.replace(/\{(\w+)\}/g, (whole, name) =>
-    name in values ? say(values[name]) : whole,
+  return template.replace(/\{(\w+)\}( \1\b)?/g, (whole, name, noun = "") =>
+    name in values ? say(values[name]) + (values[name] === 1 ? makeSingular(noun) : noun) : whole,
   );
+}
+
+/** For regular plurals. Units such as "ms" stay as they are. */
+function makeSingular(noun) {
+  return noun.replace(/ies$/, "y").replace(/(?<=ss|sh|tch|x)es$|(?<=\w\w[^su])s$/, "");
 }
 
 /** A value as a reader wants it: lists joined with commas and "and", nothing for nothing. */

@@ -107,10 +107,13 @@ export function findUnluckiest(view) {
 
 /** @param {View} view */
 export function readDatabase({ state, settings }) {
-  const {
-    status,
-    state: { queue, refused },
-  } = state.nodes.db;
+  const { status, state: database } = state.nodes.db;
+  const { queue } = database;
+  const counters = Object.values(state.nodes).filter((node) => "refusals" in node.state);
+  // Up to version 6 of the lab, only the database counted.
+  const refused = counters.length
+    ? counters.reduce((sum, node) => sum + node.state.refusals, 0)
+    : database.refused;
   if (status !== "up")
     return { queue: 0, refused, isFailing: true, summary: "The database is not running" };
   const wait_ms = (queue * settings.database_ms) / settings.workers;

@@ -124,7 +124,7 @@ function drawCacheNodes(scene, view, y) {
 }
 
 /**
- * A stale price is struck out beside the database's. The bar is what is left of the TTL.
+ * The price that shoppers get, with the database's below a stale one. The bar is the TTL left.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} tile
@@ -141,11 +141,17 @@ function drawTile(scene, view, tile, { key, kind, name, cached, price, isStale, 
     args: { key },
   });
   if (!cached) return text(scene, x, y, "empty", CAPTION);
-  const size = tile.height * 0.42;
-  const line = bottom - tile.height * 0.29;
-  drawProduct(scene, { x, y: tile.y + size * 0.72 }, kind, size);
-  text(scene, isStale ? x - 13 : x, line, `$${cached}`, { ...SMALL, struck: isStale });
-  if (isStale) text(scene, x + 13, line, `$${price}`, { ...SMALL, strong: true, tone: "warn" });
+  if (isStale) {
+    const isTall = tile.height > NARROW.tile;
+    if (isTall) drawProduct(scene, { x, y: tile.y + 16 }, kind, 20);
+    const served = `$${cached} ${isTall ? "stale" : "old"}`;
+    text(scene, x, bottom - 29, served, { ...SMALL, strong: true, tone: "warn" });
+    text(scene, x, bottom - 15, `DB: $${price}`, CAPTION);
+  } else {
+    const size = tile.height * 0.42;
+    drawProduct(scene, { x, y: tile.y + size * 0.72 }, kind, size);
+    text(scene, x, bottom - tile.height * 0.29, `$${cached}`, SMALL);
+  }
   const bar = { x: tile.x + 5, y: bottom - 5, width: tile.width - 10, height: 2 };
   gauge(scene, bar, left_us / listCaches(view)[0].state.ttl_us, { tone: "wire" });
 }

@@ -98,7 +98,8 @@ function queries(view) {
       .map((field) => fieldAt(view.store, "db", field, t_us))
       .reduce((sum, count) => sum + count);
   const count = arrivedBy(view.t_us) - arrivedBy(removal.t_us);
-  return Number.isNaN(count) ? null : count; // the removal is too long ago to be loaded
+  // The removal may be too long ago to be loaded, or the database may have restarted since.
+  return count >= 0 ? count : null;
 }
 
 /** The seconds for which the hot key stays in the cache. */

@@ -22,12 +22,12 @@ import { countQuorum, isLeader, listPayments } from "./bank-model.js";
 
 /** @import { Area, DrawingView, Fields, Node, Point, Scene, Tone } from "/static/player/figure/types.js" */
 
-/** @type {Tone[]} */
-const TERM_TONES = ["plain", "info", "accent"];
+/** @type {Tone[]} None is grey, green or red, which the legends use for other things. */
+const TERM_TONES = ["info", "accent", "term-3", "term-4", "term-5"];
 
 /** @param {number} term */
 export function chooseTermTone(term) {
-  return TERM_TONES[term % TERM_TONES.length];
+  return term ? TERM_TONES[(term - 1) % TERM_TONES.length] : "plain";
 }
 
 /**

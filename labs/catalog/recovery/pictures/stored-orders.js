@@ -20,6 +20,8 @@ import { clock, columnOf, NUMBERS, nowOf } from "./disaster.js";
 
 const [COLUMNS, ROWS] = [10, 8];
 const [NEWEST, SPAN_US] = [10, 1_000_000];
+/** @type {Record<string, string>} By status or role. */
+const WORDS = { down: "stopped", paused: "paused", restoring: "restoring", empty: "no data" };
 
 /**
  * @param {Scene} scene
@@ -82,7 +84,7 @@ function drawPile(scene, view, area, { id, status, state }, title, unit) {
     dashed: !isUp,
   });
   text(scene, x, area.y + 14, title, { strong: true });
-  text(scene, x, area.y + 31, isUp ? "running" : "stopped", CAPTION);
+  text(scene, x, area.y + 31, WORDS[status] ?? WORDS[state.role] ?? "running", CAPTION);
   if (isDropped)
     text(scene, x, area.y + 100, "✗ table dropped", { ...SMALL, tone: "bad", strong: true });
   const step = (area.width - 14) / COLUMNS;

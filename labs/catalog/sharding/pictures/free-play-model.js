@@ -78,11 +78,33 @@ export const listFailures = (view) =>
     ({ type, invoke }) => type !== "ok" && ["read", "write"].includes(invoke.f),
   );
 
+/**
+ * What the reader must do before the change that is under way can finish, if anything.
+ * @param {View} view
+ */
+function findRemedy({ state }) {
+  const { phase, members, old_members } = state.nodes.m1.state;
+  if (["idle", "asking"].includes(phase)) return "";
+  const needed = ["m1", ...members, ...old_members];
+  const absent = needed.map((id) => state.nodes[id]).find(({ status }) => status !== "up");
+  if (absent) {
+    const name = absent.id === "m1" ? "the coordinator" : nameOf(absent);
+    return `${absent.status === "paused" ? "Resume" : "Start"} ${name}`;
+  }
+  const isCutOff = state.links.some(
+    ({ src, dst, how }) =>
+      how.cut && [src, dst].includes("m1") && needed.includes(src) && needed.includes(dst),
+  );
+  return isCutOff ? "Repair the links" : "";
+}
+
 /** @param {View} view */
 export function summarise(view) {
   const { state, settings } = view;
   if (recentNotes(view, "change_refused", WINDOW_US).length)
     return "No keys can move while a shard is unreachable";
+  const remedy = findRemedy(view);
+  if (remedy) return `${remedy} to finish the rebalancing`;
   const { phase, members, keys_to_move } = state.nodes.m1.state;
   if (phase === "moving")
     return `Moving keys under load: ${keys_to_move} of ${settings.keys} change shard`;

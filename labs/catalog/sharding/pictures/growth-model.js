@@ -116,7 +116,7 @@ export function describe(view) {
   }));
   const summaries = schemes.map(
     ({ title, keys }) =>
-      `${title}: ${countMoved(keys)} keys moved (Ana: ${describeAna(view, keys).outcome}).`,
+      `${title}: ${countMoved(keys)} of ${keys.length} keys moved (Ana: ${describeAna(view, keys).outcome}).`,
   );
   const tables = schemes.map(({ title, keys }) => ({
     title,

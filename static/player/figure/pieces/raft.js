@@ -5,6 +5,7 @@ const ROLES = {
   candidate: { word: "candidate", tone: "accent" },
   "pre-candidate": { word: "pre-vote", tone: "accent" },
   follower: { word: "follower", tone: "info" },
+  spare: { word: "spare", tone: "info" },
   down: { word: "stopped", tone: "muted", dashed: true },
   paused: { word: "paused", tone: "warn", dashed: true },
 };
@@ -17,8 +18,9 @@ export function serversOf({ nodes }) {
   return Object.values(nodes).filter(({ kind }) => kind === "server");
 }
 
-export function roleOf({ status, state }) {
-  return ROLES[status] ?? ROLES[state.role] ?? ROLES.follower;
+export function roleOf({ id, status, state }) {
+  const isSpare = state.role === "follower" && state.members?.length && !state.members.includes(id);
+  return ROLES[status] ?? ROLES[isSpare ? "spare" : state.role] ?? ROLES.follower;
 }
 
 /** The marks of an election. Refusals and other answers are left out. */
