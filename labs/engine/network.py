@@ -27,6 +27,11 @@ class LinkSpec:
     duplicate_ppm: int = 0
     bytes_per_s: int = 0
 
+    @property
+    def round_trip_us_max(self) -> int:
+        """With the longest jitter both ways. A shorter timeout can expire on a healthy link."""
+        return 2 * _delays_us(self.latency_us, self.jitter_us)[-1]
+
 
 @lru_cache(maxsize=1024)
 def _delays_us(latency_us: int, jitter_us: int) -> tuple[int, ...]:

@@ -6,7 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from labs.catalog import find
-from tests.lab_page import player, until
+from labs.engine.actions import at
+from labs.engine.testing import play
+from tests.lab_page import player, show_panel, until
 from tests.player.figure_page import advance, open_figure
 from tests.tiers import sample
 
@@ -73,13 +75,61 @@ def test_a_new_shard_takes_keys_and_their_load(stage, width):
 def test_an_empty_cache_overloads_the_database(stage, width):
     page, picture = open_free_play(stage, "caching", width)
     press(page, "Change the price of shirt 1", then_s=2)
-    expect(picture.locator(".struck").first).to_have_text("$80")
+    expect(picture).to_contain_text(re.compile(r"\$80 (stale|old)DB: \$75"))
+    expect(picture.locator(".struck")).to_have_count(0)
     expect(picture).to_contain_text("The database is keeping up")
     press(page, "Empty the caches", then_s=2)
     expect(picture).to_contain_text("The database is overloaded")
     expect(page.locator(".chip.rules")).to_have_text("Off: Single flight")
     page.get_by_role("switch", name="Single flight").check()
     expect(page.locator(".chip.rules")).to_be_empty()
+    expect(picture).not_to_contain_text("Refused so far: 0")
+    press(page, "Stop the database", then_s=1)
+    expect(picture).to_contain_text("The database is not running")
+    expect(picture).not_to_contain_text("Refused so far: 0")
+
+
+def open_run_at(stage, slug, t_us, *log, **settings):
+    stage.lab, lab = slug, find(slug)
+    parameters = lab.fill_parameters(lab.scenario("free-play").parameters | settings)
+    stage.open("free-play", run=stage.make(*log, until_us=t_us + S, **parameters))
+    until(stage.page, "p.session.greeted && p.view.freePlay.isLoaded")
+    player(stage.page, f"void (p.clock.pause(), p.clock.seek({t_us}), p.viewer.cut())")
+    until(stage.page, f"p.playback.t_us === {t_us}")
+    return stage.page, stage.page.locator(".free-play svg")
+
+
+def test_a_rebalancing_that_waits_for_a_stopped_shard_says_so(stage):
+    lab, add = find("sharding"), (S, "add_shard", {"node": "spare"})
+    [cut_over] = play(lab, 12 * S, [add], lab.scenario("free-play").parameters).notes("cut_over")
+    stop = (cut_over.t_us - 100, "crash", {"node": "s2"})
+    page, picture = open_run_at(stage, "sharding", cut_over.t_us + S, add, stop)
+    expect(picture).to_contain_text("Start Shard 2 to finish the rebalancing")
+    expect(page.get_by_role("button", name="Add a shard")).to_have_attribute(
+        "title", re.compile("Every shard must confirm the last change")
+    )
+
+
+@pytest.mark.full
+def test_the_figure_of_recovery_says_when_a_database_is_restoring(stage):
+    stage.lab = "recovery"
+    run = stage.make(at(1, "drop_table"), at(1.1, "restore"), until_us=3 * S)
+    stage.open("quiet", run=run)
+    until(stage.page, "p.session.greeted")
+    player(stage.page, "void (p.clock.pause(), p.clock.seek(1_200_000), p.viewer.cut())")
+    expect(stage.page.locator(".figure-picture > svg")).to_contain_text("Primaryrestoring")
+
+
+def test_five_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
+    handovers = [at(1 + turn, "transfer", node="any-follower") for turn in range(1, 5)]
+    page, picture = open_run_at(stage, "raft", 6 * S, *handovers, think_ms=600_000)
+    expect(picture).to_contain_text("leads in term 5")
+    fills = picture.locator("rect.fill-solid").evaluate_all(
+        "marks => marks.map((mark) => getComputedStyle(mark).fill)"
+    )
+    assert len(set(fills)) == 6  # with the legend's grey
+    show_panel(page, "Space-time")
+    expect(page.locator(".st-names span", has_text="spare")).to_have_text(["n6spare", "n7spare"])
 
 
 @pytest.mark.parametrize(

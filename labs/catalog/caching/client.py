@@ -1,9 +1,10 @@
 """The clients: application servers that read and write objects, at a rate, whether or not the
 answers come.
 
-A key's cache node is found by consistent hashing. A node that was asked and has said nothing for a
-while is passed over for the next one on the ring, and tried again later; under write-back it is
-not, since nobody else may answer for it.
+A key's cache node is found by consistent hashing. A late reply does not show that a node is down,
+because the node may be waiting for the database. So the client pings it, and suspects it only if
+the ping times out. Its keys then go to the next node on the ring until it answers again. Nobody is
+suspected under write-back or with a single node, where no other node can stand in.
 
 Orders of a write without a cache that writes: first the database, then the invalidation (Nishtala
 et al. 2013, section 3.2), or, with that rule off, the other way round.
@@ -20,6 +21,7 @@ from labs.catalog.caching.messages import (
     GetReply,
     Invalidate,
     Invalidated,
+    Ping,
     Read,
     ReadReply,
     Refused,
@@ -33,18 +35,20 @@ from labs.engine.placement import preference
 from labs.engine.rng import TAIL_PERMILLE
 from labs.engine.workload import OpenLoopClient, OpenLoopConfig, Operation, Popularity
 
-SILENT_US = 250_000  # a node that says nothing for so long is passed over
-RETRY_US = 1_250_000  # and asked again when so much has passed
+SILENT_US = 125_000  # a node that owes a reply and says nothing for so long is pinged
+PING_TIMEOUT_US = 125_000  # on top of the slowest round trip
+RETRY_US = 1_000_000  # between the pings to a suspected node
 
 
 class CacheClientConfig(OpenLoopConfig, frozen=True, kw_only=True):
     writes: str
     invalidate_after_write: bool
     absent_percent: int
+    round_trip_us_max: int = 0
 
 
 class CacheClient(OpenLoopClient):
-    """One timer besides those of its base: `scan`."""
+    """Timers besides those of its base: `scan`, and one named after each node that it pings."""
 
     config: CacheClientConfig
 
@@ -59,8 +63,11 @@ class CacheClient(OpenLoopClient):
         scan_next: int = 0  # keys read in order, until
         scan_end: int = 0
         scan_us: int = 0  # one each so long
-        # node -> the first question since it last said something
+        # node -> its first request that needs a reply since it last said something
         silent_since_us: dict[str, int] = {}
+        pinged: list[str] = []  # the silent nodes that owe a Pong
+        suspected: list[str] = []  # the pinged nodes whose Pong is overdue
+        refusals: int = 0  # counted here, because a server that stops forgets its own count
 
     memory: Memory
 
@@ -86,6 +93,8 @@ class CacheClient(OpenLoopClient):
     def on_timer(self, timer: str, ctx: Context) -> None:
         if timer == "scan":
             self.scan(ctx)
+        elif timer in self.config.servers:
+            self.suspect(timer, ctx)
         else:
             super().on_timer(timer, ctx)
 
@@ -127,27 +136,50 @@ class CacheClient(OpenLoopClient):
             ctx.send(DATABASE, Write(id, key, 0))
 
     def to_cache(self, body: Get | Set | Write | Invalidate, ctx: Context) -> None:
-        server = self.owner(body.key, ctx.monotonic_us)
-        self.memory.silent_since_us.setdefault(server, ctx.monotonic_us)
+        server = self.find_owner(body.key)
         ctx.send(server, body)
+        if self.writes == BACK or len(self.config.servers) == 1:
+            return
+        self.ping_silent_nodes(ctx)
+        if not isinstance(body, Set):  # which has no reply
+            self.memory.silent_since_us.setdefault(server, ctx.monotonic_us)
 
-    def owner(self, key: str, now_us: int) -> str:
-        """The first node on the ring that is not suspected; the very first where all are, or where
-        nobody can stand in.
-        """
-        servers, silent_since_us = preference(self.config.servers, key), self.memory.silent_since_us
-        if self.writes == BACK:
-            return servers[0]
+    def find_owner(self, key: str) -> str:
+        """The first node on the ring that is not suspected, or the very first if all are."""
+        servers = preference(self.config.servers, key)
         for server in servers:
-            silent_us = now_us - silent_since_us.get(server, now_us)
-            if silent_us >= RETRY_US:
-                silent_since_us[server] = now_us
-            if silent_us < SILENT_US or silent_us >= RETRY_US:
+            if server not in self.memory.suspected:
                 return server
         return servers[0]
 
+    def ping_silent_nodes(self, ctx: Context) -> None:
+        memory = self.memory
+        for server, since_us in memory.silent_since_us.items():
+            if ctx.monotonic_us - since_us >= SILENT_US and server not in memory.pinged:
+                memory.pinged.append(server)
+                ctx.send(server, Ping())
+                ctx.set_timer(server, self.config.round_trip_us_max + PING_TIMEOUT_US)
+
+    def suspect(self, server: str, ctx: Context) -> None:
+        memory = self.memory
+        if server not in memory.suspected:
+            memory.suspected.append(server)
+            ctx.note("suspected", server=server)
+        ctx.send(server, Ping())
+        ctx.set_timer(server, RETRY_US)
+
+    def trust(self, server: str, ctx: Context) -> None:
+        memory = self.memory
+        memory.silent_since_us.pop(server, None)
+        if server in memory.pinged:
+            memory.pinged.remove(server)
+            ctx.cancel_timer(server)
+        if server in memory.suspected:
+            memory.suspected.remove(server)
+            ctx.note("cleared", server=server)
+
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
-        self.memory.silent_since_us.pop(src, None)
+        self.trust(src, ctx)
         if isinstance(body, GetReply):
             self.on_get_reply(body, ctx)
         elif isinstance(body, ReadReply):
@@ -162,6 +194,7 @@ class CacheClient(OpenLoopClient):
             else:
                 ctx.send(DATABASE, Write(body.trace, body.key, 0))
         elif isinstance(body, Refused):
+            self.memory.refusals += 1
             self.finish(body.trace, "fail", None, ctx)
 
     def on_get_reply(self, body: GetReply, ctx: Context) -> None:
@@ -175,3 +208,6 @@ class CacheClient(OpenLoopClient):
             self.to_cache(Invalidate(body.trace, body.key, body.version), ctx)
         else:
             self.finish(body.trace, "ok", body.version, ctx)
+
+    def snapshot(self) -> dict[str, Any]:
+        return super().snapshot() | {"refusals": self.memory.refusals}

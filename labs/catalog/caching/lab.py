@@ -71,6 +71,7 @@ def setup(p: Mapping[str, Any]) -> Setup:
         service_us=p["database_ms"] * 1000,
         queue_max=p["queue_max"],
     )
+    link = LinkSpec(latency_us=p["latency_us"], jitter_us=p["jitter_us"])
     asking = CacheClientConfig(
         servers=servers,
         rate_per_s=max(1, p["rate_per_s"] // p["clients"]),
@@ -80,6 +81,7 @@ def setup(p: Mapping[str, Any]) -> Setup:
         writes=p["writes"],
         invalidate_after_write=p["invalidate_after_write"],
         absent_percent=p["absent_percent"],
+        round_trip_us_max=link.round_trip_us_max,
     )
     node, store, client = (
         (WatchedCache, WatchedDatabase, WatchedClient)
@@ -97,7 +99,7 @@ def setup(p: Mapping[str, Any]) -> Setup:
         )
     return Setup(
         nodes=nodes,
-        link=LinkSpec(latency_us=p["latency_us"], jitter_us=p["jitter_us"]),
+        link=link,
         sync_us=p["sync_us"],
         metrics_us=METRICS_US,
         sample_every=1 if p["watched"] else max(1, p["rate_per_s"] // SAMPLES_PER_S),
@@ -106,7 +108,7 @@ def setup(p: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Caching",
-    version=6,
+    version=7,
     summary="Clients, a tier of cache nodes and a database that gets slow under load: what a "
     "cache saves, and what it can get wrong.",
     lessons=("8.1", "8.9"),

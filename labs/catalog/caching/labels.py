@@ -28,6 +28,7 @@ LABELS = {
     "busy": "workers in use",
     "served": "number of requests served",
     "refused": "number of requests refused",
+    "refusals": "number of refusals received",
     "queue": "queue length",
     "waited_us": "wait in the queue",
     "database_wait_us": "wait for the database",
@@ -41,7 +42,7 @@ LABELS = {
 }
 OUTCOMES = (
     {"sum": "done", "label": "Requests answered"},
-    {"sum": "refused", "label": "Requests that the database refused"},
+    {"sum": "refusals", "label": "Requests refused"},
     {"metric": "ok.read_us.p99", "label": "p99 latency of reads", "per": 1000, "unit": "ms"},
     {"metric": "hit_percent.cache", "label": "Hit ratio", "unit": "%"},
 )

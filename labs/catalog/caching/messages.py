@@ -1,7 +1,7 @@
 """What clients, cache nodes and the database say to each other.
 
-`trace` is the id of the client's operation a message belongs to, 0 for a flush, which belongs to
-none. `token` is a lease (see `leases`), 0 for none. `waited_us` is how long the request stood in
+`trace` is the id of the client's operation a message belongs to, or 0 for a flush or a ping.
+`token` is a lease (see `leases`), 0 for none. `waited_us` is how long the request stood in
 the database's queue.
 """
 
@@ -92,3 +92,13 @@ class Refused(Message, frozen=True):
 
     trace: int
     key: str
+
+
+class Ping(Message, frozen=True):
+    """Client to a silent cache node, which answers at once if it is running."""
+
+    trace: int = 0
+
+
+class Pong(Message, frozen=True):
+    trace: int = 0

@@ -24,6 +24,8 @@ from labs.catalog.caching.messages import (
     GetReply,
     Invalidate,
     Invalidated,
+    Ping,
+    Pong,
     Read,
     ReadReply,
     Refused,
@@ -78,6 +80,8 @@ class CacheNode(Writing):
             self.on_write_reply(body, ctx)
         elif isinstance(body, Refused):
             self.on_refused(body, ctx)
+        elif isinstance(body, Ping):
+            ctx.send(src, Pong())
 
     # Looking up
 

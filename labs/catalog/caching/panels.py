@@ -19,6 +19,8 @@ MESSAGES = style_messages(
     (m.Write, "vote", "arrow", "write {key}"),
     (m.WriteReply, "vote", "ring", "{key} written as version {version}"),
     (m.Refused, "client", "ring", "no room for {key}"),
+    (m.Ping, "client", "dot", "are you running?"),
+    (m.Pong, "client", "ring", "running"),
 )
 NOTES = style_notes(
     ("emptied", "", "{node} forgot {objects} objects"),
@@ -26,6 +28,8 @@ NOTES = style_notes(
     ("scan_began", "", "{node} begins to read {keys} keys in order"),
     ("scan_ended", "", "{node} has read all keys"),
     ("recovered", "", "{node} found {writes} writes in its journal that the database may lack"),
+    ("suspected", "", "{node} suspects {server}, which did not answer a ping"),
+    ("cleared", "", "{node} has heard from {server}, and uses it again"),
 )
 TOPOLOGY = {
     "role": "role",

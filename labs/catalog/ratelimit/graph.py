@@ -17,6 +17,7 @@ from labs.parts.servers.occupancy import Occupancy
 
 METRICS_US = 250_000  # short, so that a burst at the edge of a window is seen
 SAMPLES_PER_S = 5  # requests shown one by one
+COUNTER_TIMEOUT_US_MIN, CLIENT_TIMEOUT_US_MIN = 50_000, 1_000_000  # slow links need more
 OPEN, CLOSED = "everybody passes", "nobody passes"
 
 
@@ -36,6 +37,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         open_without_counter=p["without_counter"] == OPEN,
         compare=tuple(rule for rule in RULES if rule != CONCURRENCY) if p["compare"] else (),
     )
+    link = LinkSpec(latency_us=p["latency_us"], jitter_us=p["latency_us"] // 5)
     asks = [Arrow(to="service")]
     parts = [
         Component(
@@ -48,7 +50,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         )
     ]
     if p["gateways"] > 1:
-        patience = Policy(timeout_us=50_000, breaker_failures=5, breaker_open_us=1_000_000)
+        timeout_us = max(COUNTER_TIMEOUT_US_MIN, link.round_trip_us_max + 10 * p["count_us"])
+        patience = Policy(timeout_us=timeout_us, breaker_failures=5, breaker_open_us=1_000_000)
         asks.append(Arrow(to="counter", kinds=(COUNT,), policy=patience))
         parts.append(
             Component(
@@ -69,7 +72,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         node=WatchedGateway if watched else None,
         rules=rules,
     )
-    to_gateway = Arrow(to="gateway")
+    timeout_us = max(CLIENT_TIMEOUT_US_MIN, 4 * link.round_trip_us_max)
+    to_gateway = Arrow(to="gateway", policy=Policy(timeout_us=timeout_us))
     rate_per_s = p["good_per_s"] + p["greedy_per_s"] + p["flood_per_s"]
     return build_setup(
         Graph(
@@ -81,7 +85,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
             },
             users=Clients,
         ),
-        local=LinkSpec(latency_us=p["latency_us"], jitter_us=p["latency_us"] // 5),
+        local=link,
         metrics_us=METRICS_US,
         sample_every=1 if watched else max(1, rate_per_s // SAMPLES_PER_S),
     )

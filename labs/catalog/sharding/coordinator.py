@@ -90,7 +90,7 @@ class Coordinator(Node):
         memory.asked += 1
         for shard in self.involved(ShardMap(0, layout, self.disk.map.layout)):
             ctx.send(shard, Ping(memory.asked))
-        ctx.set_timer("patience", TIMEOUT_US)
+        ctx.set_timer("patience", max(TIMEOUT_US, 2 * self.config.round_trip_us_max))
         return ""
 
     def pace(self, keys_per_s: int, batch_keys: int, ctx: Context) -> None:

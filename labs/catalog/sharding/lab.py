@@ -49,6 +49,7 @@ from labs.engine.requirements import require
 from labs.engine.workload import Popularity
 
 TIMEOUT_US = 1_000_000
+ROUND_TRIPS = 8  # for which a client waits on slow links, since a moving key takes several
 LOCAL_PERCENT = 80  # of a region's requests are for keys at home there
 SAMPLED_PER_S = 40  # about so many requests a second are shown one by one
 EXPERIMENTS = {
@@ -79,11 +80,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         id: shard(config(id, members, spares, routers, parameters)) for id in members + spares
     }
     nodes |= clients_of(routers, parameters)
-    link = LinkSpec(
-        latency_us=parameters["latency_us"],
-        jitter_us=parameters["jitter_us"],
-        loss_ppm=parameters["loss_percent"] * 10_000,
-    )
+    link = make_link(parameters)
     usual = Setup(
         nodes=nodes,
         link=link if parameters["places"] == "one site" else between_regions(link),
@@ -93,6 +90,14 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     )
     experiment = EXPERIMENTS.get(parameters["experiment"])
     return experiment.adapt_setup(usual) if experiment else usual
+
+
+def make_link(parameters: Mapping[str, Any]) -> LinkSpec:
+    return LinkSpec(
+        latency_us=parameters["latency_us"],
+        jitter_us=parameters["jitter_us"],
+        loss_ppm=parameters["loss_percent"] * 10_000,
+    )
 
 
 def config(
@@ -110,6 +115,7 @@ def config(
         shards=members + spares,
         first=first(parameters["scheme"], members, parameters["virtual_nodes"]),
         retry_us=1_000_000 if far else 100_000 + 4 * parameters["latency_us"],
+        round_trip_us_max=make_link(parameters).round_trip_us_max,
         queue_max=WATCHED_QUEUE_MAX if parameters["watched"] and not far else m.QUEUE_MAX,
         **{
             name: parameters[name]
@@ -135,7 +141,7 @@ def clients_of(routers: tuple[str, ...], parameters: Mapping[str, Any]) -> dict[
             ShardingClientConfig(
                 servers=routers if count == 1 else (routers[i % len(routers)],),
                 rate_per_s=max(1, parameters["rate_per_s"] // count),
-                timeout_us=TIMEOUT_US,
+                timeout_us=max(TIMEOUT_US, ROUND_TRIPS * make_link(parameters).round_trip_us_max),
                 popularity=popularity,
                 reads_percent=parameters["reads_percent"],
                 region=i,
@@ -174,7 +180,7 @@ FAULTS = (
 
 LAB = Lab(
     title="Sharding",
-    version=7,
+    version=8,
     summary="A key-value store cut into shards: who holds which key, and how keys move while "
     "traffic runs.",
     lessons=("8.1", "8.3"),
@@ -213,7 +219,12 @@ LAB = Lab(
         ),
         require(
             "add_shard remove_shard split weigh rescheme spread",
-            "Wait until the keys have finished moving.",
+            "Wait until the keys have finished moving. Every shard must be running for that.",
+            node={"phase": ("idle", "asking", "preparing", "settling")},
+        ),
+        require(
+            "add_shard remove_shard split weigh rescheme spread",
+            "Every shard must confirm the last change first, so it must be running and reachable.",
             node={"phase": "idle"},
         ),
         require(

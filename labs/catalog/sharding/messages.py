@@ -45,6 +45,7 @@ class ShardingConfig(msgspec.Struct, frozen=True, kw_only=True):
     keys_per_s: int  # a source sends at most so many
     queue_max: int
     retry_us: int
+    round_trip_us_max: int = 0
     dual_reads: bool = True
     fencing: bool = True
     ack_before_delete: bool = True

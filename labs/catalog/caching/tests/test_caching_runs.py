@@ -39,6 +39,30 @@ def test_a_crashed_cache_node_is_passed_over_and_its_keys_move_on_along_the_ring
     assert hits[-1] > min(hits[4:7])
 
 
+def test_only_the_stopped_node_is_suspected_and_only_until_it_is_back():
+    script = [(2 * S, "crash", {"node": "n2"}), (5 * S, "restart_all", {})]
+    played = play(LAB, 8 * S, script, {"nodes": 3, "clients": 1, "compare": False})
+    [suspected], [cleared] = played.notes("suspected"), played.notes("cleared")
+    assert suspected.fields == cleared.fields == {"server": "n2"}
+    assert 2.25 * S < suspected.t_us < 2.5 * S
+    assert 5 * S < cleared.t_us < 6.1 * S
+    assert played.simulation.processes["n2"].node.memory.gets
+
+
+def test_a_stopped_database_does_not_make_the_caches_suspect():
+    parameters = {"rate_per_s": 20, "reads": "read-through", "compare": False}
+    played = play(LAB, 5 * S, [(S, "crash", {"node": "database"})], parameters)
+    assert sum(played.series("info.read_us.count"))
+    assert not played.notes("suspected")
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_healthy_caches_keep_the_staleness_bound_under_light_traffic(seed):
+    parameters = {"nodes": 3, "keys": 50, "ttl_ms": 60_000, "bound_ms": 1_500, "compare": False}
+    light = {"rate_per_s": 100, "reads_percent": 90}
+    assert play(LAB, 16 * S, [], parameters | light, seed).violations() == {}
+
+
 @pytest.mark.quick
 def test_the_policies_side_by_side_see_every_request_of_the_trace():
     """The chart's hits are those of the command on the same keys, from the very first request."""
