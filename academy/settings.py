@@ -410,6 +410,7 @@ LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
 LABS_WHY_EMBARGOED = "academy.studio.briefs.why_run_is_embargoed"  # nor quizzes and the studio
 LABS_DIVERT = "academy.quizzes.pages.assignments.divert"  # to the assignment, if a lab is graded
 LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
+LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"
 LESSONS_OPENINGS = "academy.planning.openings.list_openings"  # nor plans
 LESSONS_PAGES_CHANGED = (
     "academy.planning.page_changes.follow_pages",

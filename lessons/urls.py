@@ -1,6 +1,7 @@
 from django.urls import include, path, re_path
 
 from lessons.authoring import autosave, figure_gallery, previews, recorder, uploads, vocabulary
+from lessons.authoring.page_editor import views as page_editor
 from lessons.concepts import views as concept_views
 from lessons.content.front_matter import NUMBER
 from lessons.media import views as media
@@ -33,6 +34,10 @@ urlpatterns = [
         autosave.autosave_draft,
         name="lesson_autosave",
     ),
+    path("editor/read/", page_editor.read_lesson, name="editor_read"),
+    path("editor/fragment/", page_editor.read_fragment, name="editor_fragment"),
+    path("editor/blocks/", page_editor.render_blocks, name="editor_blocks"),
+    path("editor/review/", page_editor.review_lesson, name="editor_review"),
     re_path(
         rf"^lessons/(?P<number>{NUMBER.pattern})/read/$",
         progress_views.mark_as_read,

@@ -7,12 +7,32 @@ from playwright.sync_api import expect
 from tests.lab_page import until
 
 ACE = "ace.edit(document.querySelector('.ace_editor'))"
+EDITOR = "document.forms['lesson-editor'].editor"
+UNDER_MORE = ("Save draft", "Check", "Discard the draft")
+SELECT = """(form, words) => {
+  const { source, surface, value } = form.editor;
+  const offset = value.indexOf(words);
+  source.select(offset, offset + words.length);
+  source.focus();
+  const [start, end] = [0, 1].map((n) => surface?.positionOf(surface.index + n));
+  surface?.doc.nodesBetween(start, end, ({ text }, at) => {
+    const from = at + (text ?? "").indexOf(words);
+    if (from >= at) surface.tiptap.commands.setTextSelection({ from, to: from + words.length });
+  });
+  return offset >= 0;
+}"""
+GO_TO_END = """({ editor: { source, surface, value } }) => {
+  surface?.openPage(surface.manuscript.pages.length - 1);
+  if (surface) surface.selectBlock(surface.nodes.length - 1, { atEnd: true });
+  else source.select(value.length);
+  source.focus();
+}"""
 TRANSFER = """(target, { type, texts, file }) => {
   const data = new DataTransfer();
   for (const [kind, text] of Object.entries(texts)) data.setData(kind, text);
   const bytes = file && Uint8Array.from(atob(file.content), (one) => one.charCodeAt(0));
   if (file) data.items.add(new File([bytes], file.name, { type: file.type }));
-  const { left, bottom } = target.closest(".ace_editor").getBoundingClientRect();
+  const { left, bottom } = (target.closest(".ace_editor") ?? target).getBoundingClientRect();
   const more = { bubbles: true, cancelable: true, clientX: left + 99, clientY: bottom - 9 };
   target.dispatchEvent(type === "paste"
     ? new ClipboardEvent(type, { clipboardData: data, ...more })
@@ -21,42 +41,72 @@ TRANSFER = """(target, { type, texts, file }) => {
 
 
 def ready(page):
-    """After each navigation: the toolbar appears last, when Ace has its text."""
+    """After each navigation: the toolbar appears last."""
     expect(page.locator(".editor-toolbar")).to_be_visible(timeout=30_000)
 
 
 def press(page, name):
     """A button that loads the editor again. Saving a draft can change the address before that."""
+    if name in UNDER_MORE:
+        page.locator(".editor-bar").get_by_role("button", name="More").click()
     with page.expect_event("load"):
         page.get_by_role("button", name=name, exact=True).click()
     ready(page)
 
 
 def text_of(page):
-    return page.evaluate(f"{ACE}.getValue()")
+    return page.evaluate(f"{EDITOR}.value")
 
 
 def has_text(page, words):
-    page.wait_for_function(f"(words) => {ACE}.getValue().includes(words)", arg=words)
+    page.wait_for_function(f"(words) => {EDITOR}.value.includes(words)", arg=words)
+
+
+def settle(page):
+    """Waits until the site has read all that was put on the page."""
+    unread = ".sheet[aria-busy=true], .sheet :is(.block, span)[aria-busy=true]"
+    expect(page.locator(unread).filter(visible=True)).to_have_count(0, timeout=60_000)
+
+
+def set_text(page, text):
+    page.evaluate(f"(text) => {{ {EDITOR}.source.value = text }}", text)
+    settle(page)
 
 
 def select(page, words):
-    assert page.evaluate(
-        f"(words) => ({ACE}.focus(), Boolean({ACE}.find(words, {{ caseSensitive: true }})))", words
-    )
+    """On the page, words inside a block select that block."""
+    settle(page)
+    assert page.locator("#lesson-editor").evaluate(SELECT, words)
 
 
 def go_to_end(page):
-    page.evaluate(f"({ACE}.focus(), {ACE}.navigateFileEnd())")
+    if page.locator(".sheet[aria-busy=true]").is_visible():
+        settle(page)
+    page.locator("#lesson-editor").evaluate(GO_TO_END)
 
 
-def card(page, words):
-    """The card with these words, which has to be in sight."""
-    return page.locator(".card-layer .card", has_text=words)
+def block(page, words):
+    """The innermost block or question of the page with these words."""
+    return page.locator(".sheet :is(.block, div.block-question)", has_text=words).last
+
+
+def edit(page, words, tool="Edit"):
+    block(page, words).get_by_role("button", name=tool, exact=True).first.click()
+    return page.get_by_role("dialog")
+
+
+def choose(page, within, item):
+    """From the menu of a block, a question or a page."""
+    within.get_by_role("button", name="Actions for").first.click()
+    page.get_by_role("menuitem", name=item, exact=True).click()
 
 
 def show(page, view):
-    page.get_by_role("group", name="View").get_by_role("button", name=view).click()
+    """`view` is "Page" or "Source"."""
+    page.get_by_role("button", name="Source", exact=True).click()
+    expect(page.locator("#lesson-editor")).to_have_attribute(
+        "data-view", view.lower(), timeout=30_000
+    )
 
 
 def insert(page, entry):
@@ -70,7 +120,7 @@ def confirm(dialog, action="Insert"):
     expect(dialog).to_have_count(0, timeout=30_000)
 
 
-def transfer(page, kind="paste", texts=None, file=None):
+def transfer(page, kind="paste", texts=None, file=None, onto=None):
     """Pastes or drops. `file` is (name, type, bytes)."""
     sent = file and {
         "name": file[0],
@@ -78,7 +128,8 @@ def transfer(page, kind="paste", texts=None, file=None):
         "content": base64.b64encode(file[2]).decode(),
     }
     arguments = {"type": kind, "texts": texts or {}, "file": sent}
-    page.locator(".academy-source .ace_text-input").evaluate(TRANSFER, arguments)
+    inputs = "[data-view=source] .academy-source .ace_text-input, [data-view=page] .ProseMirror"
+    (onto or page.locator(inputs)).evaluate(TRANSFER, arguments)
 
 
 def recorder(page, figure, without=None):

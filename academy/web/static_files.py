@@ -33,6 +33,7 @@ PICTURE = re.compile(r"labs/((?:catalog/[\w-]+|real/systems(?:/\w+)+)/pictures/[
 # package -> the directory in it, and patterns for the files of it that are served
 PACKAGES = {
     "plotly": ("package_data", ("plotly.min.js",)),
+    "django_prose_editor": ("static/django_prose_editor", ("editor.js",)),
     "django_ace": (
         "static/django_ace/ace",
         (

@@ -133,6 +133,7 @@ def check_headings(text: Text) -> Iterator[Problem]:
                 what=what,
                 expected=expected,
                 example="### A part of a section",
+                advice="This heading is too deep, because a page has only two levels.",
                 remedy="level:3",
             )
         elif level > before + 1:
@@ -142,6 +143,7 @@ def check_headings(text: Text) -> Iterator[Problem]:
                 what=what,
                 expected=f"level {before + 1} first.",
                 example=f"{'#' * (before + 1)} A section",
+                advice="A subheading needs a heading above it.",
                 remedy=f"level:{before + 1}",
             )
         before = min(level, 3)
@@ -188,6 +190,8 @@ def report_lost_anchor(text: Text, anchor: str, referrer: str) -> Problem:
         what=what,
         expected="a heading that takes the place of the old one.",
         example=f"## The new words {{#{anchor}}}",
+        advice=f"{re.sub(r', line [0-9]+,', '', referrer)} at the heading "
+        f"“{anchor.replace('-', ' ')}”, which is gone. Choose one that takes its place.",
         remedy=f"anchor:{anchor}",
     )
 
@@ -231,6 +235,7 @@ def find_warnings(text: Text, source: str) -> Iterator[Problem]:
                 what="A link goes to http:.",
                 expected="https:, which nobody on the way can change.",
                 example="https://raft.github.io/",
+                advice="This link uses http, so anybody on the way can change its page.",
                 remedy="https",
             )
         unseen = UNSEEN.search(words)
@@ -254,6 +259,7 @@ def check_page_lengths(text: Text) -> Iterator[Problem]:
                 what=f"The page {page.title!r} takes about {page.minutes} minutes.",
                 expected="pages of 8 to 15 minutes.",
                 example=EXAMPLES["pages"],
+                advice=f"This page takes about {page.minutes} minutes. Aim for 8 to 15.",
                 remedy="divide",
             )
 
@@ -312,6 +318,7 @@ def check_alternative_texts(text: Text) -> Iterator[Problem]:
                 what="The picture has no alternative text for readers who cannot see it.",
                 expected="a sentence that says what it shows.",
                 example=media.EXAMPLE,
+                advice="Say what the picture shows, for readers who cannot see it.",
             )
 
 

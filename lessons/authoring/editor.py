@@ -1,4 +1,4 @@
-"""The source beside its preview: save as a draft, check, publish, merge. Whatever is refused, the
+"""The editor's page and actions: save as a draft, check, publish, merge. Whatever is refused, the
 text is kept as the author's draft, and no action replaces a draft that its form has not seen.
 """
 
@@ -15,6 +15,7 @@ from lessons.authoring.admin_pages import announce_publication, build_lesson_con
 from lessons.authoring.conflicts import merge_with_file
 from lessons.authoring.forms import SourceForm
 from lessons.authoring.history import find_revision
+from lessons.authoring.page_editor.views import describe_lesson
 from lessons.content import line_ends, merge
 from lessons.content.text import parse
 from lessons.content.text_limits import SOURCE_BYTES_MAX
@@ -298,6 +299,8 @@ def render_editor(
     context = build_lesson_context(admin, request, lesson, f"{lesson}")
     if context["may_edit"]:
         presence.record_presence(lesson, request.user)
+        source = line_ends.plain(form["source"].value() or "")
+        context["reading"] = describe_lesson(request, lesson.number, source)
     context |= {
         "form": form,
         "faults": FileFault.objects.filter(number=lesson.number),

@@ -82,24 +82,22 @@ def build_preview_context(request: HttpRequest, lesson: Lesson, source: str) -> 
         "pieces": pieces,
         "lines": json.dumps([piece.lines for piece in pieces]),
         "checked": checked,
-        "outline": "" if text.matter is NOTHING else describe_outline(text),
+        "outline": "" if text.matter is NOTHING else json.dumps(describe_outline(text)),
     }
 
 
-def describe_outline(text: Text) -> str:
-    """The front matter, headings and pages as JSON, so that the editor's forms parse no YAML."""
+def describe_outline(text: Text) -> dict[str, Any]:
+    """The front matter, headings and pages, so that the editor's forms parse no YAML."""
     divided = pages.divide(text)
-    return json.dumps(
-        {
-            "matter": asdict(text.matter),
-            "headings": [asdict(heading) for heading in text.outline],
-            "anchors": [anchor for page in divided for anchor in page.anchors],
-            "pages": [
-                {"id": page.id, "title": page.title, "minutes": page.minutes}
-                for page in (divided if text.matter.pages else ())
-            ],
-        }
-    )
+    return {
+        "matter": asdict(text.matter),
+        "headings": [asdict(heading) for heading in text.outline],
+        "anchors": [anchor for page in divided for anchor in page.anchors],
+        "pages": [
+            {"id": page.id, "title": page.title, "minutes": page.minutes, "optional": page.optional}
+            for page in divided
+        ],
+    }
 
 
 def render_piece(

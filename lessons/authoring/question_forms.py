@@ -25,7 +25,7 @@ from lessons.content.problems import Problem
 from lessons.content.text import Text
 from lessons.conversion.refusal import Refused
 from lessons.course import embeds, outlines
-from lessons.item_bank import dealing, question_store
+from lessons.item_bank import dealing, question_store, quiz_changes
 from lessons.models import Question as StoredQuestion
 from lessons.models import Quiz
 from lessons.questions import (
@@ -88,7 +88,9 @@ def open_form(request: HttpRequest) -> dict[str, Any]:
     """Opens the form for a new question in the text `source`, or for the block with this `uid` and
     `content`.
     """
-    return describe_opening(request.POST.get("uid"), request.POST.get("content", "")) | {
+    uid = request.POST.get("uid")
+    return describe_opening(uid, request.POST.get("content", "")) | {
+        "answerers": quiz_changes.count_answerers([uid]).get(uid, 0) if uid else 0,
         "free_uid": next(generate_free_names(request, "q")),
         "free_quiz": next(generate_free_names(request, "quiz")),
     }
@@ -145,9 +147,9 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
     if parsed is not None and not faults:
         preview = render_student_preview(request, parsed)
         flaws = (*kind.warnings(parsed), *item_flaws.tells(parsed), *trials.find_warnings(parsed))
-        warnings = [flaw.what for flaw in flaws]
+        warnings = [flaw.advice or flaw.what for flaw in flaws]
     warnings += dict.fromkeys(describe_problems(text.warnings))
-    warnings += [fault.what for fault in faults if fault.is_pending]
+    warnings += [fault.advice or fault.what for fault in faults if fault.is_pending]
     is_template = variable_table.is_template(question.options)
     if kind.takes_variables and not is_template and PLACEHOLDER.search(mask_diagrams(block)):
         warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
@@ -163,7 +165,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
 
 def describe_problems(problems: Iterable[Problem]) -> list[str]:
     """Describes problems without their examples, which are markup."""
-    return [problem.describe() for problem in problems]
+    return [problem.describe_for_form() for problem in problems]
 
 
 def describe_form(question: Written) -> dict[str, Any]:

@@ -7,12 +7,19 @@ lines with LF.
 This is our own code on `difflib`, because the library `merge3` is under the GPL.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from typing import Literal
 
 Kind = Literal["same", "ours", "theirs", "both", "conflict"]
+LINES = r"(?:(?![<|>]{7} |={7}$).*\n)*"
+CONFLICT = re.compile(  # as `marked` writes it
+    rf"^<{{7}} (?P<ours_label>.*)\n(?P<ours>{LINES})(?:\|{{7}} .*\n{LINES})?"
+    rf"={{7}}\n(?P<theirs>{LINES})>{{7}} (?P<theirs_label>.*)\n?",
+    re.MULTILINE,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

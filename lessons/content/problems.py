@@ -14,6 +14,7 @@ class Problem:
     (static/js/editor/remedies.js). Without one, the editor offers the form of the block.
     `is_pending` marks a check that a worker has not finished, which is not the author's mistake.
     `is_computed` marks one that comes from a formula's values, which a release may correct.
+    `advice` replaces the other words for an author who filled in a form and never saw the source.
     """
 
     line: int
@@ -21,12 +22,21 @@ class Problem:
     expected: str
     example: str
     remedy: str = ""
+    advice: str = ""
     is_pending: bool = False
     is_computed: bool = False
 
     def describe(self) -> str:
         """Without the example, which is markup."""
         return self.what if self.is_pending else f"{self.what} Expected: {self.expected}"
+
+    def describe_for_form(self) -> str:
+        """Without lists of names, which a form offers by their titles."""
+        if self.remedy == "rename" and not self.advice:
+            return "This is a copy, so the site cannot tell it from its original."
+        if self.advice or self.is_pending or "one of " in self.expected:
+            return self.advice or self.what
+        return self.describe().replace("`", "")
 
     def __str__(self) -> str:
         if self.is_pending:

@@ -306,6 +306,7 @@ def wrong_name(
                 what=what,
                 expected=expected,
                 example=f"{EXAMPLE}-2",
+                advice="The earlier answers to this question do not fit its new type.",
                 remedy="rename",
             )
         ]

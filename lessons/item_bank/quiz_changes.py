@@ -46,6 +46,11 @@ def describe_effects(source: str, asker: Any = None) -> list[str]:
     ]
 
 
+def count_answerers(uids: list[str]) -> dict[str, int]:
+    """How many people have answered each of these questions, in any of its versions."""
+    return dict(import_string(settings.LESSONS_COUNT_ANSWERERS)(uids))
+
+
 def describe_change(quiz: Quiz, text: Text) -> str:
     """Returns the rest of a sentence about the quiz, or "" if it stays as it is."""
     change = find_change(quiz, text)

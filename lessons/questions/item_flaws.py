@@ -24,6 +24,7 @@ def tells(question: Question) -> Iterator[Problem]:
             what=what,
             expected="an explanation, which every student reads afterwards.",
             example=":why: The reply comes last.",
+            advice="Add an explanation for the students who get it wrong.",
         )
     yield from kind.form_warnings(question)
     yield from survey.find_warnings(question)

@@ -7,6 +7,7 @@ from the item's seed.
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import replace
 from hashlib import blake2b
 from typing import Any
 
@@ -84,6 +85,8 @@ def wrong_setting(
             parameters=chosen,
         )
         found |= dict.fromkeys(wrong_lab(block, info))
+    if not wanted["lab"]:
+        return [replace(problem, advice="Choose a lab.") for problem in found], info
     return list(found), info
 
 
@@ -96,6 +99,7 @@ def unknown(
         what=f"The lab {question.spec['lab']} has no {what} {name[:40]!r}.",
         expected=expected,
         example=example,
+        advice="" if name else f"Choose a {what}." if known else f"Choose a lab that has {what}s.",
     )
 
 
@@ -189,7 +193,10 @@ def are_trials_wanted() -> bool:
 
 def report_pending(question: Question) -> Problem:
     what = "The site is still trying this question's lab runs. Try again in a minute."
-    return Problem(line=question.line, what=what, expected="", example="", is_pending=True)
+    advice = "The site is trying this question's variants. You can keep writing."
+    return Problem(
+        line=question.line, what=what, expected="", example="", advice=advice, is_pending=True
+    )
 
 
 def tried(

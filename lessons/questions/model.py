@@ -205,6 +205,8 @@ class QuestionType(ABC):
                 what=f"The answer {rendering.words(item.html)[:40]!r} has no feedback.",
                 expected="feedback that says why it is wrong.",
                 example=self.example,
+                advice=f"Say why “{rendering.words(item.html)[:80]}” is wrong.",
+                remedy="feedback",
             )
             for item in question.items
             if not item.right and not item.feedback
@@ -214,8 +216,11 @@ class QuestionType(ABC):
         """What the form of the question gives away, or leaves open."""
         return ()
 
-    def problem(self, line: int, what: str, expected: str, example: str = "") -> Problem:
-        return Problem(line=line, what=what, expected=expected, example=example or self.example)
+    def problem(
+        self, line: int, what: str, expected: str, example: str = "", advice: str = ""
+    ) -> Problem:
+        example = example or self.example
+        return Problem(line=line, what=what, expected=expected, example=example, advice=advice)
 
     def worth(self, question: Question) -> dict[str, Decimal]:
         """For authors: shares of the points for a `blank`, for `everything` ticked, for a `guess`

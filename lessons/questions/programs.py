@@ -71,7 +71,8 @@ class Programs(QuestionType):
         answers = Answers(prompt=raw.body, spec={"slug": slug})
         if slug not in known:
             what = f"There is no {self.name} {slug[:40]!r}."
-            answers.problems.append(self.problem(raw.line, what, f"one of {', '.join(known)}."))
+            expected, advice = f"one of {', '.join(known)}.", f"Choose the {self.name}."
+            answers.problems.append(self.problem(raw.line, what, expected, advice=advice))
         return answers
 
     def deal(self, question: Question, seed: str) -> dict[str, Any]:

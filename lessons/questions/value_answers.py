@@ -61,6 +61,7 @@ def read(raw: Raw, example: str) -> Answers:
                     line=line,
                     what=what,
                     expected="[x], [ ] or a share such as [50%], then a value.",
+                    advice="Give each answer a value and its share of the points.",
                     example=example,
                 )
             )

@@ -33,10 +33,14 @@ function connect(lab, elements) {
   if (active()?.runsAhead) lab.runs.holdPoster();
 }
 
-await customElements.whenDefined("lab-run");
-for (const lab of document.querySelectorAll("lab-run")) {
-  const all = [...document.querySelectorAll("[data-guide]")];
-  const fitting = all.filter(({ dataset }) => dataset.guide === lab.dataset.name);
-  const written = fitting.filter(({ dataset }) => !("own" in dataset));
-  if (fitting.length) connect(lab, written.length ? written : fitting);
+export function connectGuides(root) {
+  for (const lab of root.querySelectorAll("lab-run")) {
+    const all = [...root.querySelectorAll("[data-guide]")];
+    const fitting = all.filter(({ dataset }) => dataset.guide === lab.dataset.name);
+    const written = fitting.filter(({ dataset }) => !("own" in dataset));
+    if (fitting.length) connect(lab, written.length ? written : fitting);
+  }
 }
+
+await customElements.whenDefined("lab-run");
+connectGuides(document);

@@ -37,6 +37,8 @@ def test_lists_and_the_editor_work_and_inline_scripts_do_not(page, served, probl
     expect(page.locator("#changelist-actions")).to_be_visible()
     page.goto(f"{served}/admin/lessons/lesson/{lesson.pk}/change/")
     editor_page.ready(page)
+    expect(page.get_by_label("Text of the page")).to_contain_text("Text.")
+    editor_page.show(page, "Source")
     expect(page.locator(".ace_scroller").first).to_have_css("position", "absolute")
     expect(page.frame_locator("[name=preview]").get_by_text("Text.")).to_be_visible(**SOON)
     assert problems == []

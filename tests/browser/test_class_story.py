@@ -18,6 +18,7 @@ from academy.gradebook.models import Column, GradebookEvent
 from academy.quizzes.models import AttemptRun, ChallengeAttempt, GradeEvent, QuizSchedule
 from lessons.models import Lesson, Quiz
 from lessons.publishing import revisions
+from tests.editor_page import ready, set_text
 from tests.lab_page import log_in, player, stop_the_leader, until
 from tests.quiz_source import QUIZ, keyed
 from tests.tiers import choose_breadth
@@ -50,7 +51,6 @@ BELIEFS = {
     "carol": ("Four", "0 %"),
 }  # what they answer, and what the wrong key makes of it
 PLAYERS = sorted(BELIEFS)[: choose_breadth(1, 3)]
-ACE = "ace.edit(document.querySelector('.ace_editor'))"
 
 
 @pytest.fixture
@@ -111,8 +111,8 @@ def meet_the_challenge(page, live_site):
 def correct_the_key(page, live_site, eventually):
     lesson = Lesson.objects.get(number="9.1")
     page.goto(f"{live_site}/admin/lessons/lesson/{lesson.pk}/change/")
-    expect(page.locator(".ace_editor")).to_be_visible()
-    page.evaluate(f"(text) => {ACE}.setValue(text, -1)", LESSON + QUIZ + CHALLENGE)
+    ready(page)
+    set_text(page, LESSON + QUIZ + CHALLENGE)
     page.on("dialog", lambda dialog: dialog.accept())
     page.get_by_role("button", name="Publish").click()
     eventually("the corrected lesson", lambda: Lesson.objects.get(pk=lesson.pk).published.n == 2)

@@ -20,7 +20,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import GradeEvent, Notice
 from lessons.models import Draft, Lesson, Quiz
 from lessons.publishing import revisions
-from tests.editor_page import confirm, go_to_end, insert, press, ready, select, show, text_of
+from tests.editor_page import confirm, edit, go_to_end, insert, press, ready, select, show, text_of
 from tests.lab_page import log_in
 from tests.question_forms import fill
 from tests.quiz_source import ESSAY, quiz_of
@@ -236,12 +236,13 @@ def test_two_tabs_never_overwrite_each_other_unasked(place, page):
 
 def test_text_survives_check_and_a_refused_publish(lesson, page):
     lesson.begin(page)
-    for action, words in (("Check", "\nA paragraph.\n"), ("Publish", "\n[No](lesson:9.8)\n")):
-        lesson.type(page, words)
+    for action, words in (("Check", "A paragraph."), ("Publish", "[No](lesson:9.8)")):
+        go_to_end(page)
+        page.keyboard.type(words)
         press(page, action)
         expect(page.locator("#checked")).to_be_visible(timeout=WAIT_MS)
-        page.get_by_role("link", name="Pictures and files").click()
-        assert text_of(lesson.open(page)).endswith(words)
+        page.get_by_role("link", name="Lessons").click()
+        assert text_of(lesson.open(page)).endswith(f"{words}\n")
     press(page, "Discard the draft")
     assert text_of(lesson.open(page)) == LESSON
     assert not Draft.objects.exists()
@@ -250,7 +251,7 @@ def test_text_survives_check_and_a_refused_publish(lesson, page):
 def test_a_button_waits_for_the_site_and_for_a_login_in_another_tab(lesson, page, served):
     lesson.begin(page)
     page.context.set_offline(True)
-    lesson.type(page, "\nReady.\n")
+    lesson.type(page, "Ready.")
     page.get_by_role("button", name="Publish").click()
     expect(page.get_by_text("Nothing was submitted, because the site")).to_be_visible()
     Session.objects.all().delete()
@@ -306,14 +307,15 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
     fill(dialog, "One answer", "How many?", {"Choice 1": "Two", "Choice 2": "Three"})
     dialog.get_by_label("Right 2").check()
     page.keyboard.press("Escape")
-    select(page, "Why can an election fail?")
-    page.get_by_role("button", name="Edit this question…").click()
+    edit(page, "Why can an election fail?")
     dialog.get_by_label("Criterion 1", exact=True).fill("Not this")
     dialog.get_by_role("button", name="Finish later").click()
+    show(page, "Source")
     insert(page, "Side note…").get_by_label("Note").fill("A thought.")
     eventually("three drafts", lambda: page.title() and FormDraft.objects.count() == 3)
 
-    unfinished = lesson.open(page).get_by_role("group", name="Unfinished forms").locator("p")
+    show(lesson.open(page), "Page")
+    unfinished = page.get_by_role("group", name="Unfinished forms").locator("p")
     unfinished.filter(has_text="Edit the question").get_by_role("button").click()
     expect(dialog.get_by_label("Criterion 1", exact=True)).to_have_value(
         "Not this", timeout=WAIT_MS
@@ -343,9 +345,7 @@ def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, e
 
 
 def test_a_form_outlives_changes_to_its_question(lesson, page):
-    select(lesson.open(page), "Why can an election fail?")
-    page.get_by_role("button", name="Edit this question…").click()
-    dialog = page.get_by_role("dialog")
+    dialog = edit(lesson.open(page), "Why can an election fail?")
     dialog.get_by_label("Question", exact=True).fill("Worth keeping?")
     page.keyboard.press("Escape")
     show(page, "Source")

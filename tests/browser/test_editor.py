@@ -19,6 +19,7 @@ from tests.editor_page import (
     ready,
     recorder,
     select,
+    show,
     text_of,
     transfer,
     write_step,
@@ -55,9 +56,10 @@ def ines(page, live_site, django_user_model):
 
 @pytest.fixture
 def editor(ines, live_site):
-    """With lesson 8.5."""
+    """With the source of lesson 8.5."""
     ines.goto(f"{live_site}/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/")
     ready(ines)
+    show(ines, "Source")
     return ines
 
 
@@ -112,46 +114,17 @@ def test_a_text_that_is_too_large_stays_in_the_editor(editor):
         f"{ACE}.session.insert({{row: {ACE}.session.getLength(), column: 0}}, 'word "
         f"'.repeat(60000))"
     )
-    expect(editor.get_by_text("the limit is 262,144").first).to_be_visible()  # it moves the button
-    editor.get_by_role("button", name="Save draft").click()
+    expect(editor.get_by_text("the limit is 262,144").first).to_be_visible()
+    editor.get_by_role("button", name="Publish").click()
     expect(editor.get_by_text("Nothing was submitted.")).to_contain_text("the limit is 262,144")
     assert editor.evaluate(f"{ACE}.getValue().length") > 300_000
-
-
-def test_pages_are_marked_without_writing_front_matter(new_lesson):
-    page, preview = new_lesson, new_lesson.frame_locator("iframe[name=preview]")
-    matter = 'id: "8.11"\nsittings:\n  one: First\n# a comment\n  last: End\ntitle: T'
-    body = "## One\n\nText.\n\n### Quorums\n\nMore.\n\nA new idea\nin two lines.\n\n## Last\n"
-    page.evaluate(f"(text) => {ACE}.setValue(text)", f"---\n{matter}\n---\n# T\n\n{body}")
-
-    def open_form(words):
-        select(page, words)
-        page.locator(".editor-toolbar").get_by_role("button", name="New page").click()
-        return page.get_by_role("dialog")
-
-    dialog = open_form("two lines")
-    dialog.get_by_label("Title").fill('Clocks: "skew"')
-    confirm(dialog, "Save")
-    confirm(open_form("### Quorums"), "Save")
-    dialog = open_form("## Last")
-    expect(dialog.get_by_label("Title")).to_have_value("End")
-    dialog.get_by_label("This page").select_option("Join it to the page before")
-    confirm(dialog, "Save")
-    expect(preview.locator(".page-start")).to_have_text(
-        [
-            "Page 1 of 3, about 1 minute First",
-            "Page 2 of 3, about 1 minute",
-            "Page 3 of 3, about 2 minutes",
-        ],
-        timeout=WAIT_MS,
-    )
-    assert '## Clocks: "skew" {#clocks-skew}\n\nA new idea' in text_of(page)
-    assert "## Quorums {#quorums}" in text_of(page) and "sittings" not in text_of(page)
 
 
 def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     page, preview = new_lesson, new_lesson.frame_locator("iframe[name=preview]")
     toolbar, help = page.locator(".editor-toolbar"), page.locator(".editor-help")
+    show(page, "Source")
+    select(page, "title:")
     help.get_by_role("button", name="Edit the settings").click()
     page.get_by_role("dialog").get_by_label("Title").fill('Why "leaders" fail: 5*')
     confirm(page.get_by_role("dialog"), "Save")
@@ -195,7 +168,7 @@ def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     page.keyboard.press("Enter")
     assert text_of(page).endswith("\n:::{lab} request-path")
     expect(help).to_contain_text("never closed", timeout=WAIT_MS)
-    help.get_by_role("button", name="Delete this lab").click()
+    help.get_by_role("button", name="Delete this figure").click()
     assert "request-path" not in text_of(page)
 
     go_to_end(page)
@@ -341,6 +314,7 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
 
 def test_every_other_entry_of_the_insert_menu_writes_a_valid_block(new_lesson):
     page = new_lesson
+    show(page, "Source")
     select(page, "Replace these words")
     page.keyboard.press("ArrowRight")
     word = {"name": "a.docx", "mimeType": "application/zip", "buffer": documents.docx()}
@@ -358,10 +332,10 @@ def test_every_other_entry_of_the_insert_menu_writes_a_valid_block(new_lesson):
         for label, value in fields.items():
             dialog.get_by_label(label, exact=True).fill(value)
         confirm(dialog)
-    page.get_by_role("button", name="Edit this lab").click()
+    page.get_by_role("button", name="Edit this figure").click()
     dialog.get_by_label("Caption").fill("Explore freely.")
     confirm(dialog, "Save")
-    insert(page, "Word document…").get_by_label("File").set_input_files(word)
+    insert(page, "Document or notes…").get_by_label("File").set_input_files(word)
     confirm(dialog, "Import")
     select(page, "| 3 | 2 |")
     page.get_by_role("button", name="Edit this table").click()

@@ -34,7 +34,7 @@ def test_a_conversion_shows_its_progress_and_can_be_cancelled(
     before = text_of(page)
 
     fifo = hold_documents(monkeypatch, tmp_path)
-    dialog = insert(page, "Word document…")
+    dialog = insert(page, "Document or notes…")
     file = {"name": "a.txt", "mimeType": "text/plain", "buffer": bytes(fifo)}
     dialog.get_by_label("File").set_input_files(file)
     dialog.get_by_role("button", name="Import").click()
@@ -52,4 +52,4 @@ def test_a_conversion_shows_its_progress_and_can_be_cancelled(
     monkeypatch.setattr(limits, "ELAPSED_S_MAX", 0)
     transfer(page, texts={"text/html": "<p><b>Kept</b></p>", "text/plain": "Kept"})
     expect(page.get_by_text("Pasted as plain text. Reading this takes more")).to_be_visible()
-    assert text_of(page) == f"{before}\nKept\n"  # in a paragraph after the picture's card
+    assert text_of(page) == f"{before}\nKept\n"  # in a paragraph after the picture

@@ -9,7 +9,7 @@ from academy.accounts.models import User
 from academy.form_drafts.models import FormDraft
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.editor_page import card, confirm, go_to_end, insert, press, ready, text_of
+from tests.editor_page import confirm, edit, go_to_end, insert, press, ready, text_of
 from tests.lab_page import log_in
 from tests.question_forms import fill
 from tests.web.exams.small_bank import publish_small_bank
@@ -76,7 +76,7 @@ def test_a_quiz_is_made_from_the_bank_without_writing_a_question(page, live_site
     written = text_of(page)
     assert ":ask: q-1-b\n:draw: 2 pages=9.2 type=numeric\n" in written
 
-    card(page, "3 questions, 3 from the bank").click()
+    edit(page, "Recap", "Settings")
     expect(dialog.get_by_label("Type")).to_have_value("numeric", timeout=SLOW_MS)
     confirm(dialog, "Save")
     assert text_of(page) == written

@@ -13,7 +13,7 @@ from academy.classes.models import JoinMethod, SchoolClass
 from academy.quiz_management import scheduling
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
-from tests.editor_page import confirm, go_to_end, insert, press, ready
+from tests.editor_page import confirm, edit, go_to_end, insert, press, ready
 from tests.lab_page import log_in
 from tests.question_forms import add_question, fill
 
@@ -37,7 +37,7 @@ def write_the_exam(page):
     concept.get_by_label("Definition").fill("Adding up the votes of a term.")
     confirm(concept, "Add the concept")
     confirm(dialog)
-    page.get_by_role("button", name="Edit this question…").click()
+    edit(page, "How many of five?")
     expect(dialog.get_by_label("Choice 2", exact=True)).to_have_value("Three", timeout=SLOW_MS)
     expect(dialog.get_by_label("Choice 3", exact=True)).to_have_value("2*3*4")
     expect(dialog.get_by_label("Pinned 3")).to_be_checked()

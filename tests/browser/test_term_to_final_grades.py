@@ -26,7 +26,7 @@ from lessons.models import Lesson, Quiz
 from lessons.publishing import revisions
 from tests.browser.test_axe import violations
 from tests.browser.test_first_term import Person
-from tests.editor_page import ACE, press, ready
+from tests.editor_page import press, ready, set_text
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed
 from tests.web.learning.small_course import make_route
@@ -135,7 +135,7 @@ def play_week(school, quiz):
 def publish(page, site, text):
     page.goto(f"{site}/admin/lessons/lesson/{Lesson.objects.get(number='9.1').pk}/change/")
     ready(page)
-    page.evaluate(f"(text) => {ACE}.setValue(text, -1)", text)
+    set_text(page, text)
     press(page, "Publish")
     expect(page.get_by_text("is published.")).to_be_visible()
 

@@ -8,12 +8,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from django.db.models import Count
+
 from academy.classes.access import access
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
 from academy.classes.time_zones import format_moment
 from academy.formats.plurals import counted
-from academy.quizzes.models import OVER, Attempt, QuizSchedule, State
+from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule, State
 from academy.quizzes.schedules import kept_questions, policy
 from lessons.item_bank import question_store
 from lessons.item_bank.quiz_changes import Change
@@ -28,6 +30,14 @@ def of(quiz: Quiz, asker: Any = None, change: Change | None = None) -> list[str]
         school_class__archived_at=None, school_class__is_sample=False
     ).select_related("school_class")
     return [f"{predict_effect(one, change)} {told(one, asker)}".lstrip() for one in rows]
+
+
+def count_answerers(uids: list[str]) -> dict[str, int]:
+    """By question, without the invented students of a sample class."""
+    uid = "question_version__question__uid"
+    items = AttemptItem.objects.filter(**{f"{uid}__in": uids}, draft__isnull=False)
+    real = items.exclude(attempt__school_class__is_sample=True).order_by()
+    return dict(real.values_list(uid).annotate(people=Count("attempt__user", distinct=True)))
 
 
 def predict_effect(schedule: QuizSchedule, change: Change | None) -> str:

@@ -70,7 +70,8 @@ class TrueOrFalse(choices.Choices):
         if question.why or any(item.feedback for item in question.items if not item.right):
             return []
         what = "The wrong answer has no feedback."
-        return [self.problem(question.line, what, "a reason.", ":why: Clocks drift.")]
+        advice = "Add an explanation for the students who get it wrong."
+        return [self.problem(question.line, what, "a reason.", ":why: Clocks drift.", advice)]
 
     def deal(self, question: Question, seed: str) -> dict[str, Any]:
         return {}

@@ -80,7 +80,12 @@ export function withKeys(lines, values) {
   for (const [key, value] of values) {
     const names = key === "pages" ? "(pages|sittings)" : key;
     const old = new RegExp(`\\n${names}:.*((\\n(#.*)?)*\\n[ \\t-].*)*`, "g");
-    const pair = (one) => `\n  ${one.map((side) => JSON.stringify(side)).join(": ")}`;
+    const present = matter.match(old)?.[0].split("\n") ?? [];
+    const pair = ([name, words]) => {
+      const spell = (side) => [side, JSON.stringify(side)];
+      const spellings = spell(name).flatMap((a) => spell(words).map((b) => `  ${a}: ${b}`));
+      return `\n${spellings.find((line) => present.includes(line)) ?? spellings.at(-1)}`;
+    };
     const written = Array.isArray(value[0])
       ? value.map(pair).join("")
       : ` ${JSON.stringify(value)}`;

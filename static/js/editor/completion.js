@@ -16,7 +16,7 @@ const LAB_LISTS = {
 };
 
 export function addCompletion(editor) {
-  editor.source.complete(async (before) => {
+  editor.source.text.complete(async (before) => {
     const context = CONTEXTS.find(([pattern]) => pattern.test(before));
     if (!context) return null;
     const [pattern, choices] = context;

@@ -3,22 +3,18 @@
 /** {line, type, remedy, text, words} from a problem's link. `words` is `text` without markup. */
 export function readFinding(link) {
   const item = link.closest("li");
-  const words = link.nextSibling.textContent.slice(1).trim(); // after a colon
-  const [expected, example] = [".academy-expected", ".academy-example"].map(
-    (selector) => item.querySelector(selector).textContent,
-  );
   return {
     line: Number(link.dataset.line),
     type: link.closest("details") ? "warning" : "error",
     remedy: item.dataset.remedy ?? "",
-    words: listsNames(expected) ? words : `${words} ${expected}`,
-    text: `${words} ${expected} ${example}`,
+    words: item.dataset.words,
+    text: item.querySelector("span").textContent.trim(),
   };
 }
 
-/** The form of a card offers these by their titles. */
-export function listsNames(expected) {
-  return /\bone of /.test(expected);
+/** The same from a problem in JSON (lessons/content/problems.py). */
+export function describeProblem({ line, remedy, words, is_pending }, type) {
+  return { id: `${line} ${words}`, line, type, remedy, words, text: words, isPending: is_pending };
 }
 
 /**

@@ -37,17 +37,14 @@ const IN_PROSE =
   "Leave an empty line between paragraphs. Select words to format them, or choose Insert. " +
   "Click in the preview to go to that place.";
 
-const ON_CARD = "Enter opens the card, Alt+↑ and Alt+↓ move it, and Delete removes it.";
-
 export function addHelp(editor) {
   const bar = editor.form.querySelector(".editor-help");
   let shown = null;
   let asked = null;
   const show = () => {
-    const part = editor.partAt();
-    const card = editor.cards?.selectedCard;
-    const problem = problemAt(editor, card);
-    const words = problem?.[editor.cards?.isOn ? "words" : "text"] ?? helpFor(editor, part, card);
+    if (editor.surface) return;
+    const [part, problem] = [editor.partAt(), problemAt(editor)];
+    const words = problem?.text ?? helpFor(editor, part);
     if (shown === `${part?.kind} ${words}`) return;
     shown = `${part?.kind} ${words}`;
     bar.dataset.type = problem?.type ?? "";
@@ -59,22 +56,18 @@ export function addHelp(editor) {
   };
   editor.source.onMove(soon);
   editor.source.onChange(soon);
-  editor.preview.addEventListener("shown", soon);
-  editor.cards?.addEventListener("switched", soon);
+  editor.review.addEventListener("reviewed", soon);
   editor.preview.addEventListener("open", () =>
     editor.forms.get(editor.partAt()?.kind)?.(editor.partAt()),
   );
   show();
 }
 
-function problemAt(editor, card) {
-  const { first, last } = card ?? { first: editor.row, last: editor.row };
-  return editor.preview.findings.find(({ line }) => first < line && line <= last + 1);
+function problemAt({ review, row }) {
+  return review.findings.find(({ line }) => line === row + 1);
 }
 
-function helpFor(editor, part, card) {
-  if (card)
-    return part.kind === "matter" ? "Press Enter to change the lesson's settings." : ON_CARD;
+function helpFor(editor, part) {
   if (!part) return IN_PROSE;
   const [, option] = /^:([a-z][\w-]*):/.exec(editor.lines[editor.row]) ?? [];
   const help = OPTIONS[part.kind]?.[option] ?? KINDS[part.kind]?.[1] ?? "";
@@ -84,16 +77,13 @@ function helpFor(editor, part, card) {
 function buttonsFor(editor, part, problem) {
   const small = "academy-button academy-small";
   const noun = part && `${part.kind === "matter" ? "the" : "this"} ${nounOf(part)}`;
-  const remedy = () => remedyFor(editor, problemAt(editor, editor.cards?.selectedCard));
-  const remove = () =>
-    editor.cards?.selectedCard
-      ? editor.cards.deleteSelected()
-      : editor.replace(editor.partAt(), "");
+  const remedy = () => remedyFor(editor, problemAt(editor));
+  const remove = () => editor.replace(editor.partAt(), "");
   const isApart = problem && (problem.remedy || (!part && remedy()));
   return [
     isApart && button(remedy().label, () => remedy().run(), small),
     editor.forms.has(part?.kind) &&
       button(`Edit ${noun}…`, () => editor.openForm(editor.partAt()), small),
-    part && !["matter", "link"].includes(part.kind) && button(`Delete ${noun}`, remove, small),
+    part?.last && part.kind !== "matter" && button(`Delete ${noun}`, remove, small),
   ].filter(Boolean);
 }

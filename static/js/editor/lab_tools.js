@@ -1,6 +1,6 @@
 // Labs in the text: the recorder, the workbench, and the forms for a lab and a guide.
 import { button, el } from "../../player/dom.js";
-import { blockText } from "./blocks.js";
+import { blocksOf, blockText } from "./blocks.js";
 import { field, fillSelect, markdownInput, openDialog, select, textInput } from "./dialog.js";
 import { editGuide } from "./guide_dialog.js";
 import { escaped } from "./markup.js";
@@ -20,6 +20,10 @@ export function addLabTools(editor) {
     run: () => workbenchDialog(editor),
   });
   editor.addForm("lab", (block) => labDialog(editor, block));
+  editor.addForm("gallery", (block) => recorder.open(block));
+  editor.addForm("recorder", (block) =>
+    recorder.open(block, { lab: block.argument, figure: block.options.figure }),
+  );
   editor.addForm("guide", (block) => editGuide(editor, block));
 }
 
@@ -29,18 +33,40 @@ class RecorderDialog {
     this.editor = editor;
   }
 
-  /** A recording that was not inserted yet is still there. */
-  open() {
+  /** The result takes the place of the block `old`. A recording that was not inserted is kept. */
+  open(old = null, chosen = {}) {
+    const query = new URLSearchParams({ theme: document.documentElement.dataset.theme, ...chosen });
+    const src = `${this.editor.page.recordUrl}?${query}`;
     this.editor.tell();
-    if (this.isUsed) this.element.remove();
+    if (this.isUsed || src !== this.src) this.element?.remove();
+    Object.assign(this, { old, src });
     if (!this.element?.isConnected) this.create();
+    const title = chosen.lab ? "Record a guide" : old ? "Swap the figure" : "Insert a figure";
+    this.element.ariaLabel = this.element.querySelector("h2").textContent = title;
     this.element.showModal();
   }
 
+  /** The guides of the old figure would not fit the new one, so they go with it. */
+  place(text) {
+    const { editor, old } = this;
+    if (!old) return editor.insertBlock(text);
+    const { name } = old.options;
+    const [{ options }] = blocksOf(text.split("\n"));
+    const named = new RegExp(`(?<=:name: |\\{guide\\} |\\(lab:)${options.name}\\b`, "g");
+    const guides = editor.blocks().filter((one) => one.kind === "guide" && one.argument === name);
+    for (const block of [old, ...guides].sort((a, b) => b.first - a.first))
+      editor.replace(block, block === old ? text.replace(named, name) : "");
+    return editor.offerUndo(
+      `The figure is replaced${guides.length ? ", and its old guide is removed" : ""}.`,
+    );
+  }
+
   create() {
-    const { editor } = this;
-    const src = `${editor.page.recordUrl}?theme=${document.documentElement.dataset.theme}`;
-    const frame = el("iframe", { src, title: "Figures" });
+    const editor = Object.create(this.editor, {
+      insertBlock: { value: (text) => this.place(text) },
+    });
+    editor.insertQuestions = (text) => this.editor.insertQuestions(text);
+    const frame = el("iframe", { src: this.src, title: "Figures" });
     frame.host = {
       editor,
       inserted: () => this.inserted(),
@@ -60,13 +86,14 @@ class RecorderDialog {
 
   insertFigure({ lab, figure, title, alt }) {
     const options = { name: this.editor.freeName(lab), figure, caption: escaped(title) };
-    this.editor.insertBlock(blockText("lab", lab, options, escaped(alt)));
+    this.place(blockText("lab", lab, options, escaped(alt)));
     this.isUsed = true;
     this.element.close();
     this.element.querySelector("iframe").remove(); // which ends the gallery's players
   }
 
   inserted() {
+    this.old = null;
     this.isUsed = true;
     this.element.close();
     const words = "Also make a question or a challenge of it";
@@ -134,7 +161,7 @@ async function labDialog(editor, block) {
   lab.onchange();
   const hasParameters = Object.keys(options).some((name) => !OWN_OPTIONS.includes(name));
   const dialog = openDialog({
-    title: "Edit the lab",
+    title: "Edit the figure",
     action: "Save",
     body: [
       field("Caption", caption),

@@ -1,9 +1,11 @@
 // What the editor's tools work with: the source as lines and blocks, the insert menu, the forms of
 // blocks, and the site. A tool is a function that is given this object (see editor.js).
-import { el } from "../../player/dom.js";
+import { button, el } from "../../player/dom.js";
 import { blocksOf, blockText, matterEnd } from "./blocks.js";
-import { linksIn, readPicture, tableAt } from "./markup.js";
+import { linksIn, MISSING_PICTURE, readPicture, tableAt, unescaped } from "./markup.js";
+import { findPart } from "./page/parts.js";
 import { limitUpload, post } from "./post.js";
+import { ask } from "./questions/site.js";
 
 const NO_NAMES = { labs: [], lessons: [], concepts: [], drawings: [], types: [] };
 
@@ -14,7 +16,7 @@ export class LessonEditor {
   constructor(form, source) {
     Object.assign(this, { form, source, page: form.dataset, number: form.dataset.number });
     this.notice = form.querySelector(".editor-notice");
-    source.onChange(() => this.notice.querySelector("[data-passing]")?.remove());
+    source.onChange(() => this.notice.querySelector("[data-passing]") && this.tell());
   }
 
   /** An entry of the insert menu: {group, title, help, run}. Without a group, it is not listed. */
@@ -36,10 +38,24 @@ export class LessonEditor {
     return this.forms.has(part.kind) ? this.forms.get(part.kind)(part) : this.showSource(part);
   }
 
-  showSource({ first }, ...why) {
-    this.cards?.switchTo(false);
+  async showSource({ first }, ...why) {
+    await this.source.switchTo(true);
     this.source.goTo(first + 1);
     this.tell(...why);
+  }
+
+  /** Resolves when the page shows the present text, unless the site cannot read it. */
+  async showPage() {
+    await this.source.switchTo(false);
+    const { surface } = this;
+    if (surface.manuscript) return;
+    const reading = await this.ask("read").catch(() => ({}));
+    if (reading.blocks && !surface.manuscript) surface.load(reading);
+  }
+
+  /** The page that is being written on (page/surface.js), or null under Source. */
+  get surface() {
+    return this.source.isSource ? null : this.source.surface;
   }
 
   // Reading
@@ -58,6 +74,7 @@ export class LessonEditor {
   }
 
   get selected() {
+    if (this.surface) return this.surface.selectedWords;
     const { from, to } = this.source.selection;
     return this.value.slice(from, to);
   }
@@ -66,9 +83,9 @@ export class LessonEditor {
     return this.source.selection.from - this.offsetOf(this.row);
   }
 
-  /** Whether the cursor is where no words can be written: in the front matter, or on a card. */
+  /** Whether the cursor is where no words can be written: in the front matter, or on a block. */
   get isOutsideText() {
-    return this.inMatter || Boolean(this.cards?.selectedCard);
+    return this.surface ? Boolean(this.surface.selectedBlock) : this.inMatter;
   }
 
   get inMatter() {
@@ -94,11 +111,20 @@ export class LessonEditor {
     return around.findLast((block) => !kind || block.kind === kind) ?? null;
   }
 
+  /** The part at the cursor that a form can edit, or null. */
+  partAt() {
+    return this.surface ? findPart(this, this.surface) : this.findInSource(this.row, this.column);
+  }
+
   /** The link, block, picture, table or front matter at this place; null in other prose. */
-  partAt(row = this.row, column = this.column) {
+  findInSource(row, column) {
     const { lines } = this;
-    const card = this.cards?.folding.cardAt(row);
-    if (card) return card.part;
+    for (const { 0: words, 1: alt = "", index } of lines[row].matchAll(MISSING_PICTURE)) {
+      const from = this.offsetOf(row) + index;
+      const replace = (text) => this.write(text, { from, to: from + words.length });
+      if (index <= column && column <= index + words.length)
+        return { kind: "picture", isMissing: true, alt: unescaped(alt), replace };
+    }
     if (row <= matterEnd(lines)) return { kind: "matter", first: 0, last: matterEnd(lines) };
     const picture = readPicture(lines[row]);
     if (picture) return { kind: "picture", first: row, last: row, ...picture };
@@ -109,13 +135,15 @@ export class LessonEditor {
 
   /** What the site has parsed of the present text (previews.py), or null after saying why not. */
   async currentOutline() {
-    const { preview } = this;
-    if (!(await preview.catchUp()))
-      this.tell("The preview is not up to date. Try again when it is.");
-    else if (!preview.outline)
+    const { review } = this;
+    if (review.isBehind) this.tell("Reading your latest changes…");
+    const isCurrent = await review.catchUp();
+    this.tell();
+    if (!isCurrent) this.tell("The site has not read your latest changes. Try again in a moment.");
+    else if (!review.outline)
       this.showSource({ first: 0 }, "Correct the mistake in the first lines of the source first.");
     // a dialog is open if the button was pressed twice while waiting
-    else if (!document.querySelector("dialog[open]")) return preview.outline;
+    else if (!document.querySelector("dialog[open]")) return review.outline;
     return null;
   }
 
@@ -128,10 +156,18 @@ export class LessonEditor {
   // Writing
 
   /** Puts the cursor after the new text. */
-  write(text, { from, to } = this.source.selection) {
-    if (this.value.slice(from, to) !== text) this.source.replace(from, to, text);
-    this.source.select(from + text.length);
-    // a dialog that is still open holds the focus until it has closed
+  write(text, range) {
+    const { from, to } = range ?? this.source.selection;
+    if (this.surface && !range) this.surface.insertWords(text);
+    else {
+      if (this.value.slice(from, to) !== text) this.source.replace(from, to, text);
+      this.source.select(from + text.length - (this.surface && !text ? 1 : 0));
+    }
+    this.focus();
+  }
+
+  /** A dialog that is still open holds the focus until it has closed. */
+  focus() {
     const dialog = document.querySelector("dialog[open]");
     if (dialog) dialog.addEventListener("close", () => this.source.focus());
     else this.source.focus();
@@ -150,7 +186,13 @@ export class LessonEditor {
   }
 
   /** In place of the selection, with an empty line on either side. Gives where the text begins. */
-  writeParagraphs(text, { from, to } = this.source.selection) {
+  writeParagraphs(text, range) {
+    if (this.surface && !range) {
+      this.surface.insertParagraphs(text);
+      this.focus();
+      return this.source.selection.from;
+    }
+    const { from, to } = range ?? this.source.selection;
     const { value } = this;
     const gap = (newlines) => "\n\n".slice(newlines.length);
     const before = from ? gap(/\n{0,2}$/.exec(value.slice(Math.max(0, from - 2), from))[0]) : "";
@@ -170,6 +212,11 @@ export class LessonEditor {
 
   /** After the paragraph or block that has the cursor; from the front matter, at the end. */
   insertBlock(text) {
+    if (this.surface?.manuscript) {
+      this.surface.insertNodes(this.surface.makeUnread(text));
+      this.focus();
+      return this.source.selection.from;
+    }
     const { lines } = this;
     const blocks = this.blocks().filter(({ parent }) => !parent);
     const around = (row) => blocks.find(({ first, last }) => first <= row && row <= last);
@@ -190,9 +237,11 @@ export class LessonEditor {
     return this.writeParagraphs(text, { from: this.endOf(row), to: this.endOf(row) });
   }
 
-  /** Words or elements for the line under the toolbar; nothing clears it. */
+  /** Words or elements for the notice at the foot of the window; nothing clears it. */
   tell(...parts) {
-    this.notice.replaceChildren(...parts);
+    const close = button("×", () => this.tell(), "notice-close");
+    close.ariaLabel = "Dismiss";
+    this.notice.replaceChildren(...(parts.length ? [el("div", {}, ...parts), close] : []));
   }
 
   /** For a notice about the last change, which the next one makes wrong. */
@@ -200,7 +249,22 @@ export class LessonEditor {
     this.tell(el("span", { "data-passing": true }, ...parts));
   }
 
+  offerUndo(words) {
+    this.tellUntilChanged(
+      `${words} `,
+      button("Undo", () => this.source.undo()),
+    );
+  }
+
   // The site
+
+  /** A request about the present text (lessons/authoring/page_editor/views.py). */
+  ask(what, fields = {}) {
+    return ask(this, `page${what[0].toUpperCase()}${what.slice(1)}`, {
+      source: this.value,
+      ...fields,
+    });
+  }
 
   post(url, fields, signal, onProgress) {
     return post(url, fields, this.form.elements.csrfmiddlewaretoken.value, signal, onProgress);

@@ -55,8 +55,8 @@ export function linksIn(text) {
 }
 
 /**
- * For a field that holds Markdown: `shown` has a link within the site as "[words]↗", like the card
- * view, and `restore(typed)` gives the links their addresses back, by their words or else in order.
+ * For a field that holds Markdown: `shown` has a link within the site as "[words]↗",
+ * and `restore(typed)` gives the links their addresses back, by their words or else in order.
  */
 export function maskLinks(markdown) {
   const links = linksIn(markdown).filter(isInternal);
@@ -89,3 +89,6 @@ export function plainWords(markdown) {
 }
 
 const encoded = (sign) => `%${sign.charCodeAt(0).toString(16)}`;
+
+/** What an import leaves in place of a picture that it lacks, with the words for it. */
+export const MISSING_PICTURE = /\(Missing picture(?:: ([^()\n]*))?\)/g;

@@ -10,7 +10,7 @@ const PICTURES = ".png,.jpg,.jpeg,.gif,.webp,.avif,.bmp,.tif,.tiff,.svg";
 
 export function addMediaTools(editor) {
   const entries = [
-    ["Picture…", "You can also drop or paste one into the text.", pictureDialog],
+    ["Picture…", "An image or a photo. You can also drop or paste one.", pictureDialog],
     ["Attachment…", "Slides, a PDF or data for readers to download.", attachmentDialog],
     ["Video…", "A link to a video on another site.", videoDialog],
     ["Drawing…", "One of the course's own diagrams.", drawingDialog],
@@ -33,25 +33,30 @@ export function fileInput(file, attributes = {}) {
   return input;
 }
 
-/** With `old`, a line that has a picture, the dialog changes that one. */
-export function pictureDialog(editor, file = null, old = null) {
-  const input = fileInput(file, { accept: PICTURES, required: !old });
+function findMissing(editor) {
+  const part = editor.partAt?.();
+  return part?.isMissing ? part : null;
+}
+
+/** With `old`, a picture or the place of a missing one, the dialog changes that one. */
+export function pictureDialog(editor, file = null, old = findMissing(editor)) {
+  const input = fileInput(file, { accept: PICTURES, required: !old?.name });
   const shown = el("img", { class: "editor-thumbnail", alt: "", hidden: true });
-  const alt = textInput({ required: true, value: old?.alt, autofocus: Boolean(file || old) });
+  const alt = textInput({ required: true, value: old?.alt, autofocus: Boolean(file || old?.name) });
   const caption = textInput({ value: old?.caption });
   shown.onload = shown.onerror = ({ type }) => shown.toggleAttribute("hidden", type === "error");
   input.onchange = () => {
     const reader = new FileReader(); // outside the admin, the CSP allows no blob: pictures
     reader.onload = () => shown.setAttribute("src", reader.result);
     if (input.files[0]) reader.readAsDataURL(input.files[0]);
-    else if (old) shown.src = editor.page.mediaFolder + old.name;
+    else if (old?.name) shown.src = editor.page.mediaFolder + old.name;
   };
   input.onchange();
   return openDialog({
-    title: old ? "Edit the picture" : "Insert a picture",
-    action: old ? "Save" : "Insert",
+    title: old?.name ? "Edit the picture" : "Insert a picture",
+    action: old?.name ? "Save" : "Insert",
     body: [
-      field(old ? "Another file" : "File", input),
+      field(old?.name ? "Another file" : "File", input),
       shown,
       field("Alternative text", alt, "What the picture shows, for readers who cannot see it."),
       field("Caption", caption, "Optional. With a caption, the picture is a numbered figure."),
@@ -60,7 +65,9 @@ export function pictureDialog(editor, file = null, old = null) {
       const [chosen] = input.files;
       const { name } = chosen ? await editor.storePicture(chosen, signal, onProgress) : old;
       const text = picture({ name, alt: alt.value, caption: caption.value });
-      if (old) editor.replace(old, text);
+      if (old?.replace) old.replace(text);
+      else if (old) editor.replace(old, text);
+      else if (editor.surface) editor.insertBlock(text);
       else if (holdsProse(editor.blockAt(), editor.row)) editor.writeParagraphs(text);
       else editor.insertBlock(text);
     },

@@ -2,20 +2,24 @@
 // decides whether what arrived is one, and puts the result into the text.
 import { button, el } from "../../player/dom.js";
 import { field, openDialog, progressLine } from "./dialog.js";
+import { followLines } from "./findings.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
+import { OWN_TYPE } from "./page/clipboard.js";
+import { writeLink } from "./page/parts.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
 const STRUCTURE =
   "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, u, s, del, img, math, sub, sup";
 const FORMULA = /\\\(.+\\\)|\\\[[^\]]+\\\]/;
-const DOCUMENTS = ".docx,.html,.htm,.txt";
+const DOCUMENTS = ".docx,.html,.htm,.txt,.md,.markdown,.qmd,.rmd,.ipynb,.zip";
+const LESSON_HEAD = /^---\n(\w+:.*\n)(.*\n)*?---\n+(# .*\n)?/;
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\\w+-?\d* ?|\{[^{}]*\}|\s)*([\da-f\s]{64,})\}/gi;
 
 export function addPasting(editor) {
   editor.addEntry({
     group: "Pictures and files",
-    title: "Word document…",
-    help: "Imports a .docx or .txt file. You can also paste from Word or Google Docs.",
+    title: "Document or notes…",
+    help: "Imports Word, Markdown or a notebook. You can also paste.",
     run: () => documentDialog(editor),
   });
   const on = (type, takes) =>
@@ -28,7 +32,11 @@ export function addPasting(editor) {
       },
       { capture: true },
     );
-  on("paste", ({ clipboardData }) => pasted(editor, clipboardData));
+  on("paste", ({ clipboardData, target }) => {
+    if (!editor.surface) return pasted(editor, clipboardData);
+    if (target.closest?.("input, textarea") || clipboardData.types.includes(OWN_TYPE)) return false;
+    return !editor.surface.manuscript || pasteOnPage(editor, clipboardData);
+  });
   for (const type of ["dragenter", "dragover"])
     on(type, ({ dataTransfer }) => dataTransfer.types.includes("Files"));
   on("drop", (event) => {
@@ -38,6 +46,41 @@ export function addPasting(editor) {
   });
 }
 
+function pasteOnPage(editor, clipboard) {
+  const { surface } = editor;
+  const plain = clipboard.getData("text/plain").replace(/\r\n?/g, "\n");
+  if (surface.tiptap.isActive("codeBlock")) return false;
+  if (surface.tiptap.isActive("table") && /[\t\n]/.test(plain)) return pasteCells(surface, plain);
+  if (editor.selected && /^https?:\/\/\S+$/.test(plain)) writeLink(surface, "", plain);
+  else if (pasted(editor, clipboard)) return true;
+  else if (MARKUP.test(plain) || /\n|`.+`|\$.+\$/.test(plain.trim()))
+    insertMarkdown(editor, plain.replace(LESSON_HEAD, "").trimEnd(), plain);
+  else insertPlain(editor, plain);
+  return true;
+}
+
+/** From the cursor's cell on. The table grows if it has to. */
+function pasteCells({ view }, plain) {
+  const makeRow = (line) => el("tr", {}, ...line.split("\t").map((words) => el("td", {}, words)));
+  return view.pasteHTML(el("table", {}, ...plain.trimEnd().split("\n").map(makeRow)).outerHTML);
+}
+
+function insertPlain(editor, plain) {
+  const { surface } = editor;
+  if (!surface) return editor.write(plain);
+  surface.makeWayForText();
+  surface.view.pasteText(plain);
+  return editor.focus();
+}
+
+/** Gives the offset at which paragraphs begin, and null for words within a sentence. */
+function insertMarkdown(editor, text, plain) {
+  if (!text) return null;
+  if (/\n|^(#|!\[|[-*] |\d+\. |> |\$\$)/.test(text)) return editor.writeParagraphs(text);
+  editor.write(/^ */.exec(plain)[0] + text.trim() + / *$/.exec(plain)[0]);
+  return null;
+}
+
 /** Gives whether it is taken care of. Markdown, code and single lines are pasted as they are. */
 function pasted(editor, clipboard) {
   const [plain, html] = [clipboard.getData("text/plain"), clipboard.getData("text/html")];
@@ -45,8 +88,7 @@ function pasted(editor, clipboard) {
   // Word also offers its text as a picture, and a browser offers a picture also as HTML
   if (clipboard.files.length && !page.body.textContent.trim())
     return takeFiles(editor, [...clipboard.files]);
-  if (editor.cards?.isOn && /^(:::|---\r?\n)/.test(plain.trimStart())) return false; // see cards/typing.js
-  if (!editor.cards?.selectedCard && !inProse(editor)) return false;
+  if (!editor.surface && !inProse(editor)) return false;
   const isFormatted = page.querySelector(STRUCTURE) && !/^(#{1,6} |:{3,})/m.test(plain);
   if (isFormatted) {
     embedPictures(page, clipboard.getData("text/rtf"));
@@ -90,8 +132,10 @@ export function convertLines(editor, row) {
   const { lines } = editor;
   let last = row;
   while (lines[last + 1]?.trim() && !lines[last + 1].startsWith(":::")) last++;
-  editor.source.select(editor.offsetOf(row), editor.endOf(last));
-  return convert(editor, new File([editor.selected], "clipboard.txt"), editor.selected);
+  const plain = lines.slice(row, last + 1).join("\n");
+  if (editor.surface) editor.surface.selectWordsOfBlock();
+  else editor.source.select(editor.offsetOf(row), editor.endOf(last));
+  return convert(editor, new File([plain], "clipboard.txt"), plain);
 }
 
 async function convert(editor, file, plain) {
@@ -100,35 +144,47 @@ async function convert(editor, file, plain) {
   const progress = progressLine();
   editor.tell(progress.element, stop);
   try {
-    const { text, remarks } = await editor.upload(
+    const answer = await editor.upload(
       editor.page.documentUrl,
       file,
       {},
       working.signal,
       progress.show,
     );
-    editor.cards?.makeWayForText();
-    const isWords = !/\n|^(#|!\[|- |\d+\. |> )/.test(text);
-    const from = isWords ? editor.source.selection.from : editor.writeParagraphs(text);
-    if (isWords) editor.write(/^ */.exec(plain)[0] + text + / *$/.exec(plain)[0]);
-    const { value } = editor;
+    const from = insertMarkdown(editor, answer.text, plain);
     const undo = button("Use the plain text instead", () => {
-      if (editor.value === value) editor.write(plain, { from, to: from + text.length });
+      editor.source.undo();
+      insertPlain(editor, plain);
       editor.tell();
     });
-    if (isWords && !remarks.length) editor.tell();
-    else editor.tell("Pasted with its formatting. ", undo, listOf(remarks));
+    // After any further step, Undo would take back that one.
+    const steps = editor.surface?.history.past.at(-1);
+    editor.source.onChange(
+      () => (steps && steps === editor.surface?.history.past.at(-1)) || undo.remove(),
+    );
+    if (from === null && !answer.remarks.length) editor.tell();
+    else editor.tell("Pasted with its formatting. ", undo, listRemarks(editor, answer, from));
   } catch (error) {
     if (working.signal.aborted) return editor.tell();
-    editor.cards?.makeWayForText();
-    editor.write(plain);
+    insertPlain(editor, plain);
     editor.tell(`Pasted as plain text. ${error.message}`);
   }
   return undefined;
 }
 
-function listOf(remarks) {
-  return el("ul", {}, ...remarks.map((remark) => el("li", {}, remark)));
+/** Each remark leads to its places in the text, which was inserted at the offset `from`. */
+function listRemarks(editor, { report = [] }, from) {
+  const { value } = editor;
+  const above = from === null ? editor.row : value.slice(0, from).split("\n").length - 1;
+  const lead = ({ line, label }) => {
+    const find = () => followLines([{ line: above + line }], value, editor.value)[0];
+    return [" ", button(label, () => editor.source.goTo(find()?.line ?? above + line))];
+  };
+  return el(
+    "ul",
+    {},
+    ...report.map(({ text, places }) => el("li", {}, text, ...places.flatMap(lead))),
+  );
 }
 
 /** One dialog after the other. */
@@ -136,7 +192,7 @@ async function takeFiles(editor, files) {
   for (const file of files) {
     const open = file.type.startsWith("image/")
       ? pictureDialog
-      : /\.docx?$/i.test(file.name)
+      : /\.(docx?|md|markdown|qmd|rmd)$/i.test(file.name)
         ? documentDialog
         : attachmentDialog;
     const { element } = open(editor, file);
@@ -156,9 +212,9 @@ function documentDialog(editor, file = null) {
     async submit(_, signal, onProgress) {
       const [chosen] = input.files;
       const url = editor.page.documentUrl;
-      const { text, remarks } = await editor.upload(url, chosen, {}, signal, onProgress);
-      editor.insertBlock(text);
-      editor.tell(`${chosen.name} is imported.`, listOf(remarks));
+      const answer = await editor.upload(url, chosen, {}, signal, onProgress);
+      const from = editor.insertBlock(answer.text);
+      editor.tell(`${chosen.name} is imported.`, listRemarks(editor, answer, from));
     },
   });
 }

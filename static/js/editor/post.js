@@ -23,7 +23,8 @@ export async function post(url, fields, csrf, signal, onProgress) {
       throw signal?.aborted ? error : new Error("The site cannot be reached. Try again.");
     });
   if (status < 300) return answer;
-  throw new Error(answer.text ?? WHY[status] ?? `The site answered ${status}.`);
+  const error = new Error(answer.text ?? WHY[status] ?? `The site answered ${status}.`);
+  throw Object.assign(error, { status });
 }
 
 export function limitUpload(file, megabytesMax) {

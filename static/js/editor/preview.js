@@ -1,18 +1,14 @@
 // The preview beside the source. The first one is the form sent into the frame, as without scripts;
 // later ones are fetched and put into it. It follows the cursor, and a click in it moves the cursor.
 //
-// Events: "shown" after each update, and "open" after a double click has moved the cursor.
-import { followLines, readFinding } from "./findings.js";
+// The event "open" follows a double click that has moved the cursor.
+import { readFinding } from "./findings.js";
 import { morph } from "./morph.js";
 
 const PAUSE_MS = 500;
-const CATCH_UP_MS = 15_000;
 const OWN_CLICKS = "a, button, input, select, summary, label, lab-run";
 
 export class Preview extends EventTarget {
-  outline = null; // of the text that is shown; null if its front matter cannot be read
-  found = [];
-
   constructor(editor) {
     super();
     const { form, source } = editor;
@@ -24,9 +20,10 @@ export class Preview extends EventTarget {
     this.follows = editor.row > 0; // whether the cursor has moved since it was last followed
     this.frame.addEventListener("load", () => this.loaded());
     source.onChange(() => this.soon());
+    source.addEventListener("switched", () => this.soon());
     source.onMove(() => {
       this.follows = true;
-      requestAnimationFrame(() => this.isBehind || this.follow());
+      requestAnimationFrame(() => this.isBehind || editor.surface || this.follow());
     });
     this.load();
   }
@@ -49,33 +46,6 @@ export class Preview extends EventTarget {
     return this.showing !== this.source.value;
   }
 
-  /** Resolves to whether the preview has come to show the present text. */
-  catchUp() {
-    if (!this.isBehind) return true;
-    return new Promise((resolve) => {
-      const signal = AbortSignal.timeout(CATCH_UP_MS);
-      signal.addEventListener("abort", () => resolve(false));
-      this.addEventListener("shown", () => this.isBehind || resolve(true), { signal });
-      this.update();
-    });
-  }
-
-  /** The errors and warnings (see `readFinding`), at their lines in the present text. */
-  get findings() {
-    return followLines(this.found, this.showing, this.source.value);
-  }
-
-  /** [{n, id, title, minutes, line}], likewise. Empty for a lesson that is not divided. */
-  get pages() {
-    const lineOf = (id) => this.outline.headings.find((one) => one.id === id)?.line;
-    const pages = this.outline?.pages.map((page, n) => ({
-      ...page,
-      n: n + 1,
-      line: lineOf(page.id),
-    }));
-    return followLines(pages?.filter(({ line }) => line) ?? [], this.showing, this.source.value);
-  }
-
   loaded() {
     this.isLoading = false;
     if (!this.main) return;
@@ -91,7 +61,7 @@ export class Preview extends EventTarget {
 
   soon() {
     clearTimeout(this.waiting);
-    this.waiting = setTimeout(() => this.update(), PAUSE_MS);
+    this.waiting = setTimeout(() => this.source.isSource && this.update(), PAUSE_MS);
   }
 
   async update() {
@@ -125,11 +95,11 @@ export class Preview extends EventTarget {
 
   shown(text) {
     this.showing = text;
-    this.found = [...this.main.querySelectorAll(".preview-findings [data-line]")].map(readFinding);
-    this.outline = JSON.parse(this.main.dataset.outline || "null");
+    const found = [...this.main.querySelectorAll(".preview-findings [data-line]")].map(readFinding);
+    const outline = JSON.parse(this.main.dataset.outline || "null");
     this.state.textContent = "";
     this.follow();
-    this.dispatchEvent(new Event("shown"));
+    if (this.source.isSource) this.editor.review.accept({ text, found, outline });
   }
 
   /** [element, line] for each paragraph, block and question, in the order of the page. */

@@ -3,7 +3,7 @@ import { el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
 import { editConcept, insertConcept } from "./questions/concepts.js";
 import { exportBank, importBank } from "./questions/exchange_dialogs.js";
-import { editQuestion, newQuestion } from "./questions/question_dialog.js";
+import { editQuestion, newPuzzle, newQuestion } from "./questions/question_dialog.js";
 import {
   FROM_BANK,
   INLINE,
@@ -15,6 +15,7 @@ import {
 
 const ENTRIES = [
   ["Question…", "Write a new one, or take one from the question bank.", newQuestion],
+  ["Puzzle…", "A question that students solve by making moves in a lab.", newPuzzle],
   ["Concept…", "A term of your own that questions can be about.", insertConcept],
   ["Import questions…", "From Word, a spreadsheet, text or an LMS.", importBank],
   ["Export questions…", "A quiz as a file for Moodle or Canvas.", exportBank],

@@ -3,9 +3,10 @@
 import { button } from "../../player/dom.js";
 import { HEADING_ID, proseRows, withKeys } from "./blocks.js";
 import { field, openDialog, select } from "./dialog.js";
-import { followLines, listsNames, readFinding } from "./findings.js";
+import { followLines, readFinding } from "./findings.js";
 import { nounOf } from "./kinds.js";
-import { linksIn } from "./markup.js";
+import { linksIn, MISSING_PICTURE } from "./markup.js";
+import { selectWithin } from "./page/parts.js";
 import { convertLines } from "./pasting.js";
 
 const INVISIBLE = /[\u00ad\u200b\u2060\u{e0000}-\u{e007f}]/gu;
@@ -19,13 +20,15 @@ const REMEDIES = {
   invisible: ["Remove it", changeLine((line) => line.replace(INVISIBLE, ""))],
   level: ["Correct the level", changeLine((line, n) => line.replace(/^#+/, "#".repeat(n)))],
   layout: ["Convert it", convertLines],
-  divide: ["Divide the page…", dividePage],
+  divide: ["Split the page", dividePage],
   rename: ["Make it a separate one", rename],
   anchor: ["Choose the heading…", chooseHeading],
+  picture: ["Choose the picture…", choosePicture],
+  feedback: ["Add feedback…", (editor) => editor.openForm(editor.blockAt("question"))],
   concept: ["Remove the concept", removeConcept],
 };
 
-/** {label, run} for a finding of the preview, or null if there is only the text to correct. */
+/** {label, run} for a finding of the review, or null if there is only the text to correct. */
 export function remedyFor(editor, finding) {
   const row = finding.line - 1;
   const [name, argument] = finding.remedy.split(":");
@@ -40,7 +43,25 @@ export function remedyFor(editor, finding) {
   }
   if (!part) return null;
   const label = editor.forms.has(part.kind) ? `Edit the ${nounOf(part)}…` : "Show the source";
-  return { label, run: at(() => editor.openForm(partWith(editor, finding))) };
+  return { label, run: at(() => openPart(editor, part)) };
+}
+
+/** On the page, a link or a formula is edited at the cursor. */
+function openPart(editor, part) {
+  if (!editor.surface || !["link", "formula"].includes(part.kind)) return editor.openForm(part);
+  const isIt = ({ marks, attrs }) =>
+    part.source
+      ? attrs.source === part.source
+      : marks.some((mark) => mark.attrs.href === part.address);
+  selectWithin(editor.surface, (node) => (isIt(node) ? 0 : -1));
+  return editor.partAt() && editor.openForm(editor.partAt());
+}
+
+function choosePicture(editor, row) {
+  const { surface, source, lines } = editor;
+  if (surface) selectWithin(surface, ({ text = "" }) => text.search(MISSING_PICTURE));
+  else source.select(editor.offsetOf(row) + lines[row].search(MISSING_PICTURE));
+  return editor.partAt() && editor.openForm(editor.partAt());
 }
 
 /** In prose, that is the link which the problem names. */
@@ -53,23 +74,41 @@ function partWith(editor, { line, words }) {
       .slice(1)
       .some((piece) => piece && words.includes(piece));
   const link = linksIn(text).find(isNamed);
-  return editor.partAt(line - 1, link ? link.wordsEnd : -1);
+  const part = editor.findInSource(line - 1, link ? link.wordsEnd : -1);
+  const span = editor.surface?.spans.findLast(({ first }) => first < line);
+  if (!span) return part;
+  const { node, first, last } = span;
+  if (node.type.name === "embed")
+    return part ?? { kind: node.attrs.kind, first, last, text: span.text };
+  return link ? { kind: "link", ...link } : findFormula(node, words);
+}
+
+function findFormula(block, words) {
+  const sources = [];
+  const collect = ({ type, attrs }) =>
+    void (type.name.startsWith("formula") && sources.push(attrs.source));
+  collect(block);
+  block.descendants(collect);
+  const letters = (text) => text.replace(/[\\$\s]/g, "");
+  const named = sources.filter((one) => letters(words).includes(letters(one).slice(0, 20)));
+  const [source = sources[0]] = named.sort((a, b) => b.length - a.length);
+  return source && /formula/i.test(words) ? { kind: "formula", source } : null;
 }
 
 /** Gives every list of problems its buttons, in the preview and above the editor. */
 export function addRemedies(editor) {
-  const { preview, cards } = editor;
+  const { review, source } = editor;
   const checked = editor.value;
+  const namePlace = (line) => {
+    const { surface } = editor;
+    const page = surface.findPage(surface.spans.findLast(({ first }) => first < line));
+    return surface.manuscript?.pages[page]?.title || "The lesson";
+  };
   const decorate = (root, text) => {
-    root?.documentElement.classList.toggle("with-cards", Boolean(cards?.isOn));
-    for (const link of root?.querySelectorAll("li > a[data-line]") ?? []) {
+    for (const link of root?.querySelectorAll("li[data-words] > a[data-line]") ?? []) {
       const find = () => followLines([readFinding(link)], text, editor.value)[0];
       const finding = find();
-      const card = finding && cards?.folding.cardAt(finding.line - 1);
-      const place = card ? cards.describe(card.part).label : "In the text";
-      link.textContent = cards?.isOn ? place : `line ${link.dataset.line}`;
-      const expected = link.parentElement.querySelector(".academy-expected");
-      expected.classList.toggle("source-only", listsNames(expected.textContent));
+      link.textContent = editor.surface ? namePlace(finding?.line) : `line ${link.dataset.line}`;
       link.parentElement.querySelector(".finding-remedy")?.remove();
       const remedy = finding && remedyFor(editor, finding);
       const run = () => find() && remedyFor(editor, find())?.run();
@@ -77,24 +116,29 @@ export function addRemedies(editor) {
     }
   };
   const update = () => {
-    cards?.settle();
+    const { preview } = editor;
+    // Once the text has changed, the findings beside the blocks take the place of the old verdict.
+    if (editor.surface && editor.value !== checked)
+      document.querySelector("#checked:not(:has([data-waits-for]))")?.remove();
     decorate(document, checked);
+    if (editor.surface) return;
     // The frame has its findings before it has finished loading.
     if (preview.showing !== undefined) decorate(preview.main?.ownerDocument, preview.showing);
-    // A card shows its own problem.
-    const inText = preview.findings.filter(({ line }) => !cards?.folding.cardAt(line - 1));
-    editor.source.mark(inText.map((one) => (cards?.isOn ? { ...one, text: one.words } : one)));
+    source.text.mark(review.findings);
   };
-  preview.addEventListener("shown", update);
-  cards?.addEventListener("switched", update);
+  review.addEventListener("reviewed", update);
+  source.addEventListener("switched", update);
   update();
 }
 
 /** Suggests the heading, or else the paragraph, that is nearest to the middle of the page. */
-function dividePage(editor, row) {
-  const { lines, preview } = editor;
-  const first = Math.max(row, (preview.outline?.headings[0]?.line ?? 1) - 1);
-  const end = (preview.pages.find(({ line }) => line - 1 > first)?.line ?? lines.length) - 1;
+async function dividePage(editor, row) {
+  const outline = await editor.currentOutline();
+  if (!outline) return undefined;
+  const { lines } = editor;
+  const first = Math.max(row, (outline.headings[0]?.line ?? 1) - 1);
+  const isNext = ({ id, line }) => line - 1 > first && outline.pages.some((page) => page.id === id);
+  const end = (outline.headings.find(isNext)?.line ?? lines.length) - 1;
   const starts = [...proseRows(lines)].filter(
     (n) => first + 2 < n && n < end && lines[n].trim() && !lines[n - 1].trim(),
   );
@@ -102,9 +146,9 @@ function dividePage(editor, row) {
   const distance = (n) => Math.abs(n - (first + end) / 2);
   const [best] = (headings.length ? headings : starts).sort((a, b) => distance(a) - distance(b));
   if (best === undefined)
-    return editor.tell("Add a heading where the next page should begin, and choose New page.");
+    return editor.tell("Click where the next page should begin, and choose Insert, Page break.");
   editor.source.goTo(best + 1);
-  return editor.runEntry("Start a page here…");
+  return editor.runEntry("Page break");
 }
 
 /** For a copy. Answers are stored under ids for ever, so the new id is random instead of the next. */
@@ -133,7 +177,7 @@ function rename(editor, row) {
   } else {
     const inside = blocks.filter(({ first }) => block.first <= first && first <= block.last);
     const isCopied = (one) =>
-      editor.preview.findings.some(
+      editor.review.findings.some(
         ({ line, remedy }) => line === one.first + 1 && remedy === "rename",
       );
     for (const one of inside.filter((one) => one.first === block.first || isCopied(one)))

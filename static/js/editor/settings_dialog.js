@@ -1,4 +1,4 @@
-// The form for a lesson's front matter. The site has parsed the YAML for the preview, so the present
+// The form for a lesson's front matter. The site has parsed the YAML for its review, so the present
 // values come from there, and only the keys that change are written.
 import { el } from "../../player/dom.js";
 import { matterEnd, proseRows, withKeys } from "./blocks.js";
@@ -49,11 +49,6 @@ export async function settingsDialog(editor) {
         "Words that are not linked",
         unlinked,
         "Optional, separated by commas. Other names of concepts link to their definitions.",
-      ),
-      el(
-        "p",
-        { class: "editor-hint" },
-        "To start a page, click on its first heading and choose New page.",
       ),
     ],
     submit() {

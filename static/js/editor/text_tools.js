@@ -1,9 +1,11 @@
 // The insert menu's entries for text, and the forms that edit what they insert.
 import { el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
-import { toLatex } from "./calculator.js";
 import { field, fillSelect, markdownInput, openDialog, select, textInput } from "./dialog.js";
+import { formulaDialog } from "./formula_dialog.js";
 import { escaped, isInternal, link, linksIn, unescaped } from "./markup.js";
+import { insertCode, insertFootnote, insertNote, insertTable } from "./page/insertions.js";
+import { writeLink } from "./page/parts.js";
 import { settingsDialog } from "./settings_dialog.js";
 
 const NO_LINK = "Nothing: remove the link";
@@ -11,15 +13,22 @@ const NO_LINK = "Nothing: remove the link";
 export function addTextTools(editor) {
   const entries = [
     ["Link…", "To a web page, a lesson, a concept, or a step of a lab.", linkDialog],
-    ["Table…", "Fill in its cells, or paste them from a spreadsheet.", tableDialog],
-    ["Side note…", "Two or three sentences in the margin.", noteDialog],
-    ["Footnote…", "A source, listed at the end of the lesson.", footnoteDialog],
+    ["Table…", "Fill in its cells, or paste them from a spreadsheet.", tableDialog, insertTable],
+    ["Side note…", "Two or three sentences in the margin.", noteDialog, insertNote],
+    ["Footnote…", "A source, listed at the end of the page.", footnoteDialog, insertFootnote],
     ["Formula…", "Mathematics, within a sentence or on its own line.", formulaDialog],
-    ["Code…", "A listing that keeps its lines and spaces.", codeDialog],
+    ["Code…", "A listing that keeps its lines and spaces.", codeDialog, insertCode],
     ["Exercise or brief…", "A card that shows each reader how far they are.", cardDialog],
   ];
-  for (const [title, help, open] of entries)
-    editor.addEntry({ group: "Text", title, help, run: () => open(editor) });
+  for (const [title, help, open, insert] of entries) {
+    const run = () => {
+      if (!editor.surface || !insert || editor.unfinished.hasBegun(title)) return open(editor);
+      insert(editor.surface, editor);
+      return editor.focus();
+    };
+    editor.addEntry({ group: "Text", title, help, run });
+  }
+  editor.addForm("formula", (old) => formulaDialog(editor, old));
   editor.addForm("matter", () => settingsDialog(editor));
   editor.addForm("link", (old) => linkDialog(editor, old));
   editor.addForm("note", (block) => editNote(editor, block));
@@ -28,7 +37,7 @@ export function addTextTools(editor) {
   editor.addForm("table", (table) => tableDialog(editor, table));
 }
 
-/** Within the sentence at the cursor, unless that is in the front matter or on a card. */
+/** Within the sentence at the cursor, unless that is in the front matter or on a block. */
 export function insertWords(editor, text) {
   return editor.isOutsideText ? editor.insertBlock(text) : editor.write(text);
 }
@@ -56,6 +65,7 @@ async function linkDialog(editor, old = editor.partAt()?.kind === "link" ? edito
   kind.value = kindOf() ?? kind.value;
   kind.onchange();
   if (kindOf()) target.value = old.address;
+  address.autofocus = Boolean(words.value) && !addressField.hidden;
   openDialog({
     title: old ? "Edit the link" : "Insert a link",
     action: old ? "Save" : "Insert",
@@ -63,6 +73,10 @@ async function linkDialog(editor, old = editor.partAt()?.kind === "link" ? edito
     submit() {
       const to = addressField.hidden ? target.value : webAddress(address.value);
       const usual = addressField.hidden ? target.selectedOptions[0]?.text : address.value;
+      if (editor.surface) {
+        writeLink(editor.surface, words.value.trim() || usual, to, old);
+        return editor.focus();
+      }
       const made = link(words.value.trim() || usual || "", to);
       if (!old) return insertWords(editor, made);
       // words that were not touched keep their emphasis
@@ -85,7 +99,10 @@ export function webAddress(typed) {
 
 /** By kind, [{name, title}] in which the name is the link's address. */
 export function linkTargets(editor, { lessons, concepts, labs }) {
-  const sections = [...(editor.preview.main?.querySelectorAll(".prose > :is(h2, h3)[id]") ?? [])];
+  const onPages = editor.surface?.spans
+    .filter(({ id }) => id)
+    .map(({ id, node }) => ({ id, text: node.textContent }));
+  const sections = onPages ?? editor.review.outline?.headings ?? [];
   const stepsOf = ({ argument, options }) =>
     (labs.find(({ name }) => name === argument)?.steps ?? []).map((step) => ({
       name: `lab:${options.name}#${step.name}`,
@@ -94,7 +111,7 @@ export function linkTargets(editor, { lessons, concepts, labs }) {
   return {
     "A section of this lesson": sections.map((one) => ({
       name: `#${one.id}`,
-      title: one.textContent,
+      title: one.text,
     })),
     "Another lesson": lessons.flatMap(({ name, title, sections: own }) => [
       { name: `lesson:${name}`, title: `${name} ${title}` },
@@ -247,45 +264,5 @@ function codeDialog(editor) {
       Math.max(2, ...(code.match(/`+/g) ?? []).map((run) => run.length)) + 1,
     );
     editor.insertBlock(`${fence}\n${code.trimEnd()}\n${fence}`);
-  });
-}
-
-const SYMBOLS = {
-  "a/b": "\\frac{a}{b}",
-  "x²": "x^{2}",
-  xᵢ: "x_{i}",
-  "√x": "\\sqrt{x}",
-  "⌊x⌋": "\\lfloor x \\rfloor",
-  Σ: "\\sum_{i=1}^{n}",
-  "×": "\\times",
-  "≤": "\\le",
-  "≥": "\\ge",
-  "≈": "\\approx",
-  λ: "\\lambda",
-  ρ: "\\rho",
-};
-
-function formulaDialog(editor) {
-  const formula = textInput({ required: true, maxlength: 2000, placeholder: "n/2 + 1" });
-  const place = select([{ name: "Within the sentence" }, { name: "On its own line" }]);
-  const symbols = Object.entries(SYMBOLS).map(([sign, latex]) => {
-    const onclick = () => {
-      formula.setRangeText(`${latex} `, formula.selectionStart, formula.selectionEnd, "end");
-      formula.focus();
-    };
-    return el("button", { type: "button", class: "academy-button academy-small", onclick }, sign);
-  });
-  openDialog({
-    title: "Insert a formula",
-    body: [
-      field("Formula", formula, "Type it as you would on a calculator, or in LaTeX."),
-      el("div", { class: "academy-inline" }, ...symbols),
-      field("Place", place),
-    ],
-    submit() {
-      const latex = toLatex(formula.value);
-      if (place.selectedIndex) editor.insertBlock(`$$${latex}$$`);
-      else insertWords(editor, `$${latex}$`);
-    },
   });
 }

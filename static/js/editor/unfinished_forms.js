@@ -117,6 +117,12 @@ export class UnfinishedForms {
     return Object.assign(dialog, { draft });
   }
 
+  /** Whether the form of this entry has a draft. */
+  hasBegun(entry) {
+    const draft = this.drafts.get(`${page.key}:${entry}:`);
+    return Boolean(draft?.content || draft?.offers.length);
+  }
+
   async flush() {
     for (const draft of this.drafts.values()) {
       await draft.running; // which may carry older content

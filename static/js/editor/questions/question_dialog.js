@@ -20,10 +20,10 @@ const listFields = (form) => (form ? [...form.fields, ...form.variant_fields] : 
 
 export class QuestionDialog {
   /** `block`: the question to edit. `quiz`: the options of the quiz that a new one begins. */
-  constructor(editor, opened, { block, quiz }) {
+  constructor(editor, opened, { block, quiz, type = "single" }) {
     Object.assign(this, { editor, opened, block, quiz, question: opened.question, defined: [] });
     this.question.uid ||= opened.free_uid;
-    this.question.options = { type: "single", ...this.question.options };
+    this.question.options = { type, ...this.question.options };
     this.before = JSON.stringify(this.read());
     this.first = { uid: this.question.uid, type: this.question.options.type };
     this.about = el("p", { class: "question-help" });
@@ -40,7 +40,7 @@ export class QuestionDialog {
       title: block ? "Edit the question" : "New question",
       action: block || !editor.number ? "Save" : "Insert",
       wide: true,
-      body: [el("div", { class: "question-form" }, this.fields(), side)],
+      body: [describeAnswers(opened), el("div", { class: "question-form" }, this.fields(), side)],
       submit: (_, cancelled) => this.submit(cancelled),
     });
     this.dialog.element.classList.add("question-dialog");
@@ -290,6 +290,16 @@ export class QuestionDialog {
   }
 }
 
+function describeAnswers({ answerers }) {
+  if (!answerers) return "";
+  const words =
+    `${answerers === 1 ? "1 person has" : `${answerers} people have`} answered this question. ` +
+    "Their answers and marks stay with the version that they saw, and attempts that have begun " +
+    "keep it too. Publishing makes your change a new version. If the key was wrong, regrade the " +
+    "question in your class afterwards.";
+  return el("p", { class: "draft-notice" }, words);
+}
+
 /** Moves the focus to the control that has replaced `former`, so that typing goes on. */
 function restoreFocus(container, former) {
   const nameOf = (control) => control.ariaLabel || control.name;
@@ -331,6 +341,11 @@ export async function newQuestion(editor, quiz = editor.blockAt("quiz") ? null :
   const opened = await ask(editor, "open", { source: editor.value });
   const { dialog } = new QuestionDialog(editor, opened, { quiz });
   addSourceSwitch(editor, dialog, { isBank: false, quiz: quiz ? null : editor.blockAt("quiz") });
+}
+
+export async function newPuzzle(editor) {
+  const opened = await ask(editor, "open", { source: editor.value });
+  new QuestionDialog(editor, opened, { quiz: { ...INLINE }, type: "puzzle" });
 }
 
 export async function editQuestion(editor, block) {

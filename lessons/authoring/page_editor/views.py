@@ -1,0 +1,88 @@
+"""The editor's requests. Each posts the lesson's `number` and its `source`, and stores nothing."""
+
+import logging
+from dataclasses import asdict
+from typing import Annotated, Any
+
+import msgspec
+from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
+
+from lessons.access import readers
+from lessons.authoring import checklist, previews
+from lessons.authoring.page_editor import nodes, pieces, versions
+from lessons.authoring.question_forms import as_editor_view
+from lessons.content import layout, line_ends, text_limits
+from lessons.content.blocks import FigureBlock, LabBlock, PictureBlock
+from lessons.content.front_matter import NOTHING
+from lessons.content.problems import Problem
+from lessons.content.text import parse
+from lessons.conversion.refusal import Refused
+from lessons.models import Lesson
+
+logger = logging.getLogger(__name__)
+Rows = Annotated[list[tuple[int, int]], msgspec.Meta(max_length=20)]
+
+
+def get_text(request: HttpRequest, field: str = "source") -> str:
+    return line_ends.plain(request.POST.get(field, ""))[: text_limits.SOURCE_BYTES_MAX + 1]
+
+
+def describe_lesson(request: HttpRequest, number: str, source: str) -> dict[str, Any]:
+    """Its nodes, or else its `conflicts`, or else the `refusal` that sends its author to Source."""
+    try:
+        if not any(text_limits.merge_markers(source)):
+            return nodes.read_lesson(source)
+        if conflicts := versions.describe_conflicts(request, number, source):
+            return {"conflicts": conflicts}
+        return {"refusal": "A merge has left some of its markers in the text."}
+    except nodes.Unreadable as error:
+        return {"refusal": str(error)}
+    except Exception:  # any text may come, and the author must be able to go on writing
+        logger.exception("a draft of lesson %s cannot be read", number)
+        return {"refusal": "The site failed to read the text, and has logged why."}
+
+
+@as_editor_view
+def read_lesson(request: HttpRequest) -> dict[str, Any]:
+    return describe_lesson(request, request.POST["number"], get_text(request))
+
+
+@as_editor_view
+def read_fragment(request: HttpRequest) -> dict[str, Any]:
+    try:
+        fragment, is_inline = get_text(request, "fragment"), "inline" in request.POST
+        return nodes.read_fragment(fragment, get_text(request), is_inline)
+    except (nodes.Unreadable, nodes.NotInSchema) as error:
+        raise Refused(str(error)) from error
+
+
+@as_editor_view
+def render_blocks(request: HttpRequest) -> dict[str, Any]:
+    rows = msgspec.json.decode(request.POST.get("rows", ""), type=Rows)
+    number, source = request.POST["number"], get_text(request)
+    return {"pieces": pieces.render_pieces(request, number, source, rows)}
+
+
+def describe_problem(problem: Problem) -> dict[str, Any]:
+    return asdict(problem) | {"words": problem.describe_for_form()}
+
+
+@as_editor_view
+def review_lesson(request: HttpRequest) -> dict[str, Any]:
+    """The findings and the outline, and the nodes against which the editor verifies its page."""
+    lesson, source = get_object_or_404(Lesson, number=request.POST["number"]), get_text(request)
+    text, checked = parse(source), checklist.check_lesson(lesson, source, request.user)
+    laid_out = layout.lay_out_pages(source, readers.list_numbers(request.user))
+    return {
+        "errors": [describe_problem(error) for error in checked.errors],
+        "warnings": [describe_problem(warning) for warning in checked.warnings],
+        "outline": None if text.matter is NOTHING else previews.describe_outline(text),
+        "figures": {
+            part.line: part.figure
+            for parts in laid_out.values()
+            for part in parts
+            if isinstance(part, LabBlock | FigureBlock | PictureBlock)
+        },
+        "reading": describe_lesson(request, lesson.number, source),
+    }

@@ -1,0 +1,82 @@
+// Where two people have changed the same block, the author chooses between the two versions.
+import { button, el } from "../../../player/dom.js";
+
+const NAMES = {
+  yours: "Your version",
+  "edited here": "Edited here",
+  "course file": "The course file",
+};
+
+export function showConflicts(editor, surface, conflicts) {
+  const [{ marked, sides }] = conflicts;
+  const choose = (text) => () => {
+    const at = editor.value.indexOf(marked);
+    surface.value = editor.value.slice(0, at) + text + editor.value.slice(at + marked.length);
+    surface.select(at);
+    surface.focus();
+  };
+  const bodies = sides.map(drawVersion);
+  const columns = sides.map(({ label, text }, n) => {
+    const name = NAMES[label] ?? `Published as ${label}`;
+    const keep = button("Keep this version", choose(text), "academy-button academy-primary");
+    return el("section", { "aria-label": name }, el("h3", { class: "ui" }, name), bodies[n], keep);
+  });
+  const isProse = bodies.every(
+    (body, n) => sides[n].html && !body.querySelector(":scope > :not(p)"),
+  );
+  const both = button(
+    "Keep both",
+    choose(sides.map(({ text }) => text).join("\n")),
+    "academy-button",
+  );
+  const left =
+    conflicts.length > 1
+      ? `${conflicts.length} such places are left.`
+      : "It is the last such place.";
+  const heading = el("h2", { tabindex: -1 }, "Choose a version");
+  const chooser = el(
+    "div",
+    { class: "conflict" },
+    heading,
+    el("p", { class: "ui" }, `This was changed in two ways. ${left} All other changes are merged.`),
+    el("div", { class: "conflict-sides" }, ...columns),
+    isProse && both,
+  );
+  if (bodies[0].textContent === bodies[1].textContent)
+    for (const [n, body] of bodies.entries()) body.append(el("pre", {}, sides[n].text));
+  markDifferences(bodies);
+  editor.form.querySelector(".sheet").before(chooser);
+  surface.addEventListener("drawn", () => chooser.remove(), { once: true });
+  heading.focus();
+}
+
+function drawVersion({ html }) {
+  const body = el("div", { class: "prose", translate: "no" });
+  body.innerHTML = html || "<p><i>This version has nothing here.</i></p>";
+  for (const key of body.querySelectorAll("details")) key.open = true;
+  return body;
+}
+
+/** Marks the words between what both versions begin with and what they end with. */
+function markDifferences(bodies) {
+  const [ours, theirs] = bodies.map(splitWords);
+  for (const take of ["shift", "pop"]) {
+    const at = take === "shift" ? 0 : -1;
+    while (ours.length && ours.at(at).data === theirs.at(at)?.data)
+      for (const words of [ours, theirs]) words[take]();
+  }
+  for (const word of [...ours, ...theirs]) word.replaceWith(el("mark", {}, word.data));
+}
+
+/** Gives each word a text node of its own. */
+function splitWords(body) {
+  const walker = document.createTreeWalker(body, NodeFilter.SHOW_TEXT);
+  const words = [];
+  while (walker.nextNode()) {
+    const text = walker.currentNode;
+    const end = /\S\s+(?=\S)/.exec(text.data);
+    if (end) text.splitText(end.index + end[0].length);
+    if (text.data.trim() && !text.parentElement.closest("svg")) words.push(text);
+  }
+  return words;
+}

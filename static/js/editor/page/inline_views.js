@@ -1,0 +1,33 @@
+// The views of formulas, of pictures within a line, and of other small atoms.
+import { el } from "../../../player/dom.js";
+import { plainWords } from "../markup.js";
+
+export function makeInlineViews(editor, reader) {
+  const show = (dom, more) => ({ dom, ignoreMutation: () => true, ...more });
+  const formula = ({ node }) => {
+    const { source } = node.attrs;
+    const dom = el(node.isInline ? "span" : "div", { class: "page-formula" });
+    const draw = () => {
+      if (reader.formulas.has(source)) dom.innerHTML = reader.formulas.get(source);
+      else dom.textContent = source.replaceAll("$", "");
+    };
+    reader.addEventListener("formulas", draw);
+    draw();
+    return show(dom, { destroy: () => reader.removeEventListener("formulas", draw) });
+  };
+  return {
+    formula,
+    formulaBlock: formula,
+    unread: ({ node }) =>
+      show(el("span", { "aria-busy": "true" }, plainWords(node.attrs.source.replaceAll("$", "")))),
+    comment: ({ node }) =>
+      show(el("span", { class: "hidden-mark" }, `Hidden: ${node.attrs.source.slice(4, -3)}`)),
+    image({ node }) {
+      const { src, alt } = node.attrs;
+      const [, name] = /^media:([\w.-]+)$/.exec(src) ?? [];
+      return show(
+        name ? el("img", { src: editor.page.mediaFolder + name, alt }) : el("span", {}, alt),
+      );
+    },
+  };
+}

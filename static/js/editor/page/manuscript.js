@@ -1,0 +1,259 @@
+// A lesson as pages of ProseMirror nodes, and its Markdown. A manuscript is never changed, so a
+// step of undo is only an earlier one.
+//
+// A node that was read keeps its text and the gap above it. ProseMirror replaces the nodes that an
+// edit touches, and only those are written anew.
+//
+// A page is {id, title, opener, nodes}. In Markdown it begins at a heading, which readers do not
+// see if it repeats the title. That heading is the `opener`, and it is made whenever the page's
+// nodes lack one, so no edit of the text can break a page. Footnotes and the definitions of links
+// belong to no page. They are `notes`: {node, after, before}, with the texts of their neighbours.
+import { withKeys } from "../blocks.js";
+import { HeadingIds } from "./heading_ids.js";
+import { chooseMarker, writeBlock } from "./write_blocks.js";
+
+export const UNTITLED = "Untitled page";
+const origins = new WeakMap(); // node -> {text, gap, previous}
+const rewritten = new WeakMap(); // node -> text
+
+export const isSection = (node) => node?.type.name === "heading" && node.attrs.level === 2;
+export const isNote = (node) => node.type.name === "footnote" || node.attrs.kind === "definition";
+export const withAttrs = (node, attrs) =>
+  node.type.create({ ...node.attrs, ...attrs }, node.content);
+
+export function rewrite(node) {
+  if (!rewritten.has(node)) rewritten.set(node, writeBlock(node.toJSON()));
+  return rewritten.get(node);
+}
+
+export const textOf = (node) => origins.get(node)?.text ?? rewrite(node);
+
+/** As lessons/content/layout.py compares a heading with its page's title. */
+function isTitle(heading, title) {
+  const fold = (words) => words.trim().toLowerCase().replace(/[‘’]/g, "'").replace(/[“”]/g, '"');
+  return fold(heading.textContent) === fold(title);
+}
+
+function makeNode(schema, { node, kind = "source" }, source) {
+  try {
+    const made = node && schema.nodeFromJSON(node);
+    made?.check();
+    if (made) return made;
+  } catch {
+    // the schema does not allow this nesting
+  }
+  return schema.node("embed", { kind, source });
+}
+
+/** The nodes for the blocks that the site has read in `text`, below its first `headRows`. */
+export function readNodes(schema, text, blocks, headRows = 0) {
+  const lines = text.split("\n");
+  let [row, previous] = [headRows, headRows ? "" : null];
+  return blocks.map((block) => {
+    const own = lines.slice(block.first, block.last + 1).join("\n");
+    const gap = ["", ...lines.slice(row, block.first), ""].join("\n");
+    const node = makeNode(schema, block, own);
+    origins.set(node, { text: own, gap, previous });
+    [row, previous] = [block.last + 1, own];
+    return node;
+  });
+}
+
+function listNotes(nodes) {
+  return nodes.flatMap((node, at) => {
+    if (!isNote(node)) return [];
+    const above = nodes.findLast((one, n) => n < at && !isNote(one));
+    const below = nodes.find((one, n) => n > at && !isNote(one));
+    return { node, after: above && below && textOf(above), before: below && textOf(below) };
+  });
+}
+
+function dividePages(nodes, starts, lessonTitle) {
+  if (starts.length < 2) return [{ id: null, title: lessonTitle, nodes }];
+  const pages = starts.map(([id, title]) => ({ id, title, nodes: [] }));
+  let at = 0;
+  for (const node of nodes) {
+    if (isSection(node) && node.attrs.id === pages[at + 1]?.id) at++;
+    const page = pages[at];
+    const opens = isSection(node) && !page.opener && !page.nodes.length;
+    if (opens && isTitle(node, page.title)) page.opener = node;
+    else page.nodes.push(node);
+  }
+  return pages;
+}
+
+export class Manuscript {
+  #written;
+
+  /** `reading` is what the site has made of `text`. */
+  static read(schema, text, { matter, title, headRows, starts, blocks }) {
+    const lines = text.split("\n");
+    const nodes = readNodes(schema, text, blocks, headRows);
+    const shown = nodes.filter((node) => !isNote(node));
+    const original = {
+      matter,
+      title,
+      nodes,
+      starts: starts.length > 1 ? starts : [],
+      head: lines.slice(0, headRows),
+      end: ["", ...lines.slice((blocks.at(-1)?.last ?? headRows - 1) + 1)].join("\n"),
+    };
+    const [pages, notes] = [dividePages(shown, starts, title), listNotes(nodes)];
+    return new Manuscript({ schema, original, title, pages, notes });
+  }
+
+  constructor(fields) {
+    Object.assign(this, fields);
+  }
+
+  with(changes) {
+    return new Manuscript({ ...this, ...changes });
+  }
+
+  withPage(at, changes) {
+    return this.with({ pages: this.pages.with(at, { ...this.pages[at], ...changes }) });
+  }
+
+  /** Footnotes among the nodes replace those with their labels. */
+  withNodes(at, edited) {
+    // A block that was cut and pasted, or changed and changed back, is the one that was read.
+    const restore = (node) =>
+      origins.has(node) ? node : (this.original.nodes.find((one) => one.eq(node)) ?? node);
+    const nodes = edited.map(restore);
+    const notes = [...this.notes];
+    for (const node of nodes.filter(isNote)) {
+      const { label } = node.attrs;
+      const n = label ? notes.findLastIndex((note) => note.node.attrs.label === label) : -1;
+      if (n < 0) notes.push({ node });
+      else notes[n] = { ...notes[n], node };
+    }
+    return this.withPage(at, { nodes: nodes.filter((node) => !isNote(node)) }).with({ notes });
+  }
+
+  /** The footnotes that these nodes call, also through each other, in the order of their numbers. */
+  listFootnotes(nodes) {
+    const found = new Set();
+    const collect = ({ type, attrs }) => {
+      if (type.name !== "footnoteCall") return;
+      const note = this.notes.findLast(({ node }) => node.attrs.label === attrs.label);
+      if (note) found.add(note.node);
+    };
+    for (const node of nodes) node.descendants(collect);
+    for (const node of found) node.descendants(collect);
+    return [...found];
+  }
+
+  get isDivided() {
+    return this.pages.length > 1;
+  }
+
+  /**
+   * {text, starts, spans}. A span is {node, text, from, to, first, last} with its offsets and rows,
+   * and has the `page` and the `index` of its node unless that is a note or an opener.
+   */
+  get written() {
+    this.#written ??= this.write();
+    return this.#written;
+  }
+
+  write() {
+    const ids = new HeadingIds(this.pages);
+    const pages = this.pages.map((_, at) => this.listBlocks(at, ids));
+    const starts = (this.isDivided ? pages : []).map((blocks, at) => [
+      blocks.find(({ node }) => isSection(node)).id,
+      this.pages[at].title.trim() || UNTITLED,
+    ]);
+    const head = this.writeHead(starts);
+    let text = head.join("\n");
+    let previous = { text: "", last: head.length - 1 };
+    const spans = this.placeNotes(pages.flat()).map((block) => {
+      const { node, gap, own } = writeAfter(previous, block.node);
+      const [from, first] = [text.length + gap.length, previous.last + countBreaks(gap)];
+      text += gap + own;
+      const last = first + countBreaks(own);
+      previous = { ...block, node, text: own, from, to: text.length, first, last };
+      return previous;
+    });
+    return { text: text + this.original.end, starts, spans };
+  }
+
+  /** What is written of a page: its opener if it needs one, and its nodes that are not empty. */
+  listBlocks(at, ids) {
+    const page = this.pages[at];
+    const all = page.nodes.map((node, index) => ({ node, page: at, index }));
+    const blocks = all.filter(({ node }) => textOf(node));
+    // Only the first page can have text above its heading.
+    let start = at ? blocks[0] : blocks.find(({ node }) => isSection(node));
+    if (!this.isDivided) start = null;
+    else if (
+      page.opener ||
+      !page.id ||
+      !isSection(start?.node) ||
+      start.node.attrs.id !== page.id
+    ) {
+      start = { node: this.makeOpener(page), page: at };
+      blocks.unshift(start);
+    }
+    return blocks.map((block) => {
+      const { node } = block;
+      if (node.type.name !== "heading" || ![2, 3].includes(node.attrs.level)) return block;
+      const { id, explicit } = ids.assign(node, block === start);
+      const isSame = explicit === node.attrs.explicit && (!explicit || id === node.attrs.id);
+      return { ...block, id, node: isSame ? node : withAttrs(node, { id, explicit }) };
+    });
+  }
+
+  makeOpener({ id, title, opener }) {
+    if (opener && isTitle(opener, title)) return opener;
+    const words = this.schema.text(title.trim() || UNTITLED);
+    return this.schema.node("heading", { id, explicit: true }, words);
+  }
+
+  placeNotes(blocks) {
+    const texts = blocks.map(({ node }) => textOf(node));
+    const places = [...blocks, null].map(() => []);
+    for (const { node, after, before } of this.notes) {
+      const between = texts.findIndex((text, n) => text === before && texts[n - 1] === after);
+      const found = [between, texts.indexOf(after) + 1 || -1, texts.indexOf(before)];
+      places[found.find((n) => n >= 0) ?? blocks.length].push({ node });
+    }
+    return places.flatMap((notes, n) => (blocks[n] ? [...notes, blocks[n]] : notes));
+  }
+
+  writeHead(starts) {
+    const { head, matter, title, starts: old } = this.original;
+    const words = this.title.trim() || title;
+    const values = [];
+    if (JSON.stringify(starts) !== JSON.stringify(old)) values.push(["pages", starts]);
+    for (const key of ["review", "optional"]) {
+      const isStart = ([id]) => id === matter[key];
+      if (old.some(isStart) && !starts.slice(1).some(isStart)) values.push([key, ""]);
+    }
+    if (words !== title && title === matter.title) values.push(["title", words]);
+    const lines = values.length ? withKeys(head, values) : head;
+    if (words === title || !lines.at(-1).startsWith("#")) return lines;
+    return lines.with(
+      -1,
+      rewrite(this.schema.node("heading", { level: 1 }, this.schema.text(words))),
+    );
+  }
+}
+
+function writeAfter(previous, given) {
+  const marker = chooseMarker(given.attrs.marker, previous.node?.attrs.marker);
+  const node = marker === given.attrs.marker ? given : withAttrs(given, { marker });
+  const origin = origins.get(node);
+  if (origin?.previous === previous.text) return { node, gap: origin.gap, own: origin.text };
+  const isFootnote = (one) => one?.type.name === "footnote";
+  const gap = isFootnote(node) && isFootnote(previous.node) ? "\n" : "\n\n";
+  // An indented block would become part of a list or a footnote above it.
+  const isSwallowed =
+    /^\s/.test(textOf(node)) && (previous.node?.attrs.marker || isFootnote(previous.node));
+  return { node, gap, own: isSwallowed ? rewrite(node) : textOf(node) };
+}
+
+function countBreaks(text) {
+  let count = 0;
+  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) count++;
+  return count;
+}

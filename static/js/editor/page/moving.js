@@ -1,0 +1,107 @@
+// Moves and deletes blocks and questions. A figure takes its guides along.
+import { field, openDialog, select } from "../dialog.js";
+import { nounOf } from "../kinds.js";
+import { plainWords } from "../markup.js";
+import { textOf, UNTITLED } from "./manuscript.js";
+
+const isGuide = (node) => node?.attrs.kind === "guide";
+
+/** The node at this index, with its guides. */
+function listGroup(nodes, index) {
+  let end = index + 1;
+  while (nodes[index].attrs.kind === "lab" && isGuide(nodes[end])) end++;
+  return nodes.slice(index, end);
+}
+
+/** To above the node that now has the index `place`. */
+export function moveBlock(surface, index, place) {
+  const { nodes } = surface;
+  if (!nodes[index]) return; // a footnote
+  const group = listGroup(nodes, index);
+  let to = Math.max(0, Math.min(place, nodes.findLastIndex(textOf) + 1));
+  while (to > 0 && isGuide(nodes[to]) && !isGuide(group[0])) to += place > index ? 1 : -1;
+  if (index <= to && to <= index + group.length) return;
+  if (to > index) to -= group.length;
+  surface.splice(0, Infinity, ...nodes.toSpliced(index, group.length).toSpliced(to, 0, ...group));
+  if (surface.index !== to) surface.selectBlock(to);
+  surface.focus();
+  surface.reveal();
+}
+
+export function stepBlock(surface, index, step) {
+  const size = surface.nodes[index] ? listGroup(surface.nodes, index).length : 0;
+  moveBlock(surface, index, step < 0 ? index - 1 : index + size + 1);
+}
+
+export function deleteBlock(editor, index) {
+  const { surface } = editor;
+  const group = listGroup(surface.nodes, index);
+  surface.splice(index, group.length);
+  surface.selectBlock(index - 1, { atEnd: true });
+  surface.focus();
+  const rest = group.length > 1 ? "and its guide are" : "is";
+  editor.offerUndo(`The ${nounOf(group[0].attrs)} ${rest} deleted.`);
+}
+
+function chooseTarget(title, label, choices, move) {
+  const target = select(choices);
+  const body = [field(label, target, "It goes to the end.")];
+  openDialog({ title, action: "Move", body, submit: () => move(Number(target.value)) });
+}
+
+export function moveToPage(surface, index) {
+  const pages = surface.manuscript.pages.map(({ title }, name) => ({
+    name,
+    title: title || UNTITLED,
+  }));
+  chooseTarget("Move to another page", "Page", pages.toSpliced(surface.at, 1), (at) => {
+    const group = listGroup(surface.nodes, index);
+    surface.splice(index, group.length);
+    const nodes = surface.manuscript.pages[at].nodes.filter(textOf);
+    surface.change({ manuscript: surface.manuscript.withNodes(at, [...nodes, ...group]), at });
+    surface.selectBlock(nodes.length);
+    surface.reveal();
+  });
+}
+
+export function listSiblings(editor, question) {
+  return editor.blocks().filter(({ parent }) => parent?.first === question.parent.first);
+}
+
+/** Exchanges the question with its neighbour. */
+export function stepQuestion(editor, question, step) {
+  const siblings = listSiblings(editor, question);
+  const other = siblings[siblings.findIndex(({ first }) => first === question.first) + step];
+  if (!other) return;
+  const [upper, lower] = step < 0 ? [other, question] : [question, other];
+  const between = editor.lines.slice(upper.last + 1, lower.first);
+  editor.replace({ ...upper, last: lower.last }, [lower.text, ...between, upper.text].join("\n"));
+  if (step < 0) editor.source.select(editor.offsetOf(upper.first));
+}
+
+/** A quiz goes with its last question. */
+export function deleteQuestion(editor, question) {
+  const { ask, draw } = question.parent.options;
+  const isLast = listSiblings(editor, question).length === 1 && !ask && !draw;
+  editor.replace(isLast ? question.parent : question, "");
+}
+
+export function listOtherQuizzes(editor, question) {
+  return editor
+    .blocks()
+    .filter(({ kind, first }) => kind === "quiz" && first !== question.parent.first);
+}
+
+export function moveToQuiz(editor, question) {
+  const { spans, manuscript } = editor.surface;
+  const quizzes = listOtherQuizzes(editor, question);
+  const choices = quizzes.map(({ first, options }, name) => {
+    const page = manuscript.pages[spans.findLast((span) => span.first <= first).page];
+    return { name, title: `${page.title}: ${plainWords(options.title ?? `quiz ${name + 1}`)}` };
+  });
+  chooseTarget("Move to another quiz", "Quiz", choices, (n) => {
+    deleteQuestion(editor, question);
+    const isIt = ({ kind, argument }) => kind === "quiz" && argument === quizzes[n].argument;
+    editor.writeAfter(editor.blocks().find(isIt).last - 1, question.text);
+  });
+}

@@ -1,0 +1,44 @@
+// Puts together the view in which the author writes on the page.
+import { addClipboard } from "./clipboard.js";
+import { showConflicts } from "./conflicts.js";
+import { addContextBar } from "./context_bar.js";
+import { decorateText } from "./decorations.js";
+import { Embeds } from "./embeds.js";
+import { makeInlineViews } from "./inline_views.js";
+import { addUndoKeys, handleKeys, listInputRules } from "./keys.js";
+import { Tiptap } from "./library.js";
+import { showFindings } from "./margin.js";
+import { addPageList } from "./page_list.js";
+import { Reader } from "./reader.js";
+import { offerInsertions } from "./slash_menu.js";
+import { addTitle } from "./title.js";
+
+export function addPage(editor) {
+  const { surface, review, source } = editor;
+  const [reader, embeds] = [new Reader(editor, surface), new Embeds(editor, surface)];
+  const plugins = [offerInsertions, handleKeys, decorateText, showFindings];
+  const behaviour = Tiptap.Extension.create({
+    name: "lesson",
+    priority: 2000,
+    addProseMirrorPlugins: () => plugins.map((make) => make(editor, surface)),
+    addInputRules: () => listInputRules(surface),
+  });
+  const views = { ...makeInlineViews(editor, reader), embed: (given) => embeds.makeView(given) };
+  surface.mount(views, [behaviour]);
+  for (const add of [addTitle, addPageList, addContextBar, addClipboard, addUndoKeys])
+    add(editor, surface);
+
+  reader.addEventListener("stuck", async ({ detail: { conflicts, refusal } }) => {
+    if (conflicts) return showConflicts(editor, surface, conflicts);
+    await source.switchTo(true);
+    return editor.tell(`For now, this text can only be edited as source. ${refusal}`);
+  });
+  source.addEventListener("switched", () => {
+    editor.tell();
+    if (editor.surface) surface.show(surface.state);
+  });
+  review.addEventListener("reviewed", () => {
+    if (editor.surface && !review.isBehind) reader.verify(review.reading);
+  });
+  reader.accept(JSON.parse(document.getElementById("editor-reading").textContent));
+}

@@ -1,0 +1,124 @@
+// What a page can contain, which is exactly what write_blocks.js can write as Markdown.
+import { Tiptap } from "./library.js";
+
+const { Mark, Node, wrappingInputRule } = Tiptap;
+const LINK_CLASSES = { lab: "drive", concept: "concept", media: "attachment", video: "video" };
+
+/** Attributes with these defaults. They are data attributes, so they survive cut and paste. */
+function keep(defaults) {
+  const describe = (name, value) => ({
+    default: value,
+    parseHTML: ({ dataset }) => (name in dataset ? JSON.parse(dataset[name]) : value),
+    renderHTML: (attrs) => ({ [`data-${name}`]: JSON.stringify(attrs[name]) }),
+  });
+  const described = Object.entries(defaults).map(([name, value]) => [name, describe(name, value)]);
+  return () => Object.fromEntries(described);
+}
+
+function defineNode(name, tag, defaults, { classes, ...spec }) {
+  return Node.create({
+    name,
+    addAttributes: keep(defaults),
+    parseHTML: () => [{ tag: `${tag}[data-node="${name}"]` }],
+    renderHTML: ({ HTMLAttributes }) => [
+      tag,
+      { ...HTMLAttributes, "data-node": name, class: classes },
+      ...(spec.content ? [0] : []),
+    ],
+    ...spec,
+  });
+}
+
+/** Remembers how a character was written, and looks like any other. */
+const defineSpelling = (name) =>
+  Mark.create({
+    name,
+    inclusive: false,
+    parseHTML: () => [{ tag: `span[data-${name}]` }],
+    renderHTML: () => ["span", { [`data-${name}`]: "" }, 0],
+  });
+
+/** It has no `href`, because a click places the cursor. */
+const Link = Mark.create({
+  name: "link",
+  priority: 1000,
+  inclusive: false,
+  addAttributes: keep({ href: "", title: null, auto: false }),
+  parseHTML: () => [{ tag: "a[data-href]" }],
+  renderHTML: ({ mark, HTMLAttributes }) => [
+    "a",
+    { ...HTMLAttributes, class: LINK_CLASSES[mark.attrs.href.split(":")[0]] },
+    0,
+  ],
+});
+
+const Heading = Tiptap.Heading.extend({
+  addAttributes: keep({ level: 2, id: null, explicit: false }),
+  addKeyboardShortcuts: () => ({}),
+  addInputRules() {
+    const getAttributes = ([, hashes]) => ({ level: hashes.length > 2 ? 3 : 2 });
+    return [Tiptap.textblockTypeInputRule({ find: /^(#{1,4})\s$/, type: this.type, getAttributes })];
+  },
+});
+
+const OrderedList = Tiptap.OrderedList.extend({
+  addAttributes: keep({ marker: ".", start: 1, tight: true }),
+  addNodeView: () => null,
+  addProseMirrorPlugins: () => [],
+  renderHTML: ({ node, HTMLAttributes }) => ["ol", { ...HTMLAttributes, start: node.attrs.start }, 0],
+  addInputRules() {
+    const getAttributes = ([, start]) => ({ start: Number(start) });
+    return [wrappingInputRule({ find: /^(\d{1,2})[.)]\s$/, type: this.type, getAttributes })];
+  },
+});
+
+/** `views` has the node views, by the names of their nodes. */
+export function listExtensions(views) {
+  const atom = (name, group, defaults) =>
+    defineNode(name, group === "inline" ? "span" : "div", defaults, {
+      group,
+      atom: true,
+      inline: group === "inline",
+      renderText: ({ node }) => node.attrs.source ?? "",
+      addNodeView: () => views[name] ?? null,
+    });
+  const container = { content: "block+", defining: true };
+  return [
+    Tiptap.Document.extend({ content: "(block | top)+ footnote*" }),
+    Tiptap.Paragraph,
+    Tiptap.Text,
+    Heading,
+    Tiptap.Blockquote,
+    Tiptap.BulletList.extend({ addAttributes: keep({ marker: "-", tight: true }) }),
+    OrderedList,
+    Tiptap.ListItem,
+    Tiptap.CodeBlock,
+    Tiptap.HorizontalRule,
+    Tiptap.HardBreak,
+    Tiptap.Table.extend({ addAttributes: keep({ rule: "" }), addNodeView: () => null }),
+    Tiptap.TableRow.extend({ content: "tableCell*" }),
+    Tiptap.TableCell.extend({
+      content: "paragraph",
+      addAttributes: keep({ colspan: 1, rowspan: 1, colwidth: null, align: null }),
+    }),
+    defineNode("note", "div", {}, { ...container, group: "top", classes: "note ui" }),
+    defineNode("footnote", "div", { label: "" }, { ...container, isolating: true }),
+    // A block that a form edits. Its kind is "unread" until the site has parsed it.
+    atom("embed", "top", { kind: "unread", source: "" }),
+    atom("formulaBlock", "block", { source: "" }),
+    atom("formula", "inline", { source: "" }),
+    atom("comment", "inline", { source: "" }),
+    atom("unread", "inline", { source: "" }),
+    atom("footnoteCall", "inline", { label: "" }),
+    atom("image", "inline", { src: "", alt: "", title: null }),
+    Link,
+    Tiptap.Bold,
+    Tiptap.Italic,
+    Tiptap.Strike,
+    Tiptap.Code.extend({ excludes: "code" }),
+    defineSpelling("wrapped"),
+    defineSpelling("straight"),
+    Tiptap.Gapcursor,
+    Tiptap.Dropcursor,
+  ];
+}

@@ -1,0 +1,48 @@
+// The page's title, which is the lesson's title as long as there is only one page.
+import { renamePage } from "./page_changes.js";
+
+export function addTitle(editor, surface) {
+  const field = editor.form.querySelector(".sheet-title");
+  const [kicker, lead] = [".kicker", ".lead"].map((one) =>
+    field.closest("header").querySelector(one),
+  );
+  const draw = () => {
+    const { manuscript, at } = surface;
+    field.readOnly = !manuscript;
+    field.closest(".sheet").ariaBusy = !manuscript;
+    if (!manuscript) return;
+    const { pages, isDivided, original } = manuscript;
+    const { title } = pages[at];
+    if (field.value !== title) field.value = title;
+    field.parentElement.dataset.title = title; // which gives the field its height
+    field.placeholder = field.ariaLabel = isDivided ? "Title of the page" : "Title of the lesson";
+    kicker.textContent = isDivided
+      ? `Page ${at + 1} of ${pages.length}`
+      : `Lesson ${editor.number}`;
+    lead.textContent = isDivided ? "" : original.matter.lead;
+    const name =
+      original.title === original.matter.title ? manuscript.title : original.matter.title;
+    editor.form.querySelector(".editor-bar h1").textContent = `${editor.number} ${name}`;
+  };
+  field.oninput = () => {
+    const manuscript = renamePage(surface.manuscript, surface.at, field.value.replace(/\s/g, " "));
+    surface.change({ manuscript }, { run: "title" });
+  };
+  field.onkeydown = (event) => {
+    const leaves = event.key === "ArrowDown" && field.selectionStart === field.value.length;
+    if (event.isComposing || !(leaves || event.key === "Enter")) return;
+    event.preventDefault();
+    if (!leaves && !surface.nodes[0].isTextblock)
+      surface.splice(0, 0, surface.schema.node("paragraph"));
+    surface.selectBlock(0);
+    surface.focus();
+  };
+  lead.onclick = () => editor.openForm({ kind: "matter" });
+  surface.addEventListener("drawn", draw);
+}
+
+export function editTitle() {
+  const field = document.querySelector(".sheet-title");
+  field.focus();
+  field.select();
+}

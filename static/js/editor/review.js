@@ -1,0 +1,72 @@
+// What the site has found in the text: its errors and warnings, and its outline. The page asks for
+// them after each pause, whereas under Source they arrive with the preview.
+//
+// The event "reviewed" follows each answer.
+import { describeProblem, followLines } from "./findings.js";
+
+const PAUSE_MS = 900;
+const AGAIN_MS = 3000;
+
+export class Review extends EventTarget {
+  outline = null; // null if the front matter cannot be read
+  found = [];
+
+  constructor(editor) {
+    super();
+    this.editor = editor;
+    editor.source.onChange(() => this.schedule());
+    editor.source.addEventListener("switched", () => this.schedule());
+  }
+
+  get isBehind() {
+    return this.text !== this.editor.value;
+  }
+
+  /** At their lines in the present text. */
+  get findings() {
+    return followLines(this.found, this.text, this.editor.value);
+  }
+
+  schedule(pause_ms = PAUSE_MS) {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.editor.surface && this.update(), pause_ms);
+  }
+
+  /** Resolves to whether the review is that of the present text. */
+  async catchUp() {
+    await this.running;
+    if (this.isBehind) await this.update();
+    return !this.isBehind;
+  }
+
+  /** One request at a time, because checking a long lesson is costly. */
+  update() {
+    clearTimeout(this.timer);
+    this.running ??= this.request().finally(() => {
+      this.running = null;
+    });
+    return this.running;
+  }
+
+  async request() {
+    const text = this.editor.value;
+    const answer = await this.editor.ask("review").catch((error) => error);
+    if (answer instanceof Error) {
+      if (!answer.status) this.schedule(AGAIN_MS);
+      return;
+    }
+    const { errors, warnings, ...rest } = answer;
+    const found = [
+      ...errors.map((problem) => describeProblem(problem, "error")),
+      ...warnings.map((problem) => describeProblem(problem, "warning")),
+    ];
+    this.accept({ text, found, ...rest });
+    if (this.isBehind) this.schedule();
+    else if (found.some(({ isPending }) => isPending)) this.schedule(AGAIN_MS);
+  }
+
+  accept({ text, found, outline, reading = {}, figures = {} }) {
+    Object.assign(this, { text, found, outline, reading, figures });
+    this.dispatchEvent(new Event("reviewed"));
+  }
+}

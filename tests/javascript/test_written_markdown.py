@@ -1,0 +1,91 @@
+"""The lessons' parser reads what the editor writes exactly as the author saw it."""
+
+import random
+from pathlib import Path
+
+from lessons.authoring.page_editor.nodes import make_node, read_fragment, read_lesson
+from tests.javascript.node import evaluate
+from tests.tiers import choose_breadth, repeats
+
+COURSE = sorted((Path(__file__).parents[2] / "lessons/text").glob("*.md"))
+WRITE = """async (nodes) => {
+  const { writeBlock } = await import("/static/js/editor/page/write_blocks.js");
+  return nodes.map(writeBlock);
+}"""
+PIECES = [
+    *"ab1 é漢😀  .,()[]!*_~`\\$#>+-=:|<&^\"'\u00a0",
+    *("word", "1. ", "&amp;", "<a:b>", "<!--", "-->", ":::", "---", "https://a.org/b_c"),
+]
+ATOMS = [
+    make_node("formula", source="$x_1$"),
+    make_node("footnoteCall", label="a"),
+    make_node("hardBreak"),
+]
+MARKS = [
+    *({"type": name} for name in ("bold", "bold", "italic", "italic", "strike", "code", "wrapped")),
+    {"type": "link", "attrs": {"href": "lab:a?b=1&c=(2"}},
+]
+
+
+def write_paragraph(dice):
+    leaves = [
+        dice.choice(ATOMS) if dice.random() < 0.1 else {"type": "text", "text": dice.choice(PIECES)}
+        for _ in range(dice.randint(1, 12))
+    ]
+    leaves = [leaf | {"marks": []} for leaf in leaves]
+    for mark in sorted(dice.sample(MARKS, dice.randint(0, 5)), key=MARKS.index):
+        start = dice.randrange(len(leaves))
+        for leaf in leaves[start : start + dice.randint(1, 6)]:
+            fits = "text" in leaf or mark["type"] not in ("code", "link")
+            if fits and mark not in leaf["marks"]:
+                leaf["marks"].append(mark)
+    return make_node("paragraph", leaves)
+
+
+def list_signs(node, path=""):
+    """Each visible sign with its formats and the blocks around it."""
+    marks = {mark.get("attrs", {}).get("href", mark["type"]) for mark in node.get("marks", ())}
+    signs = node.get("text") or node["attrs"].get("source") or node["attrs"].get("label", "")
+    own = [(sign, path, marks - {"wrapped"}) for sign in signs if not sign.isspace()]
+    inside = (list_signs(child, f"{path}/{node['type']}") for child in node.get("content", ()))
+    return own + [sign for signs in inside for sign in signs]
+
+
+def test_random_words_with_random_formats_are_read_as_they_were_seen():
+    dice, nodes = random.Random(1), []
+    for _ in range(repeats(500, 50_000)):
+        row = make_node("tableRow", [make_node("tableCell", [write_paragraph(dice)])])
+        item = make_node("listItem", [write_paragraph(dice)])
+        nodes += [
+            write_paragraph(dice),
+            make_node("heading", write_paragraph(dice)["content"], level=2),
+            make_node("table", [row, row], rule=""),
+            make_node("bulletList", [item, item], marker="-", tight=True),
+        ]
+    wrong = []
+    for node, text in zip(nodes, evaluate(WRITE, nodes), strict=True):
+        read = [block["node"] for block in read_fragment(text)["blocks"] if "node" in block]
+        if [sign for block in read for sign in list_signs(block)] != list_signs(node):
+            wrong.append(text)
+    assert wrong == []
+
+
+def test_every_block_of_the_course_can_be_rewritten():
+    lessons = [read_lesson(file.read_text()) for file in COURSE[: choose_breadth(2, len(COURSE))]]
+    nodes = [block["node"] for lesson in lessons for block in lesson["blocks"] if "node" in block]
+    for node, text in zip(nodes, evaluate(WRITE, nodes), strict=True):
+        [block] = read_fragment(text)["blocks"]
+        assert list_signs(block["node"]) == list_signs(node), text
+
+
+def test_an_edited_block_keeps_its_spelling():
+    texts = [
+        'It\'s "so", 5\\" and snake_case\nin [two](lab:a?b=1#c "T") lines.[^flp] <https://a.org/é>',
+        "## Why *so* {#why}",
+        "| a | b |\n|---:|---|\n| 1 | |",
+        "3) One\n   * Two\n4) Three\\\n   lines",
+        "> - Loose\n>\n> - ```py\n>   x\n>   ```",
+        "[^a]: One.\n\n    Two.",
+        ":::{note}\n$$\nx\n$$\n:::",
+    ]
+    assert evaluate(WRITE, [read_fragment(text)["blocks"][0]["node"] for text in texts]) == texts
