@@ -20,5 +20,5 @@ class ContentPolicy(CSPMiddleware):
     ) -> PolicyParts:
         parts = super().get_policy_parts(request, response, report_only)
         if request.path_info.startswith("/admin/") and not report_only:
-            parts.replace = IN_ADMIN
+            parts.replace = {**IN_ADMIN, **(parts.replace or {})}
         return parts

@@ -4,6 +4,7 @@ text is kept as the author's draft, and no action replaces a draft that its form
 
 from typing import Any
 
+from csp.decorators import csp_replace
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -27,6 +28,8 @@ from lessons.publishing import page_uses, revisions
 REVISIONS_SHOWN = 8
 
 
+# The page shows other authors' lessons, and has no skin that would need `unsafe-eval`.
+@csp_replace({"script-src": ["'self'"]})  # type: ignore[arg-type]
 def edit_lesson(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
     if request.method == "POST":
         return dispatch_action(admin, request, lesson)

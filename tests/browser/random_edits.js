@@ -1,9 +1,9 @@
 // Edits a lesson at random. After each round the site must read what the pages show, and undo must
 // bring back every byte. Returns what went wrong.
 async ({ text, seed, rounds, modules }) => {
-  const { Manuscript, UNTITLED } = await import(`${modules}manuscript.js`);
-  const { Selection, TextSelection } = await import(`${modules}library.js`);
-  const changes = await import(`${modules}page_changes.js`);
+  const { Manuscript, UNTITLED } = await import(modules.manuscript);
+  const { Selection, TextSelection } = await import(modules.library);
+  const changes = await import(modules.page_changes);
   const { editor } = document.forms["lesson-editor"];
   const { surface } = editor;
   const { view, tiptap, schema } = surface;

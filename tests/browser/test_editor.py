@@ -157,7 +157,7 @@ def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     expect(preview.get_by_role("columnheader", name="a|b")).to_be_in_viewport(timeout=WAIT_MS)
     preview.get_by_text("Disks fill").click()
     page.wait_for_function(
-        f"{ACE}.session.getLine({ACE}.getCursorPosition().row).includes('Fuses')"
+        f"() => {ACE}.session.getLine({ACE}.getCursorPosition().row).includes('Fuses')"
     )
     toolbar.get_by_role("button", name="Undo").click()
     assert "| 3 |" not in text_of(page) and "[Afterwards]" in text_of(page)

@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 
 import pytest
+from django.templatetags.static import static
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
@@ -148,7 +149,7 @@ def play_the_figure(page):
     lab = page.locator(".sheet lab-run")
     lab.scroll_into_view_if_needed()
     lab.get_by_role("link", name="Stop the leader").click()
-    page.wait_for_function("document.querySelector('lab-run').session.marks().length")
+    page.wait_for_function("() => document.querySelector('lab-run').session.marks().length")
     lab.evaluate("(lab) => { lab.kept = lab.view }")
     select(page, "## Two")
     page.keyboard.press("End")
@@ -346,10 +347,11 @@ def test_publishing_waits_for_a_puzzle_and_goes_on(ines, live_site, lesson, monk
     expect(ines.get_by_text("Revision 2 is published.")).to_be_visible(timeout=WAIT_MS)
 
 
-def test_random_edits_are_published_as_they_were_seen(ines, live_site, lesson, settings):
+def test_random_edits_are_published_as_they_were_seen(ines, live_site, lesson):
     open_editor(ines, live_site, lesson)
     ines.route(re.compile("/editor/(blocks|review)/|/autosave/"), lambda route: route.abort())
-    modules = f"{live_site}/{settings.STATIC_URL.strip('/')}/js/editor/page/"
+    names = ("manuscript", "library", "page_changes")
+    modules = {name: live_site + static(f"js/editor/page/{name}.js") for name in names}
     rounds = choose_breadth(0, repeats(3, 50))
     texts = [(LESSON, repeats(15, 500)), *((file.read_text(), rounds) for file in COURSE)]
     for seed, (text, rounds) in enumerate(texts, 1):

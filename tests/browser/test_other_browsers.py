@@ -1,5 +1,5 @@
-"""One student's journey in Firefox and in WebKit. Selenium drives the system's own builds of them,
-whereas Playwright needs patched ones.
+"""A student's journey in Firefox and in WebKit, and an author's in Firefox. Selenium drives the
+system's own builds of them, whereas Playwright needs patched ones.
 """
 
 import os
@@ -11,12 +11,14 @@ from django.conf import settings
 from selenium import webdriver
 from selenium.common import StaleElementReferenceException
 from selenium.webdriver.common.by import By
+from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.wait import WebDriverWait
 
 from academy.accounts.models import User
 from academy.operations.testing.other_browsers import find_firefox, find_geckodriver
 from academy.quizzes.models import Attempt
 from lessons.publishing import revisions
+from tests import documents
 from tests.browser.test_quizzes import LESSON, scheduled  # noqa: F401
 from tests.quiz_source import VOTES, write_inline
 
@@ -132,3 +134,65 @@ def test_a_student_reads_drags_answers_and_writes_code(engine, request, live_sit
     take_quiz(driver)
     driver.get(f"{live_site}/exercises/echo/")
     edit_code(driver)
+
+
+def type_keys(driver, text):
+    webdriver.ActionChains(driver).send_keys(
+        text.replace("\n", Keys.ENTER).replace("\t", Keys.TAB)
+    ).perform()
+
+
+def confirm_dialog(driver, result):
+    find(driver, "dialog .academy-primary").click()
+    find(driver, f"body:not(:has(dialog[open])) .sheet {result}")
+
+
+def write_first_page(driver, picture):
+    type_keys(
+        driver, "A **majority** of $n$ decides.\n/table\nServers\tQuorum\t\t5\t3\n\n/picture\n"
+    )
+    find(driver, "dialog [type=file]").send_keys(str(picture))
+    find(driver, "dialog [type=text]").send_keys("A ring")
+    confirm_dialog(driver, ".picture img")
+    type_keys(driver, "/diagram\n")
+    confirm_dialog(driver, ".diagram img")
+
+
+def write_second_page(driver):
+    find(driver, "[data-add-page]").click()
+    type_keys(driver, "Elections\nStop the leader.\n/figure\n")
+    driver.switch_to.frame(find(driver, ".editor-recorder iframe"))
+    insert = find(driver, ".gallery-insert:enabled", "The race to lead")
+    driver.execute_script(
+        "setTimeout(() => arguments[0].click(), 100)", insert
+    )  # it ends the frame
+    driver.switch_to.default_content()
+    find(driver, ".sheet lab-run")
+    find(driver, ".sheet lab-run svg text", "leader")
+    type_keys(driver, "/question\n")
+    for n, words in enumerate(("Two", "Three"), 1):
+        find(driver, f"[aria-label='Choice {n}']").send_keys(words)
+    find(driver, "dialog textarea").send_keys("How many of five?")
+    find(driver, "[aria-label='Right 2']").click()
+    confirm_dialog(driver, ".block-question")
+
+
+@pytest.mark.needs("firefox")
+def test_an_author_writes_two_pages_in_firefox(firefox, live_site, client, tmp_path):
+    lesson, _ = revisions.take_file('---\nid: "9.1"\ntitle: Votes\n---\n# Votes\n\n')
+    client.force_login(User.objects.create_superuser("ines"))
+    session, picture = client.cookies[settings.SESSION_COOKIE_NAME], tmp_path / "ring.png"
+    picture.write_bytes(documents.picture())
+    firefox.set_window_size(1440, 1000)
+    firefox.get(f"{live_site}/accounts/login/")
+    firefox.add_cookie({"name": session.key, "value": session.value, "path": "/"})
+    firefox.get(f"{live_site}/admin/lessons/lesson/{lesson.pk}/change/")
+    find(firefox, ".ProseMirror-focused")
+    write_first_page(firefox, picture)
+    write_second_page(firefox)
+    find(firefox, "[value=publish]").click()
+    find(firefox, ".message", "Revision 2 is published.")
+    lesson.refresh_from_db()
+    assert "A **majority** of $n$ decides.\n\n| Servers | Quorum | |\n" in lesson.published.source
+    firefox.get(f"{live_site}/lessons/9.1/page/elections/")
+    find(firefox, ".page-question", "How many of five?")

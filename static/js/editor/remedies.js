@@ -1,6 +1,6 @@
 // The button beside each error and warning. It corrects the text where the site names a remedy
 // (lessons/content/problems.py), and otherwise opens the form of the part that has the problem.
-import { button } from "../../player/dom.js";
+import { button, el } from "../../player/dom.js";
 import { HEADING_ID, proseRows, withKeys } from "./blocks.js";
 import { field, openDialog, select } from "./dialog.js";
 import { followLines, readFinding } from "./findings.js";
@@ -109,6 +109,10 @@ export function addRemedies(editor) {
       const find = () => followLines([readFinding(link)], text, editor.value)[0];
       const finding = find();
       link.textContent = editor.surface ? namePlace(finding?.line) : `line ${link.dataset.line}`;
+      const [full, plain = full.insertAdjacentElement("afterend", el("span"))] =
+        link.parentElement.querySelectorAll(":scope > span");
+      full.hidden = Boolean(editor.surface);
+      plain.textContent = full.hidden ? link.parentElement.dataset.words : "";
       link.parentElement.querySelector(".finding-remedy")?.remove();
       const remedy = finding && remedyFor(editor, finding);
       const run = () => find() && remedyFor(editor, find())?.run();

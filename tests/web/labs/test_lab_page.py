@@ -48,6 +48,7 @@ def test_browser_libraries_come_from_their_packages_and_nothing_else_of_them_is_
     served = [(storage.prefix, name) for name, storage in PackageFinder().list([])]
     assert [one for one in served if not one[1].startswith("css/main-")] == [  # Ace's icons
         ("plotly", "plotly.min.js"),
+        ("django_prose_editor", "editor.js"),
         ("django_ace", "ace.js"),
         ("django_ace", "css/ace.css"),
         ("django_ace", "ext-language_tools.js"),

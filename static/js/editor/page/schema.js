@@ -84,7 +84,7 @@ export function listExtensions(views) {
     });
   const container = { content: "block+", defining: true };
   return [
-    Tiptap.Document.extend({ content: "(block | top)+ footnote*" }),
+    Tiptap.Document.extend({ content: "(block | top | footnote)+" }),
     Tiptap.Paragraph,
     Tiptap.Text,
     Heading,
