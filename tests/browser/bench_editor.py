@@ -3,7 +3,7 @@
     python3 manage.py test -- tests/browser/bench_editor.py -q -s
 
 The file also runs in a checkout of 0.5.0, whose editor is Ace with cards. `ready_ms` is the median
-time from the request until the toolbar appears. `key_ms` runs from a key until after the next frame.
+time from the request until the toolbar appears. `key_ms` runs from a key until it is drawn.
 """
 
 import json
@@ -21,7 +21,8 @@ WORDS = "and each of them keeps a copy of the whole log on its own disk"
 WATCH = """{
   window.keys_ms = [];
   new MutationObserver(() => {
-    if (document.querySelector(".editor-toolbar:not([hidden])")) window.ready_ms ??= performance.now();
+    if (document.querySelector(".editor-toolbar:not([hidden])"))
+      window.ready_ms ??= performance.now();
   }).observe(document, { subtree: true, attributeFilter: ["hidden"] });
   addEventListener("keydown", ({ timeStamp }) => {
     requestAnimationFrame(() => setTimeout(() => keys_ms.push(performance.now() - timeStamp)));

@@ -234,9 +234,11 @@ def test_prose_and_pages_are_written_by_keyboard_and_undone(ines, live_site, les
         lesson=lesson, author=User.objects.get(username="ines"), source=EMPTY, base=1
     )
     open_editor(page, live_site, lesson)
-    keys.type(
-        "A **majority** of $n$ is 2*3 / 4.\n- One\nTwo\n\n/tab\nA\tB\tC\t1|2\n\nEnd /foot\nLamport"
-    )
+    keys.type("A **majority** of $n$ is 2*3 / 4.\n- One\nTwo\n\n/tab\n")
+    for heading in "ABC":
+        keys.type(heading)
+        keys.press("Tab")
+    keys.type("1|2\n\nEnd /foot\nLamport")
     has_text(page, "A **majority** of $n$ is 2\\*3 / 4.\n\n- One\n- Two\n\n| A | B | C |\n")
     has_text(page, "| 1\\|2 | | |\n| | | |\n\nEnd [^note-1]\n\n[^note-1]: Lamport")
     expect(page.locator(".sheet math")).to_be_visible(timeout=WAIT_MS)

@@ -26,7 +26,12 @@ const EXAMPLES = {
 
 export function addDiagramTools(editor) {
   const help = "A sequence diagram, a flowchart or a state diagram.";
-  editor.addEntry({ group: "Pictures and files", title: ENTRY, help, run: () => diagramDialog(editor) });
+  editor.addEntry({
+    group: "Pictures and files",
+    title: ENTRY,
+    help,
+    run: () => diagramDialog(editor),
+  });
   editor.addForm("diagram", (block) => diagramDialog(editor, block));
 }
 

@@ -23,7 +23,14 @@ import { UnfinishedForms } from "./unfinished_forms.js";
 import { Views } from "./views.js";
 
 // Each adds its entries to the insert menu, and its forms for blocks.
-const TOOLS = [addLabTools, addQuestionTools, addMediaTools, addDiagramTools, addPasting, addTextTools];
+const TOOLS = [
+  addLabTools,
+  addQuestionTools,
+  addMediaTools,
+  addDiagramTools,
+  addPasting,
+  addTextTools,
+];
 
 const form = document.querySelector(".academy-editor");
 const served = form.elements.source.value;

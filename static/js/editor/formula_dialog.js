@@ -24,7 +24,12 @@ const stripDollars = (text) => text.replace(/^[\s$]+|(?<!\\)[\s$]+$/g, "");
 /** `old`: a formula on the page (page/parts.js). */
 export function formulaDialog(editor, old = null) {
   const written = stripDollars(old?.source ?? "");
-  const attributes = { required: true, maxlength: 2000, placeholder: "floor(n/2) + 1", spellcheck: "false" };
+  const attributes = {
+    required: true,
+    maxlength: 2000,
+    placeholder: "floor(n/2) + 1",
+    spellcheck: "false",
+  };
   const formula = written.includes("\n")
     ? el("textarea", { ...attributes, rows: 6 })
     : textInput(attributes);
