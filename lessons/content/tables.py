@@ -4,7 +4,6 @@ Such a bar ends a cell, as on GitHub, unless the row would then have too many ce
 """
 
 import re
-from itertools import takewhile
 
 from markdown_it.rules_block import StateBlock, table
 
@@ -32,7 +31,10 @@ def read_table(state: StateBlock, first: int, limit: int, silent: bool) -> bool:
 
     mask_row(first)
     if (is_table := table(state, first, limit, True)) and not silent:
-        for row in takewhile(lambda row: not state.isEmpty(row), range(first + 2, limit)):
+        terminators = state.md.block.ruler.getRules("blockquote")
+        for row in range(first + 2, limit):
+            if state.isEmpty(row) or any(ends(state, row, limit, True) for ends in terminators):
+                break
             mask_row(row)
         table(state, first, limit, False)
     for token in state.tokens[known:]:

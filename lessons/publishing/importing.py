@@ -14,7 +14,7 @@ from lessons.content.front_matter import NUMBER
 from lessons.content.problems import Problem
 from lessons.content.quizzes import Names
 from lessons.content.references import Anchors
-from lessons.content.text import parse
+from lessons.content.text import Text, parse
 from lessons.course import embeds
 from lessons.course.outlines import load_shape
 from lessons.media import folders
@@ -66,19 +66,25 @@ def find_faults(
     ]
 
 
-def describe_doubtful_keys(files: Sequence[course_files.File]) -> list[str]:
+def describe_warnings(files: Sequence[course_files.File]) -> list[str]:
     """Warnings about files that can be imported. The faults are those of published questions."""
     return [
         f"Warning: {file.path.name}, {problem}"
         for file in files
         if not course_files.is_shipped_text(file.source)
-        for question in file.text.questions
-        for problem in (
+        for problem in list_warnings(file.text)
+    ]
+
+
+def list_warnings(text: Text) -> list[Problem]:
+    warnings = list(dict.fromkeys(text.warnings))
+    for question in text.questions:
+        warnings += (
             *question.problems,
             *survey.find_problems(question),
             *survey.find_doubts(question),
         )
-    ]
+    return warnings
 
 
 def make_lab_fault(slug: str, file: str, line: int, what: str) -> Fault:

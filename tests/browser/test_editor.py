@@ -312,6 +312,19 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     assert "1. Make requests fail. {see: slow or set_rule then errors > 1}" in text
 
 
+def test_a_diagram_is_drawn_as_it_is_typed_and_an_error_names_its_line(new_lesson):
+    dialog = insert(new_lesson, "Diagram…")
+    expect(dialog.get_by_role("img", name="Sequence diagram")).to_be_visible(timeout=WAIT_MS)
+    dialog.get_by_label("Source").fill("flowchart LR\n  a --> b[Cache\n  b --> c")
+    dialog.get_by_role("button", name="Insert", exact=True).click()
+    expect(dialog.get_by_text("Line 2: “a --> b[Cache”")).to_be_visible(timeout=WAIT_MS)
+    expect(dialog.get_by_label("Source")).to_be_focused(timeout=WAIT_MS)
+    new_lesson.keyboard.insert_text("  a --> b[Cache]")  # over the line, which is selected
+    expect(dialog.get_by_role("img", name="Flowchart")).to_be_visible(timeout=WAIT_MS)
+    confirm(dialog)
+    has_text(new_lesson, "```mermaid\nflowchart LR\n  a --> b[Cache]\n  b --> c\n```")
+
+
 def test_every_other_entry_of_the_insert_menu_writes_a_valid_block(new_lesson):
     page = new_lesson
     show(page, "Source")

@@ -41,3 +41,7 @@ def test_text_interface_and_figures_use_small_fonts_that_the_browser_keeps(page,
     for font in fonts:
         assert font.body().startswith(b"wOF2") and len(font.body()) < FONT_BYTES_MAX
         assert "immutable" in font.headers["cache-control"]
+
+    page.evaluate("document.querySelector('h1').innerHTML = '<math><mo>↛</mo></math>'")
+    page.evaluate("document.body.offsetHeight && document.fonts.ready")
+    assert fonts_used(page, "h1 mo") == {("STIX", True)}

@@ -118,7 +118,7 @@ class Command(BaseCommand):
 
         files = self.read(options["folder"])
         self.require(files, importing.find_faults(files))
-        for warning in importing.describe_doubtful_keys(files):
+        for warning in importing.describe_warnings(files):
             self.stderr.write(warning)
         for number, paragraphs in importing.describe_page_changes(files).items():
             for paragraph in paragraphs:
@@ -162,7 +162,7 @@ class Command(BaseCommand):
             self.require(files, faults)
         left_out = {fault.name for fault in faults}
         valid = [file for file in files if file.path.name not in left_out]
-        for warning in () if quick else importing.describe_doubtful_keys(valid):
+        for warning in () if quick else importing.describe_warnings(valid):
             self.stderr.write(warning)
         pages = importing.describe_page_changes(valid)
         affected = [

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from lessons.content import markdown
 from lessons.questions.pictures.rows import Layout, describe_row
 
-READER = markdown.reader()
+READER = markdown.reader(for_questions=True)
 
 
 def cut_table(prompt: str) -> tuple[str, list[list[str]]]:

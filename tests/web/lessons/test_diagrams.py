@@ -8,13 +8,15 @@ import pytest
 from django.utils import timezone
 
 from lessons.content import diagrams
-from lessons.content.text import Text, inner
+from lessons.content.text import Text, inner, parse
 from lessons.conversion import limits
 from lessons.diagrams import store
 from lessons.item_bank import question_store, standalone
 from lessons.models import Diagram
 from lessons.publishing import revisions
-from lessons.questions import registry
+from tests.quiz_source import quiz_of
+from tests.rule_cases import set_exam
+from tests.web.rooms.room_steps import enter
 
 SEQUENCE = """sequenceDiagram
   %% the key is ready
@@ -117,14 +119,19 @@ def test_a_diagram_is_drawn_within_limits(monkeypatch):
     assert "too much time" in store.draw_within_limits(SEQUENCE).fault
 
 
-def test_every_variant_shows_the_picture_that_was_stored_with_its_question(instructor, monkeypatch):
-    question = question_store.parse_question("q", TEMPLATE)
+def test_an_exam_in_a_room_shows_the_picture_and_draws_nothing(
+    lesson_source, taught, alice, as_user, monkeypatch
+):
+    source = lesson_source(extra=quiz_of(f":::{{question}} q\n{TEMPLATE}:::\n"))
+    parse(source)
     Diagram.objects.all().delete()  # as if that request had been rolled back
-    standalone.add_questions(instructor, [question])
+    revisions.take_file(source)
+    end = timezone.now() + timedelta(minutes=50)
+    dates = {"opens_at": end - timedelta(hours=1), "due_at": end, "closes_at": end}
+    exam = set_exam(taught(alice), mode="room", time_limit_s=2700, attempts_max=1, **dates)
     forget_caches()
     monkeypatch.delattr(store, "draw_within_limits")
-    variant = registry.find_template(question).sample
-    html = question_store.parse_question("q", variant.source).prompt_html
+    html = enter(as_user(alice), exam)
     assert re.search(r"twice \d+", html)
     assert "From n to Load balancer" in html
 
