@@ -15,7 +15,7 @@ from academy.insight import first_attempts, key_review, measures
 from academy.quiz_management import marking
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, QuizSchedule, RegradeRun
-from academy.quizzes.regrades import class_keys, effects, requests, wrong_answers
+from academy.quizzes.regrades import class_keys, corrections, effects, requests, wrong_answers
 from academy.quizzes.schedules import layouts
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
@@ -71,14 +71,9 @@ def review_questions(schedule: QuizSchedule, questions: Sequence[marking.Progres
 
 
 def describe_key(version: QuestionVersion, regrades: Sequence[RegradeRun]) -> str:
-    corrections = [rule for rule in regrades if rule.is_in_force and rule.corrects_key]
-    if corrections:
-        version = max(corrections, key=lambda rule: rule.position).to_version
-    question = question_store.load_question(version)
-    kind = question_store.get_question_type(question)
-    if question.is_template or kind.simulates or not (kind.shared_key and kind.can_check):
-        return ""
-    return kind.describe_key(question, {})
+    rules = sorted((rule for rule in regrades if rule.is_in_force), key=lambda rule: rule.position)
+    keys = map(corrections.describe_key, corrections.apply_rules(rules, version).keys)
+    return " or ".join(dict.fromkeys(filter(None, keys)))
 
 
 def number_questions(slots: Sequence[layouts.Slot]) -> dict[str, str]:

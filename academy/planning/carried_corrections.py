@@ -18,7 +18,6 @@ from academy.quizzes.regrades import class_keys, corrections, question_changes
 from academy.quizzes.schedules import policy
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
-from lessons.questions.value_answers import Values
 
 Mode = RegradeRun.Mode
 EDITED = "The question has been edited since, so check that this still holds."
@@ -90,7 +89,8 @@ def find_key(
         return None
     joint = "as well as" if takes_both else "instead of"
     details = "; ".join(f"{change.becomes} {joint} {change.was}" for change in changes)
-    if (new := describe_key(key)) != (old := describe_key(asked)) and new and old:
+    new, old = corrections.describe_key(key), corrections.describe_key(asked)
+    if new and old and new != old:
         details = f"“{new}” {joint} “{old}”"
     action = "Accept the old and the new key" if takes_both else "Use the corrected key"
     return Carried(
@@ -99,19 +99,6 @@ def find_key(
         label=f"{action}: {details}" if details else action,
         rules=rules[-2:] if takes_both else rules[-1:],
         doubt=EDITED if is_edited else "",
-    )
-
-
-def describe_key(version: QuestionVersion) -> str:
-    """Empty unless all students have the same."""
-    question = question_store.load_question(version)
-    kind = question_store.get_question_type(question)
-    if question.is_template or kind.simulates or not (kind.shared_key and kind.can_check):
-        return ""
-    return (
-        " or ".join(kind.right(question))
-        if isinstance(kind, Values)
-        else kind.describe_key(question, {})
     )
 
 

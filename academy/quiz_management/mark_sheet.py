@@ -37,7 +37,8 @@ class ScoreField(forms.CharField):
     def __init__(
         self, scales: Collection[Decimal], saved: Score | None, *, is_outdated: bool, **kwargs: Any
     ) -> None:
-        self.current, self.outdated = (None, saved) if is_outdated else (saved, None)
+        self.current = None if is_outdated else saved
+        self.outdated = saved if is_outdated else None
         self.implied = [Decimal(self.current[1])] if self.current else list(scales)
         self.allowed = {*scales, Decimal(saved[1])} if saved else set(scales)
         self.out_of = join_scales(self.implied)

@@ -19,6 +19,7 @@ from academy.quizzes.regrades import wrong_answers
 from academy.quizzes.schedules import layouts
 from lessons.item_bank import dealing, question_store
 from lessons.models import QuestionVersion
+from lessons.questions.value_answers import Values
 
 Mode = RegradeRun.Mode
 
@@ -79,6 +80,19 @@ def list_old_keys(
         drawn = QuestionVersion.objects.filter(pk__in=set(rule.versions) - {keys[0].pk})
         return [*keys, *drawn.select_related("question")]
     return keys if rule.mode == Mode.BEST_OF else keys[:1]
+
+
+def describe_key(version: QuestionVersion) -> str:
+    """Empty unless all students have the same."""
+    question = question_store.load_question(version)
+    kind = question_store.get_question_type(question)
+    if question.is_template or kind.simulates or not (kind.shared_key and kind.can_check):
+        return ""
+    return (
+        " or ".join(kind.right(question))
+        if isinstance(kind, Values)
+        else kind.describe_key(question, {})
+    )
 
 
 def find_accepted_answer(rule: RegradeRun) -> dict[str, str]:
