@@ -206,7 +206,7 @@ export class LabRun extends HTMLElement {
 
   /** How far the run can be played from here; null if this moment is not loaded. */
   get ready_us() {
-    return this.session.store.readyUntil(this.clock.t_us);
+    return this.session.readyUntil(this.clock.t_us);
   }
 
   /** Shows the clock's moment and requests what follows. Returns true while something moves. */
@@ -224,7 +224,11 @@ export class LabRun extends HTMLElement {
   draw(now_ms, ready_us) {
     const { clock, session, playback, viewer, runs, frames } = this;
     if (viewer.isReviewing && clock.t_us >= viewer.present_us) this.transport.endReview();
-    const { t_us, playing, speed, exact } = clock;
+    const { playing, speed, exact } = clock;
+    const { horizon_us } = session;
+    // After a jump past an outstanding command, the picture waits just before that command.
+    const isKnown = clock.t_us < horizon_us;
+    const t_us = isKnown ? clock.t_us : Math.max(0, horizon_us - 1);
     const jumped = viewer.jumped || t_us < playback.t_us;
     const state = playback.moveTo(t_us);
     if (state) this.declareNodes(state.nodes);
@@ -251,7 +255,7 @@ export class LabRun extends HTMLElement {
       objective: runs.scenario.objective,
       status: this.parts.status.now(),
       // whether the moment knows of every command, or is about to be replaced
-      settled: playback.here && !clock.held && (!session.run || session.greeted),
+      settled: isKnown && playback.here && !clock.held && (!session.run || session.greeted),
     };
     const moves = this.view.draw(moment);
     const { hasLeftFigure } = this;

@@ -32,6 +32,7 @@ export class Run {
     const { commands, clock, playback, session } = this;
     if (this.sending || commands.busy || clock.held || !playback.here) return false;
     if (!session.run) return true;
+    if (session.horizon_us < Infinity) return false;
     return session.greeted && (this.sent?.run !== session.run || this.known >= this.sent.revision);
   }
 

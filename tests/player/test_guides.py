@@ -120,7 +120,7 @@ def test_an_action_without_an_effect_does_not_count(stage: Any) -> None:
     start = step("restart_all", drive("restart-all", "Start all"))
     page = open_with(stage, STOP, guide("starts", start))
     press(page, "Start all")
-    until(page, "p.session.revision === 1 && p.commands.unheard === null && !p.clock.held")
+    until(page, "p.session.revision === 1 && !p.commands.unheard.size && !p.clock.held")
     expect(strip(page)).to_have_attribute("data-phase", "watch")
     page.locator("figure > p a").click()
     until(page, "p.session.revision === 2 && !p.clock.held")

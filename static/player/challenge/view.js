@@ -88,9 +88,7 @@ export class ChallengeView extends Figure {
   async send({ action, args }) {
     const { viewer, commands, isStarted } = this;
     viewer.engage();
-    await commands.idle();
-    const declared = this.lab.actions.find(({ name }) => name === action);
-    if (await commands.act(declared, args)) await commands.idle();
+    await commands.enqueue(action, args);
     if (!isStarted && !this.startsPaused && !viewer.reduced) this.transport.play();
     viewer.invalidate();
   }

@@ -105,7 +105,7 @@ export class Controls {
   /** `send(option)` resolves when the run has taken the option or has refused it. */
   constructor(controls, send) {
     this.send = send;
-    this.wanted = new Map(); // widget -> index, until it has been sent
+    this.waiting = []; // {widget, index} of each move, until it is sent
     this.sending = false;
     this.widgets = controls
       .filter(({ kind }) => kind in KINDS)
@@ -119,16 +119,21 @@ export class Controls {
     this.element = el("div", { class: "figure-controls", hidden: !elements.length }, ...elements);
   }
 
-  /** A drag passes more stops than commands can be sent, so only its latest stop waits its turn. */
+  /**
+   * Every press of a button is sent. A drag passes more stops than commands can be sent, so of the
+   * other controls only the latest position waits its turn.
+   */
   async choose(widget, index) {
     widget.index = index;
     widget.show?.(index);
-    this.wanted.set(widget, index);
+    const last = this.waiting.at(-1);
+    if (last?.widget === widget && widget.control.kind !== "buttons") last.index = index;
+    else this.waiting.push({ widget, index });
     if (this.sending) return;
-    for (const [next, option] of this.wanted) {
-      this.wanted.delete(next);
-      this.sending = true;
-      await this.send(next.control.options[option]);
+    this.sending = true;
+    while (this.waiting.length) {
+      const move = this.waiting.shift();
+      await this.send(move.widget.control.options[move.index]);
     }
     this.sending = false;
   }

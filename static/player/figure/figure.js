@@ -117,6 +117,7 @@ export class Figure extends Exhibit {
   startAgain() {
     this.viewer.emit("move", { label: START_AGAIN });
     this.viewer.engage();
+    this.controls.waiting = [];
     this.runs.startOver();
   }
 
@@ -136,10 +137,8 @@ export class Figure extends Exhibit {
       if (action || losesMoves) this.restarted_ms = performance.now();
       return undefined;
     }
-    await commands.idle();
     if (viewer.isReviewing) this.left_us = viewer.present_us;
-    const declared = this.lab.actions.find(({ name }) => name === action);
-    if (await commands.act(declared, args)) await commands.idle();
+    await commands.enqueue(action, args);
     // A figure has no other way to show what the command did.
     if (!this.clock.playing && !viewer.reduced) this.transport.play();
     return viewer.invalidate();

@@ -113,10 +113,7 @@ export class ChunkRequests {
    * may have died.
    */
   lacksAnswer() {
-    return (
-      this.session.revision > this.session.store.revision &&
-      performance.now() - this.session.taken_ms > ASK_AGAIN_MS
-    );
+    return this.session.awaitsEffect(ASK_AGAIN_MS);
   }
 
   /**

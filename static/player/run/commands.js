@@ -1,13 +1,13 @@
 // Sends the viewer's actions to the run as commands, one at a time.
 //
 // A command takes effect one microsecond after the playhead, and everything after that moment is
-// computed again. So the playhead is held from the click until the new chunk has arrived. If the
-// viewer has already watched a later moment, the command creates a branch instead.
+// computed again. So the playhead is held from the click until the new chunk has arrived, however
+// long that takes. A lost connection ends the hold, and `Session.horizon_us` still hides the old
+// future. If the viewer has already watched a later moment, the command creates a branch instead.
 import { nodeInRole } from "../text/roles.js";
 
 const ROLE_WAIT_US = 30_000_000; // how long a step that needs a leader lets the run look for one
 const SENDING_MS = 400; // a shorter wait for the answer is not mentioned
-const HOLD_MS_MAX = 5000;
 
 export class Commands {
   constructor({ lab, session, clock, playback, viewer, runs, transport, waits }) {
@@ -15,12 +15,13 @@ export class Commands {
     this.busy = false;
     this.mayPrecedeScript = false; // in a figure, where a command otherwise waits for its script
     this.waiting = null; // {step, role, until_us}
-    this.unheard = null; // the revision of the last command, until playback has passed it
+    this.unheard = new Set(); // the seq of each command, until playback has passed it
     viewer.on("jump", () => {
       this.waiting = null;
     });
     viewer.on("passed", (passed) => this.lookFor(...passed));
     session.addEventListener("late", ({ detail }) => this.done(detail));
+    session.addEventListener("switched", () => this.unheard.clear());
   }
 
   /** Carries out a step of the lab. If no node has the role that it needs, it waits for one. */
@@ -79,8 +80,20 @@ export class Commands {
     if (result.ok) {
       this.waits.accepted(result, began_ms);
       this.done(result, branch);
-    } else answer(result.text, result.code === "unconfirmed" ? "pending" : "refused");
+    } else this.explainFailure(result, answer);
     return result.ok;
+  }
+
+  explainFailure({ code, text }, answer) {
+    if (text) answer(text, code === "unconfirmed" ? "pending" : "refused");
+  }
+
+  /** Sends a command after the earlier ones, and resolves once the playhead can move again. */
+  async enqueue(name, args) {
+    const action = this.lab.actions.find((one) => one.name === name);
+    const { store } = this.session; // a new run has another
+    await this.whenIdle(() => store === this.session.store && this.act(action, args));
+    await this.idle();
   }
 
   /** A figure's script prepares its start, and an earlier command would drop the rest of it. */
@@ -100,39 +113,34 @@ export class Commands {
   }
 
   /** The command is in the log, so what was watched after it no longer counts as seen. */
-  done({ run, at_us, revision, branched }, past = false) {
+  done({ run, seq, at_us, revision, branched }, past = false) {
     const { clock, viewer } = this;
-    this.unheard = revision;
     viewer.emit("accepted");
-    if (this.session.recorded) return this.transport.goToPresent();
+    if (this.session.recorded) {
+      this.unheard.add(seq);
+      return this.transport.goToPresent();
+    }
     viewer.forgetAfter(Math.min(viewer.seen_us, at_us));
     viewer.hush();
     if (branched) this.runs.follow(run, at_us, revision, past);
     if (clock.t_us >= at_us - 1 && clock.t_us < at_us) clock.seek(at_us);
-    this.playback.tellFrom(at_us, revision);
-    return this.holdUntil(revision, at_us);
+    this.unheard.add(seq);
+    this.playback.tellFrom(at_us);
+    return this.holdForEffect();
   }
 
-  /** Holds the playhead until the chunk under it contains the command. */
-  holdUntil(revision, at_us) {
-    const { session } = this;
-    const release = () => {
-      session.removeEventListener("chunks", look);
-      clearInterval(timer);
-      clearInterval(redraw);
+  /** Holds the playhead until the chunk under it knows of every command, or cannot come. */
+  holdForEffect() {
+    const { session, clock, viewer } = this;
+    const { connection } = session;
+    const look = () => {
+      const mayCome = session.connection === connection && !session.isCutOff && !session.noSandbox;
+      if (mayCome && clock.t_us >= (session.readyUntil(clock.t_us) ?? 0)) return;
+      viewer.removeEventListener("invalidate", look);
       this.release();
     };
-    const look = () =>
-      session.store.revision >= revision && session.store.at(at_us) !== null && release();
-    // In the queue the wait is long, and what is loaded does not know of the command.
-    const timer = setInterval(
-      () => (session.queued && session.connection) || release(),
-      HOLD_MS_MAX,
-    );
-    // A paused player draws no frames, but has to say that the command is waiting.
-    const redraw = setInterval(() => this.viewer.invalidate(), SENDING_MS);
-    this.clock.hold();
-    session.addEventListener("chunks", look);
+    clock.hold();
+    viewer.addEventListener("invalidate", look);
     look();
   }
 
@@ -144,19 +152,26 @@ export class Commands {
   }
 
   /** Resolves once no command is on its way. */
-  async idle() {
-    while (this.clock.held)
-      await new Promise((go) => this.viewer.addEventListener("released", go, { once: true }));
+  idle() {
+    return this.whenIdle(() => {});
   }
 
-  /** Announces the viewer's last command once, when playback passes it, if it had an effect. */
+  /** Of several tasks that wait, one that sends a command makes the later ones wait again. */
+  async whenIdle(task) {
+    while (this.clock.held)
+      await new Promise((go) => this.viewer.addEventListener("released", go, { once: true }));
+    return task();
+  }
+
+  /** Announces each of the viewer's commands once, when playback passes it, if it had an effect. */
   lookFor(events, start, end) {
-    const isLast = ({ kind, command }, i) =>
-      i >= start && i < end && kind === "fault" && command === this.unheard;
-    const at = this.unheard === null ? -1 : events.findIndex(isLast);
-    if (at < 0) return;
-    this.unheard = null;
-    if (this.hadEffect(events, at)) this.viewer.emit("acted", events[at]);
+    for (let at = start; at < end; at++)
+      if (events[at].kind === "fault" && this.claim(events[at]) && this.hadEffect(events, at))
+        this.viewer.emit("acted", events[at]);
+  }
+
+  claim({ command }) {
+    return this.unheard.delete(command);
   }
 
   /** The consequences of a command come right after it, at the same moment. */

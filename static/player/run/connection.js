@@ -8,6 +8,7 @@ const BACKOFF_MS_MIN = 400;
 const BACKOFF_MS_MAX = 2_000; // a site that restarts is back within seconds
 const PATIENT_AFTER = 20; // failures in a row, about half a minute: it will take longer
 const PATIENT_MS = 15_000;
+const SILENT_MS_MAX = 30_000; // a socket that owes an answer for so long counts as lost
 const ASLEEP = 4410; // nobody asked for anything for half an hour: connect when somebody does
 const FOR_GOOD = { 4401: "This run belongs to someone else.", 4404: "This run no longer exists." };
 
@@ -36,12 +37,27 @@ export class Connection extends EventTarget {
     socket.onmessage = (message) =>
       socket === this.socket && this.receive(JSON.parse(message.data));
     socket.onclose = (event) => socket === this.socket && this.closed(event.code, event.reason);
+    this.watchSilence();
+  }
+
+  /** A browser can take many minutes to notice that the other end of a socket has gone. */
+  watchSilence() {
+    clearTimeout(this.silence);
+    const isOwed = () =>
+      this.status === "connecting" || (this.status === "live" && this.unanswered.size > 0);
+    if (!isOwed()) return;
+    this.silence = setTimeout(() => {
+      if (!isOwed()) return;
+      this.drop();
+      this.closed();
+    }, SILENT_MS_MAX);
   }
 
   receive(frame) {
     if (frame.kind === "welcome") this.welcomed();
     if (frame.kind === "accepted" || frame.kind === "refused") this.unanswered.delete(frame.id);
     if (frame.kind === "gone") this.end(frame.text);
+    this.watchSilence();
     this.dispatchEvent(new CustomEvent("frame", { detail: frame }));
   }
 
@@ -61,11 +77,8 @@ export class Connection extends EventTarget {
   /** A command is kept until it is answered, over reconnects. */
   command(frame) {
     this.unanswered.set(frame.id, frame);
+    this.watchSilence();
     return this.send(frame);
-  }
-
-  forget(id) {
-    this.unanswered.delete(id);
   }
 
   /** A hole or a `behind`: ask again from the cursor. */
@@ -92,6 +105,7 @@ export class Connection extends EventTarget {
     // never all players at once.
     const longest = code === 1012 ? BACKOFF_MS_MIN : this.patience();
     this.failures += 1;
+    clearTimeout(this.timer);
     this.timer = setTimeout(() => this.connect(), longest * (0.5 + Math.random()));
   }
 

@@ -51,10 +51,14 @@ export const HANDLERS = {
     const branched = frame.run !== session.run;
     session.taken_ms = performance.now();
     session.requests.acted(frame.at_us);
-    if (!branched) session.revision = Math.max(session.revision, frame.revision);
+    if (!branched) {
+      session.revision = Math.max(session.revision, frame.revision);
+      session.accepted.push(frame);
+    }
     session.answer(frame.id, {
       ok: true,
       run: frame.run,
+      seq: frame.seq,
       at_us: frame.at_us,
       revision: frame.revision,
       branched,
@@ -66,8 +70,10 @@ export const HANDLERS = {
   refused(session, frame) {
     if (frame.code === "stale") session.revision = frame.revision;
     if (frame.id) session.answer(frame.id, { ok: false, code: frame.code, text: frame.text });
-    else if (frame.code === "no_sandbox") session.noSandbox = frame.text;
-    else session.emit("notice", { text: frame.text });
+    else if (frame.code === "no_sandbox") {
+      session.noSandbox = frame.text;
+      session.emit("status");
+    } else session.emit("notice", { text: frame.text });
   },
   behind(session) {
     session.connection.helloAgain();

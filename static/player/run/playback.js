@@ -26,15 +26,12 @@ export class Playback {
     this.chunk = null;
     this.position = 0;
     this.t_us = -1;
-    this.untold = null; // {at_us, revision}
+    this.untold = new Set(); // the moments of `tellFrom` that the playhead has not reached
   }
 
-  /**
-   * A command stands at this moment since this revision: what comes from there on has not been
-   * told, wherever the playhead lands in it.
-   */
-  tellFrom(at_us, revision) {
-    this.untold = { at_us, revision };
+  /** What happens from this moment on is told, even if the playhead gets past it by a jump. */
+  tellFrom(at_us) {
+    this.untold.add(at_us);
   }
 
   /** The state at this moment, or the last one known (see `here`) where its chunk is not held. */
@@ -42,8 +39,13 @@ export class Playback {
     const chunk = this.store.at(t_us);
     this.here = chunk !== null;
     if (!chunk) return this.state;
+    const reached = [...this.untold].filter((at_us) => at_us <= t_us);
+    for (const at_us of reached) this.untold.delete(at_us);
     if (this.canContinue(chunk, t_us)) this.forward(chunk, t_us);
-    else this.jump(chunk, t_us);
+    else {
+      this.jump(chunk, t_us);
+      if (reached.length) this.land(chunk, Math.min(...reached));
+    }
     this.t_us = t_us;
     this.state = settle(this.state, t_us);
     return this.state;
@@ -67,9 +69,6 @@ export class Playback {
       this.state = enter(this.state, chunk.keyframe);
     }
     this.applyUpTo(positionAt(chunk.events, t_us));
-    // played past
-    if (this.untold && t_us >= this.untold.at_us && chunk.revision >= this.untold.revision)
-      this.untold = null;
   }
 
   applyUpTo(end) {
@@ -83,13 +82,9 @@ export class Playback {
     this.chunk = chunk;
     this.position = positionAt(chunk.events, t_us);
     this.state = reduceAll(fromKeyframe(chunk.keyframe), chunk.events, 0, this.position);
-    if (this.untold && t_us >= this.untold.at_us && chunk.revision >= this.untold.revision)
-      this.land(chunk);
   }
 
-  land(landed) {
-    const { at_us } = this.untold;
-    this.untold = null;
+  land(landed, at_us) {
     for (
       let chunk = this.store.at(at_us);
       chunk && chunk.index <= landed.index;

@@ -85,7 +85,7 @@ export class RealRuns extends Runs {
   keepUp() {
     const { clock, session, playback } = this;
     // Chunks can be shorter than a frame, and a guide must not miss the events of any.
-    if (playback.here) playback.tellFrom(Math.floor(playback.t_us) + 1, 0);
+    if (playback.here) playback.tellFrom(Math.floor(playback.t_us) + 1);
     if (this.following && clock.playing && session.store.until_us - clock.t_us > LAG_US_MAX)
       clock.seek(session.store.until_us - BEHIND_US);
   }
@@ -172,16 +172,14 @@ export class RealCommands extends Commands {
     const send = () => session.act({ action: action.name, args, at_us: 0 });
     this.last = (this.last ?? Promise.resolve()).then(send);
     const result = await this.last;
-    if (!result.ok) answer(result.text, result.code === "unconfirmed" ? "pending" : "refused");
+    if (!result.ok) this.explainFailure(result, answer);
     return result.ok;
   }
 
   done() {}
 
   /** A guide also follows the actions of a script or a recording. */
-  lookFor(events, start, end) {
-    for (let at = start; at < end; at++)
-      if (events[at].kind === "fault" && this.viewer.engaged && this.hadEffect(events, at))
-        this.viewer.emit("acted", events[at]);
+  claim() {
+    return this.viewer.engaged;
   }
 }

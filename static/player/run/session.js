@@ -10,7 +10,6 @@ import { HANDLERS, NOT_JUDGED } from "./frame_handlers.js";
 import { Store } from "./store.js";
 
 const HELD_MORE = 70; // chunks, at full pace and above
-const ANSWER_MS_MAX = 6000;
 const JUDGE_MS_MAX = 30_000;
 
 export class Session extends EventTarget {
@@ -32,7 +31,9 @@ export class Session extends EventTarget {
   reset() {
     this.store = new Store({ markOf: this.markOf });
     this.revision = 0;
-    this.commands = [];
+    this.commands = []; // the log, as of the last welcome
+    this.accepted = []; // {seq, at_us} of the commands that this connection has added to it
+    this.sending = new Set(); // commands, from the click until the answer
     this.limits = { until_us_max: Infinity, ahead_us_max: Infinity };
     this.rights = { act: true };
     this.parameters = null;
@@ -65,9 +66,40 @@ export class Session extends EventTarget {
     return ["wall_clock", "real"].includes(this.host) && !this.ending && this.rights.act;
   }
 
-  /** Whether the site has accepted a command, and no chunk shows its effect yet. */
-  get awaitsEffect() {
-    return !this.recorded && this.taken_ms < Infinity && this.revision > this.store.revision;
+  /** The commands that the site has neither accepted nor refused. */
+  get unconfirmed() {
+    return [...this.sending, ...(this.connection?.unanswered.values() ?? [])];
+  }
+
+  /** The commands of the log whose moment is loaded, but was computed without them. */
+  get unapplied() {
+    const { revision, until_us } = this.store;
+    if (revision >= this.revision) return [];
+    const log = [...this.commands, ...this.accepted];
+    return log.filter(({ seq, at_us }) => seq > revision && at_us < until_us);
+  }
+
+  /** What is loaded from this moment on may never happen, so it must not be shown. */
+  get horizon_us() {
+    if (this.recorded) return Infinity;
+    return Math.min(...[...this.unconfirmed, ...this.unapplied].map(({ at_us }) => at_us));
+  }
+
+  /** How far the run can be played from this moment (exclusive); null if it is not loaded. */
+  readyUntil(t_us) {
+    const loaded_us = this.store.readyUntil(t_us);
+    return loaded_us === null ? null : Math.min(loaded_us, this.horizon_us);
+  }
+
+  /** Whether a command has been in the log for so long, and no chunk shows its effect yet. */
+  awaitsEffect(for_ms = 0) {
+    if (this.recorded || this.store.revision >= this.revision) return false;
+    if (this.taken_ms === Infinity) return this.unapplied.length > 0; // sent before a reload
+    return performance.now() - this.taken_ms >= for_ms;
+  }
+
+  get isCutOff() {
+    return this.status === "offline" || this.status === "gone";
   }
 
   /** Why the viewer cannot act in this run; "" if they can. */
@@ -107,8 +139,9 @@ export class Session extends EventTarget {
    * `at_us` asks for one moment first.
    */
   open(run, { url = this.place.address(run), at_us = null } = {}) {
-    this.connection?.close();
+    this.close();
     this.run = run;
+    this.accepted = [];
     this.welcomed = deferred();
     this.greeted = false;
     this.requests = new ChunkRequests(this);
@@ -118,6 +151,7 @@ export class Session extends EventTarget {
     this.connection.addEventListener("frame", (event) => this.receive(event.detail));
     this.connection.addEventListener("status", ({ detail }) => {
       this.goneText = detail.text;
+      if (this.isCutOff) this.answerAll(this.status === "gone" ? GONE : UNCONFIRMED);
       this.emit("status");
     });
     this.emit("switched");
@@ -149,10 +183,20 @@ export class Session extends EventTarget {
   // Commands
 
   /**
-   * Acts at a moment. Always resolves: {ok, code, text, run, at_us, branched}. A stale revision and
-   * a forgotten branch are mended once.
+   * Acts at a moment. Resolves to {ok, code, text, run, seq, at_us, branched} when the site has
+   * answered, the connection is lost, or the player has left the run.
    */
   async act(command) {
+    this.sending.add(command);
+    try {
+      return await this.deliver(command);
+    } finally {
+      this.sending.delete(command);
+    }
+  }
+
+  /** A stale revision and a forgotten branch are mended once. */
+  async deliver(command) {
     const failure = await this.connected();
     if (failure) return failure;
     if (!this.rights.act) return this.actInCopy(command);
@@ -169,6 +213,7 @@ export class Session extends EventTarget {
   async actInCopy(command) {
     try {
       const { run, revision } = await this.place.copy(this.run, { at_us: command.at_us });
+      if (!this.sending.has(command)) return ABANDONED;
       this.follow(run, command.at_us, revision);
     } catch (error) {
       return { ok: false, code: "failed", text: error.message };
@@ -189,25 +234,23 @@ export class Session extends EventTarget {
       args,
       branch: Boolean(branch),
     });
-    const timer = setTimeout(() => this.answer(id, UNCONFIRMED), ANSWER_MS_MAX);
-    return answered.finally(() => clearTimeout(timer));
+    return answered;
   }
 
   /** Waits for a run that listens; gives an answer only where there is none. */
   async connected() {
+    const { store } = this;
     try {
       await this.ensureRun();
     } catch (error) {
       return { ok: false, code: "failed", text: error.message };
     }
-    if (this.status === "gone")
-      return { ok: false, code: "gone", text: "This run is over, so nothing was sent." };
-    if (this.status === "offline") return OFFLINE;
-    if (this.connection?.status === "asleep") this.connection.connect();
-    return Promise.race([
-      this.welcomed.promise.then(() => null),
-      new Promise((resolve) => setTimeout(resolve, ANSWER_MS_MAX, OFFLINE)),
-    ]);
+    if (this.status === "asleep") this.connection.connect();
+    while (this.store === store && this.status === "connecting")
+      await new Promise((go) => this.addEventListener("status", go, { once: true }));
+    if (this.store !== store || !this.connection) return ABANDONED;
+    if (this.status === "gone") return GONE;
+    return this.status === "offline" ? OFFLINE : null;
   }
 
   /**
@@ -231,7 +274,11 @@ export class Session extends EventTarget {
     const resolve = this.answers.get(id);
     this.answers.delete(id);
     if (resolve) resolve(answer);
-    else if (answer.ok) this.emit("late", answer);
+    else this.emit(answer.ok ? "late" : "notice", answer);
+  }
+
+  answerAll(answer) {
+    for (const id of this.answers.keys()) this.answer(id, answer);
   }
 
   /** A command made a branch: go there, keeping what both runs share. */
@@ -273,9 +320,14 @@ export class Session extends EventTarget {
   close() {
     this.connection?.close();
     this.connection = null;
+    this.answerAll(ABANDONED);
+    this.emit("status");
   }
 }
 
+// The viewer has chosen another run, and needs no word about this one.
+const ABANDONED = { ok: false, code: "abandoned", text: "" };
+const GONE = { ok: false, code: "gone", text: "This run is over, so nothing was done." };
 const OFFLINE = {
   ok: false,
   code: "offline",
@@ -285,7 +337,7 @@ const UNCONFIRMED = {
   ok: false,
   code: "unconfirmed",
   text:
-    "The server has not confirmed this yet. " +
+    "The connection was lost before the site confirmed your action. " +
     "Your browser sends it again when the connection is back.",
 };
 

@@ -26,8 +26,7 @@ export class Status {
     if (session.status === "offline") return offline(session, clock);
     if (session.queued) return session.host === "real" ? noCluster(session, runs) : queued(session);
     if (session.noSandbox) return noSandbox(session, runs);
-    if (session.awaitsEffect && performance.now() - session.taken_ms > SLOW_MS)
-      return { line: ACTION_WAITS };
+    if (session.awaitsEffect(SLOW_MS)) return { line: ACTION_WAITS };
     if (session.finished(clock.t_us) && !clock.playing)
       return { line: session.recorded ? RECORDING_END : RUN_END };
     return this.waiting();
@@ -37,7 +36,7 @@ export class Status {
   waiting() {
     const { session, playback, clock } = this;
     const poster = !session.run && !session.creating;
-    if (poster || (playback.here && !clock.waiting)) {
+    if (poster || (playback.here && !clock.waiting && !session.unconfirmed.length)) {
       this.missing_ms = null;
       return null;
     }
@@ -49,8 +48,9 @@ export class Status {
   }
 }
 
-function whatIsMissing({ creating, busy }) {
+function whatIsMissing({ creating, busy, unconfirmed }) {
   if (creating) return "Starting…";
+  if (unconfirmed.length) return "Waiting for the site to confirm your action…";
   if (busy) return "The site is busy. The lab will continue in a moment.";
   return "Loading…";
 }
@@ -71,7 +71,7 @@ function queued(session) {
   const text =
     `The labs are full. ${describePlace(session.queued)} ` +
     "Keep this page open: the lab continues automatically.";
-  return { banner: { kind: "offline", text }, line: session.awaitsEffect ? ACTION_WAITS : "" };
+  return { banner: { kind: "offline", text }, line: session.awaitsEffect() ? ACTION_WAITS : "" };
 }
 
 function noCluster(session, runs) {
@@ -87,15 +87,16 @@ function noSandbox(session, runs) {
 }
 
 function offline(session, clock) {
-  const ready_us = session.store.readyUntil(clock.t_us);
+  const ready_us = session.readyUntil(clock.t_us);
   const have =
     ready_us === null
       ? "This moment is not loaded yet. You can still replay what is loaded."
       : `You can still play the run up to ${seconds(ready_us)}.`;
+  const then = session.horizon_us < Infinity ? ", and then shows what your action did" : "";
   return {
     banner: {
       kind: "offline",
-      text: `You are offline. ${have} The lab reconnects by itself.`,
+      text: `You are offline. ${have} The lab reconnects by itself${then}.`,
       button: ["Connect now", () => session.connection.retryNow()],
     },
   };

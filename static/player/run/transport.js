@@ -116,7 +116,10 @@ export class Transport {
   step(direction) {
     const { clock, members } = this;
     clock.pause();
-    const found = members.map(({ session }) => session.store.neighbour(clock.t_us, direction));
+    const found = members.map(({ session }) => {
+      const t_us = session.store.neighbour(clock.t_us, direction);
+      return t_us < session.horizon_us ? t_us : null;
+    });
     const next_us = nearest(direction, found);
     if (next_us === null)
       return this.viewer.tell(
@@ -146,7 +149,7 @@ export class Transport {
     const marks = this.members.map(({ session }) =>
       session
         .marks()
-        .filter(fits)
+        .filter((mark) => fits(mark) && mark.t_us < session.horizon_us)
         .at(direction > 0 ? 0 : -1),
     );
     const moments = marks.map((mark) => mark?.t_us ?? null);

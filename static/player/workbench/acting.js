@@ -49,8 +49,8 @@ export class Acting {
 
   /** Resolves to whether the command was accepted. */
   async takeStep(step) {
-    if (!this.session.queued) await this.commands.idle();
-    return !this.refuse(step, step.title) && this.commands.step(step);
+    const take = () => !this.refuse(step, step.title) && this.commands.step(step);
+    return this.session.queued ? take() : this.commands.whenIdle(take);
   }
 
   /** From the picture of free play, which plays on to show the result. */
@@ -78,10 +78,8 @@ export class Acting {
   }
 
   /** Resolves once the run can take the next command. */
-  async send(name, args) {
-    const action = this.lab.actions.find((one) => one.name === name);
-    await this.commands.idle();
-    if (await this.commands.act(action, args)) await this.commands.idle();
+  send(name, args) {
+    return this.commands.enqueue(name, args);
   }
 
   ask(action, args) {
