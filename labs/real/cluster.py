@@ -14,6 +14,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -145,6 +146,7 @@ class Cluster(Journal):
 
     async def _run(self) -> None:
         template = await self._install()
+        self._report_stage("servers")
         try:
             async with asyncio.timeout(limits.START_S):
                 await self._start_servers(template)
@@ -169,13 +171,21 @@ class Cluster(Journal):
                 found = await asyncio.to_thread(programs.find, program)
                 if found is None:
                     self.report(self.servers[0], "fetching", program=program.title)
-                self.installed[program] = found or await programs.fetch(program)
+                    report = partial(self._report_stage, program=program.title)
+                    found = await programs.fetch(program, report)
+                self.installed[program] = found
             if (template := self.lab.template) is None:
                 return None
             installed = self.installed[template.program]
+            self._report_stage("data")
             return await asyncio.to_thread(programs.built, template, installed)
         except OSError as error:
             raise ClusterError(f"The programs cannot be installed: {error.strerror}.") from error
+
+    def _report_stage(self, stage: str, done: int = 0, total: int = 0, program: str = "") -> None:
+        self.report(
+            self.servers[0], "starting", stage=stage, done=done, total=total, program=program
+        )
 
     async def _start_servers(self, template: Path | None) -> None:
         for id in self.servers:

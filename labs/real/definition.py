@@ -27,6 +27,7 @@ NOTES: dict[str, dict[str, Any]] = {
     # These have panels of their own.
     **{name: {"quiet": True} for name in ("log", "configured", "typed", "printed", "answered")},
     "detached": {"quiet": True},
+    "starting": {"quiet": True},
 }
 
 

@@ -10,7 +10,9 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -71,15 +73,19 @@ def find(program: Program) -> Installed | None:
     return _installed(program, Path(on_path).resolve(), None) if on_path else None
 
 
-async def fetch(program: Program) -> Installed:
+async def fetch(program: Program, report: conda_forge.Report = lambda *_: None) -> Installed:
     """Raises ClusterError."""
     folder = downloads.writable_home() / f"{program.package}-{program.version}"
     arguments = ["-P", conda_forge.__file__, f"{program.package} {program.version}.*", str(folder)]
     child = await asyncio.create_subprocess_exec(
-        sys.executable, *arguments, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+        sys.executable, *arguments, "--progress", stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
     )
+    assert child.stdout is not None
     try:
-        await asyncio.wait([asyncio.ensure_future(child.wait())], timeout=limits.FETCH_S)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(limits.FETCH_S):
+                await _follow_progress(child.stdout, report)
+                await child.wait()
     finally:
         if child.returncode is None:
             child.kill()
@@ -89,6 +95,16 @@ async def fetch(program: Program) -> Installed:
         f"This machine has no {program.title} {program.version}, and it could not be downloaded "
         "from conda-forge."
     )
+
+
+async def _follow_progress(lines: asyncio.StreamReader, report: conda_forge.Report) -> None:
+    """Reports each new stage, and its progress once in a chunk."""
+    last_stage, last_s = "", 0.0
+    async for line in lines:
+        stage, done, total = line.decode().split()
+        if stage != last_stage or time.monotonic() - last_s > limits.CHUNK_S:
+            last_stage, last_s = stage, time.monotonic()
+            report(stage, int(done), int(total))
 
 
 @cache

@@ -39,7 +39,8 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
     page.on("pageerror", lambda error: errors.append(str(error)))
     page.on("console", lambda said: said.type == "error" and errors.append(said.text))
     length_s = open_recording(page, served, slug, figure.name)
-    assert player(page, "p.clock.t_us") == 0, "The recording does not wait for the reader."
+    ready_us = player(page, "p.session.store.events().find((e) => e.name === 'healthy').t_us")
+    assert player(page, "p.clock.t_us") == ready_us, "It should wait with its servers running."
     assert (
         page.locator(".figure-controls > :not(.figure-buttons), .figure-buttons button").count()
         <= CONTROLS_MAX

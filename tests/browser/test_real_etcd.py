@@ -8,7 +8,9 @@ from playwright.sync_api import expect
 
 from labs import tasks
 from labs.models import Run
-from labs.runs import real_queue
+from labs.real import registry
+from labs.real.journal import Journal
+from labs.runs import real_queue, recordings
 from labs.sandbox.jail import Availability
 from tests.course import address_of
 from tests.lab_page import log_in
@@ -112,6 +114,39 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
     press(page, "End and keep the recording")
     expect(page.locator(".real-badge")).to_contain_text("Recording", **PATIENT)
     assert errors == []
+
+
+def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_can_answer(
+    page, live_site, django_user_model, monkeypatch
+):
+    monkeypatch.setattr(real_queue, "status", lambda: Availability("server"))
+    monkeypatch.setattr(tasks.hold_real_cluster, "delay", lambda: None)  # the test is the worker
+    log_in(page, live_site, django_user_model.objects.create_user("alice"))
+    lab, strip = open_guide(page, live_site)
+    line, output = lab.get_by_label("Command for Console"), lab.locator(".console-output")
+    press(strip, "Start")
+    expect(lab.locator("lab-run")).to_have_attribute("data-run", re.compile(".+"), **PATIENT)
+    run = Run.objects.get(lab="etcd")
+    journal = Journal(registry.labs()["etcd"], run.parameters)
+    journal.began_ns -= 10 * 10**9
+    with recordings.Recorder(run, 120) as recorder:
+        amount = {"done": 6_000_000, "total": 24_000_000}
+        journal.report("etcd-1", "starting", stage="downloading", program="etcd", **amount)
+        recorder.add(journal.cut_chunk())
+        expect(lab.locator(".real-progress")).to_contain_text("6 of 24 MB", **PATIENT)
+        expect(lab.locator(".real-progress progress")).to_have_js_property("value", 0.25)
+        expect(output).to_contain_text(re.compile(r"put price 20\s*OK"), **PATIENT)
+        expect(lab.locator(".real-badge")).to_contain_text("Recording")
+        expect(line).to_be_disabled()
+        expect(strip).to_have_attribute("data-phase", "watch")  # the reader has put no price
+        expect(lab.get_by_text("you see a recording of an earlier run")).to_be_in_viewport()
+
+        journal.report("etcd-1", "healthy", versions="etcd 3.4")
+        recorder.add(journal.cut_chunk())
+        expect(line).to_be_enabled(**PATIENT)
+        expect(lab.locator(".real-badge")).to_contain_text("Live")
+        expect(lab.locator(".real-progress")).to_be_hidden()
+        expect(output).to_be_empty()
 
 
 def test_in_the_queue_a_student_cannot_act_and_can_leave(

@@ -37,16 +37,18 @@ window.WebSocket = class extends WebSocket {
 WATCH = """void (window.shown = [], p.viewer.on("drawn", ({ t_us, state, store }) => {
   if (store.at(t_us)) shown.push({ t_us, state });
 }))"""
-FIND_UNTRUE = """async (frames) => {
+PAIR_WITH_REPLAY = """async (frames) => {
   const p = document.querySelector("lab-run");
   const store = new p.session.store.constructor();
   for (const frame of frames) store.add(JSON.parse(frame));
   const replay = new p.playback.constructor(store);
+  // A keyframe lists the fields that are None, which no event has to mention.
   const sort = (_, value) =>
-    value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort()) : value;
+    value?.constructor === Object
+      ? Object.fromEntries(Object.entries(value).sort())
+      : (value ?? undefined);
   const write = ({ nodes, links, flight }) => JSON.stringify([nodes, links, flight], sort);
-  const untrue = shown.filter(({ t_us, state }) => write(state) !== write(replay.moveTo(t_us)));
-  return untrue.map(({ t_us }) => t_us);
+  return shown.map(({ t_us, state }) => [t_us, write(state), write(replay.moveTo(t_us))]);
 }"""
 NODES = {"raft": "n2", "sharding": "s2", "caching": "n1"}
 DELAYS = {
@@ -94,7 +96,10 @@ def check_against_replay(page, slug):
     end_us = player(page, "p.clock.t_us")
     while engine.frontier_us <= end_us:
         frames.append(engine.next_chunk(log).frame(len(log)).decode())
-    assert page.evaluate(FIND_UNTRUE, frames) == []
+    moments = page.evaluate(PAIR_WITH_REPLAY, frames)
+    assert moments[0][0] < log[-1].at_us < moments[-1][0]
+    for t_us, shown, replayed in moments:
+        assert shown == replayed, f"at {t_us} µs"
     assert player(page, f"p.viewer.now.state.nodes.{NODES[slug]}.status") == "up"
 
 

@@ -170,6 +170,23 @@ def test_a_program_that_cannot_be_downloaded_ends_the_run_with_the_reason(tmp_pa
     assert command.conclude(played.cluster) == command.UNKNOWN
 
 
+def test_a_download_reports_each_stage_but_not_every_block(tmp_path, monkeypatch):
+    (tmp_path / "downloads.py").write_text(
+        f"import runpy; script = runpy.run_path({programs.conda_forge.__file__!r})\n"
+        "progress = script['InstallProgress']([600, 400], script['print_progress'])\n"
+        "first, second = (progress.on_download_start(entry) for entry in (0, 1))\n"
+        "progress.on_download_progress(first, 600, 600)\n"
+        "for size in range(401): progress.on_download_progress(second, size, 400)\n"
+    )
+    monkeypatch.setattr(programs.conda_forge, "__file__", str(tmp_path / "downloads.py"))
+    monkeypatch.setattr(programs, "find", lambda program: None)
+    notes = run(command.play(LAB, "election")).cluster.history
+    stages = [tuple(note.fields.values()) for note in notes if note.name == "starting"]
+    assert stages[0] == ("downloading", 600, 1000, "etcd")
+    assert stages[-1] == ("installing", 0, 2, "etcd")
+    assert len(stages) < 100
+
+
 class Chatty(System):
     """Its servers print their help text, again and again."""
 

@@ -74,8 +74,8 @@ export function consolesPanel(parts) {
 }
 
 class Console {
-  constructor(spec, { lab, figure, session, viewer, commands }, choose) {
-    Object.assign(this, { spec, lab, session, viewer, commands, choose });
+  constructor(spec, { lab, figure, viewer, runs, commands }, choose) {
+    Object.assign(this, { spec, lab, viewer, runs, commands, choose });
     const isOwn = ({ kind, name, fields }) =>
       kind === "note" && NOTES.includes(name) && fields.console === spec.name;
     this.notes = new EventList(isOwn);
@@ -158,14 +158,16 @@ class Console {
 
   update({ store, state, known_us }) {
     const notes = this.notes.upTo(store, known_us);
-    const { takesCommands, queued } = this.session;
-    if (notes !== this.shown || takesCommands !== this.isLive) {
-      Object.assign(this, { shown: notes, isLive: takesCommands });
-      this.showActivity(takesCommands ? notes : []);
+    const { isReady, isStarting } = this.runs;
+    if (notes !== this.shown || isReady !== this.isLive) {
+      Object.assign(this, { shown: notes, isLive: isReady });
+      this.input.disabled = this.run.disabled = !isReady;
+      this.showActivity(isReady ? notes : []);
       this.output.show(notes);
-      if (!takesCommands && notes.length) this.choose(this);
+      if (!isReady && !isStarting && notes.length) this.choose(this);
     }
-    const hint = takesCommands && !queued ? "Type a command" : "You can only watch";
+    const whyNot = isStarting ? "Not ready yet" : "You can only watch";
+    const hint = isReady ? "Type a command" : whyNot;
     if (this.input.placeholder !== hint) this.input.placeholder = hint;
     this.showServers(state);
   }

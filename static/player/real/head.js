@@ -7,7 +7,7 @@ import { EventList } from "./event_list.js";
 const WARN_S = 60; // before an idle cluster stops
 const WARN_MIN = 5; // before a cluster has used up its time
 const TROUBLE_US = 8_000_000;
-const TOLD = ["fetching", "healthy", "trouble"];
+const TOLD = ["healthy", "trouble"];
 
 export class Head {
   constructor({ lab, page, session, viewer, runs, commands }, status) {
@@ -22,6 +22,7 @@ export class Head {
       // It appears where the start button was, so the second click of a double click is ignored.
       end: button("End and keep the recording", ({ detail }) => detail < 2 && runs.end()),
       leave: button("Leave the queue", ({ detail }) => detail < 2 && runs.leaveQueue()),
+      cancel: button("Cancel", ({ detail }) => detail < 2 && runs.leaveQueue()),
       link: button("Copy link for staff", () => this.copyLink()),
       start: button("Start a real cluster", () => this.start(), "primary"),
     };
@@ -29,17 +30,23 @@ export class Head {
     this.element = el("div", { class: "real-head" }, this.badge, status, this.bar, this.words);
   }
 
-  /** `isUntouched`: a guide waits for its first click, which starts the cluster. */
-  update({ store, playing }, { isUntouched, isGuided, isCompact }) {
+  /**
+   * `isUntouched`: a guide waits for its first click, which starts the cluster. `showsRecording`:
+   * the picture is the shipped recording's, because the cluster is not ready.
+   */
+  update({ store, playing }, { isUntouched, isGuided, isCompact, showsRecording }) {
     const { session, page, runs } = this;
     const events = this.told.upTo(store, Infinity);
     const healthy = events.find(({ name }) => name === "healthy");
-    const acts = session.takesCommands && !session.queued;
+    const acts = runs.isReady;
+    const isStarting = runs.isStarting && !session.queued;
     const used_us = events.findLast((one) => one.kind === "fault" || one === healthy)?.t_us;
     const idle_s = healthy ? this.lab.real.idle_s - (store.until_us - used_us) / 1e6 : Infinity;
     const isLive = session.creating || (session.run && !session.ending);
     const system = (!isCompact && healthy?.fields.versions) || this.lab.real.system;
-    const state = session.queued ? "Queued" : isLive ? "Live" : "Recording";
+    let state = isStarting ? "Starting" : "Live";
+    if (!isLive || showsRecording) state = "Recording";
+    if (session.queued) state = "Queued";
     const isOffer = isUntouched && !page.whyNot;
     const sharesRow = isCompact && !isLive && !isUntouched; // with the button that plays it
     const badge = sharesRow ? state : `${state}: ${system}`;
@@ -48,13 +55,15 @@ export class Head {
     const recorded = this.recordedWords(isUntouched);
     const left_min = Math.ceil((this.lab.real.run_s - store.until_us / 1e6) / 60);
     const left = isCompact && left_min > WARN_MIN ? "" : `${left_min} min left`;
-    setText(this.words, isLive ? this.liveWords(store, events, idle_s) || left : recorded);
+    if (runs.isStarting) setText(this.words, session.queued ? "Waiting for a free cluster…" : "");
+    else setText(this.words, isLive ? this.liveWords(store, events, idle_s) || left : recorded);
     const isLed = isCompact && isGuided; // no button may compete with the guide's
     const shown = {
       live: acts && !isLed && !(playing && runs.following),
       keep: acts && idle_s < WARN_S,
       end: acts && !isLed,
       leave: Boolean(session.queued),
+      cancel: isStarting && session.takesCommands,
       link: Boolean(session.ending) && !isCompact && session.rights.act,
       start: !isLive && !isUntouched && !page.whyNot && session.rights.act,
     };
@@ -63,8 +72,7 @@ export class Head {
 
   liveWords({ until_us }, events, idle_s) {
     const last = events.findLast(({ kind }) => kind === "note");
-    if (!last) return this.session.queued ? "Waiting for a free cluster…" : "Starting the servers…";
-    if (last.name === "fetching" || (last.name === "trouble" && until_us - last.t_us < TROUBLE_US))
+    if (last?.name === "trouble" && until_us - last.t_us < TROUBLE_US)
       return sentence(last, this.lab);
     if (idle_s < WARN_S) return "The cluster stops within a minute unless you use it.";
     return "";

@@ -11,6 +11,7 @@ import { consolesPanel } from "./console.js";
 import { Head } from "./head.js";
 import { configurationPanel, historyPanel, logsPanel, messagesPanel } from "./records.js";
 import { Selection } from "./selection.js";
+import { StartupProgress, WaitingRecording } from "./startup.js";
 
 const PANELS = {
   Console: consolesPanel,
@@ -27,6 +28,7 @@ export class RealView extends Figure {
     Object.assign(this, { host, session });
     this.task = this.element.querySelector(".figure-task");
     this.head = new Head(parts, this.status);
+    this.progress = new StartupProgress();
     this.selection = new Selection(parts, (id) => this.consoles?.pointAt(id));
     this.challenges = new Challenges(parts);
     this.timeline = new Timeline(transport);
@@ -60,6 +62,7 @@ export class RealView extends Figure {
     this.element.replaceChildren(
       this.task,
       part(".notices"),
+      this.progress.element,
       el(
         "div",
         { class: isWide ? "real-body wide-consoles" : "real-body" },
@@ -126,14 +129,20 @@ export class RealView extends Figure {
     // The head says when a cluster is starting or has ended.
     const { banner } = moment.status ?? {};
     const shown = { ...moment, status: banner?.kind === "busy" ? null : { banner } };
-    super.draw(shown);
+    const recorded = this.playWhileStarting(shown);
+    if (recorded) this.drawRecording(recorded);
+    else super.draw(shown);
     moment.verdict = shown.verdict; // for guides
     const isGuided = Boolean(this.host.querySelector(".guide-strip:not([hidden])"));
     const isRecording = !session.run && !session.creating;
-    const isUntouched = isGuided && isRecording && !moment.playing && moment.t_us === 0;
+    const isUntouched = isGuided && isRecording && !moment.playing && moment.t_us <= runs.heldAt;
     this.element.classList.toggle("untouched", isUntouched);
     this.element.classList.toggle("recorded", isRecording);
-    this.head.update(moment, { isUntouched, isGuided, isCompact: this.isCompact });
+    this.element.classList.toggle("starting", runs.isStarting);
+    this.controls.element.inert = this.selection.element.inert = runs.isStarting && !session.queued;
+    const showsRecording = Boolean(recorded);
+    this.progress.update(runs, showsRecording);
+    this.head.update(moment, { isUntouched, isGuided, isCompact: this.isCompact, showsRecording });
     setText(this.task, this.taskWords());
     this.timeline.update(moment);
     if (!moment.state) return false;
@@ -146,9 +155,27 @@ export class RealView extends Figure {
     this.again.hidden = isRecording;
     const isInChallenge = this.outcome || (session.run && session.challenge);
     this.element.classList.toggle("in-challenge", Boolean(isInChallenge));
-    this.tabs.panels[this.tabs.shown].update(view);
-    this.showEvidence(moment.state);
+    this.tabs.panels[this.tabs.shown].update(
+      recorded ? { ...recorded, known_us: recorded.t_us } : view,
+    );
+    this.showEvidence(runs.isStarting ? { checks: {} } : moment.state);
     return false;
+  }
+
+  /** A moment of the shipped recording, unless it could give a challenge's solution away. */
+  playWhileStarting(moment) {
+    const { runs, session } = this;
+    const isChallenge = this.outcome || session.place.request.challenge;
+    if (!runs.isStarting || !runs.shipped || isChallenge) this.recording = null;
+    else this.recording ??= new WaitingRecording(runs.shipped, runs.heldAt);
+    return this.recording?.advance(moment);
+  }
+
+  /** It has no status and no moments, because those are about the viewer's cluster. */
+  drawRecording(moment) {
+    this.drawPause(moment.playing ? "Pause" : "Play");
+    this.drawNotices(moment);
+    if (this.width) this.update(moment);
   }
 
   /** While a script acts, the figure's task would describe another experiment. */

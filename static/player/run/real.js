@@ -3,18 +3,28 @@
 // A cluster is expensive, so it starts only when the viewer asks for one. Until then, and where the
 // site cannot run one, the player shows the recording that is shipped with the figure. A cluster
 // never waits for the playhead: commands take effect now, and the playhead follows the recording.
-import { eventsIn } from "../figure/history.js";
 import { ask } from "../page/api.js";
 import { Commands } from "./commands.js";
 import { Runs } from "./runs.js";
+import { Store } from "./store.js";
 
 const BEHIND_US = 350_000; // the playhead follows the recording at this distance
 const LAG_US_MAX = 1_200_000;
+
+/** The moment at which the servers of a recording became ready, or null. */
+function findReady(store) {
+  for (const index of store.order) {
+    const note = store.byIndex(index).events.find(({ name }) => name === "healthy");
+    if (note) return note.t_us;
+  }
+  return null;
+}
 
 export class RealRuns extends Runs {
   following = true; // false once the viewer has gone to another moment
   isPosterHeld = true; // a recording would carry out the reader's task
   hasLeftQueue = false; // for the recording, whose script then acts for the reader
+  shipped = null; // a store with the shipped recording, once it is loaded
 
   constructor(parts) {
     super(parts);
@@ -24,6 +34,22 @@ export class RealRuns extends Runs {
     this.viewer.on("present", () => {
       this.following = true;
     });
+  }
+
+  /** Before this moment of the shipped recording, every server is off. */
+  get heldAt() {
+    return findReady(this.shipped ?? this.session.store) ?? 0;
+  }
+
+  /** Whether the viewer's cluster can answer a command. */
+  get isReady() {
+    return this.session.takesCommands && findReady(this.session.store) !== null;
+  }
+
+  /** Whether a cluster was asked for, and is in the queue or on its way. */
+  get isStarting() {
+    const { creating, run, ending, status, store } = this.session;
+    return Boolean(creating || run) && !ending && status !== "gone" && findReady(store) === null;
   }
 
   begin(at_us) {
@@ -65,10 +91,14 @@ export class RealRuns extends Runs {
     const [first, ...rest] = (await ask(this.page.beginningUrl)) ?? [];
     this.poster ??= first;
     this.later = rest;
+    if (first) {
+      this.shipped = new Store({ markOf: this.session.markOf });
+      for (const frame of [first, ...rest]) this.shipped.add(frame);
+    }
     if (this.session.run || this.session.creating) return;
     const { t_us, playing } = this.clock;
     this.showPoster();
-    this.clock.seek(t_us);
+    if (playing || t_us) this.clock.seek(t_us);
     if (playing) this.clock.play();
     else this.clock.pause();
     this.viewer.invalidate();
@@ -76,8 +106,8 @@ export class RealRuns extends Runs {
 
   atTheEnd(now_ms) {
     const { clock, session, viewer } = this;
+    if (!this.later && (!session.run || (session.takesCommands && this.isStarting))) this.readOn();
     if (session.takesCommands) return this.keepUp();
-    if (!session.run && !session.creating && !this.later) this.readOn();
     if (!session.run && !viewer.engaged) return this.restPoster(now_ms);
     return clock.playing && session.finished(clock.t_us) ? this.stop() : undefined;
   }
@@ -144,26 +174,17 @@ export class RealRuns extends Runs {
 }
 
 export class RealCommands extends Commands {
-  /** A guide would miss a command that the log has before the start of the servers. */
-  async waitForServers() {
-    const { session, viewer } = this;
-    const isHealthy = ({ store }) =>
-      eventsIn(store, "note", 0, store.until_us).some(({ name }) => name === "healthy");
-    while (session.takesCommands && !session.queued && !isHealthy(session))
-      await new Promise((go) => viewer.addEventListener("invalidate", go, { once: true }));
-  }
-
   async act(action, args, answer = (text, kind) => this.viewer.tell(text, kind)) {
     const { session, runs } = this;
-    await this.waitForServers();
+    if (runs.isStarting) {
+      const why = session.queued ? "you are still in the queue" : "its servers are still starting";
+      answer(`Your cluster cannot answer yet, because ${why}.`, "refused");
+      return false;
+    }
     if (!session.takesCommands) {
       if ((runs.page.whyNot || runs.hasLeftQueue) && !session.run) this.transport.play();
       const mayStart = !runs.page.whyNot && session.rights.act;
       answer(`This is a recording.${mayStart ? " Start a cluster to act." : ""}`, "refused");
-      return false;
-    }
-    if (session.queued) {
-      answer("Your cluster has not started yet, because you are still in the queue.", "refused");
       return false;
     }
     this.transport.endReview();

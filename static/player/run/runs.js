@@ -66,6 +66,11 @@ export class Runs {
     return poster && !this.session.run && opens_us >= end_us ? 0 : opens_us;
   }
 
+  /** Where a poster stands that must not play by itself. */
+  get heldAt() {
+    return 0;
+  }
+
   /** `at_us`: where a leader begins. */
   begin(at_us = null) {
     const { page } = this;
@@ -117,7 +122,7 @@ export class Runs {
     }
     for (const chunk of [poster, ...(this.later ?? [])]) this.session.store.add(chunk);
     this.session.revision = poster.revision;
-    this.clock.seek(this.isPosterHeld ? 0 : this.opensAt);
+    this.clock.seek(this.isPosterHeld ? this.heldAt : this.opensAt);
     if (!this.viewer.reduced && !this.isPosterHeld) this.clock.play();
   }
 
@@ -126,7 +131,7 @@ export class Runs {
     if (this.viewer.engaged) return;
     this.isPosterHeld = true;
     this.clock.pause();
-    this.clock.seek(0);
+    this.clock.seek(this.heldAt);
     this.viewer.forgetAfter(0);
     this.viewer.cut();
   }
