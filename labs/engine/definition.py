@@ -325,6 +325,9 @@ class Lab:
     def _check_figures(self) -> None:
         for figure in filter(None, (*self.figures, self.free_play)):
             given = self.scenario(figure.scenario).parameters | figure.parameters
+            for name, values in figure.adjustable.items():
+                for value in values:
+                    self.fill_parameters(given | {name: value})
             for control in figure.controls:
                 for option in control.options:
                     self.fill_parameters(given | option.parameters)

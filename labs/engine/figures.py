@@ -198,6 +198,8 @@ class Figure:
     alt: str  # what the picture shows, for those who cannot see it
     scenario: str = ""  # the lab's first
     parameters: dict[str, Any] = field(default_factory=dict)  # added to those of the scenario
+    # the parameters that the recorder offers first, each with the values that the picture can show
+    adjustable: dict[str, tuple[Any, ...]] = field(default_factory=dict)
     controls: tuple[Control, ...] = ()
     numbers: tuple[Number, ...] = ()
     show: dict[str, Any] = field(default_factory=dict)  # options that the picture's module reads

@@ -89,6 +89,11 @@ def set_up_figure(request: HttpRequest, info: Info, figure: Info, place: str) ->
     problems = [
         f"{problem.what} Expected: {problem.expected}" for problem in wrong_lab(block, info)
     ]
+    offered = list_offered_values(figure)
+    settings = {
+        name: describe_setting(info, name, values[name], offered.get(name), defaults[name])
+        for name in defaults
+    }
     problems = problems or check_parameter_combination(info, figure, block)
     lists = {"controls": view.controls, "numbers": view.numbers}
     options = {kind: ", ".join(names) for kind, names in lists.items() if names is not None}
@@ -98,14 +103,8 @@ def set_up_figure(request: HttpRequest, info: Info, figure: Info, place: str) ->
         "controls": list_choices(info, figure, "controls", view.controls),
         "numbers": list_choices(info, figure, "numbers", view.numbers),
         "most": {"controls": CONTROLS_MAX, "numbers": NUMBERS_MAX, "steps": guides.STEPS_MAX},
-        "parameters": [
-            {
-                **parameter,
-                **vocabulary.describe_parameter(parameter),
-                "value": values[parameter["name"]],
-            }
-            for parameter in info["parameters"]
-        ],
+        "main_settings": [settings[name] for name in offered],
+        "other_settings": [settings[name] for name in settings if name not in offered],
         "problems": problems,
         "player": None if problems else embeds.render_player(block, request, place),
         "recorder": {
@@ -115,6 +114,34 @@ def set_up_figure(request: HttpRequest, info: Info, figure: Info, place: str) ->
             "script_max": SCRIPT_MAX,
         },
     }
+
+
+def list_offered_values(figure: Info) -> dict[str, list[Any]]:
+    """Returns the settings that matter in a figure, with the values that its picture can show:
+    those that it declares, and the positions of its controls.
+    """
+    offered = {name: list(values) for name, values in figure["adjustable"].items()}
+    for control in figure["controls"]:
+        for option in control["options"]:
+            if len(option["parameters"]) == 1:  # several may make sense only together
+                [(name, value)] = option["parameters"].items()
+                offered.setdefault(name, []).append(value)
+    return offered
+
+
+def describe_setting(
+    info: Info, name: str, value: str, offered: list[Any] | None, default: str
+) -> dict[str, Any]:
+    """Returns a field of the form, which takes any number unless it has `options`."""
+    parameter = next(parameter for parameter in info["parameters"] if parameter["name"] == name)
+    allowed = offered or ((True, False) if parameter["type"] == "bool" else parameter["choices"])
+    choices = dict.fromkeys([*map(format_value, allowed), default, value] if allowed else [])
+    labels = {**info["labels"], **parameter["labels"], "true": "On", "false": "Off"}
+    options = [
+        (choice, labels.get(choice) or f"{choice} {parameter['unit']}".strip())
+        for choice in choices
+    ]
+    return {**parameter, "value": value, "options": options}
 
 
 def check_parameter_combination(info: Info, figure: Info, block: LabBlock) -> list[str]:
@@ -134,10 +161,11 @@ def format_default_values(info: Info, figure: Info) -> dict[str, str]:
     )
     defaults = {parameter["name"]: parameter["default"] for parameter in info["parameters"]}
     values = defaults | scenario["parameters"] | figure["parameters"]
-    return {
-        name: str(value).lower() if isinstance(value, bool) else str(value)
-        for name, value in values.items()
-    }
+    return {name: format_value(value) for name, value in values.items()}
+
+
+def format_value(value: Any) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def read_selection(query: QueryDict, figure: Info, kind: str) -> tuple[str, ...] | None:
@@ -149,18 +177,19 @@ def read_selection(query: QueryDict, figure: Info, kind: str) -> tuple[str, ...]
 
 def list_choices(
     info: Info, figure: Info, kind: str, names: tuple[str, ...] | None
-) -> list[dict[str, Any]]:
-    """Lists the figure's own controls or numbers, and then those of the lab's other figures."""
+) -> dict[str, list[dict[str, Any]]]:
+    """Lists the controls or numbers that are the figure's own or were added to it, and apart from
+    them those of the lab's other figures.
+    """
     own = {item["name"]: item for item in figure[kind]}
     borrowed = {item["name"]: item for other in info["figures"] for item in other[kind]}
-    return [
-        {
-            "name": name,
-            "label": item["label"] or ", ".join(option["label"] for option in item["options"]),
-            "checked": name in (own if names is None else names),
-        }
-        for name, item in (own | borrowed | own).items()
-    ]
+    choices: dict[str, list[dict[str, Any]]] = {"chosen": [], "others": []}
+    for name, item in (own | borrowed | own).items():
+        label = item["label"] or ", ".join(option["label"] for option in item["options"])
+        is_checked = name in (own if names is None else names)
+        choice = {"kind": kind, "name": name, "label": label, "checked": is_checked}
+        choices["chosen" if is_checked or name in own else "others"].append(choice)
+    return choices
 
 
 @require_POST

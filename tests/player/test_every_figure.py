@@ -10,7 +10,7 @@ from labs import catalog
 from tests.lab_page import player
 from tests.player.figure_page import look_at, overlaps
 from tests.player.readers import BrowserReader
-from tests.tiers import covering
+from tests.tiers import covering, sample
 
 pytestmark = pytest.mark.slow
 
@@ -21,6 +21,16 @@ FIGURES = [
 ]
 FOR_EACH_PICTURE = covering(FIGURES, lambda slug, figure: {figure["picture"]})
 FOR_EACH_CONTROL = covering(FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]})
+ADJUSTED = {
+    (figure["picture"], name, value): pytest.param(
+        slug,
+        figure | {"parameters": figure["parameters"] | {name: value}},
+        id=f"{slug}-{figure['name']}-{name}-{value}",
+    )
+    for slug, figure in (case.values for case in reversed(FIGURES))
+    for name, values in figure["adjustable"].items()
+    for value in (values[0], values[-1])
+}
 WIDTHS = {1440: 900, 768: 1024, 390: 800}
 
 
@@ -59,3 +69,13 @@ def test_a_picture_is_tidy_at_three_widths(engine_reader, slug, figure):
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_CONTROL)
 def test_a_figure_is_tidy_and_its_controls_are_accepted(stage, slug, figure):
     check_figure(BrowserReader(stage), slug, figure)
+
+
+@pytest.mark.parametrize(("slug", "figure"), sample(ADJUSTED.values()))
+def test_a_picture_can_show_the_extremes_that_the_recorder_offers(
+    engine_reader, slug, figure, request
+):
+    engine_reader.open(slug, figure)
+    player(engine_reader.page, "p.viewer.engage()")
+    engine_reader.advance(3_000_000)
+    look_at_all_widths(engine_reader, request.node.callspec.id)

@@ -6,7 +6,7 @@ from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE, RATE
 from labs.engine.figures import Control, Figure, Number, button, readout, slider
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
-ALT = "Clients send requests to a load balancer, which passes each to one of three servers' queues."
+ALT = "Clients send requests to a load balancer, which passes each to the queue of one server."
 ALGORITHMS = {
     "round-robin": "Round robin",
     "least-connections": "Least connections",
@@ -38,6 +38,7 @@ FIGURES = (
     Figure(
         name="slow-server",
         title="One slow server",
+        adjustable={"servers": (2, 3, 4)},
         task="Make server 1 slower, and find an algorithm that keeps its queue short.",
         picture="balancer",
         alt=ALT,
@@ -49,6 +50,7 @@ FIGURES = (
     Figure(
         name="broken-server",
         title="A server that fails fast",
+        adjustable={"servers": (2, 3, 4)},
         task="Break server 2, so that it answers with errors at once. Who gets the requests now?",
         picture="balancer",
         alt=ALT,

@@ -46,6 +46,7 @@ FIGURES = (
     Figure(
         name="eviction",
         title="Eviction",
+        adjustable={"capacity_kb": (4, 6, 8)},
         task="Find a policy that keeps the hot key in the cache, even during a scan.",
         alt="The entries of a cache in the order of eviction, and the latest hits and misses.",
         scenario="few-keys",
@@ -82,6 +83,7 @@ FIGURES = (
     entries(
         name="write-back",
         title="Write-back",
+        adjustable={"flush_ms": (2000, 5000, 10000)},
         task="Stop the cache while it holds dirty values. What does a journal change?",
         parameters={
             "writes": "write-back",
@@ -99,6 +101,7 @@ FIGURES = (
     Figure(
         name="stampede",
         title="A cache stampede",
+        adjustable={"database_ms": (250, 500, 1000)},
         task="Remove the hot key from the cache. How many queries reach the database?",
         alt=f"{HERD} A chart shows how long each read took.",
         scenario="one-key",

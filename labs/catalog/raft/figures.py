@@ -12,7 +12,8 @@ from labs.engine.figures import Control, Figure, button, buttons, click, option,
 def election(*, parameters: dict[str, Any] | None = None, **fields: Any) -> Figure:
     return Figure(
         picture="election",
-        alt="Five servers in a circle, each with its role, its term and its election timeout.",
+        adjustable=SERVERS | LATENCY,
+        alt="Servers in a circle, each with its role, its term and its election timeout.",
         scenario="steady",
         parameters={"clients": 0} | (parameters or {}),
         numbers=(LEADERS, TERM),
@@ -23,7 +24,12 @@ def election(*, parameters: dict[str, Any] | None = None, **fields: Any) -> Figu
 
 def replication(*, parameters: dict[str, Any] | None = None, **fields: Any) -> Figure:
     """Unless the parameters say otherwise, the client is idle until the reader writes."""
-    usual = {"scenario": "steady", "numbers": (LEADERS, COMMITS), "status": "none"}
+    usual = {
+        "adjustable": SERVERS | LATENCY,
+        "scenario": "steady",
+        "numbers": (LEADERS, COMMITS),
+        "status": "none",
+    }
     return Figure(
         picture="replicated-log",
         alt="A client and a row for each server, with the committed and other entries of its log.",
@@ -37,6 +43,8 @@ def cut_off(label: str, *nodes: str) -> Control:
     return buttons("network", "", cut, option("Repair", "heal"))
 
 
+SERVERS = {"nodes": (3, 5, 7)}
+LATENCY = {"latency_ms": (10, 20, 40)}
 LEADERS = readout("leaders", "Leaders", least=1, most=1)
 TERM = readout("term", "Highest term", source="field", combine="max")
 COMMITS = readout("commits", "Committed entries", source="field", of="commit_index", combine="max")
@@ -98,6 +106,7 @@ FIGURES = (
     ),
     replication(
         name="partition",
+        adjustable={"nodes": (5, 7)} | LATENCY,  # two of three servers would be no minority
         title="A leader in the minority",
         task="Cut off the leader with one follower, and write. What becomes of that entry?",
         parameters={"check_quorum": False},
@@ -121,6 +130,7 @@ FIGURES = (
     ),
     replication(
         name="membership",
+        adjustable=LATENCY,
         title="Changing the members",
         task="Replace a server while the client keeps sending requests.",
         parameters={"nodes": 3, "spares": 1, "think_ms": 200, "reads": "log"},

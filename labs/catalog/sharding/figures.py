@@ -125,6 +125,7 @@ FIGURES = (
     under_load(
         name="hot-key",
         title="A hot key",
+        adjustable={"shards": (4, 5)},
         task="Let most requests ask for one key. How can you relieve its shard?",
         parameters={"rate_per_s": 18, "hot_percent": 70},
         controls=(

@@ -60,7 +60,7 @@ export class Exhibit {
       width,
       pace,
       narrow: width < NARROW,
-      send: (action, args) => this.controls.enqueue({ action, args }),
+      send: (action, args) => this.controls.enqueue({ action, args, operated: scene.operated }),
       isSending: this.controls.sending,
       findControl: (name) => this.controls.findDrawn(name, moment, () => scene.invalidate()),
       clickable: (...target) => this.clickable(moment.state, ...target),
@@ -79,7 +79,12 @@ export class Exhibit {
       return this.scene.target(Object.values(thing).join(" "), area, {
         label: `${option.label || action.title}: ${name}`,
         action: action.name,
-        onclick: () => this.send({ ...option, args: { ...option.args, ...args } }),
+        onclick: () =>
+          this.send({
+            ...option,
+            args: { ...option.args, ...args },
+            operated: this.scene.operated,
+          }),
       });
     }
     return undefined;

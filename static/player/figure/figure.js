@@ -123,11 +123,11 @@ export class Figure extends Exhibit {
 
   /** Carries out an option of a control, and resolves once the playhead can move again. */
   async send(option) {
-    const { action, args, parameters } = option;
+    const { action, args, parameters, operated } = option;
     const { viewer, runs, commands } = this;
     const control = this.figure.controls.find(({ options }) => options.includes(option));
     const label = control?.kind === "buttons" ? option.label : control?.label;
-    viewer.emit("move", { control, label, action, args, value: option.value });
+    viewer.emit("move", { control, label, action, args, value: option.value, operated });
     viewer.engage();
     const isSpoiled = this.isViolated && hasParameters({ parameters });
     if (!action || isSpoiled) {

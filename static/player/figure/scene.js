@@ -20,6 +20,8 @@ export class Scene {
     this.element = el("div", group, this.svg);
     this.overlays = new Map(); // key -> {element}
     this.isLifting = false;
+    /** @type {{label: string, thing?: string} | null} What the reader is operating right now. */
+    this.operated = null;
     this.frame = 0;
     this.repaint = () => {}; // draws the same moment again
     this.loan = null; // {key, holder}: whose focus another control holds
@@ -115,12 +117,19 @@ export class Scene {
     return this.overlays.get(key);
   }
 
+  /** A command that `handle()` sends carries these labels, from which the recorder words a step. */
+  operate(labels, handle) {
+    this.operated = labels;
+    handle();
+    this.operated = null;
+  }
+
   /** A real button over a part of the picture, for the mouse, a finger and the keyboard. */
   target(key, area, { label, action, onclick }) {
     const { element } = this.keep(`target ${key}`, () => ({
       element: el("button", { type: "button", class: "target", "data-target": key }),
     }));
-    element.onclick = onclick;
+    element.onclick = (event) => this.operate({ label }, () => onclick(event));
     setAttribute(element, "title", label);
     setAttribute(element, "aria-label", label);
     setAttribute(element, "data-action", action ?? "");

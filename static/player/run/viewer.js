@@ -9,7 +9,7 @@
 //   "step"        the events at the moment to which the viewer has stepped
 //   "run"         the player shows another run, or has learnt more about this one
 //   "restart"     the run that the viewer was acting in is over
-//   "move"        {control, label, action, args}: the viewer is about to change a figure's run
+//   "move"        {control, label, action, args, operated}: the viewer is about to change a figure
 //   "accepted"    the server has accepted a command
 //   "played"      [events, start, end]: playback went through these events
 //   "passed"      the same, and also for the events that follow a command

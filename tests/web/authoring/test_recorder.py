@@ -47,6 +47,21 @@ def test_a_set_up_that_cannot_be_played_is_explained(ines, chosen, said):
     assert said in page and "<lab-run" not in page
 
 
+@pytest.mark.parametrize(
+    ("figure", "offered"),
+    [
+        ("islands", ["3", "5", "Off", "On"]),
+        ("pre-vote", ["3", "5", "7", "10 ms", "20 ms", "40 ms", "Off", "On"]),
+    ],
+)
+def test_the_settings_that_matter_come_first_with_what_the_picture_can_show(ines, figure, offered):
+    page = ines.get(PAGE, {"lab": "raft", "figure": figure}).text
+    first = page.partition('id="set-up"')[2].partition("</fieldset>")[0]
+    assert "Servers" in first and "checkbox" not in first
+    assert re.findall("<option[^>]*>(.*?)</option>", first) == offered
+    assert page.count('name="set-nodes"') == 1
+
+
 def test_a_thumbnail_is_the_figures_own_player(ines):
     assert 'data-figure="election"' in ines.get("/lessons/figures/raft/election/").text
     for unknown in ("raft/none", "none/election"):

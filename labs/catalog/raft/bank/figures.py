@@ -25,8 +25,9 @@ BANK_FIGURES = (
     define_figure(
         name="timer-race",
         title="The race to lead",
+        adjustable={"nodes": (3, 5)},
         task="Tap the leader to stop it. How short can you make Ana's wait for the next one?",
-        alt="Five servers in a row, each below a column that shows what is left of its election "
+        alt="Servers in a row, each below a column that shows what is left of its election "
         "timeout. Bars compare how long Ana waited for each new leader.",
         controls=(
             slider(
@@ -39,8 +40,9 @@ BANK_FIGURES = (
     define_figure(
         name="held-messages",
         title="You are the network",
+        adjustable={"nodes": (3, 5)},
         task="Deliver or drop each message. How few does Ana's payment need?",
-        alt="Ana and the leader are above four followers with their logs. Messages wait on the "
+        alt="Ana and the leader are above the followers with their logs. Messages wait on the "
         "links between them.",
         numbers=(
             readout("delivered", "Messages delivered for the last payment", drawn=True),
@@ -59,6 +61,7 @@ BANK_FIGURES = (
     define_figure(
         name="stale-log",
         title="A candidate with a stale log",
+        adjustable={"nodes": (5,)},
         task="n5 has the longest log, but has missed Ana's payment. Can you get it elected?",
         alt="Five servers in a row, each with its log below it and its vote above it.",
         controls=(RULES["log_check"].control(label="Voters compare logs").put_in_picture(),),
@@ -78,8 +81,9 @@ BANK_FIGURES = (
     define_figure(
         name="islands",
         title="Two islands, two leaders",
+        adjustable={"nodes": (3, 5), "check_quorum": (False, True)},
         task="Drag servers across, let Ana and Ben pay, and join the islands. Whose payment lasts?",
-        alt="Ana's island is on the left and Ben's on the right. Each of five servers stands on "
+        alt="Ana's island is on the left and Ben's on the right. Each server stands on "
         "one of them, beside its log.",
         numbers=(
             readout("led", "Islands with a leader", drawn=True),

@@ -38,7 +38,7 @@ function showSteps() {
   byId("steps").replaceChildren(...steps.map(item));
   byId("pause").disabled = steps.length >= page.steps_max;
   byId("doing").textContent = acts.length
-    ? `Recorded: ${acts.map(({ words }) => words).join(" ")} Pause when the result shows.`
+    ? `Recorded: ${recording.instruction} Pause when the result shows.`
     : "Use the figure's controls, and pause when there is something to explain.";
 }
 
@@ -51,10 +51,15 @@ addEventListener("beforeunload", (event) => {
 
 // Setting up
 
-byId("set-up").addEventListener("change", ({ target }) => {
+byId("set-up").addEventListener("input", ({ target }) => {
   byId("start").disabled = true;
-  if (target.type === "checkbox") target.form.requestSubmit();
+  byId("apply").hidden = false;
+  target.form.elements["set-up"].value = target.id; // which gets the focus back
+  if (target.type !== "number") target.form.requestSubmit();
 });
+const changed = byId(new URLSearchParams(location.search).get("set-up"));
+changed?.closest("details")?.setAttribute("open", "");
+changed?.focus();
 player.viewer.addEventListener("drawn", () => byId("start").removeAttribute("disabled"), {
   once: true,
 });
@@ -68,11 +73,11 @@ byId("start").onclick = byId("again").onclick = () => {
 // Writing a step
 
 byId("pause").onclick = async () => {
-  await player.commands.idle();
+  await recording.catchUp();
   enter("step");
   outcomes = recording.outcomes();
   const { words, outcome, result } = stepForm.elements;
-  words.value = recording.acts.map((act) => act.words).join(" ") || "Watch what happens.";
+  words.value = recording.instruction || "Watch what happens.";
   outcome.replaceChildren(...outcomes.map((one) => el("option", { value: one.term }, one.words)));
   result.focus();
 };
@@ -114,7 +119,8 @@ async function showUse() {
   byId("insert").disabled = Boolean(use.error);
 }
 
-byId("finish").onclick = () => {
+byId("finish").onclick = async () => {
+  await recording.catchUp();
   if (recording.acts.length && !byId("pause").disabled) return byId("pause").click();
   enter("use");
   return showUse();

@@ -8,8 +8,7 @@ import { positionOf } from "../../../player/figure/controls.js";
 import { numberAt } from "../../../player/figure/numbers.js";
 import { shownBy } from "../../../player/state/events.js";
 import { sentence } from "../../../player/text/descriptions.js";
-import { withNames } from "../../../player/text/labels.js";
-import { nodeInRole } from "../../../player/text/roles.js";
+import { joinInstructions, phraseDrag, phraseLabel } from "./instructions.js";
 
 const RARE = 3; // an event that came more often than this is routine
 const MOVED = 0.2; // a smaller change of a number is noise
@@ -23,12 +22,12 @@ export class Recording {
   /** `player`: the lab's element. `changed()` follows each act. */
   constructor(player, changed) {
     const { lab, figure, viewer, runs } = player;
-    Object.assign(this, { lab, figure, runs, changed });
+    Object.assign(this, { player, lab, figure, runs, changed });
     viewer.on("drawn", (moment) => {
       this.moment = moment;
     });
-    viewer.on("accepted", () => {
-      this.before = { numbers: this.numbers(), roles: this.roles() };
+    viewer.on("move", (move) => {
+      if (move.action) this.moves.push({ ...move, numbers: this.numbers(), roles: this.roles() });
     });
     viewer.on("acted", (event) => this.acted(event));
     viewer.on("passed", (events) => this.passed(...events));
@@ -43,7 +42,23 @@ export class Recording {
     this.changed();
   }
 
+  /** What the instructor has done since the last step, as a request to the reader. */
+  get instruction() {
+    return joinInstructions(this.acts);
+  }
+
+  /** Resolves once every move that the instructor has made is recorded. */
+  async catchUp() {
+    const { player } = this;
+    do {
+      await player.commands.idle();
+      await new Promise(requestAnimationFrame);
+    } while (player.view.controls.sending || player.clock.held);
+    player.draw(performance.now(), player.ready_us);
+  }
+
   newRun() {
+    this.moves = []; // that the run has not shown yet, each with the numbers and roles before it
     this.log = []; // the commands of this run: {t_us, action, args, told}
     this.met = new Set(); // the lab's challenges
     const start = { marks: () => [], settings: this.runs.settings, t_us: 0 };
@@ -64,11 +79,17 @@ export class Recording {
     );
   }
 
-  /** By node. Another run has another leader, so a step names the role. */
+  /** By node. Another run has another leader, so a step names a role that only one node has. */
   roles() {
     const { topology, selectors } = this.lab;
     const named = Object.keys(topology.roles ?? {}).filter((role) => selectors.includes(role));
-    return new Map(named.map((role) => [nodeInRole(this.moment.state, topology, role)?.id, role]));
+    const running = Object.values(this.moment.state.nodes).filter(({ status }) => status === "up");
+    return new Map(
+      named.flatMap((role) => {
+        const holders = running.filter(({ state }) => state[topology.role] === role);
+        return holders.length === 1 ? [[holders[0].id, role]] : [];
+      }),
+    );
   }
 
   // What the instructor does
@@ -82,64 +103,70 @@ export class Recording {
     );
     this.acts = moved.length ? this.acts.filter(({ action }) => !action) : [];
     for (const [control, at] of moved) this.set(control, old.get(control), at);
-    if (!moved.length && this.steps.length) this.acts.push({ words: "Press “Start again”." });
+    if (!moved.length && this.steps.length) this.acts.push({ words: "Press “Start again”" });
     this.changed();
   }
 
   acted(event) {
     const [control, at] = this.controlOf(event);
-    const args = this.argsOf(event, control?.options[at]);
+    const move = this.takeMove(event);
+    const args = this.argsOf(event, control?.options[at], move.roles);
     let told;
     if (this.positions.has(control)) {
       told = this.set(control, this.positions.get(control), at);
       this.positions.set(control, at);
     } else {
-      told = control?.kind === "buttons" ? control.options[at].label : this.click(event, args);
-      const words =
-        control?.kind === "buttons" ? `Press “${told}”.` : `${told} by clicking in the picture.`;
+      const isButton = control?.kind === "buttons" && !move.operated;
+      told = isButton ? control.options[at].label : this.phraseMove(event, move);
+      const words = isButton ? `Press “${told}”` : told;
       this.acts.push({ term: event.name, action: event.name, words });
     }
     const last = this.log.at(-1);
     const isDrag = control?.kind === "slider" && last?.control === control;
     if (isDrag && last.t_us >= (this.steps.at(-1)?.t_us ?? 0)) this.log.pop();
     this.log.push({ t_us: event.t_us, action: event.name, args, told, control });
-    this.watchFrom(event.t_us, this.before.numbers);
+    this.watchFrom(event.t_us, move.numbers);
     this.changed();
   }
 
-  /** [control, index of its option] that sends this command; a picture may also send its own. */
-  controlOf({ name, args }) {
+  /** Whether this option or move sends the command of the event. */
+  sends({ action, args }, event) {
     const isRole = (value) => [value].flat().some((one) => this.lab.selectors.includes(one));
-    const fits = (option) =>
-      option.action === name &&
-      Object.entries(option.args).every(
-        ([key, value]) => String(value) === String(args[key]) || isRole(value),
-      );
+    const agrees = ([key, value]) => String(value) === String(event.args[key]) || isRole(value);
+    return action === event.name && Object.entries(args ?? {}).every(agrees);
+  }
+
+  /** The moves before it were refused, or had no effect. */
+  takeMove(event) {
+    const at = this.moves.findIndex((move) => this.sends(move, event));
+    return this.moves.splice(0, at + 1).at(-1) ?? { numbers: this.numbers(), roles: this.roles() };
+  }
+
+  /** [control, index of its option] that sends this command; a picture may also send its own. */
+  controlOf(event) {
+    const fits = (option) => this.sends(option, event);
     const control = this.figure.controls.find(({ options }) => options.some(fits));
     return [control, control?.options.findIndex(fits)];
   }
 
-  argsOf({ name, args }, option) {
+  argsOf({ name, args }, option, roles) {
     const declared = this.lab.actions.find((action) => action.name === name).args;
     const general = ({ name: key, type }) => {
       const isNode = ["node", "nodes"].includes(type);
-      const byRole = (id) => (isNode && this.before.roles.get(id)) || id;
+      const byRole = (id) => (isNode && roles.get(id)) || id;
       const value = Array.isArray(args[key]) ? args[key].map(byRole) : byRole(args[key]);
       return [key, option?.args[key] ?? value];
     };
     return Object.fromEntries(declared.filter((arg) => arg.name in args).map(general));
   }
 
-  /** "Stop the leader" */
-  click({ name }, args) {
-    const { title, args: declared } = this.lab.actions.find((action) => action.name === name);
-    const nodes = declared
-      .filter(({ type }) => type.startsWith("node"))
-      .flatMap((one) => args[one.name]);
-    const who = nodes.map((id) => (this.lab.selectors.includes(id) ? `the ${id}` : id));
-    const verb = title.replace(/ an? \w+$/, "");
-    const what = nodes.length > 1 ? `${title} between ${who.join(" and ")}` : `${verb} ${who}`;
-    return withNames(this.lab, nodes.length ? what : title);
+  /** "Stop the leader", from the label of what was pressed or dragged in the picture. */
+  phraseMove({ name }, { operated, roles }) {
+    if (!operated) return this.lab.actions.find((action) => action.name === name).title;
+    const { label, thing } = operated;
+    const words = thing ? phraseDrag(thing, label) : phraseLabel(label);
+    const nameRole = (whole, id) => (roles.has(id) ? `the ${roles.get(id)}` : whole);
+    return words.replace(/“.*?”|([\w-]+)(?:, the \w+$)?/g, nameRole);
   }
 
   /** A drag passes several stops, of which the last counts. Gives the act in words. */
@@ -159,7 +186,7 @@ export class Recording {
         from,
         action,
         term: `${name} ${sign}= ${value}`,
-        words: `${told}.`,
+        words: told,
       });
     return told;
   }

@@ -79,7 +79,10 @@ class Draggable {
   release(zone) {
     this.grip = null;
     picked.delete(this.scene);
-    if (zone) this.view.send(zone.action, zone.args ?? {});
+    if (zone) {
+      const labels = { label: zone.label, thing: this.thing.label };
+      this.scene.operate(labels, () => this.view.send(zone.action, zone.args ?? {}));
+    }
     this.element.focus({ preventScroll: true });
     this.scene.invalidate();
   }

@@ -1,0 +1,29 @@
+"""The words that the recorder finds for what an instructor does in a picture."""
+
+import pytest
+
+from tests.lab_page import player, until
+from tests.player.test_quick_actions import CLICK_WITHOUT_FRAMES, open_raft
+
+pytestmark = pytest.mark.slow
+
+RECORD = """async () => {
+  const { Recording } = await import("/static/js/editor/recorder/recording.js");
+  const p = document.querySelector("lab-run");
+  window.recording = new Recording(p, () => {});
+  p.viewer.invalidate();
+}"""
+
+
+def test_quick_clicks_become_the_words_of_their_controls(stage):
+    page = open_raft(stage, "islands")
+    page.evaluate(RECORD)
+    until(page, "recording.moment")
+    targets = ["server n5", "server n4", "pay Ana", "pay Ben", "islands"]
+    page.evaluate(CLICK_WITHOUT_FRAMES, [f"[data-target='{target}']" for target in targets])
+    player(page, "recording.catchUp()")
+    assert player(page, "recording.instruction") == (
+        "Move n5 and n4 to Ben’s island. Let Ana and Ben pay. Join the islands."
+    )
+    terms = player(page, "recording.acts.map(({ term }) => term)")
+    assert terms == ["move_server", "move_server", "pay", "pay", "heal"]
