@@ -81,12 +81,20 @@ def restart_node(page, slug):
 
 
 def pass_ten_seconds(page):
-    page.clock.fast_forward(10_000)
+    """The page's time then stands still, so that a slow machine adds none to the delay."""
+    page.clock.pause_at(page.evaluate("() => Date.now()") / 1000 + 10)
+    for _ in range(4):
+        draw_next_frame(page)
+
+
+def draw_next_frame(page):
     count = page.evaluate("() => shown.length")
-    until(page, f"shown.length > {count + 5}")
+    page.clock.fast_forward(400)
+    assert page.evaluate("() => shown.length") > count
 
 
 def check_against_replay(page, slug):
+    page.clock.resume()
     until(page, "p.playback.here && p.viewer.now.t_us > 3.5e6")
     player(page, "p.transport.pause()")
     run = Run.objects.get()
@@ -121,10 +129,10 @@ def test_with_late_replies_every_frame_is_in_the_stored_run(page, live_site, ali
     restart_node(page, slug)
     until(page, "network.held.length")
     pass_ten_seconds(page)
-    pass_ten_seconds(page)
+    page.clock.fast_forward(7_000)  # after which "Sending…" has given way
     expect(page.locator(".say .line")).to_contain_text(message)
     player(page, "p.transport.jump(3e6)")
-    until(page, "p.viewer.jumped === false")
+    draw_next_frame(page)
     page.evaluate("() => network.deliver()")
     check_against_replay(page, slug)
 
