@@ -19,8 +19,8 @@ from django_htmx.http import HttpResponseClientRedirect
 from academy.accounts.middleware import OPEN_IN_EXAMS, View
 from academy.accounts.redirects import is_from_script
 from academy.exercises.models import Submission
+from academy.quizzes.attempts import devices
 from academy.quizzes.models import Attempt, AttemptItem
-from academy.quizzes.rooms import devices
 from academy.quizzes.rooms.writers import Writing, find_writing
 from academy.studio.models import Design
 from labs.models import Run
@@ -41,7 +41,7 @@ def hold_writers(get_response: View) -> View:
         writing = request.__dict__["writing"] = find_writing(request.user) if has_session else None
         if writing and not is_open(request, writing):
             return send_to_exam(request, writing)
-        with devices.recognise(request):
+        with devices.recognise(request.COOKIES):
             return devices.send_cookie(request, get_response(request))
 
     return middleware

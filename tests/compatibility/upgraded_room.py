@@ -10,7 +10,7 @@ from academy.classes.models import SchoolClass
 from academy.gradebook import consistency
 from academy.help_requests.models import HelpRequest
 from academy.quiz_management import releases
-from academy.quizzes.attempts import lifecycle
+from academy.quizzes.attempts import devices, lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.regrades import modes
@@ -77,12 +77,12 @@ def finish_room():
         text = open_device(cleo, device).get(f"/attempts/{hers.pk}/", follow=True).text
         assert ('value="quorum"' in text) == (device == "laptop"), device
     fields = {"class": room.school_class_id, "code": ""}
-    client_of(dora).post(f"/quizzes/{room.quiz.name}/begin/", fields)
-    found = {
-        "events": [f"{event.user.username} {event.kind}" for event in room.room_events.all()],
-        "cleo": submit_drafts(hers),
-        "dora": points(finish(dora.attempts.get(quiz=room.quiz), votes="b")),
-    }
+    reply = client_of(dora).post(f"/quizzes/{room.quiz.name}/begin/", fields)
+    found = {"events": [f"{event.user.username} {event.kind}" for event in room.room_events.all()]}
+    with devices.recognise({devices.COOKIE: "cleolaptop"}):
+        found["cleo"] = submit_drafts(hers)
+    with devices.recognise(reply.wsgi_request.COOKIES):
+        found["dora"] = points(finish(dora.attempts.get(quiz=room.quiz), votes="b"))
     mark = f"{CLASS}marks/{room.column.pk}/"
     assert "It was hard." not in client_of(user("bob")).get(mark).text
     releases.release(room, shown=True)

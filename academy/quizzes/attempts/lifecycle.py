@@ -10,7 +10,6 @@ from __future__ import annotations
 import uuid
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -19,7 +18,7 @@ from django.db.models import BigIntegerField, Exists, F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.quizzes.attempts import papers, question_selection, tries
+from academy.quizzes.attempts import aside, devices, papers, question_selection, tries
 from academy.quizzes.attempts.answer_log import (
     LOGGED_DRAFTS_MAX,
     compute_log_limit,
@@ -36,6 +35,7 @@ from academy.quizzes.attempts.locks import (
     lock_slots,
 )
 from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
+from academy.quizzes.attempts.sent import Sent as Sent
 from academy.quizzes.models import (
     Attempt,
     AttemptItem,
@@ -46,7 +46,6 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.models.attempts import NOT_USED_UP
-from academy.quizzes.rooms import aside, devices
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
@@ -62,32 +61,6 @@ TOO_LATE = "The attempt is over. The answer that you sent just now is kept, but 
 
 Kind = ResponseEvent.Kind
 Outcome = AttemptItem | Conflict | AttemptOver  # of saving one answer
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Sent:
-    """An answer as it arrived: plain data that its type has read, the revision it was based on, the
-    browser's id for it. `follows`: the ids of the same page's earlier saves that got no reply, so
-    that a page is never in conflict with itself. `typed`: as in AttemptItem.
-    """
-
-    answer: Any
-    base_rev: int
-    client_event_id: uuid.UUID | None = None
-    follows: Collection[uuid.UUID] = ()
-    typed: Mapping[str, Any] | None = None
-
-    @property
-    def is_unreadable(self) -> bool:
-        return self.answer is None and self.typed is not None
-
-    def means(self, answer: Any, typed: Any) -> bool:
-        """Two spellings of a readable answer mean the same."""
-        return bool(self.answer == answer and (answer is not None or self.typed == typed))
-
-    def is_stale(self, item: AttemptItem) -> bool:
-        """Whether another page has saved something that this one has not seen."""
-        return item.draft_rev != self.base_rev and item.draft_event not in self.follows
 
 
 def begin(

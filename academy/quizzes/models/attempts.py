@@ -100,7 +100,7 @@ class Attempt(models.Model):
     final_of = models.CharField(max_length=200, blank=True, default="", db_default="")
     # If this review is one question in a page: its position in the block `quiz`. See `inline`.
     page_slot = models.PositiveSmallIntegerField(null=True, blank=True)
-    # In a room, the only device that may write it (`rooms.devices`). Empty everywhere else.
+    # In a room, the only device that may write it (`attempts.devices`). Empty everywhere else.
     device = models.CharField(max_length=32, blank=True, default="", db_default="")
 
     earliest_end: datetime | None = None  # an annotation: see `schedules.earliest_end`

@@ -22,12 +22,11 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect
 
 from academy.classes.access import is_somebody
-from academy.quizzes.attempts import endings, lifecycle, refusals
+from academy.quizzes.attempts import devices, endings, lifecycle, refusals
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
 from academy.quizzes.pages import available_quizzes, door, feedback, lost_session, presentation
-from academy.quizzes.rooms import devices
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
 from academy.quizzes.schedules.visibility import Viewer

@@ -15,11 +15,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from academy.classes.templatetags.class_dates import class_time
-from academy.quizzes.attempts import contact, deadlines
+from academy.quizzes.attempts import contact, deadlines, devices
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.pages import notices
 from academy.quizzes.pages.attempts import own
-from academy.quizzes.rooms import devices
 from academy.quizzes.schedules import policy
 
 

@@ -18,10 +18,9 @@ from channels.generic.websocket import AsyncWebsocketConsumer
 from django.db import DatabaseError
 from redis.exceptions import RedisError
 
-from academy.quizzes.attempts import changes, contact
+from academy.quizzes.attempts import changes, contact, devices
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.pages.attempts import find_own
-from academy.quizzes.rooms import devices
 from labs.live.hub import hub
 from labs.live.quotas import FrameQuota
 from labs.live.threads import in_a_thread

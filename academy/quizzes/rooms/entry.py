@@ -15,17 +15,17 @@ from django.http import HttpRequest
 from redis.exceptions import RedisError
 
 from academy.accounts import rate_limits
-from academy.quizzes.attempts import changes, contact, lifecycle, locks
+from academy.quizzes.attempts import changes, contact, devices, lifecycle, locks
 from academy.quizzes.models import Attempt, QuizSchedule, RoomEvent, State
-from academy.quizzes.rooms import codes, devices, networks
+from academy.quizzes.rooms import codes, networks
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 
 Kind = RoomEvent.Kind
 ENTRIES = (Kind.ADMITTED, Kind.BEGAN, Kind.MOVED)
 REFUSALS: dict[str, str] = {
-    Kind.OUTSIDE: "This device is not in the school's network. Connect to it and turn off any VPN, "
-    "or ask the invigilator to admit you.",
+    Kind.OUTSIDE: "This device is not in the school's network. Connect to it and turn off any VPN "
+    "and iCloud Private Relay, or ask the invigilator to admit you.",
     Kind.LOCKED: "You have entered too many wrong codes. Wait a while, or ask the invigilator to "
     "admit you.",
     "blank": "Enter the code that is shown in the room.",

@@ -2,8 +2,9 @@ from typing import Any
 
 from django import template
 
+from academy.quizzes.attempts import devices
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.rooms import devices, entry
+from academy.quizzes.rooms import entry
 
 register = template.Library()
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from academy.gradebook import open_work
 from academy.privacy import erasure, export
-from academy.quizzes.attempts import files
+from academy.quizzes.attempts import files, lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent, RoomEvent
 from academy.quizzes.rooms.networks import NetworksField
@@ -63,7 +63,7 @@ def test_the_network_is_checked_only_at_the_door(exam, laptop, alice, ines):
     assert "outside the network" in read_row(ines, exam, alice)
     act(ines, exam, alice, "admit")
     act(ines, exam, alice, "unadmit")
-    assert "VPN" in enter(laptop, exam)
+    assert "Private Relay" in enter(laptop, exam)
     assert QUESTION in enter(laptop, exam, REMOTE_ADDR="::ffff:192.0.2.1")
     assert save(laptop, alice.attempts.get(), "most", REMOTE_ADDR="198.51.100.1") == 200
     with pytest.raises(ValidationError, match="campus"):
@@ -178,3 +178,9 @@ def test_a_paper_without_doubts_is_submitted_only_after_a_confirmation(attempt, 
     laptop.post(url, fields | {"q1-rev": 1, field: "1"})
     attempt.refresh_from_db()
     assert attempt.is_over
+
+
+def test_a_save_from_no_known_device_is_set_aside(attempt, alice):
+    with pytest.raises(Refused, match="another device"):
+        lifecycle.save(attempt.pk, alice, 1, lifecycle.Sent(answer="most", base_rev=0))
+    assert ResponseEvent.objects.get().kind == "aside"

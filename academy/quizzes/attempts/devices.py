@@ -23,7 +23,7 @@ DISPLACED = (
     "only if your instructor accepts it."
 )
 
-_cookies: ContextVar[Mapping[str, str] | None] = ContextVar("device_cookies", default=None)
+_cookies: ContextVar[Mapping[str, str]] = ContextVar("device_cookies")
 
 
 def identify(cookies: Mapping[str, str]) -> str:
@@ -51,9 +51,9 @@ def send_cookie(request: HttpRequest, response: HttpResponse) -> HttpResponse:
 
 
 @contextmanager
-def recognise(request: HttpRequest) -> Iterator[None]:
-    """In the block, `is_displaced` is about the device that sent this request."""
-    before = _cookies.set(request.COOKIES)
+def recognise(cookies: Mapping[str, str]) -> Iterator[None]:
+    """In the block, `is_displaced` is about the device that has these cookies."""
+    before = _cookies.set(cookies)
     try:
         yield
     finally:
@@ -61,6 +61,5 @@ def recognise(request: HttpRequest) -> Iterator[None]:
 
 
 def is_displaced(attempt: Attempt) -> bool:
-    """Whether the present request comes from another device than the one that writes."""
-    cookies = _cookies.get()
-    return bool(attempt.device) and cookies is not None and identify(cookies) != attempt.device
+    """Whether the caller is not the device that writes. Outside a request, it never is that one."""
+    return bool(attempt.device) and identify(_cookies.get({})) != attempt.device

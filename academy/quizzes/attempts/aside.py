@@ -4,13 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from academy.quizzes.attempts import answer_log
+from academy.quizzes.attempts.sent import Sent
 from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
-
-if TYPE_CHECKING:
-    from academy.quizzes.attempts.lifecycle import Sent
 
 Kind = ResponseEvent.Kind
 
