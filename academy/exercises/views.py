@@ -21,8 +21,9 @@ from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.quizzes.attempts import challenges, endings
 from academy.quizzes.pages import assignments
+from academy.quizzes.schedules import disclosures
 from labs.exercises import program_files, registry, starters
-from labs.exercises.solutions import read_annotations, split_solution
+from labs.exercises.solutions import list_related, read_annotations, split_solution
 from labs.exercises.starter_folders import build_folder
 from labs.live import sandbox_workers
 from labs.pages.cards import Card, in_course_order
@@ -146,6 +147,7 @@ def solution(request: HttpRequest, slug: str) -> HttpResponse:
     is_staff = may_read_solutions(request.user)
     if not is_staff and (refusal := solutions.explain_refusal(request.user, exercise)):
         raise PermissionDenied(refusal)
+    disclosures.record_reading(request.user, [f"exercise {name}" for name in list_related(slug)])
     page: dict[str, Any] = {
         "exercise": exercise,
         "is_staff": is_staff,

@@ -9,7 +9,7 @@ stands until it is lifted; grades that come meanwhile are logged under it and co
 from __future__ import annotations
 
 import uuid
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import ROUND_HALF_EVEN, Decimal
 from typing import Any
@@ -19,7 +19,7 @@ from django.db.models import QuerySet
 
 from academy.classes import members
 from academy.classes.models import Membership, SchoolClass
-from academy.gradebook import categories, paper_marks, signals
+from academy.gradebook import categories, paper_marks, results, signals
 from academy.gradebook.models import COLUMNS_MAX, Column, GradebookEvent
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.marking import marks
@@ -32,7 +32,7 @@ from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 
 State = GradebookEvent.State
-BY_HAND = (State.OVERRIDE, State.EXEMPT)
+BY_HAND = results.BY_HAND
 MISSING = "missing"  # the state of a zero that `missing_work` derives, which is in no log
 STORED_PRECISION = Decimal("0.00000001")
 POSTED_AT_ONCE = 500  # students, whose marks are in memory together
@@ -209,7 +209,7 @@ def compute_grades(
             user: paper_marks.compute_grade(column, schedule, scores.get(user)) for user in users
         }
     attempts = list(select_attempts(schedule, users))
-    rules, graded = policy.of_students(schedule, users), load_marks(attempts)
+    rules, graded = policy.of_students(schedule, users), results.load_marks(attempts)
     by_user: dict[int, list[Attempt]] = {user: [] for user in users}
     for attempt in attempts:
         by_user[attempt.user_id].append(attempt)
@@ -224,29 +224,6 @@ def select_attempts(schedule: QuizSchedule, users: Collection[int]) -> QuerySet[
     ).order_by("user", "number")
 
 
-def load_marks(attempts: Sequence[Attempt]) -> dict[uuid.UUID, list[marks.Graded]]:
-    """Loads the marks of the attempts that may count, because they are over or were reopened."""
-    reopened = {attempt.continues_id for attempt in attempts}
-    return marks.graded(
-        attempt for attempt in attempts if attempt.is_over or attempt.pk in reopened
-    )
-
-
-def select_counted_attempts(
-    attempts: Sequence[Attempt], graded: Mapping[uuid.UUID, list[marks.Graded]]
-) -> Iterator[Attempt]:
-    """Yields the fully marked attempts that make the grade. A reopened attempt stands in for the
-    one that continues it, until that one is fully marked.
-    """
-    by_id: dict[uuid.UUID | None, Attempt] = {attempt.pk: attempt for attempt in attempts}
-    for latest in attempts:
-        attempt = None if latest.state == AttemptState.VOIDED else latest
-        while attempt and (attempt.pk not in graded or marks.score(graded[attempt.pk]).open):
-            attempt = by_id.get(attempt.continues_id)
-        if attempt:
-            yield attempt
-
-
 def compute_grade(
     column: Column,
     rules: Policy,
@@ -256,7 +233,7 @@ def compute_grade(
     """Computes a student's points in a column from their attempts, which are in order, and explains
     them. The points are None if no attempt is marked yet.
     """
-    counted_attempts = list(select_counted_attempts(attempts, graded))
+    counted_attempts = list(results.select_counted_attempts(attempts, graded))
     lines = [
         explain_attempt(
             attempt,
@@ -396,16 +373,12 @@ def load_cells(school_class: SchoolClass) -> dict[tuple[int, int], Cell]:
 
 def find_overrides(schedule: QuizSchedule, **signal: Any) -> dict[int, str]:
     """By user, the grades that do not follow the marks. Receives `signals.overrides_wanted`."""
-    decisions = GradebookEvent.objects.filter(
-        column__schedule=schedule, state__in=(*BY_HAND, State.LIFTED)
-    )
     return {
         event.user_id: "The student is exempt."
         if event.points is None
         else f"The grade was set by hand or imported, and stays {format_exact(event.points)} of "
         f"{format_exact(event.max)}."
-        for event in decisions.order_by("user", "-pk").distinct("user")
-        if event.state != State.LIFTED
+        for event in results.select_decisions(column__schedule=schedule)
     }
 
 

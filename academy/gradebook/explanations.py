@@ -16,18 +16,25 @@ from typing import Any
 from django.db.models import prefetch_related_objects
 
 from academy.classes.models import Membership
-from academy.gradebook import cell_values, consistency, grid, total_explanations
+from academy.gradebook import (
+    cautions,
+    cell_values,
+    consistency,
+    grid,
+    standings,
+    total_explanations,
+)
 from academy.gradebook.cell_values import Cell, State, format_exact
 from academy.gradebook.models import Column, GradebookEvent
 from academy.gradebook.numbers import format_percent, format_precise
 from academy.gradebook.paper_marks import PAPER
+from academy.gradebook.standings import Standing
 from academy.gradebook.total import compute_total
 from academy.quizzes.marking import marks
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, GradeEvent, Mode, PolicyOverride
 from academy.quizzes.models import State as AttemptState
 from academy.quizzes.models.schedules import Aggregate
-from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 
 # Of an override: the field, and what it is called.
@@ -89,6 +96,7 @@ class CellExplanation:
     history: Sequence[GradebookEvent] = ()
     different: Sequence[OverrideExplanation] = ()
     rules: Policy | None = None
+    cautions: Sequence[str] = ()  # only for staff
     verdict: str = ""
     agrees: bool = True
     words: str = field(default="")
@@ -111,8 +119,10 @@ def explain_cell(
     if displayed.state == cell_values.MISSING:
         cell = displayed
     grade = next((event for event in reversed(log) if event.state == State.GRADED), None)
-    rules = policy.for_user(column.schedule, enrolment.user) if column.schedule else None
-    attempts, computed = explain_attempts(column, enrolment, rules) if rules else ([], (None, {}))
+    standing = (
+        standings.load_standings(column.schedule, [enrolment])[0] if column.schedule else None
+    )
+    attempts, computed = explain_attempts(column, standing) if standing else ([], (None, {}))
     agrees = column.schedule is None or consistency.matches_attempts(grade, *computed, column)
     return CellExplanation(
         column=column,
@@ -130,32 +140,27 @@ def explain_cell(
         ],
         history=log,
         different=[explain_override(override) for override in list_overrides(column, enrolment)],
-        rules=rules,
+        rules=standing.rules if standing else None,
+        cautions=cautions.list_cautions(standing) if standing else (),
         agrees=agrees,
         verdict=state_verdict(column, attempts, computed, grade, agrees),
     )
 
 
 def explain_attempts(
-    column: Column, enrolment: Membership, rules: Policy
+    column: Column, standing: Standing
 ) -> tuple[list[AttemptExplanation], tuple[Decimal | None, dict[str, Any]]]:
     """Explains the attempts at a column's quiz, and computes the grade from those that are over."""
     if column.schedule and column.schedule.mode == Mode.PAPER:
-        user = enrolment.user_id
+        user = standing.enrolment.user_id
         return [], cell_values.compute_grades(column, column.schedule, [user])[user]
-    quiz = column.schedule.quiz_id if column.schedule else None
-    attempts = list(
-        Attempt.objects.filter(
-            quiz=quiz, school_class=column.school_class_id, user=enrolment.user_id
-        ).order_by("number")
-    )
-    rows = cell_values.load_marks(attempts)
+    attempts, rules = standing.attempts, standing.rules
+    counted_attempts, rows = standing.load_marks()
     prefetch_related_objects(
         [row.grade for items in rows.values() for row in items if row.grade],
         "regrade",
         "question_version",
     )
-    counted_attempts = list(cell_values.select_counted_attempts(attempts, rows))
     explanations = [
         explain_attempt(
             attempt,
@@ -170,7 +175,7 @@ def explain_attempts(
 def explain_attempt(
     attempt: Attempt, rows: Sequence[Graded] | None, rules: Policy
 ) -> AttemptExplanation:
-    continued = getattr(attempt, "continued_by", None) if not attempt.is_over else None
+    continued = attempt.continued_by
     if rows is None:
         why = f"It is {attempt.get_state_display()}, so it does not count."
         if attempt.state == AttemptState.VOIDED:

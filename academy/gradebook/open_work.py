@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -11,11 +11,12 @@ from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
-from academy.gradebook import categories, cell_values, paper_marks, signals
+from academy.gradebook import categories, cautions, cell_values, paper_marks, signals, standings
 from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
+from academy.gradebook.standings import Standing
 from academy.quizzes.marking import displaced_answers, late_answers
-from academy.quizzes.models import Mode, RegradeRun, State
+from academy.quizzes.models import Mode, RegradeRun
 from academy.quizzes.regrades import reach
 from academy.quizzes.regrades import requests as regrade_requests
 from academy.quizzes.schedules import policy, visibility
@@ -23,6 +24,7 @@ from academy.quizzes.schedules.curves import read_curve
 from academy.tables.notes import listed
 
 UNDECIDED = (RegradeRun.State.DRAFT, RegradeRun.State.PREVIEWED, RegradeRun.State.APPLYING)
+ByColumn = dict[Column, list[Standing]]
 
 
 class Link(NamedTuple):
@@ -42,9 +44,11 @@ class Check:
 
 def run_checks(school_class: SchoolClass, table: Grid) -> list[Check]:
     answers: Any = signals.checks_wanted.send(sender=None, school_class=school_class)
+    by_column = load_standings(school_class, table.columns)
     return [
+        *check_results(by_column),
         *check_cells(table),
-        check_running_attempts(school_class, table),
+        *check_sittings(by_column),
         check_late_answers(table),
         check_releases(table.columns),
         check_regrades(school_class),
@@ -98,17 +102,55 @@ def find_cells(table: Grid, sign: str) -> Iterator[tuple[Column, list[Row]]]:
             yield column, rows
 
 
-def check_running_attempts(school_class: SchoolClass, table: Grid) -> Check:
-    running = school_class.attempts.filter(state=State.IN_PROGRESS)
-    quiz_ids = set(running.values_list("quiz", flat=True))
-    return Check(
+def load_standings(school_class: SchoolClass, columns: Sequence[Column]) -> ByColumn:
+    students = standings.list_students(school_class.pk)
+    schedules = school_class.quiz_schedules.select_related("quiz").in_bulk()
+    return {
+        column: standings.load_standings(schedules[column.schedule_id], students)
+        for column in columns
+        if column.schedule_id
+    }
+
+
+def check_results(by_column: ByColumn) -> Iterator[Check]:
+    yield Check(
+        title="Marks by hand that hide later work",
+        consequence="The later work does not count. Undo the decision, or repeat it to keep it.",
+        links=list(link_cells(by_column, cautions.describe_hidden_work)),
+    )
+    yield Check(
+        title="Attempts written after the solutions were shown",
+        consequence="They count like any other. You can exclude one, or undo its reopening.",
+        links=list(link_cells(by_column, cautions.describe_exposed_attempts)),
+    )
+
+
+def link_cells(by_column: ByColumn, describe: Callable[[Standing], list[str]]) -> Iterator[Link]:
+    for column, students in by_column.items():
+        for standing in students:
+            if sentences := describe(standing):
+                place = [column.school_class_id, column.pk, standing.enrolment.pk]
+                url = reverse("gradebook:cell", args=place)
+                yield Link(f"{standing.enrolment.name}, {column.title}", url, " ".join(sentences))
+
+
+def check_sittings(by_column: ByColumn) -> Iterator[Check]:
+    def link(page: str, is_meant: Callable[[Standing], object]) -> list[Link]:
+        return [
+            link_quiz(column, page, listed(names))
+            for column, students in by_column.items()
+            if (names := [standing.enrolment.name for standing in filter(is_meant, students)])
+        ]
+
+    yield Check(
         title="Attempts in progress",
         consequence="They are not part of the grade.",
-        links=[
-            link_quiz(column, "attempts")
-            for column in table.columns
-            if column.schedule and column.schedule.quiz_id in quiz_ids
-        ],
+        links=link("attempts", lambda standing: standing.is_writing),
+    )
+    yield Check(
+        title="Make-ups ahead",
+        consequence="Their results count only after you update the final grades.",
+        links=link("students", lambda standing: standing.make_up_at and standing.may_still_sit),
     )
 
 

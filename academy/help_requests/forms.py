@@ -6,8 +6,10 @@ from typing import Any
 from django import forms
 
 from academy.classes.models import Membership
+from academy.help_requests import remarking
 from academy.help_requests.models import TEXT_MAX, HelpRequest
 from academy.quiz_management.notices import TextForm
+from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import Notice, QuizSchedule
 from academy.site.refusals import Refused
 
@@ -51,10 +53,18 @@ class ReplyForm(forms.Form):
         "Question numbers and values can differ between students.",
     )
 
-    def __init__(self, asked: HelpRequest, schedule: QuizSchedule | None, data: Any = None) -> None:
-        """With a `schedule`, the reply can become one of its notices."""
+    def __init__(
+        self,
+        asked: HelpRequest,
+        schedule: QuizSchedule | None,
+        data: Any = None,
+        answer: Graded | None = None,
+    ) -> None:
+        """With a `schedule`, the reply can become a notice. With an `answer`, it can mark that."""
         super().__init__(data, initial={"text": asked.reply})
-        self.asked, self.schedule = asked, schedule
+        self.asked, self.schedule, self.answer = asked, schedule, answer
+        if answer:
+            self.fields["points"] = remarking.build_field(answer)
         if schedule is None:
             del self.fields["audience"]
 

@@ -5,14 +5,15 @@ from __future__ import annotations
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from academy.gradebook import section_filter
+from academy.gradebook import section_filter, standings
 from academy.gradebook.views import find_class_for_staff
-from academy.help_requests import inbox, sending
+from academy.help_requests import inbox, remarking, sending
 from academy.help_requests.forms import ReplyForm
 from academy.quiz_management import scheduling
 from academy.site.refusals import Refused
@@ -54,7 +55,8 @@ def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpRespon
     schedule = school_class.quiz_schedules.filter(quiz=attempt.quiz_id).first() if attempt else None
     may_notify = may.manage and schedule and scheduling.running(schedule)
     data = request.POST if request.method == "POST" else None
-    form = ReplyForm(asked, schedule if may_notify else None, data)
+    answer = remarking.find_answer(asked, may)
+    form = ReplyForm(asked, schedule if may_notify else None, data, answer)
     if form.is_bound and submit_reply(request, form):
         return redirect("help_requests:inbox", pk)
     page = {
@@ -64,6 +66,7 @@ def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpRespon
         "thread": requests.filter(user=asked.user_id, place=asked.place),
         "has_left": not school_class.memberships.agreed().filter(user=asked.user_id).exists(),
         "schedule": schedule,
+        "standing": standings.load_standing(schedule, asked.user) if schedule and answer else None,
         "row": inbox.build_row(asked, request.user),
         "form": form,
     }
@@ -72,16 +75,24 @@ def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpRespon
 
 def submit_reply(request: HttpRequest, form: ReplyForm) -> bool:
     is_closing = "close" in request.POST
-    if not (is_closing or form.is_valid()):
+    form.fields["text"].required = not is_closing
+    if "points" in form.errors or (form.errors and not is_closing):
         return False
+    points, marked = form.cleaned_data.get("points"), ""
     text = "" if is_closing else form.cleaned_data["text"]
     revision = request.POST.get("revision", "")
     try:
         notice = None if is_closing else form.build_notice()
-        sending.send_reply(form.asked, text, author=request.user, revision=revision, notice=notice)
+        with transaction.atomic():
+            sending.send_reply(
+                form.asked, text, author=request.user, revision=revision, notice=notice
+            )
+            if form.answer and points is not None:
+                marked = remarking.change_mark(form.answer, points, request.user)
     except Refused as refused:
         form.add_error(None, str(refused))
         return False
     sent = "Your reply was sent as a notice." if notice else "Your reply was sent to the student."
-    messages.success(request, "Closed without a reply." if is_closing else sent)
+    done = "Closed without a reply." if is_closing else sent
+    messages.success(request, f"{done} {marked}".strip())
     return True

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods
 
 from academy.audit.models import record
 from academy.classes.staff_views import managed
+from academy.gradebook.standings import Stage
 from academy.invigilation import seats
 from academy.invigilation.seats import Seat
 from academy.quiz_management.views import schedule_of, taught
@@ -48,7 +49,7 @@ class Sitting:
 def list_sittings(schedule: QuizSchedule) -> list[Sitting]:
     grouped = defaultdict(list)
     for seat in seats.load_seats(schedule, seats.select_students(schedule)):
-        if seat.is_writing or not seat.is_excused:
+        if seat.stage is not Stage.EXCUSED:
             grouped[seat.rules.opens_at].append(seat)
     sittings = [
         Sitting(codes.name_sitting(schedule, opens_at), opens_at, members)

@@ -11,6 +11,8 @@ from django.template.loader import render_to_string
 
 from academy.classes.access import Access
 from academy.formats.plurals import counted
+from academy.gradebook import cautions
+from academy.gradebook.standings import Stage
 from academy.invigilation import student_actions
 from academy.invigilation.seats import MINUTE, Kind, Seat
 from academy.quizzes.models import Mode
@@ -63,7 +65,7 @@ def build_row(seat: Seat, may: Access) -> Row:
     group, state = describe_state(seat)
     action = student_actions.ACTIONS.get(needs[0].action) if needs else None
     texts = list(dict.fromkeys([*([need.text for need in needs] or [state]), *list_notes(seat)]))
-    if needs and group == SUBMITTED:
+    if needs and (group == SUBMITTED or seat.has_hidden_work):
         texts.insert(1, state)
     section = member.section.name if member.section else ""
     return Row(
@@ -75,7 +77,7 @@ def build_row(seat: Seat, may: Access) -> Row:
         state=texts[0],
         notes=" · ".join(text[0].lower() + text[1:] for text in texts[1:]),
         need=needs[0] if needs else None,
-        has_button=action is not None and action.is_offered(seat, may),
+        has_button=action is not None and action(seat, may, None).is_offered,
         answered=seat.answered,
         size=seat.size,
         left=describe_time_left(seat),
@@ -85,23 +87,38 @@ def build_row(seat: Seat, may: Access) -> Row:
 
 
 def describe_state(seat: Seat) -> tuple[str, str]:
-    attempt, opens_at = seat.attempt, seat.rules.opens_at
-    if seat.is_writing:
-        return WRITING, "Writing"
-    if seat.is_excused:
-        return EXCUSED, "Excused"
-    if seat.make_up_at and seat.rules.goes_on(seat.at):
-        return WAITING, f"Make-up {format_when(seat.make_up_at, seat)}"
-    if attempt and attempt.submitted_at:
-        ending = "Time ran out" if attempt.has_timed_out else "Submitted"
-        if attempt.finalize_reason == EndReason.STAFF:
-            ending = "Ended by staff"
-        return SUBMITTED, f"{ending} {format_when(attempt.submitted_at, seat)}"
+    match seat.stage:
+        case Stage.WRITING:
+            return WRITING, "Needs the new code" if seat.awaits_device else "Writing"
+        case Stage.EXCUSED:
+            return EXCUSED, "Excused"
+        case Stage.FINISHED if seat.finished_at:
+            return SUBMITTED, describe_ending(seat)
+        case Stage.FINISHED if seat.schedule.mode != Mode.PAPER:
+            return WAITING, "No attempt"
+        case _:
+            return WAITING, describe_wait(seat)
+
+
+def describe_ending(seat: Seat) -> str:
+    attempt = seat.attempt
+    if attempt is None or attempt.submitted_at is None:
+        return "Paper marked"
+    ending = "Time ran out" if attempt.has_timed_out else "Submitted"
+    if attempt.finalize_reason == EndReason.STAFF:
+        ending = "Ended by staff"
+    return f"{ending} {format_when(attempt.submitted_at, seat)}"
+
+
+def describe_wait(seat: Seat) -> str:
+    opens_at = seat.rules.opens_at
+    if seat.make_up_at:
+        return f"Make-up {format_when(seat.make_up_at, seat)}"
     if seat.schedule.mode == Mode.PAPER:
-        return WAITING, "On paper"
+        return "On paper"
     if opens_at and seat.at < opens_at:
-        return WAITING, f"Opens {format_when(opens_at, seat)}"
-    return WAITING, "Not begun" if seat.rules.goes_on(seat.at) else "Missed"
+        return f"Opens {format_when(opens_at, seat)}"
+    return "Missed" if seat.stage is Stage.ABSENT else "Not begun"
 
 
 def list_needs(seat: Seat) -> Iterator[Need]:
@@ -119,15 +136,19 @@ def list_needs(seat: Seat) -> Iterator[Need]:
         answers = counted(len(seat.displaced), "answer")
         yield Need(3, f"{answers} from another device", "review", "Review")
     if is_absent(seat):
-        text = "Not begun" if seat.rules.goes_on(seat.at) else "Missed"
+        text = "Missed" if seat.stage is Stage.ABSENT else "Not begun"
         yield Need(4, text, "make_up", "Set a make-up")
+    if seat.has_hidden_work:
+        remedy = ("unexcuse", "Count it again") if seat.is_excused else ("lift", "Lift the mark")
+        yield Need(5, "Later work does not count", *remedy)
 
 
 def is_absent(seat: Seat) -> bool:
-    if seat.attempt or seat.is_excused or seat.schedule.mode == Mode.PAPER:
+    is_missing = seat.stage in (Stage.EXPECTED, Stage.ABSENT) and seat.attempt is None
+    if not is_missing or seat.schedule.mode == Mode.PAPER:
         return False
     is_in_room = seat.schedule.mode == Mode.ROOM
-    if not seat.rules.goes_on(seat.at):
+    if seat.stage is Stage.ABSENT:
         return is_in_room or seat.schedule.quiz.is_exam
     is_late = seat.at - (seat.rules.opens_at or seat.at) > LATE
     return is_in_room and is_late and not seat.is_admitted
@@ -136,7 +157,11 @@ def is_absent(seat: Seat) -> bool:
 def list_notes(seat: Seat) -> Iterator[str]:
     if seat.refusal:
         yield describe_refusal(seat)
-    if seat.excluded and not seat.attempt:
+    if seat.decision and seat.stage is not Stage.EXCUSED:
+        yield "Excused" if seat.is_excused else cautions.name_decision(seat.decision)
+    if seat.list_exposed_attempts():
+        yield "Answered after the solutions were shown"
+    if not seat.attempt and seat.excluded:
         yield "An earlier attempt was excluded"
     if seat.is_admitted and seat.may_enter:
         yield "Admitted without the code"
@@ -145,8 +170,6 @@ def list_notes(seat: Seat) -> Iterator[str]:
         yield f"Changed device{times} {format_when(moves[-1], seat)}"
     if not (seat.attempt and seat.is_writing):
         return
-    if seat.is_excused:
-        yield "Excused"
     if seat.attempt.reopened_until:
         yield "Reopened"
     if short := seat.short_minutes:

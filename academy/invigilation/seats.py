@@ -1,34 +1,26 @@
-"""What is known of each student during an assessment, from a fixed number of queries."""
+"""Each student's standing with what happens in the room, from a fixed number of queries."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from functools import cache, partial
 
-from django.db.models import Count, Exists, Field, Func, Max, OuterRef, Q, QuerySet, Value
+from django.db.models import Count, Exists, Field, Max, OuterRef, Q, QuerySet, Value
 
 from academy.classes.models import Membership, Role
-from academy.gradebook import cell_values
-from academy.gradebook.models import GradebookEvent
+from academy.gradebook.standings import Standing, load_standings, match_users
 from academy.help_requests.models import HelpRequest
 from academy.quizzes.attempts import contact
 from academy.quizzes.marking import displaced_answers, late_answers
 from academy.quizzes.marking.displaced_answers import Displaced
 from academy.quizzes.models import (
-    Attempt,
     AttemptItem,
     AttemptRun,
     Mode,
-    PolicyOverride,
     QuizSchedule,
     RoomEvent,
-    State,
 )
 from academy.quizzes.rooms import codes, entry
-from academy.quizzes.schedules import placements, policy
-from academy.quizzes.schedules.policy import Policy
 from labs.queries import match_any
 
 Kind = RoomEvent.Kind
@@ -36,46 +28,27 @@ MINUTE = timedelta(minutes=1)
 SILENCE = timedelta(seconds=90)  # a browser may wake a hidden tab only once a minute
 
 
-@dataclass(slots=True, kw_only=True)
-class Seat:
-    schedule: QuizSchedule
-    enrolment: Membership
-    rules: Policy
-    override: PolicyOverride | None
-    at: datetime
-    attempt: Attempt | None = None  # the one in progress, or else the last that counts
-    excluded: Attempt | None = None  # the last that does not count
-    used: int = 0  # attempts
+@dataclass(kw_only=True)
+class Seat(Standing):
     answered: int = 0
     size: int = 0
     contact_at: datetime | None = None
     has_heartbeat: bool = False  # without one, as while Redis is away, silence means nothing
-    is_excused: bool = False
     events: list[RoomEvent] = field(default_factory=list)
     asked: list[HelpRequest] = field(default_factory=list)  # and not answered yet
     displaced: list[Displaced] = field(default_factory=list)
-
-    @property
-    def is_writing(self) -> bool:
-        return self.attempt is not None and self.attempt.state == State.IN_PROGRESS
 
     @property
     def ends_at(self) -> datetime | None:
         return self.attempt.deadline_at if self.attempt and self.is_writing else None
 
     @property
-    def make_up_at(self) -> datetime | None:
-        """When the student's own sitting opens, if they have yet to begin it."""
-        opens_at = self.override.opens_at if self.override else None
-        if opens_at is None or opens_at != self.rules.opens_at or self.is_writing:
-            return None
-        return opens_at if self.attempt is None or self.attempt.started_at < opens_at else None
+    def may_enter(self) -> bool:
+        return self.schedule.mode == Mode.ROOM and (self.is_writing or self.can_begin)
 
     @property
-    def may_enter(self) -> bool:
-        has_attempts = self.rules.attempts_max is None or self.used < self.rules.attempts_max
-        may_write = self.is_writing or (has_attempts and self.rules.goes_on(self.at))
-        return self.schedule.mode == Mode.ROOM and may_write
+    def awaits_device(self) -> bool:
+        return any(attempt.awaits_device for attempt in self.attempts)
 
     @property
     def is_admitted(self) -> bool:
@@ -93,7 +66,7 @@ class Seat:
         """Closing the page of homework without a timer is no incident."""
         is_sitting = self.schedule.mode == Mode.ROOM or self.rules.time_limit_s is not None
         is_quiet = self.has_heartbeat and self.at - (self.contact_at or self.at) > SILENCE
-        return self.is_writing and is_sitting and is_quiet
+        return self.is_writing and is_sitting and is_quiet and not self.awaits_device
 
     @property
     def lost_minutes(self) -> int:
@@ -118,7 +91,7 @@ class Seat:
 
     @property
     def code(self) -> str:
-        return codes.derive_code(self.schedule, self.rules.opens_at)
+        return codes.derive_code(self.schedule, self.rules.opens_at, self.attempt)
 
     def find_last(self, *kinds: str) -> RoomEvent | None:
         return next((event for event in reversed(self.events) if event.kind in kinds), None)
@@ -130,39 +103,11 @@ def select_students(schedule: QuizSchedule) -> QuerySet[Membership]:
 
 
 def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[Seat]:
-    enrolments = {one.user_id: one for one in students.select_related("user", "section")}
-    at, placed = policy.now(), placements.of([schedule], enrolments)
-    overrides = (
-        schedule.overrides.filter(match_users(enrolments)).order_by("user", "-pk").distinct("user")
-    )
-    newest = {override.user_id: override for override in overrides}
-    seats, find_rules = {}, cache(partial(policy.of_schedule, schedule))
-    for user, enrolment in enrolments.items():
-        override, placement = newest.get(user), placed.get((schedule.pk, user), placements.USUAL)
-        rules = find_rules(override, placement)
-        seats[user] = Seat(
-            schedule=schedule, enrolment=enrolment, rules=rules, override=override, at=at
-        )
-    for add in (add_attempts, add_progress, add_events, add_requests, add_excuses):
+    standings = load_standings(schedule, students.select_related("user", "section"))
+    seats = {standing.enrolment.user_id: Seat(**vars(standing)) for standing in standings}
+    for add in (add_progress, add_events, add_requests):
         add(schedule, seats)
     return list(seats.values())
-
-
-def match_users(users: Iterable[int]) -> Func:
-    """As one parameter, because Django compiles each key of `user__in` separately."""
-    return match_any("user", Value(list(users), Field()), "bigint")
-
-
-def add_attempts(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    attempts = late_answers.select_attempts(schedule).filter(match_users(seats))
-    for attempt in attempts.order_by("number"):
-        seat = seats[attempt.user_id]
-        if attempt.state == State.VOIDED:
-            seat.excluded = attempt
-            continue
-        seat.used += attempt.is_used_up
-        if not seat.is_writing:
-            seat.attempt = attempt
 
 
 def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
@@ -197,12 +142,3 @@ def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     )
     for asked in waiting.select_related("item"):
         seats[asked.user_id].asked.append(asked)
-
-
-def add_excuses(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    states = (*cell_values.BY_HAND, GradebookEvent.State.LIFTED)
-    log = GradebookEvent.objects.filter(
-        match_users(seats), column__schedule=schedule, state__in=states
-    )
-    for user, state in log.order_by("pk").values_list("user", "state"):
-        seats[user].is_excused = state == GradebookEvent.State.EXEMPT

@@ -26,9 +26,11 @@ from academy.accounts.redirects import is_from_script
 from academy.classes.access import Access
 from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
+from academy.gradebook import cautions
 from academy.invigilation import rows, seats
-from academy.invigilation.student_actions import ACTIONS, NO_LONGER
+from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management import extra_time, lost_time, marking, notices, waiting
+from academy.quiz_management.actions.action import NO_LONGER
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.marking import late_answers
@@ -106,21 +108,21 @@ def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -
     if not found:
         raise Http404("This student is not in the class.")
     seat, key, data = found[0], request.GET.get("do", ""), read_data(request)
-    is_own = seat.enrolment.user_id == request.user.pk
     if data is not None and key in ACTIONS and not (may.manage or ACTIONS[key].is_for_assistants):
         raise PermissionDenied
-    actions = {
-        name: action(seat, may, request.user, data if name == key else None)
-        for name, action in ACTIONS.items()
-        if action.is_offered(seat, may) and not is_own
-    }
-    chosen = actions.get(key)
-    if chosen and (response := carry_out(request, held, chosen.form, chosen.apply)):
-        return response
+    candidates = (
+        kind(seat, may, request.user, data if name == key else None)
+        for name, kind in ACTIONS.items()
+    )
+    actions = [action for action in candidates if action.is_offered]
+    chosen = next((action for action in actions if action.key == key), None)
+    if chosen and (text := chosen.carry_out()):
+        return report_success(request, held, text)
     page = {
         "seat": seat,
         "row": rows.build_row(seat, may),
-        "actions": actions.values(),
+        "cautions": cautions.list_cautions(seat),
+        "actions": actions,
         "chosen": chosen,
         "refusal": NO_LONGER if key and not chosen else "",
         "may": may,
@@ -136,7 +138,8 @@ def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpRespon
 
     def give(data: dict[str, Any]) -> str:
         students = counted(extra_time.give_all(held, actor=request.user, **data), "student")
-        return f"Added {counted(data['minutes'], 'minute')} for {students}."
+        warning = rule_warnings.others_still_answer(held, policy.now())
+        return f"Added {counted(data['minutes'], 'minute')} for {students}. {warning}".strip()
 
     page = {"form": form, "seen_at": timezone.now()}
     done = carry_out(request, held, form, give)
@@ -173,9 +176,10 @@ def carry_out(
     except Refused as refused:
         form.add_error(None, str(refused))
         return None
-    # Somebody may now write after the keys appear.
-    if form.fields.keys() & {"minutes", "closes_at", "time_factor"}:
-        text = f"{text} {rule_warnings.others_still_answer(schedule, policy.now()) or ''}".strip()
+    return report_success(request, schedule, text)
+
+
+def report_success(request: HttpRequest, schedule: QuizSchedule, text: str) -> HttpResponse:
     if is_from_script(request):
         return JsonResponse({"done": text})
     messages.success(request, text)

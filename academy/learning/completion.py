@@ -17,7 +17,7 @@ from django.db.models import FloatField, Func, Min, OuterRef, Q, QuerySet, Subqu
 
 from academy.classes.models import SchoolClass
 from academy.exercises.models import Achievement
-from academy.gradebook.models import GradebookEvent
+from academy.gradebook import standings
 from academy.oncall.models import SOLVED, Shift
 from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule
 from academy.studio.models import Judgement
@@ -194,20 +194,9 @@ def in_seconds(time: str | Min) -> Func:
     return Func(Value("epoch"), time, function="date_part", output_field=FloatField())
 
 
-@compile_once
-def _list_decisions(school_class: SchoolClass) -> QuerySet[Any]:
-    by_hand = GradebookEvent.State
-    decisions = GradebookEvent.objects.filter(
-        school_class=school_class, state__in=(by_hand.EXEMPT, by_hand.OVERRIDE, by_hand.LIFTED)
-    )
-    newest = decisions.order_by("column_id", "user_id", "-pk").distinct("column_id", "user_id")
-    return newest.values_list("column__schedule", "user", "state")
-
-
 def find_excused(school_class: SchoolClass) -> defaultdict[int, set[int]]:
     """By schedule, the users who are exempt from it in the gradebook."""
     found = defaultdict(set)
-    for schedule, user, state in _list_decisions(school_class):
-        if state == GradebookEvent.State.EXEMPT:
-            found[schedule].add(user)
+    for schedule, user in standings.list_excused(school_class):
+        found[schedule].add(user)
     return found

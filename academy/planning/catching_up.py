@@ -6,7 +6,6 @@ Graded work gets ordinary exemptions and extensions, and other items an entry in
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -17,7 +16,7 @@ from django.db import transaction
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import Membership, Role
-from academy.gradebook import bulk, cell_values
+from academy.gradebook import bulk, cell_values, standings
 from academy.gradebook.models import Column, GradebookEvent
 from academy.planning import terms
 from academy.planning.terms import Entry, Term, TermWeek
@@ -37,6 +36,7 @@ class MissedWork:
     is_excused: bool
     extended_to: datetime | None
     has_mark: bool = False  # it was submitted or marked by hand, so no decision changes it
+    mark_by_hand: GradebookEvent | None = None  # for work that was never submitted
     # Whether the class sees answers that are the same for everybody: "shown", "coming" or "".
     fixed_keys: str = ""
 
@@ -65,7 +65,12 @@ def list_missed(term: Term, enrolment: Membership, first: date, last: date) -> l
     usual = terms.select_section(term, enrolment.section_id)
     own = {e.key: e for e in terms.personalise(term, [enrolment])[enrolment.user_id].entries}
     schedules = [entry.schedule for entry in usual.entries if entry.schedule]
-    exempt, marked = find_settled(enrolment, schedules)
+    where = {"school_class": enrolment.school_class_id, "user": enrolment.user_id}
+    decisions = {event.column.schedule_id: event for event in standings.load_decisions(**where)}
+    marks = {pk: event for pk, event in decisions.items() if event.points is not None}
+    exempt = decisions.keys() - marks.keys()
+    quizzes = set(Attempt.objects.filter(state__in=OVER, **where).values_list("quiz", flat=True))
+    submitted = {schedule.pk for schedule in schedules if schedule.quiz_id in quizzes}
     keys = find_fixed_keys(enrolment, schedules)
     missed = []
     for week in usual.weeks:
@@ -78,28 +83,12 @@ def list_missed(term: Term, enrolment: Membership, first: date, last: date) -> l
                     week=week,
                     is_excused=pk in exempt or own[entry.key].is_excused,
                     extended_to=own_due_at if own_due_at and own_due_at > due_at else None,
-                    has_mark=pk in marked,
+                    has_mark=pk in marks or pk in submitted,
+                    mark_by_hand=None if pk in submitted else marks.get(pk),
                     fixed_keys=keys.get(pk, ""),
                 )
                 missed.append(work)
     return missed
-
-
-def find_settled(
-    enrolment: Membership, schedules: Sequence[QuizSchedule]
-) -> tuple[set[int], set[int]]:
-    """The schedules from which the student is exempt, and those for which they have a mark."""
-    own = {"school_class": enrolment.school_class_id, "user": enrolment.user_id}
-    states = GradebookEvent.State
-    events = GradebookEvent.objects.filter(
-        state__in=(states.EXEMPT, states.OVERRIDE, states.LIFTED), **own
-    )
-    by_state: dict[str, set[int]] = defaultdict(set)
-    for pk, state in dict(events.order_by("pk").values_list("column__schedule", "state")).items():
-        by_state[state].add(pk)
-    quizzes = set(Attempt.objects.filter(state__in=OVER, **own).values_list("quiz", flat=True))
-    submitted = {schedule.pk for schedule in schedules if schedule.quiz_id in quizzes}
-    return by_state[states.EXEMPT], by_state[states.OVERRIDE] | submitted
 
 
 def find_fixed_keys(enrolment: Membership, schedules: Sequence[QuizSchedule]) -> dict[int, str]:
@@ -170,7 +159,6 @@ def extend_quiz(
 ) -> None:
     """Without a date, it takes the extension back. Extra time and attempts stay as they are."""
     before, rules = policy.override_of(schedule, user), policy.for_user(schedule, user)
-    given: dict[str, Any] = {name: getattr(before, name, None) for name in scheduling.OVERRIDABLE}
     dates = {"due_at": rules.due_at, "closes_at": rules.closes_at}
     changes: dict[str, Any] = {}
     if due_at:
@@ -178,5 +166,4 @@ def extend_quiz(
     elif work.extended_to:
         changes = dict.fromkeys(["opens_at", *dates])
     if changes:
-        is_exact = bool(before and before.exact)
-        scheduling.override(schedule, user, exact=is_exact, **by, **given | changes)
+        scheduling.override(schedule, user, **by, **scheduling.copy_rules(before) | changes)

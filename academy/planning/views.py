@@ -18,6 +18,7 @@ from academy.classes.invitation_views import number
 from academy.classes.models import Role, RosterDetails, SchoolClass
 from academy.classes.section_views import managed_section
 from academy.classes.staff_views import managed, student_of
+from academy.gradebook import cautions
 from academy.planning import copies, section_dates
 from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
@@ -134,8 +135,9 @@ def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> 
             return redirect("classes:class", pk)
         whose = "the dates of the class" if is_back else "its own dates"
         messages.success(request, f"{held} has {whose} for {quiz.quiz}.")
+        hidden = cautions.warn_of_marks_by_hand(quiz)
         for note in filter(
-            None, [*form.notes, rule_warnings.accommodation_cut_short(quiz, policy.now())]
+            None, [*form.notes, hidden, rule_warnings.accommodation_cut_short(quiz, policy.now())]
         ):
             messages.warning(request, note)
         return redirect("planning:section_quizzes", pk, section)

@@ -433,6 +433,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "shifts": shifts,
     "pending_jobs": partial(simple, "jobs.Job", "user"),
     "attempts": attempts,
+    "solutions_shown": partial(simple, "quizzes.Disclosure", "user"),
     "exam_rooms": partial(simple, "quizzes.RoomEvent", "user"),
     "arrangements": arrangements,
     "marks": cell_log,

@@ -410,6 +410,7 @@ SHAPES: dict[str, ExportedColumns] = {
         told=("seq", "kind", "answer", "typed", "received_at"),
         left={"id": OURS, "client_event_id": OURS, "waited": OURS},
     ),
+    "quizzes.Disclosure": ExportedColumns(told=("schedule", "at"), left={"id": OURS}),
     "quizzes.RoomEvent": ExportedColumns(
         told=("schedule", "kind", "at", "address", "silent_since"), left={"id": OURS}
     ),

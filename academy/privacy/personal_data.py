@@ -146,6 +146,7 @@ OF_ACCOUNTS = (
     Line("quizzes.PolicyOverride", "actor", "decisions", EMPTIED, KEPT_BY_OTHERS),
     Line("quizzes.RegradeRun", "actor", "decisions", EMPTIED, KEPT_BY_OTHERS),
     Line("quizzes.RegradeRun", "reverted_by", "decisions", EMPTIED, KEPT_BY_OTHERS),
+    Line("quizzes.Disclosure", "user", "solutions_shown", DELETED),
     Line("quizzes.RoomEvent", "user", "exam_rooms", DELETED),
     Line("mfa.Authenticator", "user", "second_factors", DELETED),
     Line("socialaccount.SocialAccount", "user", "single_sign_on", DELETED),

@@ -5,6 +5,7 @@ question, ending and voiding is for instructors.
 from __future__ import annotations
 
 import uuid
+from collections.abc import Iterator
 from typing import Any
 
 from django.contrib import messages
@@ -17,29 +18,38 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.classes.access import Access
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.staff_views import managed
-from academy.quiz_management import extra_time, overview, slow_periods
-from academy.quiz_management.extra_time import ExtraTimeForm
-from academy.quiz_management.forms import MarkForm, ReasonForm, ReopenForm
+from academy.gradebook import cautions, standings
+from academy.gradebook.standings import Standing
+from academy.quiz_management import overview, slow_periods
+from academy.quiz_management.actions.attempts import (
+    AddTime,
+    AttemptAction,
+    End,
+    Exclude,
+    GoBack,
+    Include,
+    Reopen,
+)
+from academy.quiz_management.forms import MarkForm
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.attempts import endings
-from academy.quizzes.marking import interventions, late_answers, marks, reopening, rubric_versions
+from academy.quizzes.marking import interventions, late_answers, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
-from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
 from lessons.item_bank import question_store
 
 PER_PAGE = 50
-INTERVENTIONS = {
-    "end": interventions.end,
-    "void": interventions.void,
-    "restore": interventions.restore,
-}
-DONE = {
-    "end": "The attempt has ended. Its saved answers are being marked.",
-    "void": "The attempt does not count any more. Its answers and marks are kept.",
-    "restore": "The attempt counts again.",
+# Each action's route, and the prefix of its fields there.
+ROUTES: dict[type[AttemptAction], tuple[str, str]] = {
+    AddTime: ("extend", "extra"),
+    End: ("deed", ""),
+    Reopen: ("reopen", "reopen"),
+    GoBack: ("deed", ""),
+    Exclude: ("deed", ""),
+    Include: ("deed", ""),
 }
 
 
@@ -108,15 +118,11 @@ def attempt_page(
     held: Attempt,
     *,
     typed: dict[int, MarkForm] | None = None,
-    tried: str = "",
-    reason: Any = None,
-    reopen: ReopenForm | None = None,
-    extra: ExtraTimeForm | None = None,
+    refused: AttemptAction | None = None,
 ) -> HttpResponse:
-    """`typed`, `reason`, `reopen` and `extra` are forms that could not be taken, with what is
-    wrong; `tried` is what the reason was for.
-    """
+    """`typed` and `refused` have the forms that could not be taken, with what is wrong."""
     found, may = taught(request, held.school_class_id or 0)
+    standing = standings.load_standing(schedule_of(found, schedule), held.user)
     looked, score = overview.looked_at(held)
     ending = overview.ended(held)
     curve = ending["rules"].curve
@@ -130,7 +136,7 @@ def attempt_page(
         "class": found,
         "may": may,
         "schedule_pk": schedule,
-        "schedule": schedule_of(found, schedule),
+        "schedule": standing.schedule,
         "attempt": held,
         "looked": looked,
         "score": score,
@@ -138,16 +144,28 @@ def attempt_page(
         "receipt": getattr(held, "receipt", None),
         "own": own,
         "interventions": interventions.history(held),
-        "can": may.manage and open_class,
         "can_mark": open_class,
-        "tried": tried,
-        "reason": reason or ReasonForm(),
-        "reopen": reopen or ReopenForm(prefix="reopen"),
-        "extra": extra or ExtraTimeForm(prefix="extra"),
+        "cautions": cautions.list_cautions(standing),
+        "actions": list(list_actions(request, standing, may, held, refused)),
         **ending,
     }
-    status = 422 if typed or tried or reopen or extra else 200
+    status = 422 if typed or refused else 200
     return render(request, "quizzes/staff/attempt.html", page, status=status)
+
+
+def list_actions(
+    request: HttpRequest,
+    standing: Standing,
+    may: Access,
+    target: Attempt,
+    refused: AttemptAction | None,
+) -> Iterator[tuple[AttemptAction, str]]:
+    for kind, (route, prefix) in ROUTES.items():
+        action = kind(standing, may, request.user, prefix=prefix)
+        action = refused if isinstance(refused, kind) else action
+        action.target = target
+        if action is refused or action.is_offered:
+            yield action, f"quiz_management:{route}"
 
 
 def mark_form(item: AttemptItem, data: Any = None) -> MarkForm:
@@ -208,63 +226,22 @@ def decide(do: str, item: AttemptItem, form: MarkForm, actor: Any) -> None:
 
 @login_required
 @require_POST
-def intervene(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
-    """End it, take it out of what counts, put it back: with a reason."""
-    found = managed(request, pk)
+def act(
+    request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID, key: str = ""
+) -> HttpResponse:
+    """Carries out the action that the address names, or else the field `do`."""
+    kind = next((kind for kind in ROUTES if kind.key == (key or request.POST.get("do"))), None)
+    found = markable(request, pk) if kind and kind.is_for_assistants else managed(request, pk)
     held = attempt_of(found, schedule, attempt)
-    do = request.POST.get("do", "")
-    if do not in INTERVENTIONS:
+    if kind is None:
         raise Http404("This action does not exist. Load the page again.")
-    form = ReasonForm(request.POST)
-    if form.is_valid():
-        try:
-            INTERVENTIONS[do](held.pk, actor=request.user, reason=form.cleaned_data["reason"])
-        except Refused as refused:
-            form.add_error(None, str(refused))
-        else:
-            messages.success(request, DONE[do])
-            return redirect_to(found, schedule, held)
-    return attempt_page(
-        request, schedule, attempt_of(found, schedule, attempt), tried=do, reason=form
-    )
-
-
-@login_required
-@require_POST
-def reopen(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
-    """Let the student go on with it for some minutes, with a reason."""
-    found = markable(request, pk)
-    held = attempt_of(found, schedule, attempt)
-    form = ReopenForm(request.POST, prefix="reopen")
-    if form.is_valid():
-        try:
-            made = reopening.reopen(held, actor=request.user, **form.cleaned_data)
-        except Refused as refused:
-            form.add_error(None, str(refused))
-        else:
-            messages.success(request, f"The student can continue in attempt {made.number}.")
-            return redirect_to(found, schedule, made)
-    return attempt_page(request, schedule, attempt_of(found, schedule, attempt), reopen=form)
-
-
-@login_required
-@require_POST
-def extend(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
-    """Give an attempt in progress some more minutes, with a reason."""
-    found = managed(request, pk)
-    rules, held = schedule_of(found, schedule), attempt_of(found, schedule, attempt)
-    form = ExtraTimeForm(request.POST, prefix="extra")
-    if form.is_valid():
-        try:
-            extra_time.give(rules, held, actor=request.user, **form.cleaned_data)
-        except Refused as refused:
-            form.add_error(None, str(refused))
-        else:
-            messages.success(request, "Added the extra time. The student sees it within seconds.")
-            if text := rule_warnings.others_still_answer(rules, policy.now()):
-                messages.warning(request, text)
-            return redirect_to(found, schedule, held)
-    return attempt_page(request, schedule, attempt_of(found, schedule, attempt), extra=form)
+    standing = standings.load_standing(schedule_of(found, schedule), held.user)
+    action = kind(standing, taught(request, pk)[1], request.user, request.POST, ROUTES[kind][1])
+    action.target = held
+    if text := action.carry_out():
+        messages.success(request, text)
+        return redirect_to(found, schedule, action.attempt)
+    return attempt_page(request, schedule, attempt_of(found, schedule, attempt), refused=action)
 
 
 @login_required

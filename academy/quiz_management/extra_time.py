@@ -28,7 +28,7 @@ GAVE_ALL = "added time for all"
 
 
 class ExtraTimeForm(forms.Form):
-    minutes = WholeField(1, MINUTES_MAX, "minutes", label="Extra minutes", initial=10)
+    minutes = WholeField(1, MINUTES_MAX, "minutes", label="Extra minutes")
     reason = ReasonField()
     # the deadline that the instructor saw, so that a double click does not give the time twice
     seen = forms.DateTimeField(required=False, widget=forms.HiddenInput)
@@ -128,8 +128,7 @@ def plan_extension(
     due date that the student could still meet moves too, so the extra time makes no work late.
     """
     deadline = rules.deadline(attempt.started_at) or until
-    own = {name: getattr(before, name, None) for name in scheduling.OVERRIDABLE}
-    own["exact"] = bool(before and before.exact)
+    own = scheduling.copy_rules(before)
     needed_s = math.ceil((until - attempt.started_at).total_seconds())
     if rules.time_limit_s and rules.time_limit_s < needed_s:
         if needed_s > TIME_LIMIT_S_MAX:

@@ -461,7 +461,6 @@ class ReopenForm(forms.Form):
         REOPENED_MINUTES_MAX,
         "minutes",
         label="Minutes from now",
-        initial=20,
         help_text="If the rules leave the student more time than this, the student has that time.",
     )
     reason = ReasonField()

@@ -19,6 +19,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.staff_views import managed
+from academy.gradebook import standings
 from academy.quiz_management import lost_time, slow_periods, waiting
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.forms import ReasonForm
@@ -77,12 +78,16 @@ def render_page(
     found, may = taught(request, schedule.school_class_id)
     late = late_answers.find(schedule, limit)
     widest = Limit(within=timedelta(minutes=max(WINDOWS)), seen_at=limit.seen_at)
+    losses = lost_time.find(schedule, limit.seen_at)
+    users = {loss.attempt.user_id for loss in losses} | {one.attempt.user_id for one in late}
+    students = found.memberships.filter(user__in=users).select_related("user")
     page = {
         "class": found,
         "may": may,
         "schedule": schedule,
         "periods": slow_periods.find(schedule),
-        "losses": lost_time.find(schedule, limit.seen_at),
+        "losses": losses,
+        "standings": standings.load_standings(schedule, students),
         "late": late,
         "later": sum(
             one.late_s > limit.within.total_seconds() for one in late_answers.find(schedule, widest)

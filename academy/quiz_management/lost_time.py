@@ -60,6 +60,7 @@ def measure_overlaps(
     outages = list(select_outages(attempts))
     by_id = {one.pk: one for one in attempts.select_related("user")} if outages else {}
     continued = {one.continues_id for one in by_id.values()}
+    continued -= {one.pk for one in by_id.values() if one.is_over}  # the reopening was undone
     for last in (one for one in by_id.values() if one.pk not in continued):
         chain = [last]
         while chain[0].continues_id in by_id:

@@ -301,10 +301,6 @@ def ended(attempt: Attempt) -> Mapping[str, Any]:
     }
 
 
-def running_of(schedule: QuizSchedule, user: Any) -> Attempt | None:
-    return attempts_at(schedule).filter(user=user, state=State.IN_PROGRESS).first()
-
-
 def history(schedule: QuizSchedule, user: Any) -> list[PolicyOverride]:
     """A student's rows, the newest first."""
     return list(

@@ -7,22 +7,17 @@ raise Refused if its class is archived.
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from datetime import datetime
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
-from academy.classes.models import Membership
-from academy.classes.names import by_last_name
-from academy.gradebook import paper_marks
-from academy.gradebook.models import GradebookEvent
+from academy.gradebook import standings
+from academy.gradebook.standings import Stage
 from academy.quiz_management import scheduling
-from academy.quizzes.models import OVER, Attempt, QuizSchedule, State
+from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
-
-Decision = GradebookEvent.State
 
 
 @transaction.atomic
@@ -60,13 +55,14 @@ def hold_results(schedule: QuizSchedule, holds: bool) -> QuizSchedule:
 
 @dataclass(slots=True, kw_only=True)
 class Turnout:
-    """The students of an exam, by name. Those who are excused appear nowhere."""
+    """The students of an exam, by name. Nobody waits for those who are excused."""
 
     schedule: QuizSchedule
     writing: list[str] = field(default_factory=list)
     expected: list[str] = field(default_factory=list)  # they can still begin an attempt
     absent: list[str] = field(default_factory=list)  # it closed for them without one
     unmarked: list[str] = field(default_factory=list)
+    hidden: list[str] = field(default_factory=list)  # a decision outranks their later work
     finished: int = 0
 
     @property
@@ -80,53 +76,22 @@ class Turnout:
 
 
 def count_turnout(schedule: QuizSchedule) -> Turnout:
-    """The number of queries does not depend on the class. A mark by hand counts as a sitting."""
-    students = Membership.objects.in_gradebook().filter(school_class=schedule.school_class_id)
-    states, decisions = load_states(schedule), load_decisions(schedule)
-    papers = paper_marks.load_scores(schedule)
-    rules_of, now, turnout = policy.of_students(schedule), policy.now(), Turnout(schedule=schedule)
-    for student in by_last_name(students.select_related("user")):
-        own, decision = states.get(student.user_id, []), decisions.get(student.user_id)
-        if State.IN_PROGRESS in own:
-            turnout.writing.append(student.name)
-        elif decision == Decision.EXEMPT:
-            continue
-        elif decision == Decision.OVERRIDE or student.user_id in papers:
+    turnout = Turnout(schedule=schedule)
+    for standing in standings.load_standings(schedule):
+        name, stage = standing.enrolment.name, standing.stage
+        if stage is Stage.WRITING:
+            turnout.writing.append(name)
+        elif standing.may_still_sit:
+            turnout.expected.append(name)
+        elif stage is Stage.ABSENT:
+            turnout.absent.append(name)
+        elif stage is Stage.FINISHED:
             turnout.finished += 1
-        elif can_begin(rules_of(student.user_id), len(own), now):
-            turnout.expected.append(student.name)
-        elif not own:
-            turnout.absent.append(student.name)
-        else:
-            turnout.finished += 1
-            if set(own) != {State.GRADED}:
-                turnout.unmarked.append(student.name)
+            if standing.is_unmarked:
+                turnout.unmarked.append(name)
+        if standing.has_hidden_work:
+            turnout.hidden.append(name)
     return turnout
-
-
-def can_begin(rules: policy.Policy, used: int, at: datetime) -> bool:
-    return rules.goes_on(at) and (rules.attempts_max is None or used < rules.attempts_max)
-
-
-def load_states(schedule: QuizSchedule) -> dict[int, list[str]]:
-    """The states of the attempts that count or are in progress, by user."""
-    attempts = Attempt.objects.filter(
-        quiz=schedule.quiz_id,
-        school_class=schedule.school_class_id,
-        state__in=(State.IN_PROGRESS, *OVER),
-    )
-    states: dict[int, list[str]] = {}
-    for user, state in attempts.values_list("user", "state"):
-        states.setdefault(user, []).append(state)
-    return states
-
-
-def load_decisions(schedule: QuizSchedule) -> dict[int, str]:
-    """The newest decision about each student's cell in the gradebook, by user."""
-    events = GradebookEvent.objects.filter(
-        column__schedule=schedule, state__in=(Decision.EXEMPT, Decision.OVERRIDE, Decision.LIFTED)
-    )
-    return dict(events.order_by("pk").values_list("user", "state"))
 
 
 def select_unreleased() -> QuerySet[QuizSchedule]:

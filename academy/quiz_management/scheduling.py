@@ -21,7 +21,7 @@ from academy.gradebook import cell_values, paper_marks
 from academy.gradebook.models import Column
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
-from academy.quizzes.schedules import placements, policy
+from academy.quizzes.schedules import disclosures, placements, policy
 from academy.site.refusals import Refused
 from lessons.models import Quiz
 
@@ -155,8 +155,16 @@ def override(
     return made
 
 
+def copy_rules(own: PolicyOverride | None) -> dict[str, Any]:
+    """The arguments with which `override` keeps a student's rules as they are."""
+    rules = {name: getattr(own, name, None) for name in OVERRIDABLE}
+    return rules | {"exact": bool(own and own.exact)}
+
+
 def lock(schedule: QuizSchedule) -> QuizSchedule:
-    """Its row, held. Raises Refused where its class is archived or it is gone."""
+    """Its row, held for a change, which cannot erase what the old rules have shown. Raises Refused
+    where its class is archived or it is gone.
+    """
     held = (
         QuizSchedule.objects.select_for_update(no_key=True, of=("self",))
         .select_related("quiz", "school_class")
@@ -166,6 +174,7 @@ def lock(schedule: QuizSchedule) -> QuizSchedule:
     if held is None:
         raise Refused("Somebody removed this quiz from the class in the meantime.")
     check_open(held.school_class)
+    disclosures.record_times(held)
     return held
 
 

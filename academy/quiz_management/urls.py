@@ -52,7 +52,8 @@ urlpatterns = [
     ),
     path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/extend/",
-        attempt_views.extend,
+        attempt_views.act,
+        {"key": "time"},
         name="extend",
     ),
     path("<int:pk>/quizzes/<int:schedule>/attempts/", attempt_views.attempts, name="attempts"),
@@ -68,12 +69,13 @@ urlpatterns = [
     ),
     path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/do/",
-        attempt_views.intervene,
+        attempt_views.act,
         name="deed",
     ),
     path(
         "<int:pk>/quizzes/<int:schedule>/attempts/<uuid:attempt>/reopen/",
-        attempt_views.reopen,
+        attempt_views.act,
+        {"key": "reopen"},
         name="reopen",
     ),
     path(

@@ -20,8 +20,11 @@ from academy.classes.names import by_last_name
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.formats.plurals import counted
+from academy.gradebook import standings
+from academy.gradebook.cautions import warn_of_marks_by_hand
 from academy.quiz_management import frame, overview, scheduling
-from academy.quiz_management.forms import OverrideForm, ReasonForm, ScheduleForm
+from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
+from academy.quiz_management.forms import ScheduleForm
 from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import exposure, policy, rule_warnings
@@ -135,9 +138,8 @@ def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
                 request,
                 f"Saved the settings of {held.quiz}.{reached(before, scheduling.running(made))}",
             )
-            for note in filter(
-                None, [*form.notes, rule_warnings.hides_feedback(made, policy.now())]
-            ):
+            notes = [rule_warnings.hides_feedback(made, policy.now()), warn_of_marks_by_hand(made)]
+            for note in filter(None, [*form.notes, *notes]):
                 messages.warning(request, note)
             return redirect("quiz_management:change", pk, schedule)
     return rules_page(request, found, form, held)
@@ -230,50 +232,34 @@ def student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> Htt
     found = managed(request, pk)
     held = schedule_of(found, schedule)
     sits = get_object_or_404(overview.students(found), pk=enrolment)
-    newest = policy.override_of(held, sits.user)
-    is_back = request.POST.get("do") == "back"
-    form = OverrideForm(
-        held,
-        newest if scheduling.is_different(newest) else None,
-        request.POST if request.method == "POST" and not is_back else None,
-    )
-    back = ReasonForm(request.POST if is_back else None, prefix="back")
-    asked: Any = back if is_back else form
-    if request.method == "POST" and asked.is_valid():
-        given = {} if is_back else form.different() | {"exact": form.cleaned_data["exact"]}
-        try:
-            scheduling.override(
-                held, sits.user, actor=request.user, reason=asked.cleaned_data["reason"], **given
-            )
-        except Refused as refused:
-            asked.add_error(None, str(refused))
-        else:
-            told_rules(request, held, sits, [] if is_back else form.notes)
-            return redirect("quiz_management:student", pk, schedule, enrolment)
+    [standing], may = standings.load_standings(held, [sits]), taught(request, pk)[1]
+    data = request.POST if request.method == "POST" else None
+    is_back = request.POST.get("do") == RemoveRules.key
+    action = ChangeRules(standing, may, request.user, None if is_back else data)
+    back = RemoveRules(standing, may, request.user, data if is_back else None, "back")
+    if text := (back if is_back else action).carry_out():
+        messages.success(request, text)
+        warn_of_rules(request, held, sits, action.form.notes)
+        return redirect("quiz_management:student", pk, schedule, enrolment)
     page = {
         "class": found,
         "schedule": held,
         "enrolment": sits,
-        "form": form,
-        "back": back,
-        "rules": policy.for_user(held, sits.user),
-        "is_different": scheduling.is_different(newest),
+        "action": action,
+        "form": action.form,
+        "back": back.form,
+        "rules": standing.rules,
+        "is_different": scheduling.is_different(standing.override),
         "history": overview.history(held, sits.user),
-        "running": overview.running_of(held, sits.user),
+        "running": standing.attempt if standing.is_writing else None,
     }
-    return render(request, "quizzes/staff/student.html", page, status=422 if asked.errors else 200)
+    return render(request, "quizzes/staff/student.html", page, status=200 if data is None else 422)
 
 
-def told_rules(
+def warn_of_rules(
     request: HttpRequest, schedule: QuizSchedule, enrolment: Membership, notes: list[str]
 ) -> None:
     rules = policy.for_user(schedule, enrolment.user)
-    differ = scheduling.is_different(policy.override_of(schedule, enrolment.user))
-    messages.success(
-        request,
-        f"{enrolment.name} has {'rules of their own' if differ else 'the same rules as everybody'} "
-        f"from now on.",
-    )
     for note in notes:
         messages.warning(request, note)
     newest = policy.override_of(schedule, enrolment.user)
@@ -284,5 +270,3 @@ def told_rules(
         )
     if newest is not None and newest.stricter:
         messages.warning(request, f"These rules give {enrolment.name} less than the class has.")
-    if text := rule_warnings.others_still_answer(schedule, policy.now()):
-        messages.warning(request, text)

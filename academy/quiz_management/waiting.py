@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -9,7 +10,7 @@ from django.db.models import Count, Exists, F, OuterRef, Q
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import SchoolClass
-from academy.gradebook import paper_marks
+from academy.gradebook import paper_marks, standings
 from academy.quiz_management import lost_time, marking
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import late_answers, marks
@@ -86,6 +87,25 @@ def find_lost_time(school_class: SchoolClass) -> list[Waiting]:
         for schedule in select_schedules(school_class, quizzes)
         if (losses := lost_time.find(schedule, now))
     ]
+
+
+def list_doubts(school_class: SchoolClass) -> Iterator[tuple[QuizSchedule, str, list[str]]]:
+    """Results that may be wrong, each with its assessment, the cause and the students' names."""
+    since = policy.now() - LATE_MENTIONED_FOR
+    for schedule in standings.select_doubtful(school_class, since):
+        hidden, exposed = [], []
+        for standing in standings.load_standings(schedule):
+            if standing.has_hidden_work:
+                hidden.append(standing.enrolment.name)
+            elif not standing.decision and any(
+                (attempt.submitted_at or since) > since
+                for attempt, _ in standing.list_exposed_attempts()
+            ):
+                exposed.append(standing.enrolment.name)
+        if hidden:
+            yield schedule, "A mark by hand or an exemption hides later work", hidden
+        if exposed:
+            yield schedule, "Written after the solutions were shown", exposed
 
 
 def count_unreadable(school_class: SchoolClass) -> list[tuple[str, str, str, int]]:

@@ -16,11 +16,12 @@ class QuizzesConfig(AppConfig):
         from academy.quizzes.marking import jobs
         from academy.quizzes.preparation import demand
         from academy.quizzes.regrades import enforcement, requests  # noqa: F401
-        from academy.quizzes.schedules import closed_work, embargoes, kept_questions
+        from academy.quizzes.schedules import closed_work, disclosures, embargoes, kept_questions
         from lessons.item_bank.question_store import versions_changing
         from lessons.models import Quiz
 
         pre_save.connect(embargoes.remember, sender=Quiz)
+        pre_save.connect(disclosures.record_before_unarchiving, sender="classes.SchoolClass")
         versions_changing.connect(kept_questions.follow_changes)
         post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
         post_save.connect(changes.announce_notice, sender="quizzes.Notice")

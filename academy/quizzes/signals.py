@@ -16,7 +16,7 @@ marks_wanted = Signal()
 verdict_wanted = Signal()
 
 # `items`: {id of an item of a reopened attempt: id of the item that continues it}. What else the
-# student keeps for a question moves along. Sent inside the transaction.
+# student keeps for a question moves along. An undo sends the reverse. Sent inside the transaction.
 reopened = Signal()
 
 # `attempt`: a worker has marked its answers and holds no lock, so slow work for the assessment's

@@ -17,6 +17,7 @@ from django_htmx.http import HttpResponseClientRefresh
 
 from academy.classes.access import access
 from academy.classes.models import SchoolClass
+from academy.quizzes.schedules import disclosures
 from academy.studio import board, briefs, gallery_entries
 from academy.studio.models import Exhibit
 from academy.studio.views import task_or_404
@@ -41,6 +42,8 @@ def gallery_context(request: HttpRequest, pk: int, slug: str) -> dict[str, Any]:
     page, brief = class_context(request, pk), task_or_404(request, slug).brief
     embargo = briefs.why_gallery_is_closed(request.user, page["class"], slug)
     entries = [] if embargo else gallery_entries.entries(page["class"], brief)
+    if any(entry.exhibit.user_id != request.user.pk for entry in entries):
+        disclosures.record_reading(request.user, [f"brief {slug}"])
     return page | {"brief": brief.public(), "embargo": embargo, "entries": entries, "seeds": SEEDS}
 
 

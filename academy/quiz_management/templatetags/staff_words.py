@@ -8,12 +8,14 @@ from django import template
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
+from academy.gradebook import cautions
 from academy.quiz_management import overview, scheduling, waiting
 from academy.quizzes.models import PolicyOverride
 from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules.policy import Policy
 
 register = template.Library()
+register.filter(cautions.name_decision)
 NAMES = {"score": "their mark", "feedback": "feedback", "key": "the right answers"}
 
 
@@ -50,6 +52,7 @@ def quiz_needs(school_class: SchoolClass, may: Access) -> dict[str, Any]:
     return {
         "class": school_class,
         "waiting": [*waiting.find_unmarked(school_class), *late],
+        "doubts": list(waiting.list_doubts(school_class)) if may.manage else [],
         "is_instructor": may.manage,
         "unreadable": waiting.count_unreadable(school_class) if may.manage else [],
     }

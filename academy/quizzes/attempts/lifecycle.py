@@ -84,11 +84,11 @@ def begin(
 
 def in_progress(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
     """Ended first where its time is up."""
-    found = _find_running(user, quiz, school_class)
+    found = find_running(user, quiz, school_class)
     return found if found is not None and not finalize(found.pk) else None
 
 
-def _find_running(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
+def find_running(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
     return take_first(_list_running(user, quiz, getattr(school_class, "pk", NO_CLASS)))
 
 

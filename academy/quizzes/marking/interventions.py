@@ -17,7 +17,7 @@ from django.utils import timezone
 
 from academy.audit.models import Entry, record
 from academy.quizzes import signals
-from academy.quizzes.attempts import endings, locks
+from academy.quizzes.attempts import continuations, endings, locks
 from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
@@ -126,8 +126,13 @@ def restore(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
         attempt = hold(pk, actor)
         if attempt.state != State.VOIDED:
             raise Refused("This attempt already counts.")
-        if continued := getattr(attempt, "continued_by", None):
-            raise Refused(f"It was reopened, and attempt {continued.number} counts in its place.")
+        if attempt.school_class:  # or two versions could be restored at the same moment
+            locks.lock_enrolment(attempt.school_class, attempt.user_id)
+        others = [other for other in continuations.list_versions(attempt) if other != attempt]
+        if current := continuations.find_current(others):
+            raise Refused(f"It was reopened, and attempt {current.number} counts in its place.")
+        for other in others:
+            continuations.move_work(other, attempt)
         attempt.state = State.SUBMITTED
         tell(attempt, RESTORED, reason)
         marks.settle(

@@ -16,14 +16,21 @@ from django.db.models import Max
 
 from academy.classes.models import Role
 from academy.quizzes import signals
-from academy.quizzes.attempts import answer_log, challenges, files, lifecycle, locks
+from academy.quizzes.attempts import (
+    answer_log,
+    continuations,
+    endings,
+    files,
+    lifecycle,
+    locks,
+)
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
-from labs.models import Run
 
 REOPENED = "reopened an attempt"
+UNDONE = "went back to the earlier attempt"
 RUNNING = "The student has another attempt of this quiz in progress. End that one first."
 
 
@@ -42,6 +49,20 @@ def reopen(attempt: Attempt, *, minutes: float, actor: Any, reason: str) -> Atte
         raise Refused("The student is no longer in this class.")
     time = timedelta(minutes=minutes)
     return continue_attempt(ended, time, REOPENED, actor=actor, reason=reason)[0]
+
+
+@transaction.atomic
+def undo(attempt: Attempt, *, actor: Any, reason: str) -> None:
+    """The attempt that this one continues counts again. Both keep their logs. Raises Refused."""
+    if attempt.continues_id is None:
+        raise Refused("This attempt continues no earlier one.")
+    for pk in sorted([attempt.pk, attempt.continues_id]):
+        interventions.hold(pk, actor)
+    if not endings.finalize(attempt.pk):
+        endings.end_by_staff(attempt.pk)
+    Attempt.objects.filter(pk=attempt.pk).update(state=State.VOIDED)
+    interventions.tell(attempt, UNDONE, reason)
+    interventions.restore(attempt.continues_id, actor=actor, reason=reason)
 
 
 def continue_attempt(
@@ -63,10 +84,10 @@ def continue_attempt(
     interventions.tell(made, did, reason)
     what = "has late answers that were accepted" if time is None else "was reopened"
     because = interventions.because(ended, what, actor, reason)
-    carried = {one.pk: carry(one, made) for one in items}  # without them it would be worth 0
+    carried = [carry(one, made) for one in items]  # without them it would be worth 0
     signals.marked.send(sender=Attempt, attempts=[ended], **because)
-    signals.reopened.send(sender=Attempt, items={was: now.pk for was, now in carried.items()})
-    return made, list(carried.values())
+    continuations.move_work(ended, made)
+    return made, carried
 
 
 def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
@@ -95,14 +116,11 @@ def continuation(ended: Attempt, time: timedelta | None) -> Attempt:
 
 
 def carry(item: AttemptItem, attempt: Attempt) -> AttemptItem:
-    """The same question with the same answer in that attempt, which gets its runs."""
+    """The same question with the same answer in that attempt."""
     names: tuple[str, ...] = ("slot", "question_version", "seed", "dealt")
     names += ("draft", "typed", "draft_rev", "drafted_at")
     made = attempt.items.create(**{name: getattr(item, name) for name in names})
     if made.drafted_at:
         answer_log.log(made, lifecycle.Kind.DRAFT, made.draft, made.drafted_at, typed=made.typed)
     files.copy(item, made)
-    item.runs.update(item=made)
-    played = Run.objects.filter(owner=attempt.user_id, place=challenges.place_of(item))
-    played.update(place=challenges.place_of(made))
     return made

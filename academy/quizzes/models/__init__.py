@@ -15,6 +15,7 @@ from academy.quizzes.models.attempts import (
     ResponseEvent,
     State,
 )
+from academy.quizzes.models.disclosures import Disclosure
 from academy.quizzes.models.notices import Notice
 from academy.quizzes.models.outages import Heartbeat, Outage
 from academy.quizzes.models.papers import PreparedItem, PreparedPaper
@@ -30,6 +31,7 @@ __all__ = [
     "AttemptItem",
     "AttemptRun",
     "ChallengeAttempt",
+    "Disclosure",
     "EndReason",
     "GradeEvent",
     "Heartbeat",

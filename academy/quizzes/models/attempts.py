@@ -54,6 +54,7 @@ class EndReason(models.TextChoices):
 
 
 DEALS_KEPT = 10
+NO_DEVICE = "none"  # of a reopened attempt, until its student has entered a new code
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
 TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
 
@@ -84,8 +85,8 @@ class Attempt(models.Model):
     grading_tries = models.PositiveSmallIntegerField(default=0)
     grading_error = models.CharField(max_length=500, blank=True)
     # Where staff have reopened an attempt, this one continues it: see `marking.reopening`.
-    continues = models.OneToOneField(
-        "self", null=True, blank=True, on_delete=models.SET_NULL, related_name="continued_by"
+    continues = models.ForeignKey(
+        "self", null=True, blank=True, on_delete=models.SET_NULL, related_name="continuations"
     )
     reopened_until = models.DateTimeField(null=True, blank=True)  # the earliest deadline
     first_submitted_at = models.DateTimeField(null=True, blank=True)
@@ -184,6 +185,15 @@ class Attempt(models.Model):
     @property
     def has_timed_out(self) -> bool:
         return self.is_over and self.finalize_reason in TIMED_OUT
+
+    @property
+    def continued_by(self) -> Attempt | None:
+        """The attempt that last took its place. There are several if a reopening was undone."""
+        return self.continuations.order_by("number").last() if self.state == State.VOIDED else None
+
+    @property
+    def awaits_device(self) -> bool:
+        return self.state == State.IN_PROGRESS and self.device == NO_DEVICE
 
     @property
     def has_late_answers(self) -> bool:

@@ -15,6 +15,7 @@ class RoomEvent(models.Model):
         OUTSIDE = "outside", "Tried from outside the network"
         LOCKED = "locked", "Entered too many wrong codes"
         ADMITTED = "admitted", "Admitted without the code"
+        REVOKED = "revoked", "Admission withdrawn"
         REVIEWED = "reviewed", "Answers from another device reviewed"
 
     schedule = models.ForeignKey(QuizSchedule, on_delete=models.CASCADE, related_name="room_events")

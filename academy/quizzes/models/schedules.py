@@ -93,6 +93,8 @@ class QuizSchedule(models.Model):
     # `marks_released_at` on, and from `released_at` on everything that is not set to "never".
     holds_results = models.BooleanField(default=False, db_default=False)
     marks_released_at = models.DateTimeField(null=True, blank=True, editable=False)
+    # What the rules showed up to this moment is in `disclosures`. They have not changed since.
+    disclosures_until = models.DateTimeField(null=True, blank=True, editable=False)
     # When the instructors were last told by mail that the results are ready for release.
     reminded_at = models.DateTimeField(null=True, blank=True, editable=False)
     # Practice shows the key of what it asks, from the same rows, and it is open to everybody or to

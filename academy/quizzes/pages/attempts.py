@@ -84,7 +84,7 @@ def attempt(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
         blank = list_doubts(rows) if CONFIRM in request.GET else []
         confirms = CONFIRM in request.GET and always_confirms(found)
         return answering(request, found, rows, blank=blank, confirms=confirms)
-    continued = getattr(found, "continued_by", None) if found.state == State.VOIDED else None
+    continued = found.continued_by
     if continued is not None and continued.state == State.IN_PROGRESS:
         return redirect("quizzes:attempt", continued.pk)
     return over(request, found)

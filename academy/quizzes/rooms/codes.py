@@ -10,7 +10,7 @@ from datetime import datetime
 
 from django.utils.crypto import constant_time_compare, salted_hmac
 
-from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models import Attempt, QuizSchedule
 
 DIGITS = 6
 
@@ -22,8 +22,12 @@ def name_sitting(schedule: QuizSchedule, opens_at: datetime | None) -> str:
     return f"{opens_at.timestamp():.6f}".removesuffix(".000000") if opens_at else "open"
 
 
-def derive_code(schedule: QuizSchedule, opens_at: datetime | None) -> str:
-    source = f"{schedule.pk}:{schedule.code_version}:{name_sitting(schedule, opens_at)}"
+def derive_code(
+    schedule: QuizSchedule, opens_at: datetime | None, attempt: Attempt | None = None
+) -> str:
+    """An attempt that awaits a device has its own, because its student knows the sitting's."""
+    sitting = attempt.pk if attempt and attempt.awaits_device else name_sitting(schedule, opens_at)
+    source = f"{schedule.pk}:{schedule.code_version}:{sitting}"
     number = int(salted_hmac("room code", source, algorithm="sha256").hexdigest(), 16)
     return f"{number % 10**DIGITS:0{DIGITS}}"
 

@@ -17,12 +17,13 @@ from redis.exceptions import RedisError
 from academy.accounts import rate_limits
 from academy.quizzes.attempts import changes, contact, devices, lifecycle, locks
 from academy.quizzes.models import Attempt, QuizSchedule, RoomEvent, State
+from academy.quizzes.models.attempts import NO_DEVICE
 from academy.quizzes.rooms import codes, networks
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 
 Kind = RoomEvent.Kind
-ENTRIES = (Kind.ADMITTED, Kind.BEGAN, Kind.MOVED)
+ENTRIES = (Kind.ADMITTED, Kind.REVOKED, Kind.BEGAN, Kind.MOVED)
 REFUSALS: dict[str, str] = {
     Kind.OUTSIDE: "This device is not in the school's network. Connect to it and turn off any VPN "
     "and iCloud Private Relay, or ask the invigilator to admit you.",
@@ -30,6 +31,7 @@ REFUSALS: dict[str, str] = {
     "admit you.",
     "blank": "Enter the code that is shown in the room.",
     "wrong": "That is not the code of your sitting. Check the one that is shown in the room.",
+    "old": "That is not the code of your reopened attempt. Ask the invigilator for it.",
 }
 
 
@@ -67,8 +69,9 @@ def find_obstacle(request: HttpRequest, schedule: QuizSchedule, address: str) ->
     if usage is None:
         return Kind.LOCKED
     opens_at = policy.for_user(schedule, request.user).opens_at
-    if not codes.is_right(typed, codes.derive_code(schedule, opens_at)):
-        return "wrong"
+    running = lifecycle.find_running(request.user, schedule.quiz, schedule.school_class)
+    if not codes.is_right(typed, codes.derive_code(schedule, opens_at, running)):
+        return "old" if running and running.awaits_device else "wrong"
     usage.rollback()
     return ""
 
@@ -79,11 +82,16 @@ def is_admitted(schedule: QuizSchedule, user: Any) -> bool:
 
 
 def withdraw_admission(schedule: QuizSchedule, user: Any) -> None:
-    """One that was used stays in the student's history."""
-    for event in schedule.room_events.filter(user=user, kind__in=ENTRIES).reverse():
-        if event.kind != Kind.ADMITTED:
-            break
-        event.delete()
+    if is_admitted(schedule, user):
+        record(schedule, user, Kind.REVOKED)
+
+
+def require_new_code(schedule: QuizSchedule, attempt: Attempt) -> str:
+    """No device writes this attempt until it has entered the code that is returned."""
+    attempt.device = NO_DEVICE
+    attempt.save(update_fields=["device"])
+    withdraw_admission(schedule, attempt.user)
+    return codes.derive_code(schedule, None, attempt)
 
 
 @transaction.atomic
@@ -93,11 +101,12 @@ def move(schedule: QuizSchedule, attempt: Attempt, device: str, address: str) ->
     held = locks.lock(attempt.pk)
     if held.state != State.IN_PROGRESS or held.device == device:
         return
+    kind = Kind.BEGAN if held.awaits_device else Kind.MOVED
     held.device = device
     held.save(update_fields=["device"])
     saved_at = held.items.aggregate(at=Max("drafted_at"))["at"]
     since = heard_at and max(heard_at, saved_at or heard_at)
-    record(schedule, held.user, Kind.MOVED, address=address, silent_since=since)
+    record(schedule, held.user, kind, address=address, silent_since=since)
     contact.note_contacts([held])
     changes.announce_attempts([held.pk])
 

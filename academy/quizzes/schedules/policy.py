@@ -114,17 +114,23 @@ class Policy:
         when = getattr(self, f"{what}_when")
         if when == When.AT_ONCE:
             return True
-        bound = {
-            When.DUE: self.due_at,
-            When.CLOSED: self.closes_at,
-            When.RELEASED: self.released_at,
-        }.get(when)
+        shown_at = self.find_shown_at(what)
+        return shown_at is not None and (shown_at <= at or self.released_at is not None)
+
+    def find_shown_at(self, what: str) -> datetime | None:
+        """The date for which the "score", "feedback" or "key" waits, or an earlier release."""
+        when = getattr(self, f"{what}_when")
+        if when == When.NEVER:
+            return None
+        bound = {When.DUE: self.due_at, When.CLOSED: self.closes_at}.get(when)
         last = {When.DUE: self.last_due_at, When.CLOSED: self.last_closes_at}.get(when)
         if bound and last and what != "score":
             bound = max(bound, last)
-        return (bound is not None and bound <= at) or (
-            self.released_at is not None and when != When.NEVER
-        )
+        return min(filter(None, (bound, self.released_at)), default=None)
+
+    @property
+    def withholds_for_good(self) -> bool:
+        return When.NEVER in (self.score_when, self.feedback_when, self.key_when)
 
 
 PRACTICE = Policy()

@@ -10,9 +10,11 @@ register = template.Library()
 
 
 @register.inclusion_tag("quizzes/parts/code_form.html", takes_context=True)
-def ask_for_code(context: Any, schedule: QuizSchedule, button: str) -> dict[str, Any]:
+def ask_for_code(
+    context: Any, schedule: QuizSchedule, button: str, label: str = "Code shown in the room"
+) -> dict[str, Any]:
     """The cookie comes with the form, so that a second press is from the same device."""
     request = context["request"]
     devices.ensure_device(request)
     is_admitted = entry.is_admitted(schedule, request.user)
-    return {"schedule": schedule, "button": button, "is_admitted": is_admitted}
+    return {"schedule": schedule, "button": button, "label": label, "is_admitted": is_admitted}

@@ -13,7 +13,7 @@ from academy.audit.models import Entry
 from academy.classes import members
 from academy.classes.models import Membership, Role
 from academy.exercises.models import Version
-from academy.gradebook import cell_values, consistency, explanations
+from academy.gradebook import cell_values, consistency, explanations, standings
 from academy.insight import first_attempts
 from academy.privacy import erasure, export
 from academy.quiz_management import overview, scheduling
@@ -177,7 +177,7 @@ def test_decisions_by_hand_stay_unless_the_answer_changes(held, ended, reopen, i
     assert marks.graded([made])[made.pk][2].grade.kind == "auto"
 
 
-def test_runs_code_and_designs_go_along(running, reopen, alice):
+def test_runs_code_and_designs_go_along_and_back(running, reopen, alice, instructor):
     item = running.items.get(slot=4)
     run = challenges.begin(item, alice)
     Version.objects.create(user=alice, item=item, number=1)
@@ -190,6 +190,25 @@ def test_runs_code_and_designs_go_along(running, reopen, alice):
     before, after = (marks.graded([one])[one.pk][3] for one in (ended, made))
     assert after.final.answer == before.final.answer
     assert challenges.verdict_of(item, run).outcome == "not_met"
+    reopening.undo(made, actor=instructor, reason="A mistake")
+    item = ended.items.get(slot=4)
+    assert [one.id for one in challenges.begun(item)] == [run.pk]
+    assert Version.objects.get().item == Design.objects.get().item == item
+
+
+def test_a_command_in_a_lab_after_the_key_is_an_answer(held, running, reopen, alice):
+    held = scheduling.change(held, rules={"key_when": "at_once"}, **MARKS)
+    run = challenges.begin(running.items.get(slot=4), alice)
+    made = reopen(hand_in(running, {1: "a"}))
+    assert standings.load_standing(held, alice).list_exposed_attempts() == []
+    run.commands.create(seq=99, at_us=0, action="crash")
+    assert list(dict(standings.load_standing(held, alice).list_exposed_attempts())) == [made]
+
+
+def test_a_new_attempt_after_a_key_that_is_shown_at_once_is_intended(held, ended, alice):
+    held = scheduling.change(held, rules={"key_when": "at_once", "attempts_max": 2}, **MARKS)
+    hand_in(lifecycle.begin(alice, held.quiz, held.school_class), {1: "b"})
+    assert standings.load_standing(held, alice).list_exposed_attempts() == []
 
 
 def test_it_is_exported_and_erased_with_the_account(ended, reopen, alice):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from academy.accounts.guests import new_guest
 from academy.exercises import solutions
 from academy.exercises.models import Achievement
+from academy.gradebook import cautions, standings
 from academy.quizzes.models import QuizSchedule
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import publish_quiz
@@ -65,3 +66,13 @@ def test_a_solution_opens_when_both_the_assignment_and_the_class_are_over(taught
     assert not solutions.is_graded("echo")
     QuizSchedule.objects.update(closes_at=None)
     assert solutions.is_graded("echo")
+
+
+def test_an_extension_warns_of_a_solution_that_was_read(taught, as_user, alice, bob):
+    past = timezone.now() - timedelta(days=3)
+    schedule = grade(taught(alice, bob, closes_on=past.date()), "echo", closes_at=past)
+    pass_exercise(alice, "echo")
+    for user in (alice, bob):
+        as_user(user).get("/exercises/echo/solution/")
+    hers, his = map(cautions.warn_of_solutions, standings.load_standings(schedule))
+    assert "alice opened a solution" in hers and not his

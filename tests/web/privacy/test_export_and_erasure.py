@@ -323,6 +323,7 @@ def plant_classes(user, scheduled, alice):
     note(user, done)
     Shift.objects.create(user=user, attempt=done, slug="graded-incident", night={})
     override(user, second, reason="planted-arrangement")
+    empty.disclosures.create(user=user, at="2020-02-20T12:00Z")
     second.room_events.create(user=user, kind="began", at=policy.now(), address="192.0.2.1")
     override(user, empty, reason="nothing was taken there")
     cell_values.record_decision(
@@ -638,6 +639,7 @@ MARKERS = {
         "in_progress",
         "abandoned",
     ],
+    "solutions_shown": ["2020-02-20"],
     "exam_rooms": ["192.0.2.1"],
     "arrangements": ["planted-arrangement"],
     "marks": ["planted-essay"],

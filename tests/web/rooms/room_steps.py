@@ -1,14 +1,20 @@
 """What students and staff do during an exam in a room."""
 
+import re
 from datetime import timedelta
+from decimal import Decimal
 
 from django.db.models import F
+from django.utils import timezone
 from django.utils.html import strip_tags
 
+from academy.gradebook import open_work
+from academy.quiz_management import scheduling
 from academy.quizzes.attempts import contact, deadlines
 from academy.quizzes.models import Attempt
 from academy.quizzes.rooms import codes
 from labs.live import redis_client
+from tests.job_cases import work_off
 
 MINUTE = timedelta(minutes=1)
 JSON = {"Accept": "application/json"}
@@ -54,3 +60,55 @@ def act(staff, exam, student, action, **fields):
 def read_row(staff, exam, student):
     rows = dict(staff.get(f"{locate(exam)}rows/").json()["rows"])
     return " ".join(strip_tags(rows[student.memberships.get().pk]).split())
+
+
+def read_text(reply):
+    assert reply.status_code == 200
+    return " ".join(strip_tags(reply.text.replace("<", " <")).split())
+
+
+def decide_cell(staff, exam, student, do, **fields):
+    url = f"/classes/{exam.school_class_id}/gradebook/cells/{exam.column.pk}/"
+    fields |= {"do": do, "reason": "Decided."}
+    assert staff.post(f"{url}{student.memberships.get().pk}/", fields).status_code == 302
+
+
+def release(staff, exam, do, **fields):
+    url = f"/classes/{exam.school_class_id}/quizzes/{exam.pk}/release/"
+    return staff.post(url, {"do": do, **fields})
+
+
+def set_make_up(staff, exam, student, **fields):
+    """It is open from now on."""
+    times = {"opens_at": timezone.now(), "closes_at": timezone.now() + 300 * MINUTE}
+    fields |= {name: f"{at:%Y-%m-%dT%H:%M}" for name, at in times.items()}
+    return act(staff, exam, student, "make_up", reason="Ill.", **fields).json()["done"]
+
+
+def read_own_code(staff, exam, student):
+    return re.search(r"<b>(\d{6})</b>", staff.get(locate(exam, student)).text)[1]
+
+
+def read_lift(staff, url):
+    """The value of the tick that lifts a decision."""
+    return re.search(r'name="lift" value="(\d+)"', staff.get(url).text)[1]
+
+
+def answer(client, attempt, percent):
+    """Submits a paper of `sealed`, and has it marked."""
+    word = "majority" if percent else "most"
+    fields = {"submit_key": attempt.submit_key, "sure": "1", "q1-value": word}
+    fields |= {"q2-value": "150" if percent == 100 else "75"}
+    fields |= {f"q{item.slot}-rev": item.draft_rev for item in attempt.items.all()}
+    client.post(f"/attempts/{attempt.pk}/submit/", fields)
+    work_off("grading")
+
+
+def change_rules(exam, **rules):
+    return scheduling.change(exam, rules=rules, points=Decimal(100), weight=Decimal(1))
+
+
+def list_findings(exam):
+    """The names under finalising's two checks: hidden work, and work after the solutions."""
+    checks = open_work.check_results(open_work.load_standings(exam.school_class, [exam.column]))
+    return [[link.label.partition(",")[0] for link in check.links] for check in checks]

@@ -9,6 +9,7 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Role
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
+from academy.invigilation.student_actions import ACTIONS
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy
@@ -156,7 +157,7 @@ def test_an_assistant_admits_but_changes_no_rules(
     assert assistant.get(f"{locate(exam)}code/").status_code == 200
     assert act(assistant, exam, alice, "admit").status_code == 200
     assert act(assistant, exam, outsider, "admit").status_code == 404
-    for action in ("time", "factor", "end", "review", "make_up", "excuse", "unexcuse"):
+    for action in ACTIONS.keys() - {"reply", "admit", "unadmit", "reopen"}:
         assert act(assistant, exam, alice, action).status_code == 403
     for path in ("code/", "time/", "notice/"):
         assert assistant.post(locate(exam) + path).status_code == 403

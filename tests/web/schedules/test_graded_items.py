@@ -8,9 +8,10 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
-from academy.classes.models import Section
+from academy.classes import members
+from academy.classes.models import JoinMethod, Section
 from academy.exercises.models import Achievement
-from academy.gradebook import grid
+from academy.gradebook import cautions, grid, standings
 from academy.learning.agendas import list_agendas
 from academy.learning.paths import Path
 from academy.planning import copies
@@ -19,6 +20,7 @@ from academy.quizzes.attempts import challenges, deadlines, lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule, SectionDates
 from academy.quizzes.schedules import embargoes
 from academy.site.refusals import Refused
+from academy.studio.models import Exhibit
 from labs import runs
 from labs.catalog.studio.design import plain
 from labs.exercises import registry
@@ -156,6 +158,20 @@ def test_a_design_is_carried_over_and_judged_on_every_scenario(school, as_user, 
     assert "gallery is closed" in hers.get(gallery).text
     graded_items.ungrade(schedule)
     assert "gallery is closed" not in hers.get(gallery).text
+
+
+def test_a_design_from_after_the_gallery_is_named(school, as_user, alice, person):
+    hers, carol, schedule = as_user(alice), person("carol"), grade(school, SALE)
+    seat = members.enrol(school, carol, JoinMethod.CODE)[0]
+    drawing = plain(library.reference(SALE.name))
+    Exhibit.objects.create(user=carol, seat=seat, slug=SALE.name, drawing=drawing)
+    school.quiz_schedules.update(due_at=None, closes_at=timezone.now())
+    hers.get(f"/classes/{school.pk}/gallery/ticket-sale/")
+    drawn(hers, drawing, SALE.name)
+    school.quiz_schedules.update(closes_at=None)
+    start(hers, schedule)
+    [caution] = cautions.list_cautions(standings.load_standing(schedule, alice))
+    assert "from after alice opened classmates’ designs" in caution
 
 
 def test_a_lab_is_marked_by_the_share_of_its_challenges(school, as_user, alice):

@@ -1,0 +1,78 @@
+"""What staff should know about a standing, in the words that all their pages share."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from academy.gradebook import standings
+from academy.gradebook.models import GradebookEvent
+from academy.gradebook.numbers import format_points
+from academy.gradebook.standings import Stage, Standing
+from academy.quizzes.models import QuizSchedule
+from academy.tables.notes import listed
+
+SOLUTIONS = {"brief": "classmates’ designs in the gallery", "exercise": "a solution"}
+
+
+def name_decision(decision: GradebookEvent) -> str:
+    if decision.points is None:
+        return "exemption"
+    return f"mark by hand ({format_points(decision.points)} of {format_points(decision.max)})"
+
+
+def list_cautions(standing: Standing) -> list[str]:
+    """About the work that has been done."""
+    return [*describe_hidden_work(standing), *describe_exposed_attempts(standing)]
+
+
+def describe_hidden_work(standing: Standing) -> list[str]:
+    if not (standing.decision and standing.has_hidden_work):
+        return []
+    when = format_moment(standing.decision.created_at, standing)
+    return [f"The {name_decision(standing.decision)} from {when} hides work that was done later."]
+
+
+def describe_exposed_attempts(standing: Standing) -> list[str]:
+    return [
+        f"Attempt {attempt.number} has answers from after "
+        f"{describe_showing(standing, exposure.since, exposure.is_direct)}."
+        for attempt, exposure in standing.list_exposed_attempts()
+    ]
+
+
+def warn_of_solutions(standing: Standing, *, is_reopening: bool = False) -> str:
+    """Before the student is allowed to write. Empty if there is nothing to say."""
+    if exposure := standing.find_exposure(is_reopening=is_reopening):
+        showing = describe_showing(standing, exposure.since, exposure.is_direct)
+        return f"New answers may be copied, because {showing}."
+    return ""
+
+
+def warn_of_decision(standing: Standing) -> str:
+    if standing.decision is None:
+        return ""
+    return f"The {name_decision(standing.decision)} hides any result until an instructor lifts it."
+
+
+def warn_of_marks_by_hand(schedule: QuizSchedule) -> str:
+    """After a change of dates that lets a whole class or section sit."""
+    names = [
+        standing.enrolment.name
+        for standing in standings.load_standings(schedule)
+        if standing.decision and standing.stage is Stage.EXPECTED
+    ]
+    if not names:
+        return ""
+    return f"A mark by hand would hide the result of {listed(names)}. You can lift it under Live."
+
+
+def describe_showing(standing: Standing, at: datetime, is_direct: bool) -> str:
+    quiz, name, when = standing.schedule.quiz, standing.enrolment.name, format_moment(at, standing)
+    if quiz.task:
+        return f"{name} opened {SOLUTIONS[quiz.line.kind]} on {when}"
+    return f"the solutions were shown to {name if is_direct else 'classmates'} on {when}"
+
+
+def format_moment(at: datetime, standing: Standing) -> str:
+    local = at.astimezone(standing.schedule.school_class.zone)
+    return f"{local.day} {local:%b at %H:%M}"

@@ -1,0 +1,77 @@
+"""Compares the times of answers with the times at which the solutions were shown."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+from uuid import UUID
+
+from django.db.models import F, Max, Q
+from django.db.models.functions import Coalesce, Greatest, Now
+
+from academy.quizzes.models import Attempt, AttemptItem, Mode, QuizSchedule
+from academy.quizzes.schedules import disclosures
+
+
+@dataclass(frozen=True, slots=True)
+class Exposure:
+    """A chance to know the solutions. It does not prove that the student looked."""
+
+    since: datetime
+    is_direct: bool  # or else only classmates were shown them
+
+
+@dataclass
+class Exposures:
+    """For these attempts at one assessment. Nothing is read until it is needed."""
+
+    schedule: QuizSchedule
+    attempts: Sequence[Attempt]
+    now: datetime
+
+    def find(self, user: int, at: datetime, *, is_reopening: bool) -> Exposure | None:
+        """For an answer that is given at this moment."""
+        if self._is_intended and not is_reopening:
+            return None
+        if (own := self._shown_at.get(user)) and own < at:
+            return Exposure(own, is_direct=True)
+        first = None if self.schedule.quiz.task else self._first_shown_at
+        return Exposure(first, is_direct=False) if first and first < at else None
+
+    def check(self, attempt: Attempt) -> Exposure | None:
+        if (answered_at := self._answered_at.get(attempt.pk)) is None:
+            return None
+        if attempt.deadline_at and not attempt.has_late_answers:
+            answered_at = min(answered_at, attempt.deadline_at)  # the grace is for slow networks
+        is_reopening = answered_at > (attempt.first_submitted_at or answered_at)
+        return self.find(attempt.user_id, answered_at, is_reopening=is_reopening)
+
+    @cached_property
+    def _is_intended(self) -> bool:
+        """A quiz that shows its key at once means new attempts to be written after that."""
+        return disclosures.is_immediate(self.schedule) and not self.schedule.quiz.is_exam
+
+    @cached_property
+    def _shown_at(self) -> dict[int, datetime]:
+        return disclosures.load_times(self.schedule, self.now)
+
+    @cached_property
+    def _first_shown_at(self) -> datetime | None:
+        if self.schedule.mode == Mode.PAPER:
+            return self.schedule.released_at
+        return min(self._shown_at.values(), default=None)
+
+    @cached_property
+    def _answered_at(self) -> dict[UUID, datetime | None]:
+        """The last answer or command in a lab, of the attempts that ended late enough to matter."""
+        first = self._first_shown_at or self.now
+        later = [attempt for attempt in self.attempts if (attempt.submitted_at or self.now) > first]
+        ended_at = Coalesce(F("attempt__submitted_at"), Now())
+        commands = [
+            Max(path, filter=Q(**{f"{path}__lte": ended_at}))
+            for path in ("runs__run__commands__created_at", "runs__run__branches__created_at")
+        ]
+        items = AttemptItem.objects.filter(attempt__in=later).order_by().values_list("attempt")
+        return dict(items.annotate(at=Greatest(Max("drafted_at"), *commands)))

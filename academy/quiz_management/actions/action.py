@@ -1,0 +1,123 @@
+"""An action has one form, one set of warnings and one effect, wherever it is offered."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any, ClassVar
+
+from django import forms
+from django.db import transaction
+
+from academy.classes.access import Access
+from academy.gradebook import cautions, cell_values, standings
+from academy.gradebook.standings import Standing
+from academy.quiz_management.forms import ReasonForm
+from academy.quizzes.schedules import policy, rule_warnings
+from academy.site.refusals import Refused
+
+NO_LONGER = "This is no longer possible, because something has changed. Nothing was done."
+
+
+class Action:
+    key: ClassVar[str]
+    title: ClassVar[str]
+    button: ClassVar[str] = ""  # if it differs from the title
+    hint: ClassVar[str] = ""
+    undo: ClassVar[str] = "There is no undo."
+    template: ClassVar[str] = "parts/form.html"
+    form_class: ClassVar[type[forms.Form]] = ReasonForm
+    is_for_assistants: ClassVar[bool] = False
+    lets_write: ClassVar[bool] = False  # so it warns of solutions, and of a mark by hand
+    restores_result: ClassVar[bool] = False  # so it warns of a mark by hand
+    suggests_lifting: ClassVar[bool] = False
+
+    def __init__(
+        self, standing: Standing, may: Access, actor: Any, data: Any = None, prefix: str = ""
+    ) -> None:
+        self.standing, self.may, self.actor = standing, may, actor
+        self.data, self.prefix, self.schedule = data, prefix, standing.schedule
+        self.student, self.name = standing.enrolment.user, standing.enrolment.name
+
+    def fits(self) -> bool:
+        raise NotImplementedError
+
+    def apply(self, data: dict[str, Any]) -> str:
+        """Takes the form's cleaned data, and says what it did. Raises Refused."""
+        raise NotImplementedError
+
+    def suggest(self) -> dict[str, Any]:
+        return {}
+
+    def build_form(self) -> Any:
+        return self.form_class(self.data, initial=self.suggest())
+
+    def warn(self) -> str:
+        return cautions.warn_of_solutions(self.standing) if self.lets_write else ""
+
+    @cached_property
+    def form(self) -> Any:
+        form = self.build_form()
+        form.auto_id, form.prefix = f"{self.key}-%s", self.prefix
+        return form
+
+    @property
+    def is_offered(self) -> bool:
+        is_allowed = (self.may.manage or self.is_for_assistants) and self.actor != self.student
+        return is_allowed and not self.schedule.school_class.archived and self.fits()
+
+    @property
+    def is_outranked(self) -> bool:
+        """Whether a decision in the gradebook would hide the result of this action."""
+        return self.standing.decision is not None and (self.lets_write or self.restores_result)
+
+    @property
+    def warnings(self) -> list[str]:
+        hidden = cautions.warn_of_decision(self.standing) if self.is_outranked else ""
+        return [text for text in (self.warn(), hidden) if text]
+
+    @property
+    def offers_lifting(self) -> bool:
+        return self.is_outranked and self.may.manage
+
+    @property
+    def lifts(self) -> bool:
+        """The tick names the decision that was shown, so it never lifts a newer one."""
+        if not (self.standing.decision and self.offers_lifting):
+            return False
+        if self.data is None:
+            return self.suggests_lifting
+        return bool(self.data.get("lift") == str(self.standing.decision.pk))
+
+    def carry_out(self) -> str:
+        """Says what was done, or returns "" and leaves the reason in the form's errors. It repeats
+        the warnings, because the form may be older than their cause.
+        """
+        if not self.form.is_valid():
+            return ""
+        data, warning = self.form.cleaned_data, self.warn()
+        try:
+            with transaction.atomic():
+                sentences = [self.apply(data), self._settle_decision(data), warning]
+        except Refused as refused:
+            self.form.add_error(None, str(refused))
+            return ""
+        if self.lets_write:
+            sentences.append(rule_warnings.others_still_answer(self.schedule, policy.now()))
+        return " ".join(filter(None, sentences))
+
+    def _settle_decision(self, data: dict[str, Any]) -> str:
+        if self.lifts:
+            return self.lift_decision(data.get("reason", "Your attempt counts instead."))
+        return cautions.warn_of_decision(self.standing) if self.is_outranked else ""
+
+    def lift_decision(self, reason: str) -> str:
+        decision = self.standing.decision
+        cell_values.lock_enrolment(self.schedule.school_class_id, self.student.pk)
+        if decision is None or not standings.load_decisions(pk=decision.pk):
+            raise Refused(NO_LONGER)
+        self.decide_cell(cell_values.State.LIFTED, reason)
+        return f"The {cautions.name_decision(decision)} of {self.name} is lifted."
+
+    def decide_cell(self, state: str, reason: str) -> None:
+        column = cell_values.add_schedule(self.schedule)
+        cell_values.record_decision(column, self.student, state, actor=self.actor, reason=reason)

@@ -1,0 +1,56 @@
+"""Actions on a student's cell in the gradebook."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+
+from academy.gradebook import cautions, cell_values
+from academy.quiz_management.actions.action import Action
+from academy.quiz_management.fields import ReasonField
+
+
+class DecisionForm(forms.Form):
+    reason = ReasonField(help_text="The student can read it in the gradebook.")
+
+
+class Excuse(Action):
+    key, title, form_class = "excuse", "Excuse", DecisionForm
+    hint = "The student's grade is calculated without this assessment."
+    undo = "You can count it again."
+
+    def fits(self) -> bool:
+        return not self.standing.is_excused
+
+    def warn(self) -> str:
+        decision = self.standing.decision
+        return f"This replaces the {cautions.name_decision(decision)}." if decision else ""
+
+    def apply(self, data: dict[str, Any]) -> str:
+        self.decide_cell(cell_values.State.EXEMPT, data["reason"])
+        return f"{self.name} is excused."
+
+
+class LiftExcuse(Action):
+    key, title, form_class = "unexcuse", "Count it again", DecisionForm
+    undo = "You can excuse the student again."
+
+    def fits(self) -> bool:
+        return self.standing.is_excused
+
+    def apply(self, data: dict[str, Any]) -> str:
+        self.lift_decision(data["reason"])
+        return f"{self.name} is no longer excused."
+
+
+class LiftMark(Action):
+    key, title, form_class = "lift", "Lift the mark by hand", DecisionForm
+    hint = "The student's own work counts again. To keep the mark, set it again under Grades."
+    undo = "The mark stays in the log, and you can set it again."
+
+    def fits(self) -> bool:
+        return self.standing.decision is not None and not self.standing.is_excused
+
+    def apply(self, data: dict[str, Any]) -> str:
+        return self.lift_decision(data["reason"])
