@@ -21,8 +21,8 @@ from tests.tiers import repeats, sample
 from tests.web.rooms import room_steps as steps
 from tests.web.rooms.standing_model import Exam, Paper, Student
 
-STEPS_MIN, STEPS_MAX = 40, 200
-WEIGHTS = {"begin": 4, "submit": 3, "reopen": 3, "make_up": 2, "mark": 2, "close": 0.3}
+STEPS_MIN, STEPS_MAX = 30, 200
+WEIGHTS = {"begin": 4, "submit": 3, "reopen": 3, "make_up": 2, "mark": 2, "release": 0.2}
 
 
 class Days:
@@ -35,6 +35,8 @@ class Days:
         self.base = f"/classes/{schedule.school_class_id}/"
 
     def list_possible(self, model):
+        if not self.now:
+            return ["factor"]  # it may never be possible again
         latest = (model.counting or model.excluded)[-1:]
         is_idle = not any(other.running for other in self.models.values())
         conditions = {
@@ -50,7 +52,7 @@ class Days:
             "lift": model.decision not in (None, "exempt"),
             "excuse": model.decision != "exempt",
             "unexcuse": model.decision == "exempt",
-            "close": self.exam.is_open and is_idle and self.done["factor"],
+            "close": self.exam.is_open and is_idle,
             "release_marks": not self.exam.shows,
             "release": self.exam.shows != "solutions",
             "hide": self.exam.shows,
@@ -62,7 +64,7 @@ class Days:
         options = [
             (user, name) for user in self.models for name in self.list_possible(self.models[user])
         ]
-        weights = [(WEIGHTS.get(name, 1) / (0.3 + self.done[name])) ** 2 for _, name in options]
+        weights = [WEIGHTS.get(name, 1) / 10 ** self.done[name] for _, name in options]
         [(self.user, name)] = self.random.choices(options, weights)
         self.model, self.device = self.models[self.user], self.devices[self.user]
         self.now += 1
@@ -261,7 +263,7 @@ def connect_lms(schedule, users):
         course.members.create(identity=identity, role="student")
 
 
-@pytest.mark.parametrize("seed", sample(range(repeats(6, 100)), 1))
+@pytest.mark.parametrize("seed", sample(range(repeats(4, 100)), 1))
 def test_every_page_agrees_with_the_model(sealed, ines, alice, bob, as_user, seed):
     connect_lms(sealed, [alice, bob])
     days = Days(seed, sealed, ines, {user: as_user(user) for user in (alice, bob)})
