@@ -44,7 +44,7 @@ def warn_of_solutions(standing: Standing, *, is_reopening: bool = False) -> str:
     """Before the student is allowed to write. Empty if there is nothing to say."""
     if exposure := standing.find_exposure(is_reopening=is_reopening):
         showing = describe_showing(standing, exposure.since, exposure.is_direct)
-        return f"New answers may be copied, because {showing}."
+        return f"New answers could be copied, because {showing}."
     return ""
 
 

@@ -216,9 +216,9 @@ def add_papers(schedule: QuizSchedule, standings: dict[int, Standing]) -> None:
     )
     scores: dict[int, Any] = {}
     for user, why, at in events.order_by("pk").values_list("user", "why", "created_at"):
-        if why[PAPER] != scores.get(user):
-            scores[user] = why[PAPER]
-            standings[user].paper_marked_at = at if why[PAPER] else None
+        if (score := why[PAPER] and why[PAPER][:2]) != scores.get(user):
+            scores[user] = score
+            standings[user].paper_marked_at = at if score else None
 
 
 # --- Across the assessments of a class ---

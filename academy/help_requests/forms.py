@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.db import transaction
 
 from academy.classes.models import Membership
-from academy.help_requests import remarking
+from academy.help_requests import remarking, sending
 from academy.help_requests.models import TEXT_MAX, HelpRequest
 from academy.quiz_management.notices import TextForm
 from academy.quizzes.marking.marks import Graded
@@ -67,6 +68,18 @@ class ReplyForm(forms.Form):
             self.fields["points"] = remarking.build_field(answer)
         if schedule is None:
             del self.fields["audience"]
+
+    @transaction.atomic
+    def send(self, author: Any, revision: str, *, is_closing: bool = False) -> str:
+        """Sends the reply with its notice and its mark, and says so. Raises Refused."""
+        text = "" if is_closing else self.cleaned_data["text"]
+        notice = None if is_closing else self.build_notice()
+        sending.send_reply(self.asked, text, author=author, revision=revision, notice=notice)
+        sent = f"Your reply was sent {'as a notice' if notice else 'to the student'}."
+        done = "Closed without a reply." if is_closing else sent
+        if self.answer and (points := self.cleaned_data["points"]) is not None:
+            return f"{done} {remarking.change_mark(self.answer, points, author)}"
+        return done
 
     def build_notice(self) -> Notice | None:
         """Raises Refused."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
-from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
@@ -13,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.gradebook import section_filter, standings
 from academy.gradebook.views import find_class_for_staff
-from academy.help_requests import inbox, remarking, sending
+from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
 from academy.quiz_management import scheduling
 from academy.site.refusals import Refused
@@ -78,21 +77,10 @@ def submit_reply(request: HttpRequest, form: ReplyForm) -> bool:
     form.fields["text"].required = not is_closing
     if "points" in form.errors or (form.errors and not is_closing):
         return False
-    points, marked = form.cleaned_data.get("points"), ""
-    text = "" if is_closing else form.cleaned_data["text"]
-    revision = request.POST.get("revision", "")
     try:
-        notice = None if is_closing else form.build_notice()
-        with transaction.atomic():
-            sending.send_reply(
-                form.asked, text, author=request.user, revision=revision, notice=notice
-            )
-            if form.answer and points is not None:
-                marked = remarking.change_mark(form.answer, points, request.user)
+        done = form.send(request.user, request.POST.get("revision", ""), is_closing=is_closing)
     except Refused as refused:
         form.add_error(None, str(refused))
         return False
-    sent = "Your reply was sent as a notice." if notice else "Your reply was sent to the student."
-    done = "Closed without a reply." if is_closing else sent
-    messages.success(request, f"{done} {marked}".strip())
+    messages.success(request, done)
     return True

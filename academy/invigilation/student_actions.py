@@ -8,7 +8,7 @@ from django import forms
 
 from academy.audit.models import record
 from academy.formats.plurals import counted
-from academy.help_requests import inbox, sending
+from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
 from academy.invigilation.seats import Kind, Seat
 from academy.quiz_management import extra_time
@@ -38,16 +38,18 @@ class Reply(SeatAction):
         return inbox.build_row(self.standing.asked[0], self.actor)
 
     def build_form(self) -> ReplyForm:
-        return ReplyForm(
-            self.standing.asked[0], self.schedule if self.may.manage else None, self.data
-        )
+        asked, schedule = self.standing.asked[0], self.schedule if self.may.manage else None
+        return ReplyForm(asked, schedule, self.data, remarking.find_answer(asked, self.may))
+
+    @property
+    def is_outranked(self) -> bool:
+        return bool(self.standing.decision and self.form.answer)
 
     def apply(self, data: dict[str, Any]) -> str:
-        asked, notice = self.standing.asked[0], self.form.build_notice()
-        if self.form.data.get("request") != str(asked.pk):
+        form: ReplyForm = self.form
+        if form.data.get("request") != str(form.asked.pk):
             raise Refused("Somebody else has replied to that message. This is the next one.")
-        sending.send_reply(asked, data["text"], author=self.actor, revision="", notice=notice)
-        return f"Your reply was sent {'as a notice' if notice else f'to {self.name}'}."
+        return form.send(self.actor, revision="")
 
 
 class ReviewForm(forms.Form):

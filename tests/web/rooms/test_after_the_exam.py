@@ -9,7 +9,7 @@ from django.utils import timezone
 from academy.classes import members
 from academy.classes.models import Role
 from academy.help_requests.models import HelpRequest
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import GradeEvent
 from academy.quizzes.schedules import policy
@@ -136,7 +136,7 @@ def test_dates_neither_claim_nor_erase_the_past(exam, ines, alice, bob, sit):
 
 def test_unarchiving_remembers_the_keys_that_archiving_showed(exam, ines, bob):
     change_rules(exam, holds_results=False, closes_at=timezone.now() + 60 * MINUTE)
-    assert "may be copied" not in ines.get(locate(exam, bob)).text
+    assert "could be copied" not in ines.get(locate(exam, bob)).text
     members.archive(exam.school_class)
     members.take_out_of_archive(exam.school_class)
     assert "solutions were shown to classmates" in ines.get(locate(exam, bob)).text
@@ -162,3 +162,20 @@ def test_a_reply_changes_the_mark_once(exam, ines, laptop, alice, bob, as_user, 
     interventions.excuse(second.items.get(slot=2), actor=instructor, reason="Unclear.")
     as_user(bob).post(url, {"text": "Half.", "points": 0})
     assert read_grades(exam, alice) == [100]
+
+
+def test_a_make_up_on_paper_is_awaited_until_it_is_marked(sealed, ines, bob):
+    paper = change_rules(sealed, mode="paper", closes_at=timezone.now())
+    sheet = locate(paper).replace("live", "questions")
+
+    def mark_paper(points):
+        shown = ines.get(sheet).context["form"].initial
+        ines.post(
+            sheet, {"last_event": shown["last_event"], f"score-{bob.memberships.get().pk}": points}
+        )
+
+    mark_paper(0)
+    set_make_up(ines, paper, bob)
+    assert releases.count_turnout(paper).expected == ["bob"]
+    mark_paper(2)
+    assert releases.count_turnout(paper).is_over

@@ -165,7 +165,7 @@ class Days:
             self.model.decision = None
         done = steps.set_make_up(self.staff, self.schedule, self.user, lift=self.choose_lift())
         assert ("hides any result" in done) == (self.model.decision is not None)
-        assert ("may be copied" in done) == self.exam.has_leaked
+        assert ("could be copied" in done) == self.exam.has_leaked
         attempts = max(self.model.rules[-1].attempts, len(self.model.counting) + 1)
         self.add_rules(attempts=attempts, is_make_up=True)
 
