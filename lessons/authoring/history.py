@@ -12,7 +12,7 @@ from django.template.response import TemplateResponse
 from django.urls import reverse
 
 from lessons.access import rights
-from lessons.authoring import checklist
+from lessons.authoring import checklist, comparison
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
 from lessons.item_bank import quiz_changes
 from lessons.models import Lesson, LessonRevision
@@ -30,6 +30,7 @@ def show_history(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespon
         "listed": Paginator(all_revisions, PER_PAGE).get_page(request.GET.get("page")),
         "old": old,
         "new": new,
+        "changes": comparison.list_changes(old.source, new.source) if old and new else None,
         "lines": diff_lines(old.source, new.source) if old and new else None,
     }
     return TemplateResponse(request, "admin/lessons/history.html", context)

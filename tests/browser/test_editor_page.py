@@ -356,6 +356,6 @@ def test_random_edits_are_published_as_they_were_seen(ines, live_site, lesson):
     modules = {name: live_site + static(f"js/editor/page/{name}.js") for name in names}
     rounds = choose_breadth(0, repeats(3, 50))
     texts = [(LESSON, repeats(15, 500)), *((file.read_text(), rounds) for file in COURSE)]
-    for seed, (text, rounds) in enumerate(texts, 1):
+    for seed, (text, rounds) in enumerate(texts, 2):
         arguments = {"text": text, "seed": seed, "rounds": rounds, "modules": modules}
         assert ines.evaluate(RANDOM_EDITS.read_text(), arguments) == [], text[:40]

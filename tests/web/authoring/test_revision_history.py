@@ -3,7 +3,9 @@
 import pytest
 from django.contrib.auth.models import Permission
 
+from lessons.authoring.comparison import list_changes
 from lessons.publishing import revisions
+from tests.quiz_source import VOTES, quiz_of
 
 pytestmark = pytest.mark.django_db
 
@@ -27,6 +29,16 @@ def test_any_two_revisions_are_compared(as_user, instructor, path):
         "The two texts are equal."
         in as_user(instructor).get(f"{path}?from=2&to=2").content.decode()
     )
+
+
+def test_a_comparison_names_a_moved_page_and_marks_only_the_changed_words():
+    head = '---\nid: "9.1"\ntitle: T\npages: {a: A, b: B, c: C}\n---\n# T\n\n'
+    a, b, c = "## A\n\nIt is **very** old.\n\n", f"## B\n{quiz_of(VOTES)}\n", "## C\n\nEnd.\n\n"
+    new = head + c + a.replace("old", "new") + b.replace(":points: ", ":points: 1")
+    moved, reworded, question = list_changes(head + a + b + c, new)
+    assert (moved.page, moved.what) == ("C", "page moved from position 3 to 1")
+    assert reworded.words == [("same", "It is very"), ("gone", "old."), ("new", "new.")]
+    assert (question.page, question.what) == ("B", "question changed, but not in its words")
 
 
 @pytest.mark.slow

@@ -62,7 +62,7 @@ function markDifferences(bodies) {
   const [ours, theirs] = bodies.map(splitWords);
   for (const take of ["shift", "pop"]) {
     const at = take === "shift" ? 0 : -1;
-    while (ours.length && ours.at(at).data === theirs.at(at)?.data)
+    while (ours.length && ours.at(at).data.trim() === theirs.at(at)?.data.trim())
       for (const words of [ours, theirs]) words[take]();
   }
   for (const word of [...ours, ...theirs]) word.replaceWith(el("mark", {}, word.data));

@@ -3,6 +3,7 @@ import { button, el } from "../../../player/dom.js";
 import { isInternal } from "../markup.js";
 import { openMenu } from "../menu.js";
 import { Tiptap } from "./library.js";
+import { stepBlock } from "./moving.js";
 import { writeLink } from "./parts.js";
 
 const TARGETS = {
@@ -21,7 +22,7 @@ export function addContextBar(editor, surface) {
   bar.onmousedown = (event) => event.preventDefault();
   surface.element.after(bar, status);
   let shown;
-  surface.addEventListener("moved", () => {
+  const draw = () => {
     if (!editor.surface) return;
     const { view } = surface;
     const { $from, from, node } = view.state.selection;
@@ -34,7 +35,7 @@ export function addContextBar(editor, surface) {
     const table = !part && Tiptap.pm.tables.findTable($from);
     bar.hidden = !part && !table;
     if (bar.hidden) return;
-    const key = JSON.stringify([part?.kind, part?.address, part?.isMissing]);
+    const key = JSON.stringify([part?.kind, part?.address, part?.isMissing, part?.isBlock]);
     if (key !== shown)
       bar.replaceChildren(...(part ? listPartTools(editor, part) : listTableTools(surface)));
     shown = key;
@@ -44,12 +45,16 @@ export function addContextBar(editor, surface) {
     const left = Math.min(table ? Infinity : box.left - sheet.left, sheet.width - bar.offsetWidth);
     const top = table ? box.top - bar.offsetHeight - 2 : box.bottom + 6;
     Object.assign(bar.style, { left: `${Math.max(0, left)}px`, top: `${top - sheet.top}px` });
-  });
+  };
+  surface.addEventListener("moved", draw);
+  new ResizeObserver(draw).observe(surface.element);
 }
 
 function listPartTools(editor, part) {
   const edit = (words) => button(words, () => editor.openForm(editor.partAt()));
   if (part.isMissing) return [edit("Choose the picture"), el("span", {}, "or drop it here")];
+  if (part.isBlock)
+    return [edit("Edit the formula"), ...listMoves(editor.surface).map((move) => button(...move))];
   if (part.kind !== "link") return [edit(`Edit the ${part.kind}`)];
   const { address } = part;
   const target = isInternal(part)
@@ -60,6 +65,13 @@ function listPartTools(editor, part) {
     editor.source.focus();
   };
   return [target, edit("Edit the link"), button("Remove the link", remove)];
+}
+
+function listMoves(surface) {
+  return [
+    ["Move up", () => stepBlock(surface, surface.index, -1)],
+    ["Move down", () => stepBlock(surface, surface.index, 1)],
+  ];
 }
 
 function listTableTools(surface) {
@@ -85,7 +97,7 @@ function listTableTools(surface) {
       ["Align right", () => alignColumns(surface, "right")],
       ["Delete the column", run("deleteColumn")],
     ]),
-    button("Delete the table", run("deleteTable")),
+    menu("Table", [...listMoves(surface), ["Delete the table", run("deleteTable")]]),
   ];
 }
 

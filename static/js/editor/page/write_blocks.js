@@ -62,7 +62,8 @@ function writeBlocks(content = [], gap = "\n\n") {
   let previous;
   for (const node of content) {
     const marker = chooseMarker(node.attrs?.marker, previous);
-    const text = writeBlock({ ...node, attrs: { ...node.attrs, marker } });
+    // Inside another block, a heading's id would be read as its words.
+    const text = writeBlock({ ...node, attrs: { ...node.attrs, marker, explicit: false } });
     if (!text) continue;
     written.push(text);
     previous = marker;
