@@ -5,6 +5,7 @@ each remark, and travels with the text around it.
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterable
 from typing import TypedDict
 
@@ -47,9 +48,18 @@ class Report:
         for text, _ in self.marked:
             self.add(text)
         return [
-            Remark(text=text, places=[Place(line=line, label=label) for line, label in places])
-            for text, places in self.places.items()
+            Remark(text=text, places=number_places(places)) for text, places in self.places.items()
         ]
+
+
+def number_places(places: Iterable[tuple[int, str]]) -> list[Place]:
+    """Tells apart those with the same label."""
+    seen: Counter[str] = Counter()
+    numbered = []
+    for line, label in places:
+        seen[label] += 1
+        numbered.append(Place(line=line, label=label + f" ({seen[label]})" * (seen[label] > 1)))
+    return numbered
 
 
 def list_without_places(texts: Iterable[str]) -> list[Remark]:

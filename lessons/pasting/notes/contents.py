@@ -76,7 +76,7 @@ def list_contents(folder: Folder) -> dict[str, str]:
     for path in folder.files:
         if PurePosixPath(path).name == "SUMMARY.md":
             entries += [("", "".join(link)) for link in LINK.findall(folder.read(path))]
-    return {path: title for title, name in entries if (path := find_note(folder, name, "docs/"))}
+    return {file: title for title, name in entries if (file := find_note(folder, name, "docs/"))}
 
 
 def list_entries(tree: Any, key: str = "") -> Iterator[tuple[str, str]]:

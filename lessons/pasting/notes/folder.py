@@ -18,6 +18,7 @@ from lessons.pasting import mojibake
 from lessons.pasting.report import Report
 
 SETTINGS = ("mkdocs.yml", "mkdocs.yaml", "_quarto.yml", "_quarto.yaml", "_config.yml", "_toc.yml")
+NO_SETTINGS = "The site's settings are not valid YAML, so check the pages and their order."
 REMOTE = re.compile(r"(?:https?:)?//", re.IGNORECASE)
 # Our own markers and placeholders, and what cannot be stored.
 RESERVED = re.compile(
@@ -35,7 +36,9 @@ class Folder:
         self.settings: dict[str, Any] = {}  # of the program that made a site of the notes
         for name in SETTINGS:
             if path := self.find(name):
-                self.settings |= load_yaml(self.read(path)) or {}
+                if (settings := load_yaml(self.read(path))) is None:
+                    report.add(NO_SETTINGS, path)
+                self.settings |= settings or {}
 
     def find(self, address: str, origin: str = "") -> str | None:
         """Looks beside the file `origin`, and then for the longest ending of the address, because

@@ -173,6 +173,7 @@ RULES: list[tuple[str, re.Pattern[str], Callable[[Match, StateInline], str | Non
     ),
     ("^", re.compile(r"\^\^(\w[^^\n]*)\^\^"), wrap_in("u")),
     ("^~", re.compile(r"(?<![\s~])([~^])-?\w+(?:[+-]\w+(?=\1(?!\w)))?\1(?![\d~])"), write_script),
+    ("~", re.compile(r"(?<!\S)~([^\W\d][^~\n]*)(?<=\w)~(?![\w~])"), wrap_in("s")),
     ("=", re.compile(r"(?<![\w=)\]])==(?![\s=>])(.+?)(?<![\s=])==(?![\w=])"), wrap_in("mark")),
     ("+", re.compile(r"(?<![\w+])\+\+(\w[\w-]*(?:\+[\w-]+)*)\+\+"), wrap_in("kbd")),
     (":", re.compile(r"(?<!\w):[a-z0-9_+-]+:(?!\w)"), write_emoji),

@@ -69,7 +69,9 @@ def simplify(name: str) -> str:
 
 def collect_anchors(soup: BeautifulSoup, formulas: Formulas) -> dict[str, Anchor]:
     """By simplified name. The second "Example" is also `example-1`, and Pandoc drops numbers."""
-    anchors, unnumbered, above = {}, {}, None
+    anchors: dict[str, Anchor] = {}
+    unnumbered: dict[str, Anchor] = {}
+    above = None
     seen: Counter[str] = Counter()
     for tag in soup.find_all():
         if tag.name in HEADINGS and get_words(tag):

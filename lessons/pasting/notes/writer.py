@@ -38,12 +38,13 @@ class NotesWriter(html.Writer):
     def write_block(self, block: Tag, note: Note) -> tuple[str, str]:
         """Returns its Markdown, and the markers of its remarks."""
         self.note, self.markers = note, str(block.get("markers", ""))
-        text = self.process_tag(block, set()).replace(f"!{LINK}", "\\!").replace(LINK, "")
+        text = self.process_tag(block, set())  # type: ignore[attr-defined] # not in its stubs
+        text = text.replace(f"!{LINK}", "\\!").replace(LINK, "")
         has_cells = block.name == "table" or block.find("table") is not None
         text = self.formulas.put_back(text.replace(BLANK, ""), has_cells)
         self.markers += "".join(map(note.mark, dict.fromkeys(self.remarks)))
         self.remarks.clear()
-        return text.strip("\n"), self.markers
+        return re.sub(r"\A\s*\n", "", text).rstrip(), self.markers
 
     def convert_h2(self, el: Tag, text: str, parent_tags: Parents) -> str:
         heading = super().convert_h2(el, text, parent_tags)

@@ -16,6 +16,9 @@ KEPT = [
     "a == b == c, {x=1}, C++ and C++, 2^a+2^b, at 10:30:45 and `<!-- d -->`",
 ]
 CONVERTED = [
+    ("  a  b\n---  ----\n  c  d e", TABLE + "| c | d e |"),
+    ("<table>\n<tr><td>a<td>b</tr>\n\n    <tr><td>c<td>d\n</table>", TABLE + "| c | d |"),
+    ("#. ~a b~\n#. c", "1. ~~a b~~\n2. c"),
     ("2<sup>64</sup> H~2~O 2^10^ <kbd>q</kbd> ++ctrl+c++ :tada:", "2⁶⁴ H₂O 2¹⁰ `q` `ctrl+c` 🎉"),
     ("List<T>, <vote, 3>, a<b and c>d <b>e</b>", r"List\<T>, \<vote, 3>, a\<b and c>d **e**"),
     ("a<br>b\nc", "a\\\nb c"),
@@ -53,6 +56,8 @@ CONVERTED = [
     ("```{mermaid}\n%%| fig-cap: A\ngraph LR\n```", "```mermaid\ngraph LR\n```\n\n*A*"),
 ]
 REMARKED = [
+    ("(a) b\n(b) c", "1. b\n2. c", "letters"),
+    ("e\n\n| a | b |\n| c | d |", f"e\n\n{TABLE}| c | d |", "header"),
     ("> [!WARNING]\n> a", "> **Warning**\n>\n> a", "Callouts"),
     ("> [!tip]- Why\n> - a", "> **Tip: Why**\n>\n> - a", "Folded"),
     (

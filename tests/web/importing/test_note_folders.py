@@ -159,7 +159,7 @@ def test_a_folder_is_uploaded_reported_and_published(as_user, instructor, alice,
         return visitor.post(UPLOAD, {"upload": 1, "file": file}, follow=True).content.decode()
 
     def find_comment(html):
-        line = re.search(r'notes were left out.\s*<a [^>]*data-line="(\d+)"[^>]*>Hot<', html)[1]
+        line = re.search(r'left out.\s*<span>\s*<a [^>]*data-line="(\d+)"[^>]*>Hot<', html)[1]
         return Draft.objects.get().source.split("\n")[int(line) - 1]
 
     upload(as_user(alice))
@@ -183,3 +183,7 @@ def test_a_folder_is_uploaded_reported_and_published(as_user, instructor, alice,
 def test_a_picture_from_another_folder_is_reported():
     [remark] = read({"2/a.md": "![a](img/a.png)", "1/img/a.png": PICTURE}).report
     assert remark["places"] == [{"line": 1, "label": "1/img/a.png"}]
+
+
+def test_unreadable_settings_are_reported():
+    assert "not valid YAML" in read({"mkdocs.yml": "nav:\n\t- a.md", "docs/a.md": "a"}).remarks[0]
