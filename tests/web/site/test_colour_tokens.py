@@ -15,6 +15,7 @@ PAIRS = [
     *[(role, f"{role}-fill") for role in ROLES],  # a role's word on its shape, a chip
     *[(role, "surface") for role in ROLES],  # the head of a column
     *[("surface", role) for role in ROLES],  # a token in the state machine
+    *[("surface", f"term-{term}") for term in (3, 4, 5)],  # a committed entry
     *[
         ("ok", "ok-soft"),
         ("violated", "violated-soft"),
