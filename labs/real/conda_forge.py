@@ -81,7 +81,8 @@ async def install(specification: str, folder: Path) -> None:
             gateway=Gateway(cache_dir=packages / "index"),
             virtual_packages=VirtualPackage.detect(),
         )
-        reporter = InstallProgress([record.size or 0 for record in records], print_progress)
+        sizes = [record.size or 0 for record in records]
+        reporter: Any = InstallProgress(sizes, print_progress)
         await link(records, folder, cache_dir=packages, show_progress=False, reporter=reporter)
     finally:
         shutil.rmtree(packages, ignore_errors=True)

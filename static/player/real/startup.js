@@ -48,7 +48,7 @@ export class StartupProgress {
     if (stage === "downloading")
       amounts.unshift(`${Math.floor(done / 1e6)} of ${Math.ceil(total / 1e6)} MB`);
     if (stage === "installing" && total > 1) amounts.unshift(`${done} of ${total} packages`);
-    setText(this.words, STAGES[stage](program));
+    setText(this.words, store.until_us ? STAGES[stage](program) : "Connecting…");
     setAttribute(this.bar, "value", done > 0 && String(done / total));
     setText(this.amount, amounts.join(", "));
   }

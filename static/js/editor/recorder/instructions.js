@@ -77,7 +77,7 @@ class Sentence {
     if ((this.others.length && slot !== this.slot) || this.others.includes(parts[slot]))
       return false;
     // One thing cannot be in two places.
-    if (["Move", "Drag", "Place"].includes(parts[0]) && slot > 1) return false;
+    if (["Move", "Drag", "Place"].includes(this.parts[0]) && slot > 1) return false;
     this.slot = slot;
     this.others.push(parts[slot]);
     return true;
