@@ -250,10 +250,14 @@ def test_all_open_work_is_listed_with_a_link_that_works(
     context = ines.get(locate(school, "final/")).context
     links = {check.title: check.links for check in context["open_checks"]}
     assert context["passed_checks"] == [
+        "Marks by hand that hide later work",
+        "Make-ups ahead",
         "Unreleased exams",
         "Students whom a correction does not reach",
         "Unanswered questions and regrade requests",
     ]
+    [exposed] = links["Attempts written after the solutions were shown"]
+    assert exposed.label.startswith("cleo") and "shown to classmates" in exposed.detail
     assert len(links["Regrades"]) == 2
     assert [link.detail for link in links["Zeros for missing work"]] == ["dan and eve"]
     assert [link.detail for link in links["Unmarked answers"]] == ["cleo"]
