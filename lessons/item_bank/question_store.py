@@ -28,7 +28,8 @@ from lessons.questions import model, registry, rendering
 from lessons.questions.variants.variant import remove_feedback
 
 OWN_POINTS = "own_points"  # in what is dealt, if the assessment sets the question's points
-INDEXED = ("fingerprint", "words", "pages", "difficulty")
+INDEXED = ("fingerprint", "words", "pages", "difficulty", "index_form")
+INDEX_FORM = 1  # raise it when the same source is rendered as other words
 CACHED_MAX = 8_000  # in a process, at about 4 KB each; an exam for 300 has up to 6,000 variants
 NO_VARIANT = "<p>This question cannot be asked until its author corrects its formulas.</p>"
 
@@ -136,12 +137,14 @@ def index_question(row: Question, question: model.Question) -> Question:
         rendering.summarise(question.prompt_html),
     )
     row.pages, row.difficulty = list(question.pages), question.difficulty or "medium"
+    row.index_form = INDEX_FORM
     return row
 
 
 def index_older_questions() -> None:
-    """Fills in what an earlier release did not store about its questions."""
-    older = Question.objects.filter(Q(fingerprint="") | Q(words=""), type__in=registry.types())
+    """Fills in what an earlier release did not store about its questions, or rendered otherwise."""
+    outdated = Q(fingerprint="") | Q(words="") | Q(index_form__lt=INDEX_FORM)
+    older = Question.objects.filter(outdated, type__in=registry.types())
     lessons = Lesson.objects.filter(pk__in=older.values("lesson")).select_related("published")
     texts = (parse(lesson.published.source) for lesson in lessons if lesson.published)
     located = {question.uid: question for text in texts for question in locate_questions(text)}

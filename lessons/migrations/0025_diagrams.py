@@ -1,15 +1,9 @@
 """Formulas and diagrams are rendered differently, and a question's fingerprint comes from that.
 
-The next import of the course indexes each question that has no `words` again. Until then the old
-fingerprints stay, so that twins still find each other.
+The next import of the course indexes each question with an older `index_form` again.
 """
 
 from django.db import migrations, models
-
-
-def forget_words(apps, schema_editor):
-    questions = apps.get_model("lessons", "Question").objects
-    questions.filter(current__source__iregex=r"[$`]|mermaid").update(words="")
 
 
 class Migration(migrations.Migration):
@@ -31,5 +25,9 @@ class Migration(migrations.Migration):
             ],
             options={"default_permissions": ()},
         ),
-        migrations.RunPython(forget_words, migrations.RunPython.noop),
+        migrations.AddField(
+            model_name="question",
+            name="index_form",
+            field=models.PositiveSmallIntegerField(db_default=0, default=0),
+        ),
     ]
