@@ -233,6 +233,7 @@ SHAPES: dict[str, ExportedColumns] = {
                 "id",
                 "lesson",
                 "fingerprint",
+                "index_form",
                 "is_private",
                 "stands_alone",
                 "secret",
