@@ -296,8 +296,15 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
         "Recorded: Set “Server 1” to “6× slower”. Pause", timeout=WAIT_MS
     )
     expect(frame.locator("[data-number=errors].bad")).to_be_visible(timeout=WAIT_MS)
-    write_step(frame, "Its queue overflows.", outcome="errors > 1")
+    write_step(frame, "Server 1 loses 17 requests.", outcome="errors > 1")
     frame.get_by_role("button", name="Add the step").click()
+    expect(frame.get_by_text("A reader may not get “17”.")).to_be_visible()
+    frame.get_by_label("it is the same in every run").check()
+    frame.get_by_role("button", name="Add the step").click()
+    frame.get_by_role("button", name="Edit", exact=True).click()
+    frame.get_by_label("What happened, and why?").fill("Its queue overflows.")
+    frame.get_by_role("button", name="Save the step").click()
+    expect(frame.locator("#steps li > span")).to_have_text(["Its queue overflows."])
     frame.get_by_role("button", name="Finish").click()
     warns_on_leaving = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     assert frame.evaluate(warns_on_leaving)

@@ -1,10 +1,12 @@
 // The recorder's page. Its phases are set-up, play, step (paused, to write one) and use. The lesson
 // editor shows it in a frame, and gives that frame a `host` (../lab_tools.js).
-import { button, el } from "../../../player/dom.js";
+import { button, el, setText } from "../../../player/dom.js";
 import { blockText } from "../blocks.js";
+import { findParticulars } from "./particulars.js";
 import { Recording } from "./recording.js";
 import { USES } from "./uses.js";
 
+const OPTION_LENGTH_MAX = 38; // the closed list may cut off a longer one
 const byId = (id) => document.getElementById(id);
 const main = document.querySelector("main");
 const page = { ...main.dataset, ...JSON.parse(byId("recorder").textContent) };
@@ -15,6 +17,7 @@ await customElements.whenDefined("lab-run");
 const player = document.querySelector("lab-run");
 const recording = new Recording(player, showSteps);
 let outcomes = [];
+let edited = null; // the step in the form, unless it is a new one
 let use = null;
 
 function enter(phase) {
@@ -32,9 +35,16 @@ function showSteps() {
   const remove = (step) => () => {
     steps.splice(steps.indexOf(step), 1);
     showSteps();
+    enter("play");
   };
-  const item = (step) =>
-    el("li", {}, step.words, el("span", {}, step.result), button("Remove", remove(step), "link"));
+  const item = (step) => {
+    const buttons = [
+      button("Edit", () => editStep(step), "link"),
+      " ",
+      button("Remove", remove(step), "link"),
+    ];
+    return el("li", {}, step.words, el("span", {}, step.result), ...buttons);
+  };
   byId("steps").replaceChildren(...steps.map(item));
   byId("pause").disabled = steps.length >= page.steps_max;
   byId("doing").textContent = acts.length
@@ -74,17 +84,62 @@ byId("start").onclick = byId("again").onclick = () => {
 
 byId("pause").onclick = async () => {
   await recording.catchUp();
-  enter("step");
-  outcomes = recording.outcomes();
-  const { words, outcome, result } = stepForm.elements;
-  words.value = recording.instruction || "Watch what happens.";
-  outcome.replaceChildren(...outcomes.map((one) => el("option", { value: one.term }, one.words)));
-  result.focus();
+  openStep(recording.outcomes(), { words: recording.instruction || "Watch what happens." });
 };
 
-byId("play-on").onclick = () => {
+function editStep(step) {
+  const { words, result, outcome, prediction } = step;
+  const { question = "", right = "", wrong = [] } = prediction ?? {};
+  edited = step;
+  openStep(step.outcomes, {
+    words,
+    result,
+    outcome: outcome.term,
+    question,
+    right,
+    wrong: wrong.join("\n"),
+  });
+}
+
+/** `values`: of the form's fields, by their names. */
+function openStep(offered, values) {
+  const { elements } = stepForm;
+  enter("step");
+  outcomes = offered;
+  elements.outcome.replaceChildren(
+    ...outcomes.map((one) => el("option", { value: one.term }, one.words)),
+  );
+  for (const [name, value] of Object.entries(values)) elements[name].value = value;
+  byId("add").textContent = edited ? "Save the step" : "Add the step";
+  byId("play-on").textContent = edited ? "Cancel" : "Play on";
+  explainStep();
+  elements.result.focus();
+}
+
+function closeStep() {
+  edited = null;
+  stepForm.reset();
+  say(stepForm, "");
   enter("play");
-  player.transport.play();
+  byId("pause").focus();
+}
+
+function explainStep() {
+  const { words, outcome, result, right, holds } = stepForm.elements;
+  const chosen = outcomes[outcome.selectedIndex].words;
+  byId("outcome-words").textContent = chosen.length > OPTION_LENGTH_MAX ? chosen : "";
+  const instructions = [...recording.steps.map((step) => step.words), words.value].join(" ");
+  const found = findParticulars(`${result.value} ${right.value}`, instructions);
+  const list = new Intl.ListFormat("en-GB").format(found.map((one) => `“${one}”`));
+  setText(byId("particulars"), list);
+  byId("may-differ").hidden = holds.disabled = !found.length;
+}
+stepForm.oninput = explainStep;
+
+byId("play-on").onclick = () => {
+  if (edited) return closeStep();
+  enter("play");
+  return player.transport.play();
 };
 
 stepForm.onsubmit = (event) => {
@@ -96,11 +151,11 @@ stepForm.onsubmit = (event) => {
     return say(stepForm, "A prediction needs a question, its right answer and a wrong one.");
   const outcome = outcomes[stepForm.elements.outcome.selectedIndex];
   const prediction = given ? { question, right, wrong: others } : null;
-  recording.addStep({ words, result, outcome, prediction });
-  stepForm.reset();
-  say(stepForm, "");
-  enter("play");
-  return byId("pause").focus();
+  const step = { words, result, outcomes, outcome, prediction };
+  if (edited) Object.assign(edited, step);
+  else recording.addStep(step);
+  showSteps();
+  return closeStep();
 };
 
 // Using the recording

@@ -1,14 +1,15 @@
 // Watches an instructor play a figure, and keeps what they do as the terms that a guide waits for
 // (js/guide/conditions.js). It has no DOM.
 //
-// A step is {acts, outcome, words, result, prediction}. An act is one use of a control, and the
-// outcome is what the run showed afterwards: an event, a number that moved, or the time that passed.
+// A step is {acts, outcomes, outcome, words, result, prediction}. An act is one use of a control.
+// An outcome is what the run showed afterwards: an event, a number that moved, or the time.
 
 import { positionOf } from "../../../player/figure/controls.js";
 import { numberAt } from "../../../player/figure/numbers.js";
 import { shownBy } from "../../../player/state/events.js";
 import { sentence } from "../../../player/text/descriptions.js";
 import { joinInstructions, phraseDrag, phraseLabel } from "./instructions.js";
+import { removeParticulars } from "./particulars.js";
 
 const RARE = 3; // an event that came more often than this is routine
 const MOVED = 0.2; // a smaller change of a number is noise
@@ -232,7 +233,8 @@ export class Recording {
 
   wordsFor(event) {
     const challenge = this.lab.challenges.find(({ name }) => name === event.challenge);
-    return challenge ? `The challenge “${challenge.title}” is met.` : sentence(event, this.lab);
+    if (challenge) return `The challenge “${challenge.title}” is met.`;
+    return removeParticulars(sentence(event, this.lab) ?? "", this.moment.state.nodes);
   }
 
   addStep(step) {
