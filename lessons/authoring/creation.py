@@ -232,8 +232,7 @@ def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | Non
         base=lesson.standing.n if lesson.standing else 0,
         saves=None,
     )
-    messages.success(
-        request, f"The file is your draft of lesson {lesson.number}. Readers see no difference."
-    )
+    effect = " Readers see no difference." if lesson.published else ""
+    messages.success(request, f"The file is your draft of lesson {lesson.number}.{effect}")
     import_reports.store_report(draft, form.report)
     return lesson

@@ -52,8 +52,10 @@ SETTINGS = {
     },
 }
 # Any font is scaled to the width that the layout assumes, and no line runs through a label.
+# A Gantt chart has no line for today, because it is drawn only once.
 STYLE = """
 text { font-size-adjust: ch-width 0.545 }
+.today { display: none }
 .edgeLabel rect { opacity: 1 !important; fill: #fff !important }
 .statediagram text { font-size-adjust: ch-width 0.51 }
 .statediagram .edgeLabel text { transform: translateY(-50%); transform-box: fill-box }
@@ -62,7 +64,8 @@ text { font-size-adjust: ch-width 0.545 }
 }
 """
 REASONS = {
-    "statement separator": "a part is missing, or a semicolon needs to be written as “#59;”",
+    "statement separator": "write a message with a colon, as in “Ann->>Bob: vote”, and a "
+    "semicolon as “#59;”",
     "structural characters": 'put a label with brackets in quotation marks, as in a["f(x)"]',
     "no actorOrder": "add a message below it",
 }

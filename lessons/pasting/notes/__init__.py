@@ -6,7 +6,7 @@ a remark. Nothing is executed or fetched. `assembly` leads through the steps:
 1. `contents` chooses and orders the files of a `folder`, and `notebooks` reads their cells.
 2. `comments`, `templating` and `latex` rewrite what can span several of Markdown's blocks.
 3. `rendering` makes HTML, with the parser's extra `block_rules` and `inline_rules`.
-4. `structure` reduces the HTML to a lesson's blocks, and `links` connects the files.
+4. `structure` reduces the HTML to a lesson's blocks, and `links` and `references` connect them.
 5. `writer` writes the lesson's Markdown, and `division` refuses more than a lesson holds.
 """
 

@@ -1,6 +1,7 @@
 """Makes one lesson's text of a folder of notes."""
 
 import re
+from collections import Counter
 from collections.abc import Mapping
 
 from bs4 import Tag
@@ -10,7 +11,7 @@ from lessons.conversion.refusal import Refused
 from lessons.media.album import Album
 from lessons.pasting import tree
 from lessons.pasting.formulas import PLACEHOLDER, Formulas
-from lessons.pasting.notes import contents, division, rendering, structure
+from lessons.pasting.notes import contents, division, references, rendering, structure
 from lessons.pasting.notes.folder import Folder
 from lessons.pasting.notes.latex import Latex
 from lessons.pasting.notes.links import Linker
@@ -52,9 +53,13 @@ def read_pages(folder: Folder, formulas: Formulas) -> list[Page]:
     notes, latex, pages = contents.read_notes(folder), Latex(formulas), []
     sources = {note.path: MARKER.sub("", "\n\n".join(note.cells)) for note in notes}
     division.require_fit(sources, SOURCE_LESSONS_MAX)
+    counts: Counter[str] = Counter()
     for number, note in enumerate(notes, 1):
         progress.report(f"Converting file {number} of {len(notes)}")
-        page = Page(note, structure.parse_note(rendering.render_note(note, latex), note), formulas)
+        soup = structure.parse_note(rendering.render_note(note, latex), note)
+        if note.is_pandoc:
+            references.name_targets(soup, counts)
+        page = Page(note, soup, formulas)
         if page.blocks:
             pages.append(page)
         elif len(notes) > 1:

@@ -22,6 +22,14 @@ TAG = re.compile(r"</?([a-zA-Z][\w-]*)([^<>]*)")
 ATTRIBUTE = re.compile(r"([#.])([^\W\d][\w:-]*+)|([\w-]++)=(\"[^\"]*\"|'[^']*'|[^\s{}\"',]++)")
 ATTRIBUTES = rf"\{{:? *+(?:(?:{ATTRIBUTE.pattern}|-)[ ,]*+)+\}}"
 PICTURE = re.compile(r"\.(?:png|jpe?g|gif|svg|webp|avif|bmp|tiff?|heic|excalidraw)$", re.I)
+ICONS = {
+    **dict.fromkeys(("check", "check-bold", "check-all", "check-circle", "circle-check"), "✓"),
+    **dict.fromkeys(("close", "close-thick", "close-circle", "x", "xmark", "x-circle"), "✗"),
+    "arrow-right": "→",
+    "arrow-left": "←",
+    "alert": "⚠",
+}
+UNSIZED = "The sizes and positions of pictures were left out."
 
 Match = re.Match[str]
 
@@ -120,7 +128,8 @@ def write_attributes(match: Match, state: StateInline) -> str | None:
     attributes["class"] += " hidden" * (attributes.get("visibility") == "hidden")
     name, classes, alt = (escape(attributes.get(key, "")) for key in ("id", "class", "fig-alt"))
     role = "inline-attributes" if is_attached else "block-attributes"
-    return f'<span role="{role}" id="{name}" class="{classes}" title="{alt}"></span>'
+    marker = state.env["note"].mark(UNSIZED) if attributes.keys() & {"width", "height"} else ""
+    return f'<span role="{role}" id="{name}" class="{classes}" title="{alt}"></span>{marker}'
 
 
 def write_script(match: Match, state: StateInline) -> str:
@@ -138,10 +147,16 @@ def write_emoji(match: Match, state: StateInline) -> str | None:
 
     if match[0].startswith((":material-", ":fontawesome-", ":octicons-")):
         name = re.sub(r"^:\w+-(?:solid-|regular-|brands-)?|(?:-\d+)?:$", "", match[0])
+        if name in ICONS:
+            return ICONS[name]
         remark = "The icons of a theme were replaced by their names."
         return f"({name}){state.env['note'].mark(remark)}"
     sign = emoji.emojize(match[0], language="alias")
     return None if sign == match[0] else sign
+
+
+def write_dash(match: Match, state: StateInline) -> str | None:
+    return {"--": "–", "---": "—"}[match[0]] if state.env["note"].is_pandoc else None
 
 
 def wrap_in(tag: str) -> Callable[[Match, StateInline], str]:
@@ -175,6 +190,7 @@ RULES: list[tuple[str, re.Pattern[str], Callable[[Match, StateInline], str | Non
     ("^~", re.compile(r"(?<![\s~])([~^])-?\w+(?:[+-]\w+(?=\1(?!\w)))?\1(?![\d~])"), write_script),
     ("~", re.compile(r"(?<!\S)~([^\W\d][^~\n]*)(?<=\w)~(?![\w~])"), wrap_in("s")),
     ("=", re.compile(r"(?<![\w=)\]])==(?![\s=>])(.+?)(?<![\s=])==(?![\w=])"), wrap_in("mark")),
+    ("-", re.compile(r"(?<![<-])(?:---|(?<=\w)--|--(?= ))(?![>-])"), write_dash),
     ("+", re.compile(r"(?<![\w+])\+\+(\w[\w-]*(?:\+[\w-]+)*)\+\+"), wrap_in("kbd")),
     (":", re.compile(r"(?<!\w):[a-z0-9_+-]+:(?!\w)"), write_emoji),
 ]

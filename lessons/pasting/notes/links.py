@@ -12,13 +12,11 @@ from lessons.media.album import Album
 from lessons.pasting import html
 from lessons.pasting.formulas import PLACEHOLDER
 from lessons.pasting.notes import SUFFIXES, contents
-from lessons.pasting.notes.block_rules import THEOREMS
 from lessons.pasting.notes.folder import get_suffix
 from lessons.pasting.notes.pages import Anchor, Page, simplify
 from lessons.pasting.notes.structure import add_markers, get_words
 
 ID_LENGTH_MAX = 40
-REFERENCES = {"fig": "figure", "tbl": "table", "eq": "equation", "lst": "listing"}
 NOWHERE = "Links became plain text, because their targets are not among the imported pages."
 NEARBY = "Some links lead to the section or page around their target, which is not a heading here."
 ATTACHED = "Linked files were attached, so readers can download them."
@@ -61,7 +59,7 @@ class Linker:
         link["target"], self.needs_ids = f"#{heading['anchor']}", True
         classes = link.get_attribute_list("class")
         if "reference" in classes:
-            link.string = word_reference(fragment, anchor, heading)
+            link.string = anchor.cited_as or get_words(anchor.heading or heading)
         if "embed" in classes:
             return "Notes that were shown within other notes became links."
         is_lowered = anchor.heading is not None and anchor.heading.name == "minor"
@@ -110,11 +108,3 @@ def find_section(anchor: Anchor, page: Page) -> Tag | None:
     if heading and not heading.has_attr("anchor"):
         heading = heading.find_previous_sibling(anchor=True)
     return heading or next(iter(page.headings), None)
-
-
-def word_reference(label: str, anchor: Anchor, section: Tag) -> str:
-    """Quarto would write "Figure 3" for `@fig-ring`, but a lesson counts in its own way."""
-    kind, _, name = label.lower().partition("-")
-    if kind == "sec":
-        return get_words(anchor.heading or section)
-    return f"{(REFERENCES | THEOREMS).get(kind, kind).capitalize()} “{name.replace('-', ' ')}”"

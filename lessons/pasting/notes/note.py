@@ -32,7 +32,8 @@ class Note:
 
     @property
     def is_pandoc(self) -> bool:
-        return get_suffix(self.path) in (".qmd", ".rmd") or "format" in self.properties
+        has_settings = "format" in self.properties or "project" in self.folder.settings
+        return has_settings or get_suffix(self.path) in (".qmd", ".rmd")
 
     @property
     def is_marp(self) -> bool:

@@ -18,6 +18,7 @@ from lessons.pasting.office import HEADINGS
 class Anchor:
     heading: Tag | None  # the nearest, or None at the top of the page
     is_exact: bool = True
+    cited_as: str = ""
 
 
 class Page:
@@ -81,7 +82,9 @@ def collect_anchors(soup: BeautifulSoup, formulas: Formulas) -> dict[str, Anchor
             seen[name] += 1
         if written := str(tag.get("id") or tag.get("name") or ""):
             heading = find_named_heading(tag)
-            anchors[simplify(written)] = Anchor(heading=heading or above, is_exact=bool(heading))
+            anchors[simplify(written)] = Anchor(
+                heading=heading or above, is_exact=bool(heading), cited_as=str(tag.get("cited", ""))
+            )
     return {"top": Anchor(heading=None)} | unnumbered | anchors | {"": Anchor(heading=None)}
 
 

@@ -6,12 +6,12 @@ from hashlib import blake2b
 from bs4 import BeautifulSoup, Tag
 
 from lessons.pasting import hidden, html, office, tree
-from lessons.pasting.notes import block_rules, comments
+from lessons.pasting.notes import block_rules, comments, inline_rules
 from lessons.pasting.notes.folder import REMOTE
 from lessons.pasting.notes.note import Note
 from lessons.pasting.report import MARKER
 
-ATTRIBUTES = {"title", "name", "align", "src"}
+ATTRIBUTES = {"title", "name", "align", "src", "width"}
 CALLOUT = "Callouts and tabs became quotations with a bold title."
 MARP_KEYWORD = re.compile(
     r"(?<!\S)(?:(?:w|h|width|height|left|right|blur|opacity|brightness|sepia|grayscale):\S+"
@@ -98,8 +98,8 @@ def describe_pictures(soup: BeautifulSoup, note: Note) -> None:
     for picture in soup.find_all("img"):
         written = str(picture.get("alt", ""))
         alt = MARP_KEYWORD.sub("", re.sub(r"\| *\d+(?:x\d+)?$", "", written))
-        if alt != written:
-            picture.insert_after(note.mark("The sizes and positions of pictures were left out."))
+        if alt != written or picture.has_attr("width"):
+            picture.insert_after(note.mark(inline_rules.UNSIZED))
         alt = alt.strip("| ")
         caption = str(picture.get("title") or (alt if note.is_pandoc else ""))
         picture["alt"] = MARKER.sub("", str(picture.get("data-alt") or alt))

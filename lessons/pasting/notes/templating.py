@@ -19,6 +19,7 @@ from lessons.pasting.notes.note import (
     replace_outside_code,
     split_properties,
 )
+from lessons.pasting.notes.notebooks import write_code
 
 INCLUDED_LENGTH_MAX = 1_000_000
 HIGHLIGHT = compile_outside_code(
@@ -40,7 +41,7 @@ TAG = compile_outside_code(
 ARGUMENT = re.compile(r"(\w+) *= *([\"'])(.*?)\2")
 NOT_RUN = "Template commands are not run, so they and what they would show were left out."
 NO_VALUE = "A template's variable has no value here, so its name is shown."
-NOT_INCLUDED = "A file could not be included, and “(Missing file)” marks its place."
+NOT_INCLUDED = "“(Missing file)” marks an included file that is absent, not text, or circular."
 
 
 def expand(text: str, note: Note, including: tuple[str, ...] = ()) -> str:
@@ -109,9 +110,16 @@ def expand_tag(match: re.Match[str], note: Note, including: tuple[str, ...]) -> 
 
 def include(address: str, note: Note, including: tuple[str, ...]) -> str:
     path = note.folder.find(address, including[-1])
-    if not path or path in including or get_suffix(path) not in (*SUFFIXES[:-1], ".html", ".txt"):
+    if (
+        not path
+        or path in including
+        or get_suffix(path) == ".ipynb"
+        or b"\0\0" in note.folder.files[path]
+    ):
         return f"(Missing file: {escaped(address)}){note.mark(NOT_INCLUDED, address)}"
     note.folder.used.add(path)
+    if get_suffix(path) not in (*SUFFIXES, ".html", ".svg", ".txt"):
+        return write_code(note.folder.read(path).rstrip(), get_suffix(path)[1:])
     text = expand(split_properties(note.folder.read(path))[1], note, (*including, path))
     if len(text) > INCLUDED_LENGTH_MAX:
         raise Refused(f"{path} is too long for a lesson, with what it includes. Divide it.")

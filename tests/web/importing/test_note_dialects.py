@@ -16,6 +16,8 @@ KEPT = [
     "a == b == c, {x=1}, C++ and C++, 2^a+2^b, at 10:30:45 and `<!-- d -->`",
 ]
 CONVERTED = [
+    (":material-check: :material-close:", "✓ ✗"),
+    ("[a][b][^1]\n\n[^1]: c\n[b]: https://b.org", "[a](https://b.org)[^]\n\n[^]: c"),
     ("  a  b\n---  ----\n  c  d e", TABLE + "| c | d e |"),
     ("<table>\n<tr><td>a<td>b</tr>\n\n    <tr><td>c<td>d\n</table>", TABLE + "| c | d |"),
     ("#. ~a b~\n#. c", "1. ~~a b~~\n2. c"),

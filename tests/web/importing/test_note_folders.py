@@ -187,3 +187,20 @@ def test_a_picture_from_another_folder_is_reported():
 
 def test_unreadable_settings_are_reported():
     assert "not valid YAML" in read({"mkdocs.yml": "nav:\n\t- a.md", "docs/a.md": "a"}).remarks[0]
+
+
+def test_included_code_is_shown_as_code():
+    assert read({"a.md": '--8<-- "b.py"', "b.py": "# c\n"}).text == "```py\n# c\n```"
+
+
+def test_a_reference_and_its_target_have_the_same_name():
+    blocks = [
+        "# T\n## S\n@fig-a---@tbl-a, @eq-a, @thm-a",
+        "![The ring](a.png){#fig-a width=40%}",
+        "| a | b |\n|-|-|\n\n: Cost {#tbl-a}",
+        "$$x$$ {#eq-a}",
+        "::: {#thm-a}\n## FLP\nNo.\n:::",
+    ]
+    text = read({"a.qmd": "\n\n".join(blocks), "a.png": PICTURE}).text
+    assert "[Figure “The ring”](#s)—[Table 1](#s), [Equation 1](#s), [Theorem 1](#s)" in text
+    assert "**Table 1.** Cost\n\n$$x$$\n\n(Equation 1)\n\n> **Theorem 1: FLP**" in text
