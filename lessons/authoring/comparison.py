@@ -8,9 +8,10 @@ from typing import Any
 
 from lessons.authoring.page_editor import nodes
 from lessons.content import line_ends
-from lessons.content.blocks import Block, PictureBlock, QuizBlock
+from lessons.content.blocks import Block, LabBlock, PictureBlock, QuizBlock
 from lessons.content.sections import html_of, plain
 from lessons.content.text import Prose, parse
+from lessons.course import embeds
 
 NOUNS = {
     "lab": "figure",
@@ -75,15 +76,24 @@ def compare_pages(old: Pages, new: Pages) -> Iterator[Change]:
     before, after = list(old), list(new)
     runs = SequenceMatcher(None, before, after).get_matching_blocks()
     in_order = {page_id for start, _, size in runs for page_id in before[start : start + size]}
-    for position, (page_id, (title, _)) in enumerate(new.items()):
+    for page_id, (title, _) in new.items():
         if page_id not in old:
             yield Change(title, "page added")
             continue
         if page_id not in in_order:
-            yield Change(title, f"page moved from position {before.index(page_id)} to {position}")
+            yield Change(title, describe_move(new, before, page_id))
         if title != old[page_id][0]:
             yield Change(title, "page renamed", compare_words(old[page_id][0], title))
     yield from (Change(old[page_id][0], "page removed") for page_id in old if page_id not in new)
+
+
+def describe_move(new: Pages, before: list[str], page_id: str) -> str:
+    """Of two neighbours that changed places, either may have been moved."""
+    after = list(new)
+    start, end = before.index(page_id), after.index(page_id)
+    if abs(start - end) == 1 and before[end : end + 1] == after[start : start + 1]:
+        return f"page changed places with “{new[after[start]][0]}”"
+    return f"page moved from position {start} to {end}"
 
 
 def compare_units(page: str, gone: list[Unit], added: list[Unit]) -> Iterator[Change]:
@@ -143,6 +153,11 @@ def split_quiz(quiz: QuizBlock, source: str) -> Iterator[Unit]:
 
 def describe_part(part: Block) -> str:
     words = plain(" ".join(html_of(part)) or getattr(part, "html", ""))
+    if isinstance(part, LabBlock) and (info := embeds.find_lab_info(part.lab)):
+        shown = [
+            one["title"] for one in info["figures"] if part.view and one["name"] == part.view.name
+        ]
+        return f"“{', '.join([info['title'], *shown])}”, with the caption: {words}"
     return f"{part.alt} {words}" if isinstance(part, PictureBlock) else words
 
 

@@ -12,7 +12,7 @@ from django.template.response import TemplateResponse
 from django.urls import reverse
 
 from lessons.access import rights
-from lessons.authoring import checklist, comparison
+from lessons.authoring import checklist, comparison, drafts
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
 from lessons.item_bank import quiz_changes
 from lessons.models import Lesson, LessonRevision
@@ -25,7 +25,11 @@ def show_history(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespon
     if request.method == "POST":
         return restore_revision(request, lesson)
     all_revisions = lesson.revisions.select_related("author")
-    old, new = (find_revision(lesson, request.GET.get(name, "")) for name in ("from", "to"))
+    old, wanted = find_revision(lesson, request.GET.get("from", "")), request.GET.get("to", "")
+    draft = drafts.find_draft(lesson, request.user) if wanted == "draft" else None
+    new = draft or find_revision(lesson, wanted)
+    if draft and not old:
+        old = find_revision(lesson, str(draft.base))
     context = build_lesson_context(admin, request, lesson, f"{lesson}: revisions") | {
         "listed": Paginator(all_revisions, PER_PAGE).get_page(request.GET.get("page")),
         "old": old,

@@ -11,6 +11,7 @@ from tests import documents
 from tests.editor_page import (
     ACE,
     confirm,
+    edit,
     go_to_end,
     has_text,
     insert,
@@ -322,13 +323,17 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
 def test_a_diagram_is_drawn_as_it_is_typed_and_an_error_names_its_line(new_lesson):
     dialog = insert(new_lesson, "Diagram…")
     expect(dialog.get_by_role("img", name="Sequence diagram")).to_be_visible(timeout=WAIT_MS)
+    dialog.get_by_label("Label 1").fill('vote; "me"')
+    confirm(dialog)
+    expect(edit(new_lesson, 'vote; "me"').get_by_label("Label 1")).to_have_value('vote; "me"')
+    dialog.get_by_text("Write it in Mermaid").click()
     dialog.get_by_label("Source").fill("flowchart LR\n  a --> b[Cache\n  b --> c")
-    dialog.get_by_role("button", name="Insert", exact=True).click()
+    dialog.get_by_role("button", name="Save", exact=True).click()
     expect(dialog.get_by_text("Line 2: “a --> b[Cache”")).to_be_visible(timeout=WAIT_MS)
     expect(dialog.get_by_label("Source")).to_be_focused(timeout=WAIT_MS)
     new_lesson.keyboard.insert_text("  a --> b[Cache]")  # over the line, which is selected
     expect(dialog.get_by_role("img", name="Flowchart")).to_be_visible(timeout=WAIT_MS)
-    confirm(dialog)
+    confirm(dialog, "Save")
     has_text(new_lesson, "```mermaid\nflowchart LR\n  a --> b[Cache]\n  b --> c\n```")
 
 

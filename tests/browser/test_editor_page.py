@@ -290,6 +290,14 @@ def test_blocks_are_cut_pasted_dropped_and_inserted_offline(ines, live_site, les
     has_text(ines, "|1|2|\n\n## Pasted\n\n- in a *tunnel*\n\nTyped.\n\n![A ring]")
     ines.context.set_offline(False)
     expect(ines.locator(".sheet li em")).to_have_text("tunnel", timeout=WAIT_MS)
+    transfer(ines, texts={"text/plain": "# More\n\nToo.[^a]\n\n[^a]: Raft."})
+    has_text(ines, "## More\n\nToo.[^a-2]")
+    has_text(ines, "[^a]: Paxos.\n[^a-2]: Raft.")
+    set_text(ines, f"{EMPTY}Another lesson.[^a]\n\n[^a]: Zab.\n")
+    go_to_end(ines)
+    ines.keyboard.press("Control+v")
+    has_text(ines, "(concept:majority).[^a-2]")
+    has_text(ines, "[^a]: Zab.\n[^a-2]: Paxos.")
 
 
 def test_each_remedy_removes_its_problem(ines, live_site, lesson):
@@ -342,11 +350,18 @@ def test_publishing_waits_for_a_puzzle_and_goes_on(ines, live_site, lesson, monk
     dialog.get_by_label("Lab", exact=True).select_option("raft")
     expect(dialog.locator(".question-todo li")).to_have_text("Choose a puzzle.", timeout=WAIT_MS)
     dialog.get_by_label("Puzzle", exact=True).select_option(index=1)
+    dialog.get_by_role("button", name="Add a diagram…").click()
+    confirm(ines.get_by_role("dialog", name="Insert a diagram"))
+    expect(dialog.get_by_label("Question", exact=True)).to_have_value("Break it.")
     confirm(dialog)
+    has_text(ines, "Break it.\n\n```mermaid\n")
     press(ines, "Publish")
     expect(ines.locator("#checked")).to_contain_text("0 of 1 done")
     waiting.clear()
     expect(ines.get_by_text("Revision 2 is published.")).to_be_visible(timeout=WAIT_MS)
+    block(ines, "A puzzle").scroll_into_view_if_needed()
+    variant = ines.frame_locator(".block-variant")
+    expect(variant.get_by_text("Break it.")).to_be_visible(timeout=2 * WAIT_MS)
 
 
 def test_random_edits_are_published_as_they_were_seen(ines, live_site, lesson):

@@ -3,7 +3,10 @@
 import random
 from pathlib import Path
 
+from defusedxml.ElementTree import fromstring
+
 from lessons.authoring.page_editor.nodes import make_node, read_fragment, read_lesson
+from lessons.diagrams.mermaid import draw_diagram
 from tests.javascript.node import evaluate
 from tests.tiers import choose_breadth, repeats
 
@@ -89,3 +92,17 @@ def test_an_edited_block_keeps_its_spelling():
         ":::{note}\n$$\nx\n$$\n:::",
     ]
     assert evaluate(WRITE, [read_fragment(text)["blocks"][0]["node"] for text in texts]) == texts
+
+
+def test_a_diagram_of_arrows_is_drawn_with_its_words_and_read_back():
+    arrows = [["Ann (eu)", "end", 'vote; "me": #3'], ["end", "a < b?", ""]]
+    script = """async (arrows) => {
+      const { readArrows, writeArrows } = await import("/static/js/editor/diagram_arrows.js");
+      const kinds = ["Sequence diagram", "Flowchart", "State diagram"];
+      const sources = kinds.map((kind) => writeArrows(kind, arrows));
+      return sources.map((one) => [one, readArrows(one).arrows, readArrows(`${one}\\n  %% a`)]);
+    }"""
+    for source, read, with_more in evaluate(script, arrows):
+        assert (read, with_more) == (arrows, None)
+        drawn = "".join(fromstring(draw_diagram(source)["svg"]).itertext())
+        assert all(word in drawn for arrow in arrows for word in " ".join(arrow).split()), source

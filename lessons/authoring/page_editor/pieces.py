@@ -13,6 +13,7 @@ from lessons.content.text import Prose, Text, parse
 from lessons.course import embeds
 from lessons.item_bank import question_store, quiz_changes
 from lessons.item_bank.borrowing import select_borrowable
+from lessons.questions import registry
 
 logger = logging.getLogger(__name__)
 
@@ -81,5 +82,6 @@ def describe_quiz(quiz: QuizBlock, text: Text) -> dict[str, Any]:
         "part": quiz,
         "questions": questions,
         "answered": quiz_changes.count_answerers([question.uid for question in questions]),
+        "simulated": [one.uid for one in text.questions if registry.type_of(one.type).simulates],
         "draws": [reference for reference in quiz.references if reference.criteria],
     }

@@ -11,14 +11,17 @@ from django.shortcuts import get_object_or_404
 from lessons.access import readers
 from lessons.authoring import checklist, previews
 from lessons.authoring.page_editor import nodes, pieces, versions
-from lessons.authoring.question_forms import as_editor_view
+from lessons.authoring.question_forms import as_editor_view, render_student_preview
 from lessons.content import layout, line_ends, text_limits
 from lessons.content.blocks import FigureBlock, LabBlock, PictureBlock
 from lessons.content.front_matter import NOTHING
 from lessons.content.problems import Problem
 from lessons.content.text import parse
 from lessons.conversion.refusal import Refused
+from lessons.course import embeds
 from lessons.models import Lesson
+from lessons.questions import labs, registry
+from lessons.questions.workers import NotReady
 
 logger = logging.getLogger(__name__)
 Rows = Annotated[list[tuple[int, int]], msgspec.Meta(max_length=20)]
@@ -62,6 +65,21 @@ def render_blocks(request: HttpRequest) -> dict[str, Any]:
     rows = msgspec.json.decode(request.POST.get("rows", ""), type=Rows)
     number, source = request.POST["number"], get_text(request)
     return {"pieces": pieces.render_pieces(request, number, source, rows)}
+
+
+@as_editor_view
+def render_variant(request: HttpRequest) -> dict[str, Any]:
+    """The `page` of one variant of the question `uid`. It is empty if there is none to show."""
+    questions = {question.uid: question for question in parse(get_text(request)).questions}
+    question = questions.get(request.POST.get("uid", ""))
+    if question is None or question.problems:
+        return {"page": ""}
+    with labs.trial_runs(False):
+        is_wrong = registry.type_of(question.type).problems(question, embeds.find_lab_info)
+    try:
+        return {"page": "" if is_wrong else render_student_preview(request, question)}
+    except (Refused, NotReady):
+        return {"page": ""}
 
 
 def describe_problem(problem: Problem) -> dict[str, Any]:

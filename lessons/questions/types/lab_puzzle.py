@@ -8,6 +8,7 @@ import json
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
 from decimal import Decimal
 from hashlib import blake2b
 from string import ascii_uppercase
@@ -69,7 +70,11 @@ class LabPuzzle(QuestionType):
         return Form(
             about="Students arrange a few moves to reach a goal. Each gets a different case, and "
             "any answer that works is right.",
-            fields=(*labs.fields({}, "puzzles"), *family, FOR_MARKS),
+            fields=(
+                *labs.fields({}, "puzzles"),
+                *family,
+                replace(FOR_MARKS, placeholder="Optional, such as steps >= 4"),
+            ),
         )
 
     def problems(self, question: Question, lab_info: LabInfo) -> list[Problem]:

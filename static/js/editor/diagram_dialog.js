@@ -1,27 +1,30 @@
 // The form for a Mermaid diagram: its source beside its picture, which the site draws.
-import { el } from "../../player/dom.js";
-import { field, openDialog, select } from "./dialog.js";
+import { button, el } from "../../player/dom.js";
+import { readArrows, writeArrows } from "./diagram_arrows.js";
+import { field, openDialog, select, textInput } from "./dialog.js";
 import { ask } from "./questions/site.js";
 
 const ENTRY = "Diagram…";
 const TYPING_PAUSE_MS = 400;
 const FENCED = /^\s*(`{3,}|~{3,}).*\n|\n\s*(`{3,}|~{3,})\s*$/g;
+const COLUMNS = ["From", "To", "Label"];
 const EXAMPLES = {
-  "Sequence diagram": `sequenceDiagram
-  Shop->>Bank: prepare
-  Note over Bank: writes its log
-  Bank-->>Shop: ready
-  Shop->>Bank: commit`,
-  Flowchart: `flowchart TD
-  read[Read a key] --> cached{In the cache?}
-  cached -->|yes| reply[Reply]
-  cached -->|no| database[(Database)]
-  database --> reply`,
-  "State diagram": `stateDiagram-v2
-  [*] --> Follower
-  Follower --> Candidate: timeout
-  Candidate --> Leader: majority
-  Leader --> Follower: higher term`,
+  "Sequence diagram": [
+    ["Shop", "Bank", "prepare"],
+    ["Bank", "Shop", "ready"],
+    ["Shop", "Bank", "commit"],
+  ],
+  Flowchart: [
+    ["Read a key", "In the cache?", ""],
+    ["In the cache?", "Reply", "yes"],
+    ["In the cache?", "Database", "no"],
+    ["Database", "Reply", ""],
+  ],
+  "State diagram": [
+    ["Follower", "Candidate", "timeout"],
+    ["Candidate", "Leader", "majority"],
+    ["Leader", "Follower", "higher term"],
+  ],
 };
 
 export function addDiagramTools(editor) {
@@ -37,7 +40,8 @@ export function addDiagramTools(editor) {
 
 /** `block.text` is the diagram to edit, with its fences. */
 export function diagramDialog(editor, block = null) {
-  const texts = { ...EXAMPLES }; // so that a look at another kind loses nothing
+  const texts = {}; // by kind, so that a look at another one loses nothing
+  for (const [name, arrows] of Object.entries(EXAMPLES)) texts[name] = writeArrows(name, arrows);
   const kind = select(Object.keys(texts).map((name) => ({ name })));
   const source = el("textarea", { rows: 12, required: true, spellcheck: "false", wrap: "off" });
   const picture = el("div", {}, el("p", { class: "editor-hint" }, "Drawing…"));
@@ -57,13 +61,36 @@ export function diagramDialog(editor, block = null) {
   };
   const redraw = () => draw().catch((error) => dialog.say(error.message));
   let timer;
-  source.oninput = () => {
+  const changed = () => {
     texts[kind.value] = source.value;
     clearTimeout(timer);
     timer = setTimeout(redraw, TYPING_PAUSE_MS);
   };
+  const rows = el("div", { class: "diagram-arrows" });
+  const notation = el(
+    "details",
+    {},
+    el("summary", {}, "Write it in Mermaid"),
+    field("Source", source, help),
+  );
+  const listArrows = () => {
+    const read = readArrows(source.value);
+    rows.hidden = !read;
+    notation.open ||= !read;
+    if (!read) return;
+    drawArrows(rows, read.arrows, () => {
+      source.value = writeArrows(read.kind, read.arrows);
+      changed();
+    });
+  };
+  listArrows();
+  source.oninput = () => {
+    listArrows();
+    changed();
+  };
   kind.onchange = () => {
     source.value = texts[kind.value];
+    listArrows();
     redraw();
   };
 
@@ -73,7 +100,12 @@ export function diagramDialog(editor, block = null) {
     wide: true,
     body: [
       block ? null : field("Kind", kind),
-      el("div", { class: "diagram-form" }, field("Source", source, help), picture),
+      el(
+        "div",
+        { class: "diagram-form" },
+        el("div", { class: "editor-fields" }, rows, notation),
+        picture,
+      ),
     ],
     async submit() {
       clearTimeout(timer);
@@ -86,8 +118,49 @@ export function diagramDialog(editor, block = null) {
     },
   });
   // An existing diagram has no name by which a draft could find it again.
-  if (!block) editor.unfinished?.keep(dialog, { entry: ENTRY });
+  if (!block)
+    editor.unfinished?.keep(
+      dialog,
+      { entry: ENTRY },
+      {
+        read: () => [kind.value, source.value],
+        write(values) {
+          [kind.value, source.value] = values;
+          source.oninput();
+        },
+        describe: () => `${kind.value}\n${source.value}`,
+      },
+    );
   redraw();
+}
+
+/** Fills `rows` with fields that edit `arrows` in place. */
+function drawArrows(rows, arrows, changed) {
+  const splice =
+    (at, ...change) =>
+    () => {
+      arrows.splice(at, ...change);
+      drawArrows(rows, arrows, changed);
+      (rows.querySelectorAll("input")[at * COLUMNS.length] ?? rows.lastChild).focus();
+      changed();
+    };
+  const drawRow = (arrow, n) => [
+    ...COLUMNS.map((name, x) => {
+      const oninput = ({ target }) => {
+        arrow[x] = target.value;
+        changed();
+      };
+      return textInput({ value: arrow[x], "aria-label": `${name} ${n + 1}`, oninput });
+    }),
+    Object.assign(button("Remove", splice(n, 1), "draft-link"), {
+      ariaLabel: `Remove arrow ${n + 1}`,
+    }),
+  ];
+  rows.replaceChildren(
+    ...[...COLUMNS, ""].map((name) => el("b", {}, name)),
+    ...arrows.flatMap(drawRow),
+    button("Add an arrow", splice(arrows.length, 0, ["", "", ""]), "academy-button academy-small"),
+  );
 }
 
 function addFences(source) {

@@ -1,6 +1,6 @@
 // The editor's modal forms.
 import { button, el } from "../../player/dom.js";
-import { maskLinks } from "./markup.js";
+import { escapeProducts, maskLinks, unescapeProducts } from "./markup.js";
 
 let ids = 0;
 
@@ -83,8 +83,11 @@ export function textInput(attributes = {}) {
 export function markdownInput(markdown = "", attributes = {}) {
   const { shown, restore } = maskLinks(markdown);
   const input = attributes.rows ? el("textarea", attributes) : textInput(attributes);
-  input.value = shown;
-  return Object.defineProperty(input, "markdown", { get: () => restore(input.value).trim() });
+  const plain = unescapeProducts(shown);
+  const hasProducts = plain !== shown && escapeProducts(plain) === shown;
+  input.value = hasProducts ? plain : shown;
+  const get = () => restore(hasProducts ? escapeProducts(input.value) : input.value).trim();
+  return Object.defineProperty(input, "markdown", { get });
 }
 
 /** `choices`: [{name, title}]. */

@@ -86,7 +86,7 @@ class GuideDialog {
   draw() {
     const { guide, labs } = this;
     const titleOf = ({ argument, options }) =>
-      plainWords(options.caption ?? spaced(argument)).slice(0, 80);
+      plainWords(options.caption ?? spaced(argument)).replace(/^(.{60}\S*) .*/, "$1…");
     const lab = select(
       labs.map((one) => [one.options.name, titleOf(one)]),
       guide.lab,

@@ -92,3 +92,7 @@ const encoded = (sign) => `%${sign.charCodeAt(0).toString(16)}`;
 
 /** What an import leaves in place of a picture that it lacks, with the words for it. */
 export const MISSING_PICTURE = /\(Missing picture(?:: ([^()\n]*))?\)/g;
+
+/** For titles and definitions, which go into the lesson's Markdown as they are: `2*3*4` is a product. */
+export const escapeProducts = (typed) => typed.replace(/(?<=[\w)])\*(?=[\w(])/g, "\\*");
+export const unescapeProducts = (source) => source.replace(/(?<=[\w)])\\\*(?=[\w(])/g, "*");

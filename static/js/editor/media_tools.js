@@ -49,7 +49,7 @@ export function pictureDialog(editor, file = null, old = findMissing(editor)) {
     const reader = new FileReader(); // outside the admin, the CSP allows no blob: pictures
     reader.onload = () => shown.setAttribute("src", reader.result);
     if (input.files[0]) reader.readAsDataURL(input.files[0]);
-    else if (old?.name) shown.src = editor.page.mediaFolder + old.name;
+    else if (old?.name && editor.page) shown.src = editor.page.mediaFolder + old.name;
   };
   input.onchange();
   return openDialog({

@@ -69,7 +69,7 @@ def test_a_text_with_a_mistake_is_not_published_and_not_lost(
         .content.decode()
     )
     assert "Not published." in page
-    assert 'data-line="16">line 16</a>: No lab in this lesson is named' in page
+    assert 'data-line="16">line 16</a>: <span>No lab in this lesson is named' in page
     assert "lab:nothing#step" in page
     lesson.refresh_from_db()
     assert lesson.published.n == 1

@@ -32,7 +32,7 @@ def render_all(ask, source):
 def test_only_authors_get_an_answer(as_user, instructor, lesson):
     fields = {"number": "9.1", "source": HEAD, "rows": "[]"}
     for user, status in ((instructor, 200), (User.objects.create_user("mallory"), 403)):
-        for what in ("read", "fragment", "blocks", "review"):
+        for what in ("read", "fragment", "blocks", "variant", "review"):
             assert as_user(user).post(f"/editor/{what}/", fields).status_code == status
 
 

@@ -81,7 +81,7 @@ def test_a_failure_of_the_site_costs_one_block_or_one_preview(preview, monkeypat
 
     monkeypatch.setattr(embeds, "render_player", fail)
     page = preview(LAB + ":::\n" + LAST)
-    assert 'data-line="17">line 17</a>: The site failed' in page and "<p>The end.</p>" in page
+    assert 'data-line="17">line 17</a>: <span>The site failed' in page and "<p>The end.</p>" in page
     monkeypatch.setattr(checklist, "check_lesson", fail)
     assert "The site failed" in preview(LAST)
 

@@ -119,10 +119,10 @@ def test_the_check_button_says_what_it_found_with_links_to_the_lines(
     )
     assert "The lesson cannot be published yet." in page
     assert (
-        'data-line="16">line 16</a>: There is no lesson 9.9. <span '
+        'data-line="16">line 16</a>: <span>There is no lesson 9.9. <span '
         'class="academy-expected">Expected: one of 9.1.</span>' in page
     )
-    assert 'data-line="17">line 17</a>: A link goes to http:.' in page
+    assert 'data-line="17">line 17</a>: <span>A link goes to http:.' in page
     page = (
         as_user(instructor)
         .post(edit, {"source": lesson_source(), "base": 1, "action": "check"})

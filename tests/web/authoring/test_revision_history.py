@@ -31,6 +31,16 @@ def test_any_two_revisions_are_compared(as_user, instructor, path):
     )
 
 
+def test_an_author_sees_the_changes_of_their_own_draft(
+    as_user, instructor, admin_user, path, lesson
+):
+    lab = "\n:::{lab} raft\n:name: a\n:figure: election\n:::\n"
+    lesson.drafts.create(author=instructor, source=lesson.published.source + lab, base=3)
+    page = as_user(instructor).get(f"{path}?to=draft").text
+    assert "From revision 3 to your draft" in page and "The race to lead" in page
+    assert "figure added" not in as_user(admin_user).get(f"{path}?from=3&to=draft").text
+
+
 def test_a_comparison_names_a_moved_page_and_marks_only_the_changed_words():
     head = '---\nid: "9.1"\ntitle: T\npages: {a: A, b: B, c: C}\n---\n# T\n\n'
     a, b, c = "## A\n\nIt is **very** old.\n\n", f"## B\n{quiz_of(VOTES)}\n", "## C\n\nEnd.\n\n"

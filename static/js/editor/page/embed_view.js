@@ -5,6 +5,7 @@ import { nounOf } from "../kinds.js";
 import { menuButton } from "../menu.js";
 import { makeGrip } from "./dragging.js";
 import * as moving from "./moving.js";
+import { showVariantWhenSeen } from "./variants.js";
 
 const AS_SOURCE = ["source", "comment"];
 const OWN_EVENTS = "button, a, summary, input:enabled, select, lab-run, .grip, .finding";
@@ -126,8 +127,8 @@ export class EmbedView {
   }
 
   async show(key, html) {
-    if (key === this.key) return;
-    this.key = key;
+    if (key === this.key && html === this.html) return;
+    Object.assign(this, { key, html });
     const { content } = Object.assign(el("template"), { innerHTML: html });
     const guides = content.querySelector("lab-run") && (await loadPlayer(content));
     if (key !== this.key) return;
@@ -142,6 +143,8 @@ export class EmbedView {
     if (this.body.querySelector("lab-run")?.lab?.real) this.dom.dataset.real = "";
     for (const question of this.body.querySelectorAll("[data-uid]"))
       this.addQuestionTools(question);
+    for (const place of this.body.querySelectorAll("[data-variant]"))
+      showVariantWhenSeen(this.editor, place);
     this.setNumber(this.number);
     this.surface.announce("filled");
     if (this.isAwaited) this.revealQuestion();
@@ -150,7 +153,7 @@ export class EmbedView {
   setNumber(number) {
     this.number = number;
     const label = this.body.querySelector("figure > figcaption > b");
-    if (label && number) label.textContent = `Figure ${number}.`;
+    if (label) label.textContent = number ? `Figure ${number}.` : "Figure.";
   }
 
   revealQuestion() {

@@ -18,7 +18,11 @@ export class Embeds {
     this.soon = soon;
     surface.addEventListener("drawn", soon);
     surface.addEventListener("arrived", () => this.selected?.revealQuestion());
-    editor.review.addEventListener("reviewed", soon);
+    editor.review.addEventListener("reviewed", () => {
+      // A block may have failed because of a mistake elsewhere.
+      for (const [key, html] of this.pieces) if (!html) this.pieces.delete(key);
+      soon();
+    });
     // A lab's buttons and fields stand inside the lesson's form, but must not submit it.
     editor.form.addEventListener("submit", (event) => {
       const isEnterInField = document.activeElement.matches(".block input");

@@ -143,6 +143,15 @@ export class Manuscript {
     return [...found];
   }
 
+  /** The label itself, unless a footnote has it. Another one is not in the text `beside` either. */
+  findFreeLabel(label, beside) {
+    const isTaken = (one) => this.notes.some(({ node }) => node.attrs.label === one);
+    let free = label;
+    for (let n = 2; isTaken(free) || (free !== label && beside.includes(free)); n++)
+      free = `${label}-${n}`;
+    return free;
+  }
+
   get isDivided() {
     return this.pages.length > 1;
   }

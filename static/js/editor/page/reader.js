@@ -1,11 +1,14 @@
 // Has the site parse what the surface holds as Markdown, and verifies the page against the site's
 // reading, so that the author sees what will be published.
 import { Fragment } from "./library.js";
-import { isNote, Manuscript, readNodes, rewrite } from "./manuscript.js";
+import { isNote, Manuscript, readNodes, rewrite, withAttrs } from "./manuscript.js";
 
 const RETRY_MS = 4000;
 
 const isUnread = ({ type, attrs }) => type.name === "unread" || attrs.kind === "unread";
+/** The lesson already has its title. */
+const demoteTitle = (node) => (node.attrs.level === 1 ? withAttrs(node, { level: 2 }) : node);
+const isDrawn = ({ attrs }) => ["picture", "diagram"].includes(attrs.kind);
 
 /** Events: "formulas" when there are new ones, and "stuck" with the `conflicts` or a `refusal`. */
 export class Reader extends EventTarget {
@@ -62,7 +65,7 @@ export class Reader extends EventTarget {
       const answer = await this.editor.ask("fragment", fields);
       this.learn(answer);
       const words = answer.words?.map((json) => schema.nodeFromJSON(json));
-      this.answers.set(node, words ?? readNodes(schema, source, answer.blocks));
+      this.answers.set(node, words ?? readNodes(schema, source, answer.blocks).map(demoteTitle));
     } catch ({ status }) {
       if (status === 422) {
         const kept = node.isInline
@@ -106,7 +109,8 @@ export class Reader extends EventTarget {
   verify(reading) {
     const { manuscript, schema, value, doc, at, view } = this.surface;
     this.learn(reading);
-    let isSettled = manuscript && reading.blocks && !view.composing;
+    const isInCode = view.state.selection.$from.parent.type.spec.code; // it may become a diagram
+    let isSettled = manuscript && reading.blocks && !view.composing && !isInCode;
     doc.descendants((node) => {
       isSettled &&= !isUnread(node);
     });
@@ -114,7 +118,7 @@ export class Reader extends EventTarget {
     // What is still being typed, such as an empty item above a list, may only be read as source.
     const describe = ({ pages, written }) => {
       const spans = written.spans.filter(({ page }) => page === at);
-      const blocks = spans.map(({ node }) => [node.attrs.kind === "picture", rewrite(node)]);
+      const blocks = spans.map(({ node }) => [isDrawn(node), rewrite(node)]);
       return JSON.stringify([pages.length, blocks]);
     };
     if (describe(Manuscript.read(schema, value, reading)) !== describe(manuscript))

@@ -211,8 +211,14 @@ export class Surface extends EventTarget {
     this.reveal();
   }
 
+  /** A footnote in the text gets another label if the lesson already uses its own. */
   makeUnread(text) {
-    return this.schema.node("embed", { source: text.replace(/^\s*\n/, "").trimEnd() });
+    let source = text.replace(/^\s*\n/, "").trimEnd();
+    for (const [, label] of text.matchAll(/^\[\^([^\]\s]+)\]:/gm)) {
+      const free = this.manuscript.findFreeLabel(label, source);
+      source = source.split(`[^${label}]`).join(`[^${free}]`);
+    }
+    return this.schema.node("embed", { source });
   }
 
   /** [above, below]: the page's nodes on either side of the cursor, which can divide a paragraph. */

@@ -1,8 +1,8 @@
 // The concepts of a question, and the form for a concept of the instructor's own.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
+import { escapeProducts } from "../markup.js";
 import { chipPicker } from "./chips.js";
-import { escapeProducts } from "./controls.js";
 import { ask } from "./site.js";
 
 /** `[slug, name, lesson]` of the site's concepts and of those that the text defines. */

@@ -32,10 +32,6 @@ export function checks(choices, value, change, joiner = ", ") {
   );
 }
 
-/** For titles and definitions, which go into the lesson's Markdown as they are: `2*3*4` is a product. */
-export const escapeProducts = (typed) => typed.replace(/(?<=[\w)])\*(?=[\w(])/g, "\\*");
-export const unescapeProducts = (source) => source.replace(/(?<=[\w)])\\\*(?=[\w(])/g, "*");
-
 /** Whether the texts of a question are read as they are typed, or as Markdown. */
 export function markupChoice(question, changed) {
   const ways = [

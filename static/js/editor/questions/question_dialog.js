@@ -1,19 +1,20 @@
 // The form for one question, beside the question as students will see it. The site describes the
 // fields of each type and writes the block, so nothing here knows a type or its markup.
 import { button, el } from "../../../player/dom.js";
-import { diagramDialog } from "../diagram_dialog.js";
 import { field, openDialog } from "../dialog.js";
-import { pictureDialog } from "../media_tools.js";
 import { chipPicker } from "./chips.js";
 import { conceptPicker, knownConcepts } from "./concepts.js";
 import { control, markupChoice, select, text } from "./controls.js";
+import { promptFields } from "./prompt.js";
 import { addSourceSwitch, INLINE, optionLines, quizFields } from "./quiz_dialog.js";
 import { newRow, rowsEditor } from "./rows.js";
 import { ask } from "./site.js";
 import { variablesEditor } from "./variants.js";
 
 const NEEDS_PAGE = "This type cannot be answered in the page, so readers get a link to its quiz.";
+const NOT_BEGUN = "Write the question to see it here.";
 const PAUSE_MS = 400;
+const AGAIN_MS = 4000;
 const [PAGES, DIFFICULTY, SKILL] = ["needs-pages", "difficulty-level", "asks-for"];
 
 const listFields = (form) => (form ? [...form.fields, ...form.variant_fields] : []);
@@ -87,19 +88,24 @@ export class QuestionDialog {
   setter(name, pause_ms) {
     return (value) => {
       this.question.options[name] = value;
+      if (name === "puzzle" && value) this.suggestPrompt();
       this.changed(pause_ms);
     };
+  }
+
+  /** A puzzle's title is a first question, so choosing one shows it at once. */
+  suggestPrompt() {
+    const prompt = this.dialog.form.querySelector("[autofocus]");
+    if (prompt.value && prompt.value !== this.suggested) return;
+    const [{ text: title }] = this.dialog.form.elements["option-puzzle"].selectedOptions;
+    prompt.value = this.suggested = `${title}.`;
+    prompt.dispatchEvent(new Event("input"));
   }
 
   fields() {
     const { question, editor, opened, defined } = this;
     const { options } = question;
     const option = (name, more) => text(options[name] ?? "", this.setter(name), more);
-    const prompt = el("textarea", { rows: 3, autofocus: true }, question.prompt);
-    prompt.addEventListener("input", () => {
-      question.prompt = prompt.value;
-      this.changed();
-    });
     const type = select(opened.types, options.type, (name) => this.changeType(name));
     type.disabled = Boolean(this.block && !editor.number); // in the bank, it keeps its id
     this.points = option("points", { inputmode: "decimal" });
@@ -117,14 +123,13 @@ export class QuestionDialog {
       this.quiz && el("div", { class: "question-grid question-quiz" }, ...quizFields(this.quiz)),
       el("div", { class: "question-grid" }, field("Type", type), field("Points", this.points)),
       this.about,
-      field("Question", prompt),
-      el("div", { class: "academy-inline" }, ...pictureButtons(editor, prompt)),
+      ...promptFields(editor, question, () => this.changed()),
       this.variants,
       this.own,
       field("Hint", option("hint-text"), "Optional. Practice offers it before the solution."),
       field("Explanation", option("why"), "Optional. Students read it with the right answer."),
-      markupChoice(question, () => this.changed(0)),
       conceptPicker({ known, number: editor.number, options, defined }),
+      folded("Formatting", [markupChoice(question, () => this.changed(0))], question.is_markdown),
       this.selectionFields(),
       editor.number &&
         folded("Pool", [field("Name of the pool", option("pool"), pool)], options.pool),
@@ -182,6 +187,9 @@ export class QuestionDialog {
   /** Resolves to what the site makes of the form as it is now. */
   async check() {
     clearTimeout(this.timer);
+    this.findings.parentElement.ariaBusy = true;
+    if (this.question.prompt.trim() && this.findings.textContent === NOT_BEGUN)
+      this.findings.textContent = "Preparing the preview…";
     const sent = JSON.stringify(this.question);
     const checked = await ask(this.editor, "check", { question: sent, variant: this.variant });
     if (sent === JSON.stringify(this.question)) this.draw(checked.form);
@@ -250,9 +258,12 @@ export class QuestionDialog {
             el("ul", {}, ...found.map((one) => el("li", {}, one))),
           )
         : "";
+    this.findings.parentElement.ariaBusy = false;
+    // Only a worker that is still trying the variants leaves a sound question without a preview.
+    if (!preview && !problems.length && this.dialog.element.open) this.changed(AGAIN_MS);
     const begun = this.question.prompt.trim();
     this.findings.replaceChildren(
-      begun ? list("question-todo", "Still to do", problems) : "Write the question to see it here.",
+      begun ? list("question-todo", "Still to do", problems) : NOT_BEGUN,
       list("question-advice", "Could be better", warnings),
     );
     const hasRubric = this.form?.rows?.columns.some(({ name }) => name === "points");
@@ -305,23 +316,6 @@ function restoreFocus(container, former) {
   const nameOf = (control) => control.ariaLabel || control.name;
   const controls = [...container.querySelectorAll("input, select")];
   controls.find((control) => nameOf(control) === nameOf(former))?.focus();
-}
-
-/** Opens the editor's own dialogs for pictures and diagrams, which here write into the prompt. */
-function pictureButtons(editor, prompt) {
-  const target = {
-    post: (...request) => editor.post(...request),
-    storePicture: (file, signal) => editor.storePicture(file, signal),
-    blockAt: () => null,
-    insertBlock(picture) {
-      prompt.value = `${prompt.value}\n\n${picture}`.trim();
-      prompt.dispatchEvent(new Event("input"));
-    },
-  };
-  return [
-    button("Add a picture…", () => pictureDialog(target), "academy-button academy-small"),
-    button("Add a diagram…", () => diagramDialog(target), "academy-button academy-small"),
-  ];
 }
 
 function folded(summary, children, open = false) {

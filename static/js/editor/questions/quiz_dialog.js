@@ -2,10 +2,11 @@
 // what it takes from the bank.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
+import { escapeProducts, unescapeProducts } from "../markup.js";
 import { drawsEditor, NO_CRITERIA } from "./bank_draws.js";
 import { countBorrowed, hasCriteria, readDraws } from "./bank_references.js";
 import { questionPicker } from "./bank_search.js";
-import { escapeProducts, select, text, unescapeProducts } from "./controls.js";
+import { select, text } from "./controls.js";
 import { ask } from "./site.js";
 
 export const FROM_BANK = "Quiz from the bank…";
