@@ -260,6 +260,7 @@ def test_a_lesson_is_made_without_markup_published_and_taken(ines, live_site, dj
     source = Lesson.objects.get(number="8.11").published.source
     assert "{see: crash then became_leader}" in source and "s crash(node=leader)\n" in source
 
+    page.goto("about:blank")  # or the editor would go on asking, as the student
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
     page.goto(f"{live_site}/lessons/8.11/")
     expect(page.locator(".prose ul ul")).to_have_text("Logs were never rotated")
