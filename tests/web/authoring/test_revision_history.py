@@ -37,7 +37,7 @@ def test_an_author_sees_the_changes_of_their_own_draft(
     lab = "\n:::{lab} raft\n:name: a\n:figure: election\n:::\n"
     lesson.drafts.create(author=instructor, source=lesson.published.source + lab, base=3)
     page = as_user(instructor).get(f"{path}?to=draft").text
-    assert "From revision 3 to your draft" in page and "The race to lead" in page
+    assert "From revision 3 to your draft" in page and "Leader election" in page
     assert "figure added" not in as_user(admin_user).get(f"{path}?from=3&to=draft").text
 
 
