@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from labs.engine.actions import at
 from labs.engine.testing import play
-from tests.lab_page import player, show_panel, until
+from tests.lab_page import player, scrub, show_panel, until
 from tests.player.figure_page import advance, open_figure
 from tests.tiers import sample
 
@@ -175,3 +175,21 @@ def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage
         until(stage.page, f"p.playback.t_us === {t_us}")
         assert not re.search("undefined|NaN", stage.page.locator(".free-play").inner_html())
     expect(stage.page.locator(".free-play svg text").first).to_be_visible()
+
+
+def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stage):
+    stop, start = (3 * S, "crash", {"node": "s3"}), (11 * S, "restart", {"node": "s3"})
+    open_run_at(stage, "sharding", 10 * S, stop, start, rate_per_s=24)
+    status = stage.page.locator(".chip.status")
+    expect(status).to_have_text(re.compile(r"Shard 3 down: \d+ requests hang"))
+    scrub(stage.page, 18)
+    expect(status).to_have_text("Earlier requests are timing out")
+
+
+def test_a_recovery_is_not_dated_before_the_outage(stage):
+    stop, start = (3 * S, "crash", {"node": "s3"}), (4 * S, "restart", {"node": "s3"})
+    open_run_at(stage, "sharding", 3_900_000, stop, start, rate_per_s=24)
+    status = stage.page.locator(".chip.status")
+    expect(status).to_have_text("Shard 3 down")
+    scrub(stage.page, 4.5)
+    expect(status).to_have_text("Recovered at 3.90 s")

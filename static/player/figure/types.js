@@ -73,6 +73,7 @@
  * @property {Record<string, Node>} nodes
  * @property {{src: string, dst: string, how: Fields}[]} links Those that have a fault.
  * @property {Message[]} flight
+ * @property {Record<string, Fields>} operations The `invoke` events of those that are pending.
  * @property {Record<string, Record<string, {set_us: number, due_us: number}>> | null} timers
  */
 

@@ -76,7 +76,7 @@ export class Head {
   }
 
   updateStatus(moment) {
-    const verdict = this.verdict.at(moment);
+    const verdict = this.verdict.at(moment, moment.alarm || "");
     // The picture of free play can show an outage before any request has ended in failure.
     const isAlarmed = moment.alarm && verdict.kind !== "violated";
     const { kind, text } = isAlarmed ? { kind: "failing", text: moment.alarm } : verdict;

@@ -8,6 +8,7 @@ import { nameOf, shardsOf } from "./keys.js";
 
 const WINDOW_US = 3_000_000;
 const STEP_US = 750_000; // so that a number stands long enough to be read
+const HANGING_US = 2_000_000; // the scenario's objective
 const MOVED_US = 8_000_000;
 
 /** @param {View} view */
@@ -77,6 +78,30 @@ export const listFailures = (view) =>
   recentOperations(view, 1_000_000).filter(
     ({ type, invoke }) => type !== "ok" && ["read", "write"].includes(invoke.f),
   );
+
+/**
+ * A request to a stopped shard hangs for long before it fails, perhaps after the shard is back.
+ * Judged by its failures alone, the outage would look healthy and the repair would not.
+ * @param {View} view
+ */
+export function findAlarm(view) {
+  const { state, t_us } = view;
+  const absent = shardsOf(state).filter(
+    (/** @type {Node} */ node) => node.status !== "up" && node.state.held.length > 0,
+  );
+  const count = Object.values(state.operations).filter(
+    (invoke) => t_us - invoke.t_us > HANGING_US,
+  ).length;
+  const hanging = count ? `${count} ${count === 1 ? "request hangs" : "requests hang"}` : "";
+  if (absent.length) {
+    const [first, second] = absent;
+    const outage = second ? `${absent.length} shards down` : `${nameOf(first)} ${first.status}`;
+    return hanging ? `${outage}: ${hanging}` : outage;
+  }
+  const failures = listFailures(view);
+  const areOld = failures.every((failure) => failure.t_us - failure.invoke.t_us > HANGING_US);
+  return failures.length && areOld ? "Earlier requests are timing out" : hanging;
+}
 
 /**
  * What the reader must do before the change that is under way can finish, if anything.

@@ -24,6 +24,7 @@ import {
 import { drawCat } from "./cat.js";
 import {
   describe,
+  findAlarm,
   findFamous,
   listFailures,
   listMovedKeys,
@@ -174,4 +175,4 @@ function drawTransfers(scene, view, shards, boxes) {
   }
 }
 
-export default definePicture(draw, {}, describe);
+export default { ...definePicture(draw, {}, describe), findAlarm };
