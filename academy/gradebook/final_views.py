@@ -65,8 +65,7 @@ def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     ]
     if not outdated:  # the form was sent twice, or there are no students
         return redirect("gradebook:final", pk)
-    columns = grid.list_columns(school_class)
-    unreleased = open_work.check_releases(columns)
+    unreleased = open_work.check_releases(grid.list_columns(school_class))
     form = FinaliseForm(
         request.POST if request.method == "POST" else None,
         is_update=is_final,
@@ -75,13 +74,13 @@ def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_valid():
         finalise_grades(request, school_class, form.cleaned_data.get("reason", ""))
         return redirect("gradebook:final", pk)
-    checks = open_work.check_results(open_work.load_standings(school_class, columns))
+    checks = open_work.run_checks(school_class, grid.build_grid(school_class))
     page = {
         "class": school_class,
         "is_final": is_final,
         "outdated": outdated,
         "unreleased": unreleased,
-        "checks": [check for check in checks if check.links],
+        "checks": [check for check in checks if check.links and check != unreleased],
         "form": form,
     }
     return render(request, "gradebook/finalise.html", page, status=422 if form.errors else 200)

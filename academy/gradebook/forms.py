@@ -185,7 +185,7 @@ class FinaliseForm(ReasonForm):
         super().__init__(data)
         if has_unreleased:
             self.fields["despite_unreleased"] = forms.BooleanField(
-                label="Finalise without releasing these exams",
+                label="Count these exams, although their marks stay hidden",
                 error_messages={"required": "Release the exams first, or tick this box."},
             )
         if not is_update:

@@ -120,7 +120,7 @@ def check_results(by_column: ByColumn) -> Iterator[Check]:
     )
     yield Check(
         title="Attempts written after the solutions were shown",
-        consequence="They count like any other. You can exclude one, or undo its reopening.",
+        consequence="They count unless you exclude them. One that you allowed needs no action.",
         links=list(link_cells(by_column, cautions.describe_exposed_attempts)),
     )
 

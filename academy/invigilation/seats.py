@@ -47,6 +47,16 @@ class Seat(Standing):
         return self.schedule.mode == Mode.ROOM and (self.is_writing or self.can_begin)
 
     @property
+    def resumed_at(self) -> datetime:
+        """When the attempt began or was last reopened. Silence before that means nothing."""
+        attempt = self.attempt
+        assert attempt
+        for earlier in self.attempts:
+            if earlier.pk == attempt.continues_id:
+                return attempt.started_at + earlier.time_used(self.at) + attempt.closed_for
+        return attempt.started_at
+
+    @property
     def awaits_device(self) -> bool:
         return any(attempt.awaits_device for attempt in self.attempts)
 
@@ -120,9 +130,8 @@ def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
         size=Count("pk"), answered=Count("pk", filter=is_answered), at=Max("drafted_at")
     ):
         seat = by_attempt[pk]
-        assert seat.attempt
         seat.size, seat.answered, seat.has_heartbeat = size, answered, bool(contacts)
-        seat.contact_at = max(filter(None, (seat.attempt.started_at, saved_at, contacts.get(pk))))
+        seat.contact_at = max(filter(None, (seat.resumed_at, saved_at, contacts.get(pk))))
 
 
 def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:

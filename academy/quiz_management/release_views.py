@@ -14,7 +14,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from academy.classes.staff_views import managed
-from academy.quiz_management import releases
+from academy.quiz_management import confirmations, releases
 from academy.quiz_management.views import schedule_of, warn
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.models.schedules import When
@@ -67,7 +67,7 @@ def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     step = STEPS.get(request.POST.get("do", ""), STEPS["back"])
     if step.risk and held.is_sealed and not request.POST.get("sure"):
         turnout = releases.count_turnout(held)
-        if not turnout.is_complete:
+        if not turnout.is_complete or (turnout.has_doubts and confirmations.can_ask(request)):
             page = {"class": school_class, "schedule": held, "turnout": turnout, "step": step}
             return render(request, "quizzes/staff/release_confirm.html", page)
     try:

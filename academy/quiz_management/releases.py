@@ -15,7 +15,7 @@ from django.utils import timezone
 from academy.gradebook import standings
 from academy.gradebook.standings import Stage
 from academy.quiz_management import scheduling
-from academy.quizzes.models import Attempt, QuizSchedule
+from academy.quizzes.models import Attempt, Mode, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 
@@ -63,12 +63,17 @@ class Turnout:
     absent: list[str] = field(default_factory=list)  # it closed for them without one
     unmarked: list[str] = field(default_factory=list)
     hidden: list[str] = field(default_factory=list)  # a decision outranks their later work
+    by_hand: list[str] = field(default_factory=list)  # they have a mark, but no attempt
     finished: int = 0
 
     @property
     def is_over(self) -> bool:
         """Whether the last sitting has ended."""
         return bool(self.finished) and not (self.writing or self.expected)
+
+    @property
+    def has_doubts(self) -> bool:
+        return bool(self.hidden or self.by_hand) or not self.is_complete
 
     @property
     def is_complete(self) -> bool:
@@ -89,6 +94,8 @@ def count_turnout(schedule: QuizSchedule) -> Turnout:
             turnout.finished += 1
             if standing.is_unmarked:
                 turnout.unmarked.append(name)
+            if standing.attempt is None and schedule.mode != Mode.PAPER:
+                turnout.by_hand.append(name)
         if standing.has_hidden_work:
             turnout.hidden.append(name)
     return turnout

@@ -187,7 +187,7 @@ def test_the_exported_final_grades_equal_an_independent_calculation(page, live_s
 
     page.goto(f"{home}gradebook/final/")
     ines.choose("Finalise these grades")
-    page.get_by_label("Finalise without releasing").check()
+    page.get_by_label("Count these exams").check()
     ines.choose("Finalise and release", "Export final grades")
     check_page(page, "final grades")
     with page.expect_download() as download:

@@ -7,10 +7,11 @@ from typing import Any
 
 from academy.formats.plurals import counted
 from academy.gradebook import cautions
+from academy.gradebook.numbers import format_points
 from academy.quiz_management import extra_time
 from academy.quiz_management.actions.action import NO_LONGER, Action
 from academy.quiz_management.forms import ReopenForm
-from academy.quizzes.marking import interventions, reopening
+from academy.quizzes.marking import interventions, marks, reopening
 from academy.quizzes.models import Attempt, Mode, State
 from academy.quizzes.rooms import entry
 from academy.quizzes.schedules import visibility
@@ -128,10 +129,25 @@ class GoBack(AttemptAction):
         is_current = self.attempt.state != State.VOIDED or self.standing.is_excluded(self.attempt)
         return self.attempt.continues_id is not None and is_current
 
+    def suggest(self) -> dict[str, Any]:
+        return {"reason": "Your earlier submission counts."}
+
+    @cached_property
+    def scores(self) -> list[str]:
+        """Of the earlier attempt and of this one."""
+        versions = list(filter(None, (self.attempt.continues, self.attempt)))
+        graded = marks.graded(versions)
+        return [
+            "not marked yet"
+            if score.open
+            else f"{format_points(score.points)} of {format_points(score.max)} points"
+            for score in (marks.score(graded[version.pk]) for version in versions)
+        ]
+
     def apply(self, data: dict[str, Any]) -> str:
         reopening.undo(self.attempt, actor=self.actor, **data)
-        self.target = self.attempt.continues
-        return f"Attempt {self.attempt.number} of {self.name} counts again."
+        score, self.target = self.scores[0], self.attempt.continues
+        return f"Attempt {self.attempt.number} of {self.name} counts again ({score})."
 
 
 class Exclude(AttemptAction):

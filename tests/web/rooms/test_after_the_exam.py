@@ -59,11 +59,14 @@ def sit(exam, ines, as_user):
 def test_a_typed_zero_does_not_hide_a_make_up_unnoticed(exam, ines, bob, read, sit):
     decide_cell(ines, exam, bob, "override", points=0)
     assert "The last sitting has ended" in read("classes:class")
+    url = locate(exam).replace("live", "release")
+    asked = ines.post(url, {"do": "release"}, headers={"Accept": "text/html"})
+    assert "has not sat it bob" in read_text(asked)
     assert re.search(r'name="lift" value="\d+" checked', ines.get(locate(exam, bob)).text)
     assert "mark by hand (0 of 100) hides any result" in set_make_up(ines, exam, bob)
     assert "The last sitting has ended" not in read("classes:class")
     assert "Yet to sit bob" in read_text(release(ines, exam, "release"))
-    assert "update the final grades. Midterm : bob" in read("gradebook:final")
+    assert "update the final grades. Midterm : bob" in read("gradebook:finalise")
     sit(bob)
     assert "hides later work in Midterm: bob" in read("classes:class")
     cell = read("gradebook:cell", exam.column.pk, bob.memberships.get().pk)
@@ -104,7 +107,8 @@ def test_reopening_after_the_solutions_warns_needs_a_code_and_has_a_way_back(
     assert "Written after the solutions were shown in Midterm: alice" in read("classes:class")
     assert "Attempt 2 has answers from after the solutions" in read("gradebook:finalise")
     act(ines, exam, alice, "void", reason="Copied.")
-    act(ines, exam, alice, "go_back", reason="Copied.")
+    assert "Attempt 2 (2 of 2 points)" in ines.get(locate(exam, alice)).text
+    assert "(1 of 2 points)" in act(ines, exam, alice, "go_back", reason="Copied.").json()["done"]
     assert read_grades(exam, alice) == [50] and list_findings(exam) == [[], []]
     assert act(ines, exam, alice, "reopen", minutes=9, reason="Again.").status_code == 200
 

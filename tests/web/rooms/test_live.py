@@ -161,3 +161,10 @@ def test_an_assistant_admits_but_changes_no_rules(
         assert act(assistant, exam, alice, action).status_code == 403
     for path in ("code/", "time/", "notice/"):
         assert assistant.post(locate(exam) + path).status_code == 403
+
+
+def test_silence_counts_from_the_reopening(exam, attempt, ines, alice):
+    fall_silent(exam, attempt, 4)
+    act(ines, exam, alice, "end", reason="Gone.")
+    act(ines, exam, alice, "reopen", minutes=5, reason="Back.")
+    assert read_row(ines, exam, alice).startswith("alice Writing")
