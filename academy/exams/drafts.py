@@ -83,6 +83,11 @@ class Draft:
         return f"{self.points.normalize():f}"
 
     @cached_property
+    def rule_labels(self) -> dict[str, str]:
+        versions = (asked.version for asked in self.questions.values())
+        return corrections.label_questions(self.schedule, versions)
+
+    @cached_property
     def left_out(self) -> set[str]:
         rules, asked = corrections.list_rules(self.schedule), self.questions
         return {

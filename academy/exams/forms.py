@@ -144,7 +144,7 @@ class SetForm(SittingForm):
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
         opens_at, closes_at = data.get("opens_at"), data.get("closes_at")
-        if closes_at and closes_at <= policy.now():
+        if closes_at and closes_at <= policy.now() and data.get("mode") != Mode.PAPER:
             self.add_error("closes_at", "This time has passed. Choose one in the future.")
         self.add_problems(
             {"opens_at": opens_at, "due_at": None, "closes_at": closes_at, "late": []}

@@ -36,11 +36,11 @@ def fits_on_paper(kind: QuestionType) -> bool:
     return kind.has_fields and not kind.is_played
 
 
-def deal_paper(draft: Draft, number: int, use: str) -> Paper:
-    """Not saved. Raises Refused."""
+def deal_paper(draft: Draft, number: int, use: str, earlier: Sequence[Paper] = ()) -> Paper:
+    """Not saved. It avoids the values of `earlier` versions. Raises Refused."""
     seed = derive_seed(draft.exam.seed, use, str(number))
     versions = {uid: asked.version for uid, asked in draft.questions.items()}
-    items = deal_items(draft.build_quiz_slots(), versions, seed, draft.settings.shuffle)
+    items = deal_items(draft.build_quiz_slots(), versions, seed, draft.settings.shuffle, earlier)
     omitted = {versions[uid].pk for uid in draft.left_out} if use == "print" else set()
     items = [[pk, dealt | {OMITTED: True} if pk in omitted else dealt] for pk, dealt in items]
     return Paper(exam=draft.exam, number=number, items=items, digest=draft.digest)
@@ -54,14 +54,22 @@ def deal_lesson_paper(schedule: QuizSchedule, number: int) -> Paper:
 
 
 def deal_items(
-    slots: Sequence[layouts.Slot], versions: Mapping[str, QuestionVersion], seed: str, shuffle: bool
+    slots: Sequence[layouts.Slot],
+    versions: Mapping[str, QuestionVersion],
+    seed: str,
+    shuffle: bool,
+    earlier: Sequence[Paper] = (),
 ) -> list[list[Any]]:
     items = []
     for uid in draw_paper(slots, seed, shuffle):
         version, dealt = versions[uid], {}
         try:
             if fits_on_paper(registry.type_of(version.question.type)):
-                dealt = dealing.deal(version, derive_seed(seed, uid), dealing.Purpose.MARKS)
+                deals = (own for paper in earlier for pk, own in paper.items if pk == version.pk)
+                used = list(filter(None, map(dealing.get_variant_id, deals)))
+                dealt = dealing.deal_unused(
+                    version, derive_seed(seed, uid), dealing.Purpose.MARKS, used
+                )
         except LabError as error:
             raise Refused(str(error)) from error
         if names_letters(question_store.load_question(version, dealt)):
@@ -76,10 +84,13 @@ def store_papers(exam: Exam, user: Any, count: int) -> None:
     """
     scheduling.check_open(exam.school_class)
     draft, stored = load_draft(exam, user), exam.papers.count()
-    last = stored + count - exam.papers.filter(digest=draft.digest).count()
+    current = list(exam.papers.filter(digest=draft.digest))
+    last = stored + count - len(current)
     if last > PAPERS_MAX:
         raise Refused(f"An exam can have at most {PAPERS_MAX} printed versions.")
+    for number in range(stored + 1, last + 1):
+        current.append(deal_paper(draft, number, "print", current))
     Paper.objects.bulk_create(
-        [deal_paper(draft, number, "print") for number in range(stored + 1, last + 1)],
+        [paper for paper in current if paper.pk is None],
         ignore_conflicts=True,  # the form was sent twice
     )

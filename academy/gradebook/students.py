@@ -7,11 +7,13 @@ or student number. The address that an account has finds nobody: anybody can typ
 from __future__ import annotations
 
 from collections.abc import Sequence
+from difflib import get_close_matches
 
 from academy.classes.models import SchoolClass
 from academy.gradebook import marks_table
 from academy.gradebook.grid import Row
 from academy.tables import Problem
+from academy.tables.limits import PROBLEMS_MAX
 
 
 class Students:
@@ -30,6 +32,7 @@ class Students:
             if row.enrolment.student_number:
                 self.numbered.setdefault(row.enrolment.student_number, {})[pk] = row
         self.lines: dict[int, int] = {}  # where each stood first, by enrolment
+        self.unknown_count = 0
 
     def match_row(self, line: marks_table.Row) -> Row | Problem:
         """Returns the line's student, or a problem if it names nobody, is ambiguous or repeats an
@@ -38,7 +41,10 @@ class Students:
         candidates = self.find_candidates(line)
         if not candidates:
             what = f"{line.label[:60]!r} is not a student of this class."
-            return make_problem(line, what, "a user name from the roster.", "take the line out")
+            example = "correct the name, or take the line out"
+            if similar := self.suggest_name(line.label):
+                what, example = f"{what} Did you mean {similar}?", similar
+            return make_problem(line, what, "a user name from the roster.", example)
         if len(candidates) > 1:
             names = " or ".join(row.enrolment.user.username for row in candidates)
             return make_problem(
@@ -52,6 +58,12 @@ class Students:
             what = f"{line.label[:60]!r} is the same student as in line {first}."
             return make_problem(line, what, "each student once.", "one of the two lines")
         return candidates[0]
+
+    def suggest_name(self, label: str) -> str:
+        """Only for the lines that are reported, because it compares with the whole class."""
+        self.unknown_count += 1
+        names = self.accounts if self.unknown_count <= PROBLEMS_MAX else ()
+        return "".join(get_close_matches(label[:60].lower(), names, n=1))
 
     def find_candidates(self, line: marks_table.Row) -> list[Row]:
         account = self.accounts.get(line.username.lower())

@@ -146,7 +146,9 @@ def list_wrong(attempt: Attempt, rows: Iterable[Row]) -> list[str]:
     """The questions of a result that lost points and that a review may ask now, in their order. A
     row has no grade until its mark is released.
     """
-    uids = [row.question.uid for row in rows if row.grade and row.grade.fraction < 1]
+    uids = [
+        row.question.uid for row in rows if row.grade and row.grade.points < row.grade.points_max
+    ]
     if not uids:
         return []
     questions = select_reviewable(attempt.user).filter(uid__in=uids)

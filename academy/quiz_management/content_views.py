@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods
 from academy.quiz_management import arranging, marking
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.regrades import corrections
 from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
 from lessons.models import Question, QuestionVersion
@@ -72,6 +73,9 @@ def show_content(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "schedule": assessment,
         "rows": list_rows(assessment),
         "left_out": Question.objects.filter(uid__in=assessment.quiz.uids & {*assessment.left_out}),
+        "rule_labels": corrections.label_questions(
+            assessment, marking.published_versions(assessment).values()
+        ),
         "has_begun": has_begun,
         "may_change": may_change,
         "may_edit": may_change and not (has_begun or assessment.quiz.task),

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from academy.classes.access import Access
 from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
+from academy.gradebook import final_grades
 from academy.gradebook.marks_table import LIMITS
 from academy.quiz_management import mark_files, marking, overview
 from academy.quiz_management.attempt_views import markable
@@ -78,6 +79,7 @@ def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> Ht
     listed = marking.questions(schedule)
     has_puzzles = any("puzzle" in progress.question.spec for progress in listed)
     page |= {"form": form, "questions": listed, "has_puzzles": has_puzzles}
+    page["is_finalised"] = bool(final_grades.load_released(schedule.school_class))
     status = 422 if form.errors or "problems" in page else 200
     return render(request, "assessments/mark_sheet.html", page, status=status)
 

@@ -7,6 +7,9 @@ from django.db import models
 
 from academy.quizzes.models.schedules import QuizSchedule
 
+LEFT_OUT = "This question no longer counts, so you can skip it."
+FULL_MARKS = "Everybody gets full marks for this question, so you can skip it."
+
 
 class Notice(models.Model):
     """A message to the attempts at a quiz, or the corrected wording of one of its questions. It
@@ -33,3 +36,7 @@ class Notice(models.Model):
 
     def __str__(self) -> str:
         return f"notice {self.pk} for {self.schedule}"
+
+    @property
+    def leaves_out(self) -> bool:
+        return self.source == LEFT_OUT

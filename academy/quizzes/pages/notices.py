@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, Notice
+from academy.quizzes.models.notices import FULL_MARKS, LEFT_OUT
 from labs.queries import fetch_rows
 from lessons.item_bank import question_store
 from lessons.questions import registry
@@ -60,6 +61,10 @@ class Notices:
     def ids(self) -> str:
         """A page sends this back, so the site can tell whether it is up to date."""
         return "-".join(str(one.pk) for one in self.shown)
+
+    @property
+    def skippable_slots(self) -> set[int]:
+        return {notice.slot for notice in self.shown if notice.source in (LEFT_OUT, FULL_MARKS)}
 
     def render_prompt(self, slot: int, asked_html: str) -> SafeString:
         """A question's text, with its correction and its notices."""

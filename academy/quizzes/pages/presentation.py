@@ -17,6 +17,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import corrected_keys, judges, marks, rubric_versions
 from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, GradeEvent, State
+from academy.quizzes.pages import notices
 from academy.quizzes.schedules import visibility
 from academy.quizzes.schedules.curves import NO_CURVE, Curve
 from labs.queries import compile_once
@@ -202,7 +203,12 @@ def doubts(items: Mapping[int, AttemptItem], sent: Mapping[int, Sent]) -> list[D
             text = "without an answer." if one.answer is None else ""
         if text := text or missing_half(items[slot], one.answer, bool(runs)):
             found.setdefault(text, []).append(slot)
-    return [Doubt(slots=slots, text=text) for text, slots in found.items()]
+    skippable = notices.of(items[min(items)].attempt).skippable_slots if found else set()
+    return [
+        Doubt(slots=counted, text=text)
+        for text, slots in found.items()
+        if (counted := [slot for slot in slots if slot not in skippable])
+    ]
 
 
 def missing_half(item: AttemptItem, answer: Any, played: bool) -> str:

@@ -8,13 +8,14 @@ from __future__ import annotations
 from typing import Any
 
 from academy.quizzes.models import Attempt, QuizSchedule, RegradeRun, State
+from academy.quizzes.models.notices import FULL_MARKS, LEFT_OUT
 from academy.quizzes.models.regrades import IN_FORCE
 from academy.quizzes.schedules import policy
 from lessons.models import QuestionVersion
 
 TEXTS: dict[str, str] = {
-    RegradeRun.Mode.DROP_ITEM: "This question no longer counts, so you can skip it.",
-    RegradeRun.Mode.FULL_CREDIT: "Everybody gets full marks for this question, so you can skip it.",
+    RegradeRun.Mode.DROP_ITEM: LEFT_OUT,
+    RegradeRun.Mode.FULL_CREDIT: FULL_MARKS,
 }
 COUNTS_AGAIN = "This question counts again. Please answer it."
 

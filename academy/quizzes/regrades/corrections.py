@@ -82,6 +82,22 @@ def list_old_keys(
     return keys if rule.mode == Mode.BEST_OF else keys[:1]
 
 
+def label_questions(
+    schedule: QuizSchedule | None, versions: Iterable[QuestionVersion]
+) -> dict[str, str]:
+    """A few words on each question that a rule affects, by its id."""
+    rules, labels = list_rules(schedule), {}
+    for asked in versions:
+        correction = apply_rules(rules, asked)
+        if correction.is_left_out:
+            labels[asked.question.uid] = "left out: 0 points"
+        elif correction.has_full_marks:
+            labels[asked.question.uid] = "full marks for everybody"
+        elif correction.accepted or correction.keys != [asked]:
+            labels[asked.question.uid] = "key corrected"
+    return labels
+
+
 def describe_key(version: QuestionVersion) -> str:
     """Empty unless all students have the same."""
     question = question_store.load_question(version)

@@ -103,6 +103,7 @@ def of_key(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:
     if all(FORMULAS in version.key for version in (old, new)):  # the rest is only a sample's
         before, after = ("; ".join(version.key[FORMULAS]) for version in (old, new))
         if before != after:
+            before, after = name_formulas(old, new), name_formulas(new, old)
             yield Change(what="key", was=said(before, {}), becomes=said(after, {}))
         return
     for part in [*old.key, *(one for one in new.key if one not in old.key)]:
@@ -110,6 +111,20 @@ def of_key(old: QuestionVersion, new: QuestionVersion) -> Iterator[Change]:
         if was != becomes:
             what = "key" if len(new.key) == 1 else f"key, {part}"
             yield Change(what=what, was=said(was, names[0]), becomes=said(becomes, names[1]))
+
+
+def name_formulas(version: QuestionVersion, other: QuestionVersion) -> str:
+    """The lines of a template's key that differ, with each choice's words in place of its id."""
+    template = registry.find_template(question_store.load_question(version))
+    names = (
+        {answer.id: answer.written for answer in template.answers if answer.id} if template else {}
+    )
+    own = version.key[FORMULAS]
+    changed = [line for line in own if line not in other.key[FORMULAS]] or own
+    split = (line.partition(" if ") for line in changed)
+    return "; ".join(
+        (f"“{names[id]}”" if id in names else id) + word + rest for id, word, rest in split
+    )
 
 
 def said(value: Any, names: Mapping[str, str]) -> str:

@@ -184,6 +184,7 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
             for one in useful
         ],
         "refused": refused,
+        "is_provisional": is_regrading(found),
         "pass_percent": PASS_PERCENT,
         "chosen": request.POST.get("mode", useful[0]),
     }
@@ -248,12 +249,18 @@ def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         "pass_percent": PASS_PERCENT,
         "mark_by_hand": "by_hand",
         "accepted": held.accepted and corrections.find_accepted_answer(held).get("text"),
+        "is_provisional": held.state == RegradeRun.State.PREVIEWED and is_regrading(found),
         "original": locate_original(held, request.user),
         "offer": describe_own_key(held.to_version) if held.corrects_key else None,
         **describe_reach(found, held),
         **state_of(held),
     }
     return render(request, "quizzes/regrade/regrade.html", told)
+
+
+def is_regrading(school_class: SchoolClass) -> bool:
+    undoing = Q(state=RegradeRun.State.REVERTED, deltas__applied=True)
+    return school_class.regrades.filter(Q(state=RegradeRun.State.APPLYING) | undoing).exists()
 
 
 def locate_original(rule: RegradeRun, user: Any) -> str:

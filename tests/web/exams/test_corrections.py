@@ -15,10 +15,18 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Role, SchoolClass
 from academy.exams import editing, setting
 from academy.exams.models import make_slot
-from academy.gradebook import bulk, grid, open_work, paper_marks
+from academy.gradebook import bulk, finalising, grid, open_work, paper_marks
 from academy.privacy.class_deletion import deletion
 from academy.quiz_management import curving, scheduling
-from academy.quizzes.regrades import corrections, effects, enforcement, modes, requests
+from academy.quizzes.pages.attempts import CONFIRM
+from academy.quizzes.regrades import (
+    corrections,
+    effects,
+    enforcement,
+    modes,
+    question_changes,
+    requests,
+)
 from academy.quizzes.schedules.curves import Curve, read_curve
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
@@ -38,7 +46,7 @@ from tests.rule_cases import (
 )
 from tests.web.exams.small_bank import publish, write_sum
 from tests.web.exams.test_assessment_page import part
-from tests.web.exams.test_exams import locate
+from tests.web.exams.test_exams import SET, locate
 from tests.web.learning.small_course import write_lesson
 from tests.web.marking.test_rules import Desk
 
@@ -139,6 +147,7 @@ def test_a_printed_version_keeps_its_letters_and_its_key_follows_the_rules(exam,
     ]
     assert desk.page.select_one(".exam-answers li")["value"] == str(printed.index("Two"))
     assert desk.open(locate(exam)).text.count("6 points") == 2 and "8 points" not in desk.text
+    assert desk.text.count("key corrected") == 2 and "left out: 0 points" in desk.text
     desk.client.post(locate(exam, "print"), {"count": 2})
     undo(dropped)
     assert read_key(desk, exam)[2] == "3 10 2" and len(read_key(desk, exam, 2)) == 2
@@ -308,6 +317,7 @@ def test_tables_are_read_as_they_were_meant_or_refused_with_the_cause(exam, scho
     assert paste("s1\tabsent\ns2\t0") == [None, "0"] and "Skipped as absent" in desk.text
     for text, cause in (
         ("s1\t4\ns3\t5", "Line 2: 's3' is not a student"),
+        ("ss2\t4", "Did you mean s2?"),
         ("s1\t9", "from 0 to 8"),
         ("s1\t4\ns2\t#DIV/0!", "is not a number of points"),
         ("s1\t4/10", "No paper is out of"),
@@ -435,3 +445,55 @@ def test_the_notice_above_the_first_question_names_its_own(exam, students, as_us
     apply(plan_rule(midterm, "sum", "drop_item"))
     page = BeautifulSoup(as_user(students[0]).get(f"/attempts/{attempt.pk}/").text, "html.parser")
     assert "Question 3 no longer counts" in page.select_one("[data-notices]").text
+
+
+def test_a_skipped_question_brings_no_warning_and_no_retry(exam, students, instructor, as_user):
+    midterm = set_exam(exam)
+    apply(plan_rule(midterm, "sum", "drop_item"))
+    attempt, client = begin(midterm, students[0]), as_user(students[0])
+    url = f"/attempts/{attempt.pk}/"
+    page = client.get(url, {CONFIRM: 1})
+    assert [doubt.slots for doubt in page.context["blank"]] == [[1, 2]]
+    finish(attempt, votes="b", word="majority")
+    as_user(instructor).post(part(midterm, "release"), {"do": "release", "sure": 1})
+    result = as_user(students[0]).get(url).text
+    assert "does not count" in result and "Retry" not in result
+
+
+def test_a_preview_says_that_another_regrade_is_at_work(exam, desk):
+    first = correct_votes(midterm := set_exam(exam))
+    assert "still at work" not in desk.preview(midterm, "sum", "drop_item").text
+    midterm.rules.filter(pk=first.pk).update(state="applying")
+    assert "still at work" in desk.open(desk.url).text
+
+
+def test_a_changed_condition_is_named_by_its_choice(exam):
+    varied = VOTES.replace(":why:", ":let-n: 1..90\n:why:").replace("five?", "{{ n }}?")
+    publish(
+        1, varied.replace("[ ] {a}", "[if n < 40] {a}").replace("[x]", "[if n >= 40]"), WORD, SUM
+    )
+    key = store_key(set_exam(exam), "votes", {"condition-0": "n <= 39"})
+    [change] = question_changes.changes(key.corrects, key)
+    assert (change.was, change.becomes) == ("“Two” if n < 40", "“Two” if n <= 39")
+
+
+def test_only_an_exam_on_paper_can_be_published_afterwards(exam, desk):
+    past = SET | {"closes_at": "2025-01-01T10:00"}
+    for mode, status in (("room", 422), ("paper", 302)):
+        assert desk.client.post(locate(exam, "set"), past | {"mode": mode}).status_code == status
+
+
+def test_versions_repeat_no_values_while_there_are_others(exam, desk):
+    add_question(exam, write_sum("q-varied"))
+    for count in (3, 8):
+        desk.client.post(locate(exam, "print"), {"count": count})
+    assert len({paper.items[-1][1]["_variant"]["id"] for paper in exam.papers.all()}) == 8
+
+
+def test_the_sheet_says_that_final_grades_do_not_follow(exam, school, desk, instructor):
+    sheet = part(set_exam(exam, "paper"), "questions")
+    assert "are finalised" not in save_totals(desk.open(sheet), "4", "5").text
+    desk.client.post(sheet.replace("questions", "release"), {"do": "release", "sure": 1})
+    digest = finalising.compute_digest(finalising.list_standings(school))
+    finalising.finalise(school, digest=digest, actor=instructor)
+    assert "are finalised" in save_totals(desk, "6").text
