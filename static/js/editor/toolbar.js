@@ -1,5 +1,5 @@
 // The toolbar above the text, with its keyboard shortcuts and the insert menu.
-import { el } from "../../player/dom.js";
+import { el, setText } from "../../player/dom.js";
 import { continueList, emphasise, markLines } from "./formatting.js";
 import { ICONS, iconButton } from "./icons.js";
 import { openMenu, walkByArrows } from "./menu.js";
@@ -67,7 +67,7 @@ function followCursor(editor, bar) {
     const history = editor.surface?.history;
     for (const title of Object.keys(FORMATS).filter(find))
       find(title).ariaPressed = isActive(title);
-    find("Style").textContent = STYLES.find(isActive) ?? "Style";
+    setText(find("Style"), STYLES.find(isActive) ?? "Style");
     find("Undo").ariaDisabled = history?.past.length === 0;
     find("Redo").ariaDisabled = history?.future.length === 0;
   };

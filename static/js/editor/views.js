@@ -26,7 +26,6 @@ export class Views extends EventTarget {
 
   relay(view, type) {
     if (view !== this.shown) return;
-    if (type === "changed") this.sync();
     this.dispatchEvent(new Event(type));
   }
 
@@ -76,6 +75,7 @@ export class Views extends EventTarget {
       await new Promise((done) => {
         document.head.append(el("script", { src, onload: done, onerror: done }));
       });
+    this.sync();
     this.text = sourceOf(this.area, (ace) => ({ mode: lessonMode(ace) }));
     this.text.onChange(() => this.relay(this.text, "changed"));
     this.text.onMove(() => this.relay(this.text, "moved"));

@@ -46,7 +46,12 @@ export function showConflicts(editor, surface, conflicts) {
     for (const [n, body] of bodies.entries()) body.append(el("pre", {}, sides[n].text));
   markDifferences(bodies);
   editor.form.querySelector(".sheet").before(chooser);
-  surface.addEventListener("drawn", () => chooser.remove(), { once: true });
+  editor.form.toggleAttribute("data-conflict", true);
+  const close = () => {
+    chooser.remove();
+    editor.form.removeAttribute("data-conflict");
+  };
+  surface.addEventListener("drawn", close, { once: true });
   heading.focus();
 }
 

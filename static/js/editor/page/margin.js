@@ -1,5 +1,5 @@
 // Errors and warnings beside their blocks, and their count in the bar.
-import { button, el } from "../../../player/dom.js";
+import { button, el, setText } from "../../../player/dom.js";
 import { openMenu } from "../menu.js";
 import { remedyFor } from "../remedies.js";
 import { Decoration, DecorationSet, Plugin } from "./library.js";
@@ -81,7 +81,7 @@ function drawCount(editor, surface, all) {
   const type = findings[0]?.type;
   const { length } = findings.filter((finding) => finding.type === type);
   opener.hidden = !length;
-  opener.textContent = length ? `${length} ${type}${length > 1 ? "s" : ""}` : "";
+  setText(opener, length ? `${length} ${type}${length > 1 ? "s" : ""}` : "");
   opener.dataset.type = type;
   const listItem = ({ page, words, line }) => {
     const place = el("b", {}, surface.manuscript.pages[page]?.title ?? "The lesson");

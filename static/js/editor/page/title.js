@@ -1,4 +1,5 @@
 // The page's title, which is the lesson's title as long as there is only one page.
+import { setText } from "../../../player/dom.js";
 import { renamePage } from "./page_changes.js";
 
 export function addTitle(editor, surface) {
@@ -16,13 +17,11 @@ export function addTitle(editor, surface) {
     if (field.value !== title) field.value = title;
     field.parentElement.dataset.title = title; // which gives the field its height
     field.placeholder = field.ariaLabel = isDivided ? "Title of the page" : "Title of the lesson";
-    kicker.textContent = isDivided
-      ? `Page ${at + 1} of ${pages.length}`
-      : `Lesson ${editor.number}`;
-    lead.textContent = isDivided ? "" : original.matter.lead;
+    setText(kicker, isDivided ? `Page ${at + 1} of ${pages.length}` : `Lesson ${editor.number}`);
+    setText(lead, isDivided ? "" : original.matter.lead);
     const name =
       original.title === original.matter.title ? manuscript.title : original.matter.title;
-    editor.form.querySelector(".editor-bar h1").textContent = `${editor.number} ${name}`;
+    setText(editor.form.querySelector(".editor-bar h1"), `${editor.number} ${name}`);
   };
   field.oninput = () => {
     const manuscript = renamePage(surface.manuscript, surface.at, field.value.replace(/\s/g, " "));
