@@ -52,8 +52,11 @@ def key_pair(name="usual"):
 class QuickRegistration(Registration):
     """The library would parse and validate the private key twice for every token."""
 
+    def get_platform_private_key(self):
+        return keys.loaded(super().get_platform_private_key())[0]
+
     def platform_encode_and_sign(self, payload, expiration=None):
-        key = keys.loaded(self.get_platform_private_key())[0]
+        key = self.get_platform_private_key()
         kid = self.get_jwk(self.get_platform_public_key())["kid"]
         return self.encode_and_sign(payload, key, {"kid": kid}, expiration)
 

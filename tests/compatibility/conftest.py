@@ -15,7 +15,8 @@ MADE = Path(__file__).parent / "made_with_6c0907c"
 MADE_LATER = MADE.with_name("made_with_7ac5106")
 MADE_LAST = MADE.with_name("made_with_50c7fcea")
 collect_ignore = [one.name for one in BASELINES]
-LEFT_OUT = shutil.ignore_patterns(".*", "__pycache__", "docs", *collect_ignore)
+# Compiled modules are copied to save time, except pytest's, which keep the path of their source.
+LEFT_OUT = shutil.ignore_patterns(".*", "*-pytest-*.pyc*", "*.pyc.*", "docs", *collect_ignore)
 
 
 @pytest.fixture
