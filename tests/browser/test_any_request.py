@@ -9,6 +9,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 WORKER_MS = 30_000
 
 
+@pytest.mark.full
 def test_the_slowest_a_numbered_and_a_failed_request_are_traced(page, live_site):
     page.goto(f"{live_site}/labs/ratelimit/?scenario=greedy")
     until(page, "p.view.cluster.plan")

@@ -219,6 +219,7 @@ def test_the_public_pages_have_no_grave_violation(page, site):
     assert look_in_both_themes(page, site, [*PUBLIC, site["shared"]]) == []
 
 
+@pytest.mark.full
 def test_a_students_pages_have_no_grave_violation(page, site):
     log_in(page, site["address"], site["alice"])
     paths = [
@@ -233,7 +234,8 @@ def test_a_students_pages_have_no_grave_violation(page, site):
     assert look_in_both_themes(page, site, paths) == []
 
 
-@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
+@pytest.mark.full
+@pytest.mark.parametrize("theme", ["light", "dark"])
 def test_the_instructors_pages_have_no_grave_violation(page, site, theme):
     log_in(page, site["address"], site["ines"])
     lesson = f"/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/"
@@ -254,6 +256,7 @@ def test_the_instructors_pages_have_no_grave_violation(page, site, theme):
     )
 
 
+@pytest.mark.full
 def test_on_a_phone_with_its_menu_open_there_is_none_either_and_nothing_is_wider_than_the_screen(
     page, site
 ):
@@ -270,6 +273,7 @@ def test_on_a_phone_with_its_menu_open_there_is_none_either_and_nothing_is_wider
     assert found + violations(page, "the open menu", runOnly=ABOUT_COLOUR) == []
 
 
+@pytest.mark.full
 def test_the_instructors_pages_fit_a_phone(page, site):
     log_in(page, site["address"], site["ines"])
     page.set_viewport_size({"width": 320, "height": 740})

@@ -106,6 +106,7 @@ def test_a_design_is_drawn_fixed_and_run_with_the_keyboard_alone(board: Any) -> 
     assert violations(board, "the running board") == []
 
 
+@pytest.mark.full
 def test_a_design_is_drawn_with_fingers_on_a_phone(new_context: Any, live_site: str) -> None:
     page = new_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     start(page, live_site)
@@ -145,6 +146,7 @@ def test_a_design_is_drawn_with_fingers_on_a_phone(new_context: Any, live_site: 
     assert page.evaluate("() => document.documentElement.scrollWidth") == 390
 
 
+@pytest.mark.full
 def test_the_mouse_makes_a_second_region_and_a_picture_of_it(board: Any) -> None:
     drag(board, middle(button(board, "Add Cache")), middle(item(board, "w3")))
     board.locator(".board-sheet").get_by_label("Name").fill("<b> & c")
@@ -198,6 +200,7 @@ def test_a_draft_survives_a_lost_connection_a_reload_a_tab_and_another_device(bo
     assert {"queue", "cdn", "workers"} <= set(saved(board))
 
 
+@pytest.mark.full
 def test_edits_are_commands_of_the_run_and_a_slower_box_runs_beside_it(board: Any) -> None:
     press(board, "Run")
     until(board, "p.session.status === 'live'")
@@ -250,6 +253,7 @@ def test_a_number_out_of_range_is_refused_and_changes_nothing(board: Any) -> Non
     expect(button(board, "Undo")).to_be_disabled()
 
 
+@pytest.mark.full
 def test_a_wide_drawing_can_be_read_on_a_phone(board: Any, live_site: str) -> None:
     board.set_viewport_size({"width": 390, "height": 844})
     expect(board.locator(".board-note")).to_contain_text("“Tidy” makes the drawing larger")

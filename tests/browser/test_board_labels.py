@@ -59,6 +59,7 @@ def crowded() -> Design:
     return Design(boxes=placed, wires=(wire,))
 
 
+@pytest.mark.full
 def test_no_labels_overlap(page, live_site):
     start(page, live_site)
     design, found = plain(crowded()), set()

@@ -156,6 +156,7 @@ def test_with_the_mouse(lab):
     )
 
 
+@pytest.mark.full
 def test_by_keyboard_alone(lab):
     page = lab
     press = page.keyboard.press
@@ -219,6 +220,7 @@ def test_by_keyboard_alone(lab):
     expect(page.locator('.one[data-side="B"]')).to_have_class(re.compile("active"))
 
 
+@pytest.mark.full
 def test_the_page_is_not_wider_than_a_phone_and_dark_is_dark(lab):
     page = lab
     run = Run.objects.get()
@@ -232,6 +234,7 @@ def test_the_page_is_not_wider_than_a_phone_and_dark_is_dark(lab):
     expect(page.locator(".differs .story")).to_contain_text("so they are identical")
 
 
+@pytest.mark.full
 def test_back_after_a_branch_shows_the_earlier_run_and_forward_the_branch_again(lab):
     page = lab
     first = Run.objects.get()

@@ -287,6 +287,7 @@ def test_a_lesson_is_made_without_markup_published_and_taken(ines, live_site, dj
     expect(page.locator(".mark")).to_have_text(re.compile("^(80|100) %$"), timeout=WAIT_MS)
 
 
+@pytest.mark.full
 def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     page = new_lesson
     go_to_end(page)
@@ -338,6 +339,7 @@ def test_a_diagram_is_drawn_as_it_is_typed_and_an_error_names_its_line(new_lesso
     has_text(new_lesson, "```mermaid\nflowchart LR\n  a --> b[Cache]\n  b --> c\n```")
 
 
+@pytest.mark.full
 def test_every_other_entry_of_the_insert_menu_writes_a_valid_block(new_lesson):
     page = new_lesson
     show(page, "Source")

@@ -369,6 +369,7 @@ def test_the_first_term_works_as_written(live_site, new_context):
     assert set(re.findall(r"\*\*(.+?)\*\*", text)) - labels == set()
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("width", "theme"), sample([(1440, "light"), (390, "dark")]))
 def test_the_manual_is_accessible_and_fits_the_window(live_site, page, width, theme):
     page.emulate_media(color_scheme=theme)

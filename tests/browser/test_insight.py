@@ -39,6 +39,7 @@ def schedule(live_site):
     return QuizSchedule.objects.get()
 
 
+@pytest.mark.full
 def test_charts_are_drawn_from_their_tables_in_both_themes_and_on_a_phone(
     live_site, page, schedule
 ):

@@ -39,6 +39,7 @@ title: Leaders
 """
 
 
+@pytest.mark.full
 def test_a_wrong_prediction_becomes_the_figure_of_a_lecture(
     live_site, page, new_context, eventually
 ):

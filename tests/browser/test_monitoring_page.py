@@ -11,6 +11,7 @@ from tests.lab_page import log_in, player, until
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.full
 def test_a_click_has_a_whole_trace_below_the_charts(live_site, page, eventually):
     adam = User.objects.create_superuser("adam")
     run = runs.create(adam, "raft", "steady")

@@ -41,6 +41,7 @@ def test_the_story_on_the_home_page_ends_at_the_first_step(page, live_site):
     expect(page).to_have_url(re.compile(r"/lessons/8\.0/page/"))
 
 
+@pytest.mark.full
 def test_next_leads_a_newcomer_through_pages_a_question_and_an_exercise(page, live_site):
     page.set_viewport_size({"width": 390, "height": 780})
     page.goto(live_site)

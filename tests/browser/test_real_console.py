@@ -67,6 +67,7 @@ def test_a_student_completes_recalls_and_stops_commands(page, live_site, django_
     assert errors == []
 
 
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_statement_typed_on_two_lines_runs_once_it_is_whole(page, live_site, django_user_model):
     real_queue.announce(Availability("server"))

@@ -167,6 +167,7 @@ def test_in_the_queue_a_student_cannot_act_and_can_leave(
     assert not real_queue.waiting().exists()
 
 
+@pytest.mark.full
 def test_when_no_cluster_is_free_the_guide_can_follow_the_recording(
     page, live_site, django_user_model, monkeypatch
 ):
@@ -186,6 +187,7 @@ def test_when_no_cluster_is_free_the_guide_can_follow_the_recording(
     expect(strip).to_contain_text("The majority has the new price.", **PATIENT)
 
 
+@pytest.mark.full
 def test_without_clusters_the_page_says_why_and_the_guide_follows_the_recording(
     page, live_site, monkeypatch
 ):

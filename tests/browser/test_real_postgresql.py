@@ -159,9 +159,8 @@ def picture(lab):
     return lab.locator(".figure-picture")
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(one, marks=[pytest.mark.full] * (one != "pg-failover")) for one in GUIDES]
-)
+@pytest.mark.full
+@pytest.mark.parametrize("name", list(GUIDES))
 @pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide(page, live_site, django_user_model, name):
     lesson, steps, status = GUIDES[name]

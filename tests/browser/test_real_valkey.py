@@ -1,4 +1,4 @@
-"""A student follows the guides on real Valkey. All but the first are in the full tier."""
+"""A student follows the guides on real Valkey."""
 
 import pytest
 from playwright.sync_api import expect
@@ -64,10 +64,8 @@ def scan_until_the_result(lab, strip):
         act(lab, SCAN)
 
 
-@pytest.mark.parametrize(
-    ("lesson", "name"),
-    [pytest.param(*key, marks=[pytest.mark.full] * bool(at)) for at, key in enumerate(GUIDES)],
-)
+@pytest.mark.full
+@pytest.mark.parametrize(("lesson", "name"), list(GUIDES))
 @pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide(page, live_site, django_user_model, lesson, name):
     errors = []

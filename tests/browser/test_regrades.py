@@ -109,6 +109,7 @@ def test_it_works_without_javascript(browser, live_site, school):
     context.close()
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, school, theme):
     page.emulate_media(color_scheme=theme)

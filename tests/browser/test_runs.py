@@ -78,6 +78,7 @@ def test_a_visitor_who_follows_a_link_and_does_nothing_leaves_nothing(lab, brows
     visitor.context.close()
 
 
+@pytest.mark.full
 def test_a_hundred_seeds_and_one_of_them_opened_by_keyboard(lab):
     lab.get_by_role("button", name="Run again with other seeds").click()
     lab.get_by_label("Seconds per run").fill("3")
@@ -95,6 +96,7 @@ def test_a_hundred_seeds_and_one_of_them_opened_by_keyboard(lab):
     assert [c.args for c in opened.commands.all()] == [{"node": "n2"}]
 
 
+@pytest.mark.full
 def test_a_red_square_opens_at_its_violation(page, live_site):
     page.goto(f"{live_site}/labs/raft/?scenario=paper")
     until(page, "p.view.cluster.plan")
@@ -155,6 +157,7 @@ def test_a_run_is_named_duplicated_exported_deleted_and_imported_again(lab, live
     assert Run.objects.get().origin == "import"
 
 
+@pytest.mark.full
 def test_a_way_to_start_that_is_asked_for_begins_though_a_run_was_left_here(lab, live_site):
     left = lab.url
     lab.get_by_role("link", name="The leader stops").click()
@@ -169,6 +172,7 @@ def test_a_way_to_start_that_is_asked_for_begins_though_a_run_was_left_here(lab,
     assert Run.objects.count() == 1
 
 
+@pytest.mark.full
 def test_a_trial_of_seeds_comes_into_sight(lab):
     lab.set_viewport_size({"width": 360, "height": 740})
     lab.get_by_role("button", name="Run again with other seeds").click()

@@ -1,5 +1,6 @@
 """From the first login link to a corrected key, with the real worker."""
 
+import pytest
 from playwright.sync_api import expect
 
 from academy.accounts.one_time_links import first_login_path
@@ -11,6 +12,7 @@ OVERFLOWING = """labels => labels.filter(label => {
 }).map(label => label.textContent)"""
 
 
+@pytest.mark.full
 def test_a_new_instructor_corrects_the_doubtful_question(live_site, page):
     def click(role, name):
         page.get_by_role(role, name=name).first.click()

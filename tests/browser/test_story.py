@@ -132,6 +132,7 @@ def test_acting_in_the_past_makes_a_branch_and_the_first_run_stays(lesson):
     assert [c.action for c in branch.commands.all()] == ["partition"]
 
 
+@pytest.mark.full
 def test_the_keyboard_alone_stops_a_node(lesson):
     until(lesson, LEADER)
     lesson.locator('.target[data-target="node n2"]').first.press("Enter")
@@ -139,6 +140,7 @@ def test_the_keyboard_alone_stops_a_node(lesson):
     assert Run.objects.get().commands.get().action == "crash"
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(
     "path",
     [

@@ -27,6 +27,7 @@ def select(within, id):
     within.locator(f'[data-id="{id}"] .box-body').tap()
 
 
+@pytest.mark.full
 def test_the_lesson_teaches_three_moves(phone, live_site):
     phone.goto(f"{live_site}/lessons/8.10/page/studio/")
 
@@ -91,6 +92,7 @@ def test_those_moves_solve_the_shop(phone, live_site):
     expect(phone.locator(".design-what-ifs")).to_contain_text("would fail")
 
 
+@pytest.mark.full
 def test_five_minutes_on_call_survive_a_wrong_rollback(phone, live_site, monkeypatch):
     monkeypatch.setattr(shifts, "draw_seed", lambda: 1)
     phone.goto(f"{live_site}/on-call/incidents/five-minutes/")

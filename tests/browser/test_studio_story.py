@@ -59,7 +59,7 @@ def test_from_a_brief_to_the_gallery(page, live_site):
     assert errors == []
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     errors = []
     page.on("pageerror", lambda error: errors.append(error))
@@ -84,6 +84,7 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     assert errors == []
 
 
+@pytest.mark.full
 def test_a_rehearsal_has_a_result_and_leaves_the_numbers_of_the_judge_alone(page, live_site):
     start(page, live_site)
     bill, result = page.locator(".board-bill"), page.locator(".board-rehearsal")
@@ -109,6 +110,7 @@ def test_a_rehearsal_has_a_result_and_leaves_the_numbers_of_the_judge_alone(page
     expect(bill).to_contain_text("The fixed cost is $196")
 
 
+@pytest.mark.full
 def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, live_site):
     page = new_context(viewport={"width": 320, "height": 700}, has_touch=True).new_page()
     page.goto(f"{live_site}/studio/briefs/shop/")

@@ -219,7 +219,7 @@ def test_every_scenario_gives_events_of_the_schema_within_the_limits(slug):
         assert not errors, f"A handler raised an exception. {errors[0]}"
 
 
-@each("scenario", lambda slug: find(slug).scenarios, CONTRACTS)
+@each("scenario", lambda slug: find(slug).scenarios, CONTRACTS, sampled=True)
 def test_a_scenario_breaks_only_what_it_is_about(slug, scenario):
     contract = CONTRACTS[slug]
     played = left_alone(slug, scenario, contract.scenario_seconds * S, {})
@@ -316,7 +316,7 @@ def test_with_the_rule_the_same_run_keeps_every_promise(slug, switch):
     play_clean(slug, Trial(switch.until_us / S, switch.script, switch.parameters, switch.seed))
 
 
-@each("mutant", lambda slug: CONTRACTS[slug].mutants, CONTRACTS)
+@each("mutant", lambda slug: CONTRACTS[slug].mutants, CONTRACTS, sampled=True)
 def test_a_named_checker_catches_a_mutant_in_a_run_that_is_clean_without_it(
     slug, mutant, monkeypatch
 ):
@@ -339,7 +339,7 @@ def test_every_invariant_catches_a_mutant(slug):
     assert {invariant.name for invariant in find(slug).invariants} <= catching
 
 
-@each("faults", lambda slug: CONTRACTS[slug].faults, CONTRACTS)
+@each("faults", lambda slug: CONTRACTS[slug].faults, CONTRACTS, sampled=True)
 def test_random_faults_break_no_guarantee_and_the_lab_recovers(slug, faults):
     trials = CONTRACTS[slug].faults[faults]
     for trial in trials if SOAK else trials[: (len(trials) + 2) // 3]:

@@ -509,6 +509,7 @@ def long():
 
 
 # The steps are several times what is needed.
+@pytest.mark.full
 def test_a_hundred_thousand_operations_of_a_causal_memory_are_checked():
     operations = from_replicas(100_000, 5, 10, False)
     assert CHECKERS["causal"].check(operations, Budget(steps=5_000_000)).outcome == "holds"
@@ -518,12 +519,14 @@ def test_a_hundred_thousand_operations_of_a_causal_memory_are_checked():
     )
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("name", ["causal-convergence", *SESSIONS])
 def test_a_long_history_of_a_causal_store_is_checked(long, name):
     assert CHECKERS["linearizable"].check(long, Budget()).outcome == "violated"
     assert CHECKERS[name].check(long, Budget(steps=50 * LONG)).outcome == "holds"
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("name", "count"),
     [("causal", 12), ("causal-convergence", 12), ("monotonic-reads", 12), ("sequential", 20)],

@@ -19,6 +19,7 @@ from labs.engine.events import FaultEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of
 from tests.javascript.node import evaluate
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -89,7 +90,7 @@ def without_telling(run: Run) -> list[Any]:
     return [value for name, value in zip(fields, values, strict=True) if name not in told]
 
 
-@pytest.mark.parametrize("slug", slugs())
+@pytest.mark.parametrize("slug", sample(slugs(), 3))
 def test_every_action_does_something_with_what_its_form_offers(slug: str) -> None:
     lab = find(slug)
     idle = {action.name for action in lab.actions} - NEED_A_SETUP.get(slug, set())

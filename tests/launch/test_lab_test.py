@@ -19,6 +19,7 @@ def lab(tmp_path):
     return shutil.copytree(MADE / "notebook", tmp_path / "notebook")
 
 
+@pytest.mark.full
 def test_it_says_what_holds_of_every_lab_and_of_this_one(manage, lab):
     code, said = manage("test-lab", lab)
     assert "holds  Every pointer in a definition resolves\n" in said
@@ -54,6 +55,7 @@ def test_a_folder_without_a_lab_and_a_taken_name_are_refused(manage, lab, tmp_pa
     )
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("place", "fault"), [("click", LOOP), ("later", C_LOOP)], ids=["py", "c"])
 def test_a_loop_is_reported_by_file_and_line(manage, tmp_path, place, fault):
     line = write_lab(tmp_path / "spin", place, fault)
@@ -62,6 +64,7 @@ def test_a_loop_is_reported_by_file_and_line(manage, tmp_path, place, fault):
     assert code == 1
 
 
+@pytest.mark.full
 def test_a_loop_that_hypothesis_finds_is_not_shrunk(manage, tmp_path):
     tries = tmp_path / "tries"
     note_try = f"with open({str(tries)!r}, 'a') as file: file.write('x')"

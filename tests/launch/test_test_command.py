@@ -86,7 +86,7 @@ def test_pytest_repeats_the_last_failure_and_starts_no_servers_for_the_other_tes
     assert "test_without_servers PASSED" in output and "test_with_servers" not in output
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_pytest_starts_its_own_servers_for_a_test_in_a_worker(run_pytest):
     output = run_pytest(PROBES, "-k", "with_servers", "-n", "1")
     assert "1 passed" in output, output
@@ -154,7 +154,7 @@ def test_selected_tests_run_whether_they_are_quick_or_slow(options, tiers):
     assert choose_tiers(Namespace(**{"tiers": None} | options)) == tiers
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_engine_tests_run_without_servers_or_a_browser(manage):
     code, said = manage("test", "--", "tests/engine/test_placement.py", "-q", PATH="", CHROMIUM="")
     assert code == 0 and " passed" in said, said

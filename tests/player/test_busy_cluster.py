@@ -18,6 +18,7 @@ DRAWN = """[...p.view.cluster.flight.drawn.values()].map(({ message, x, y }) =>
   [message.seq, Math.round(x), Math.round(y)])"""
 
 
+@pytest.mark.full
 def test_a_request_goes_from_left_to_right(stage):
     a_run(stage, "sharding", "steady", 1)
     x = player(stage.page, PLACES)
@@ -25,6 +26,7 @@ def test_a_request_goes_from_left_to_right(stage):
     assert x["m1"] < x["r1"]  # no request passes the coordinator
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("lab", "scenario"), [("sharding", "steady"), ("caching", "steady")])
 def test_requests_are_seen_at_every_speed(stage, lab, scenario):
     a_run(stage, lab, scenario, 8)
@@ -49,6 +51,7 @@ def test_requests_are_seen_at_every_speed(stage, lab, scenario):
         assert most <= 60, f"a swarm at {speed}x"
 
 
+@pytest.mark.full
 def test_a_still_picture_is_the_one_that_was_seen_moving(stage):
     a_run(stage, "sharding", "steady", 6)
     played, jumped = player(
@@ -65,6 +68,7 @@ def test_a_still_picture_is_the_one_that_was_seen_moving(stage):
     assert played == jumped
 
 
+@pytest.mark.full
 def test_who_goes_from_event_to_event_sees_each_where_it_is(stage):
     a_run(stage, "sharding", "steady", 6)
     scrub(stage.page, 4)
@@ -103,6 +107,7 @@ def test_the_figures_in_the_head_are_those_of_all_requests(stage):
     expect(stage.page.locator(".chip.health .long")).to_have_text(words)
 
 
+@pytest.mark.full
 def test_a_lab_without_measures_counts_its_operations(stage):
     a_run(stage, "raft", "steady", 6)
     scrub(stage.page, 5)
@@ -112,12 +117,14 @@ def test_a_lab_without_measures_counts_its_operations(stage):
     )
 
 
+@pytest.mark.full
 def test_a_quiet_lab_without_an_objective_shows_no_rate(stage):
     a_run(stage, "streams", find("streams").scenarios[0].name, 6)
     scrub(stage.page, 5)
     expect(stage.page.locator(".chip.health")).not_to_contain_text("/s")
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("scenario", "count"), [("steady", 0), ("oceans", 3)])
 def test_faults_of_zones_are_offered_where_there_are_zones(stage, scenario, count):
     a_run(stage, "sharding", scenario, 1)
@@ -127,6 +134,7 @@ def test_faults_of_zones_are_offered_where_there_are_zones(stage, scenario, coun
     expect(items.filter(has_text=re.compile("^(Lose|Bring|Cut) a zone"))).to_have_count(count)
 
 
+@pytest.mark.full
 def test_the_legend_lists_the_marks_that_occur(stage):
     a_run(stage, "sharding", "steady", 3)
     shown = stage.page.locator(".legend li:visible")
@@ -135,11 +143,13 @@ def test_the_legend_lists_the_marks_that_occur(stage):
         expect(shown.filter(has_text=absent)).to_have_count(0)
 
 
+@pytest.mark.full
 def test_a_rule_that_is_turned_off_stands_in_the_head(stage):
     a_run(stage, "caching", "stampede", 1)
     expect(stage.page.locator(".chip.rules")).to_have_text("Off: Single flight")
 
 
+@pytest.mark.full
 def test_the_header_follows_rules_that_change_during_a_run(stage):
     stage.lab = "pipeline"
     turn_off = (1_000_000, "set_switch", {"switch": "outbox", "state": "off"})

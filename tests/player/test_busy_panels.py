@@ -176,6 +176,7 @@ def cells(stage: Any, run: str, t_us: int, which: str) -> list[str]:
     return [members[int(digit, 12)] for digit in field_at(stage, run, "m1", which, t_us)]
 
 
+@pytest.mark.full
 def test_twelve_owners_of_128_points_each_can_be_told_apart_and_read(stage: Any) -> None:
     run = a_run(
         stage, "sharding", "steady", 1, shards=12, virtual_nodes=128, spares=0, rate_per_s=200
@@ -209,6 +210,7 @@ def test_twelve_owners_of_128_points_each_can_be_told_apart_and_read(stage: Any)
     assert {name for name in lens if name} <= {*owners[-8:], *owners[:9]}
 
 
+@pytest.mark.full
 def test_pointing_and_keys_tell_owner_and_range(stage: Any) -> None:
     run = a_run(
         stage, "sharding", "steady", 1, shards=12, virtual_nodes=128, spares=0, rate_per_s=200
@@ -237,6 +239,7 @@ def test_pointing_and_keys_tell_owner_and_range(stage: Any) -> None:
     assert player(page, "shown.chosen") == "s7"
 
 
+@pytest.mark.full
 def test_what_moves_is_marked_with_whose_it_was_and_whose_it_becomes(stage: Any) -> None:
     run = a_run(stage, "sharding", "tenth-ring", 4)
     page = stage.page
@@ -260,6 +263,7 @@ def test_what_moves_is_marked_with_whose_it_was_and_whose_it_becomes(stage: Any)
 # Heat
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("moments_s", [(3.2,), (3.2, 1.7, 2.6)])
 def test_heat_shows_the_numbers_nodes_told_at_the_end_of_each_half_second(
     stage: Any, moments_s: tuple[float, ...]
@@ -353,6 +357,7 @@ def test_nothing_after_what_was_watched_is_drawn_and_what_was_stays(stage: Any) 
     until(page, "p.viewer.now.t_us === 1700000")
 
 
+@pytest.mark.full
 def test_regions_are_grounds_with_their_names_and_nodes_say_where_they_are(stage: Any) -> None:
     a_run(stage, "sharding", "oceans", 2)
     page = stage.page
@@ -363,6 +368,7 @@ def test_regions_are_grounds_with_their_names_and_nodes_say_where_they_are(stage
     )
 
 
+@pytest.mark.full
 def test_without_the_library_the_values_stand_in_the_table_and_one_can_try_again(
     stage: Any,
 ) -> None:
@@ -396,6 +402,7 @@ SERIES = """async () => {
 }"""
 
 
+@pytest.mark.full
 def test_a_window_that_told_nothing_is_a_gap_or_a_count_of_zero_and_a_missing_chunk_parts_the_line(
     stage: Any,
 ) -> None:
@@ -407,6 +414,7 @@ def test_a_window_that_told_nothing_is_a_gap_or_a_count_of_zero_and_a_missing_ch
     assert field == {"t": [0, 1.2e6, 4e6, 6e6, 7e6], "v": [0, 5, None, 9, 9]}
 
 
+@pytest.mark.full
 def test_an_axis_is_a_round_number_that_holds_every_value(stage: Any) -> None:
     stage.open(around="<p>Nothing here.</p>")
     values = [0.003, 0.97, 1, 9.6, 9.7, 9.99, 98, 99.9, 312, 985, 1000, 12_345]
@@ -421,6 +429,7 @@ def test_an_axis_is_a_round_number_that_holds_every_value(stage: Any) -> None:
 # Slots
 
 
+@pytest.mark.full
 def test_slots_show_what_each_node_holds_in_order_with_what_came_and_was_used(stage: Any) -> None:
     run = a_run(stage, "caching", "write-back", 4)
     page = stage.page
@@ -477,6 +486,7 @@ MANY = """async () => {
 }"""
 
 
+@pytest.mark.full
 def test_hundreds_of_slots_are_small_tiles_and_cheap_and_with_all_in_sight_what_left_was_evicted(
     stage: Any,
 ) -> None:
@@ -490,6 +500,7 @@ def test_hundreds_of_slots_are_small_tiles_and_cheap_and_with_all_in_sight_what_
 # Waterfall
 
 
+@pytest.mark.full
 def test_a_waterfall_is_the_messages_of_one_operation_and_the_time_between_them(stage: Any) -> None:
     run = a_run(stage, "caching", "steady", 3)
     page = stage.page
@@ -542,6 +553,7 @@ def test_a_waterfall_is_the_messages_of_one_operation_and_the_time_between_them(
 # Flows
 
 
+@pytest.mark.full
 def test_links_carry_what_flowed_in_the_last_second_and_the_legend_says_what_a_mark_stands_for(
     stage: Any,
 ) -> None:
@@ -569,6 +581,7 @@ def test_links_carry_what_flowed_in_the_last_second_and_the_legend_says_what_a_m
     assert player(page, painted)
 
 
+@pytest.mark.full
 def test_a_lab_that_shows_every_message_has_neither_flows_nor_words_about_them(stage: Any) -> None:
     stage.open()
     until(stage.page, "p.playback.state && p.view.cluster.plan")
@@ -576,6 +589,7 @@ def test_a_lab_that_shows_every_message_has_neither_flows_nor_words_about_them(s
     assert player(stage.page, "p.view.cluster.flows.rates") == []
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("lab", "longest"), [("raft", "follower"), ("caching", "cache")])
 def test_the_word_in_a_node_stays_within_its_shape(stage: Any, lab: str, longest: str) -> None:
     stage.lab = lab
@@ -648,6 +662,7 @@ def test_a_run_of_2000_requests_a_second_plays_smoothly(
         assert heap_mb < 200
 
 
+@pytest.mark.full
 def test_a_line_is_whole_where_a_window_is_as_long_as_a_chunk(stage: Any) -> None:
     a_run(stage, "balancing", find("balancing").scenarios[0].name, 8)
     scrub(stage.page, 7)

@@ -193,6 +193,7 @@ def test_the_first_event_that_differs_is_found_and_never_guessed(
     assert compare(blank, script, chunks) == [True, "n9", None, None]
 
 
+@pytest.mark.full
 def test_what_is_true_of_both_is_said_once(blank: Any) -> None:
     said = [
         ["A", "n1 leads."],
@@ -227,6 +228,7 @@ def test_both_show_the_same_until_they_part_and_differ_after_and_back_again(pair
     expect(page.locator(".differs table")).to_have_count(0)
 
 
+@pytest.mark.full
 def test_only_what_differs_is_listed_with_the_values_of_both(pair: Any) -> None:
     page = pair.page
     jump(page, 4_500_000)
@@ -250,6 +252,7 @@ def test_only_what_differs_is_listed_with_the_values_of_both(pair: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_what_came_of_the_runs_goes_before_the_fields_that_differ(stage: Any) -> None:
     without = stage.make(until_us=5_000_000)
     stage.open_comparison(
@@ -263,6 +266,7 @@ def test_what_came_of_the_runs_goes_before_the_fields_that_differ(stage: Any) ->
     expect(stage.page.locator(".differs .outcomes ~ .cards table").first).to_be_visible()
 
 
+@pytest.mark.full
 def test_the_heads_and_the_timeline_say_where_the_branch_left(pair: Any) -> None:
     page = pair.page
     expect(page.locator('.one[data-side="A"] .about')).to_contain_text(
@@ -281,6 +285,7 @@ def test_the_heads_and_the_timeline_say_where_the_branch_left(pair: Any) -> None
     expect(page.locator('.marks.upper .mark[data-kind="fault"]')).to_have_count(0)
 
 
+@pytest.mark.full
 def test_runs_of_other_seeds_and_parameters_part_at_the_start_and_say_in_what(stage: Any) -> None:
     a = stage.make(until_us=4_000_000)
     b = stage.make(seed=41, until_us=4_000_000, nodes=3)
@@ -297,6 +302,7 @@ def test_runs_of_other_seeds_and_parameters_part_at_the_start_and_say_in_what(st
     expect(page.locator(".differs .story")).to_contain_text("The first event that differs")
 
 
+@pytest.mark.full
 def test_the_same_run_twice_says_so(stage: Any) -> None:
     a = stage.make(until_us=4_000_000)
     stage.open_comparison(a, a)
@@ -308,6 +314,7 @@ def test_the_same_run_twice_says_so(stage: Any) -> None:
 # One clock
 
 
+@pytest.mark.full
 def test_play_pause_speed_and_jumps_move_both_from_wherever_they_are_asked(pair: Any) -> None:
     page = pair.page
     assert beside(page, "p.clock === q.clock && p.clock === b.clock")
@@ -325,6 +332,7 @@ def test_play_pause_speed_and_jumps_move_both_from_wherever_they_are_asked(pair:
     until(page, "p.viewer.now.t_us > 0 && p.viewer.now.t_us === q.viewer.now.t_us")
 
 
+@pytest.mark.full
 def test_a_step_goes_to_the_nearest_event_of_either(stage: Any) -> None:
     page = stage.page
     stage.open_comparison(stage.make(until_us=4_000_000), stage.make(seed=41, until_us=4_000_000))
@@ -348,6 +356,7 @@ def test_a_step_goes_to_the_nearest_event_of_either(stage: Any) -> None:
         both_at(page, t_us)
 
 
+@pytest.mark.full
 def test_marks_of_both_are_jumped_to(pair: Any) -> None:
     page = pair.page
     jump(page, 2_990_000)
@@ -358,6 +367,7 @@ def test_marks_of_both_are_jumped_to(pair: Any) -> None:
     expect(page.locator('.one[data-side="B"] .say .line')).to_contain_text("n2")
 
 
+@pytest.mark.full
 def test_where_one_waits_for_its_worker_both_wait_and_the_other_says_for_whom(pair: Any) -> None:
     page, answer, seek = pair.page, pair._need, pair._seek
     pair._need = lambda socket, state, frame: (
@@ -398,6 +408,7 @@ def test_the_playhead_is_held_while_either_has_a_command_on_its_way(blank: Any) 
 # Two players, each its own
 
 
+@pytest.mark.full
 def test_each_has_its_own_socket_and_store_and_one_voice_speaks_for_both(pair: Any) -> None:
     page = pair.page
     assert sorted(state["run"] for _, state in pair.sockets) == sorted([pair.a, pair.b])
@@ -408,6 +419,7 @@ def test_each_has_its_own_socket_and_store_and_one_voice_speaks_for_both(pair: A
     expect(page.locator("lab-compare [aria-live=polite]")).to_contain_text("Both: ", timeout=15_000)
 
 
+@pytest.mark.full
 def test_that_they_part_and_meet_is_said_in_words(pair: Any) -> None:
     page = pair.page
     jump(page, 4_500_000)
@@ -420,6 +432,7 @@ def test_that_they_part_and_meet_is_said_in_words(pair: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_keys_are_those_of_the_player_in_use_and_o_and_d_of_the_page(pair: Any) -> None:
     page = pair.page
     page.keyboard.press("3")
@@ -464,6 +477,7 @@ def test_acting_in_the_past_of_one_makes_a_branch_that_the_page_follows(pair: An
     expect(page.locator('.one[data-side="B"] .about')).to_contain_text("Only here3.00 s stop n2")
 
 
+@pytest.mark.full
 def test_acting_at_the_front_of_one_appends_to_it_alone_and_is_told_in_its_head(pair: Any) -> None:
     page = pair.page
     page.keyboard.press("o")
@@ -477,6 +491,7 @@ def test_acting_at_the_front_of_one_appends_to_it_alone_and_is_told_in_its_head(
     expect(page.locator('.one[data-side="A"] .about')).to_contain_text("Only here5.00 s stop n4")
 
 
+@pytest.mark.full
 def test_one_that_loses_its_connection_says_so_alone(pair: Any) -> None:
     page = pair.page
     pair.online = False
@@ -489,6 +504,7 @@ def test_one_that_loses_its_connection_says_so_alone(pair: Any) -> None:
     until(page, "q.session.status === 'live'")
 
 
+@pytest.mark.full
 def test_out_of_sight_one_is_not_drawn_but_goes_on_and_with_neither_in_sight_nothing_runs(
     stage: Any,
 ) -> None:
@@ -521,6 +537,7 @@ def test_out_of_sight_one_is_not_drawn_but_goes_on_and_with_neither_in_sight_not
     assert beside(page, "b.clock.t_us") == stands
 
 
+@pytest.mark.full
 def test_after_a_reload_it_is_the_same_moment_and_still_paused(pair: Any) -> None:
     page = pair.page
     jump(page, 3_250_000)
@@ -529,6 +546,7 @@ def test_after_a_reload_it_is_the_same_moment_and_still_paused(pair: Any) -> Non
     assert beside(page, "b.clock.playing") is False
 
 
+@pytest.mark.full
 def test_a_link_names_the_moment(pair: Any) -> None:
     page = pair.page
     page.goto(f"{pair.origin}/runs/{pair.a}/beside/{pair.b}/#t=4.25")
@@ -536,6 +554,7 @@ def test_a_link_names_the_moment(pair: Any) -> None:
     both_at(page, 4_250_000)
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("width", [1440, 768, 360])
 def test_it_fits_the_window_and_both_are_in_it(stage: Any, width: int) -> None:
     page = stage.page
@@ -555,6 +574,7 @@ def test_it_fits_the_window_and_both_are_in_it(stage: Any, width: int) -> None:
 # A branch and its parent in one player
 
 
+@pytest.mark.full
 def test_a_branch_says_whose_it_is_and_leads_back_and_side_by_side(stage: Any) -> None:
     a = stage.make(until_us=6_000_000)
     b = stage.make(STOP, parent=a, until_us=6_000_000)
@@ -571,6 +591,7 @@ def test_a_branch_says_whose_it_is_and_leads_back_and_side_by_side(stage: Any) -
     )
 
 
+@pytest.mark.full
 def test_a_parent_offers_its_branches_with_their_moment_and_first_deed(stage: Any) -> None:
     a = stage.make(until_us=6_000_000)
     b = stage.make(STOP, parent=a, until_us=6_000_000)

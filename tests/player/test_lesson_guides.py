@@ -30,7 +30,7 @@ from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.readers import BrowserReader
 from tests.player.solver import Solver, find_solutions
-from tests.tiers import covering, repeats
+from tests.tiers import covering, repeats, sample
 
 pytestmark = pytest.mark.slow
 
@@ -308,7 +308,7 @@ def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
     "pause_us", [pytest.param(FAST_US, marks=pytest.mark.full), SLOW_US], ids=["fast", "slow"]
 )
 @pytest.mark.parametrize("offset", range(SEEDS))
-@pytest.mark.parametrize(("guide", "block"), WITH_GOALS)
+@pytest.mark.parametrize(("guide", "block"), sample(WITH_GOALS, 3))
 def test_a_guide_with_a_goal_holds_on_any_seed(engine_reader, guide, block, offset, pause_us):
     """The slow reader also checks that waiting does not reach the goal."""
     REPLAYS.clear()

@@ -105,7 +105,7 @@ def list_menu(lab):
     ]
 
 
-@pytest.mark.parametrize("slug", catalog.slugs())
+@pytest.mark.parametrize("slug", sample(catalog.slugs(), 4))
 def test_a_headline_action_works_or_is_disabled_with_a_way_on(engine_reader, slug):
     check_controls(engine_reader.page, catalog.find(slug), menu=[])
 

@@ -65,6 +65,7 @@ def test_the_reader_breaks_the_cluster_in_each_step_and_reads_what_came_of_it(pa
     expect(page.locator("[data-node=s2]")).to_be_hidden()
 
 
+@pytest.mark.full
 def test_after_a_reload_the_story_goes_on_and_a_step_can_be_repeated(page):
     hurry(page)
     press(page, "Stop s1")
@@ -83,6 +84,7 @@ def test_after_a_reload_the_story_goes_on_and_a_step_can_be_repeated(page):
     expect_result(page, 2)
 
 
+@pytest.mark.full
 def test_a_first_step_that_needs_another_run_waits_for_a_click(stage):
     page = open_story(stage, "three")
     expect(page.locator("[data-node=s3]")).to_be_visible()
@@ -91,6 +93,7 @@ def test_a_first_step_that_needs_another_run_waits_for_a_click(stage):
     expect(page.get_by_role("button", name="Stop s1")).to_be_visible()
 
 
+@pytest.mark.full
 def test_every_customer_is_drawn_with_what_became_of_them(page, stage):
     hurry(page)
     press(page, "Stop s1")
@@ -100,12 +103,14 @@ def test_every_customer_is_drawn_with_what_became_of_them(page, stage):
     expect(people.first).to_contain_text("got no ticket", timeout=WAIT_MS)
 
 
+@pytest.mark.full
 def test_a_hasty_reader_who_taps_twice_gets_on(page, stage):
     hurry(page)
     page.get_by_role("button", name="Stop s1").dblclick()
     expect_result(page, 1)
 
 
+@pytest.mark.full
 def test_on_a_phone_the_story_plays_in_sight_and_can_be_paused(page):
     page.set_viewport_size({"width": 390, "height": 664})
     page.locator("h1").evaluate("(heading) => heading.style.setProperty('height', '380px')")

@@ -62,6 +62,7 @@ def test_each_node_stands_in_its_state_and_the_last_transition_is_lit(stage: Any
     expect(page.locator(".machine-said")).to_contain_text("n3: pre-vote to candidate")
 
 
+@pytest.mark.full
 def test_a_stop_is_no_transition_and_a_start_is_one(stage: Any) -> None:
     run = stage.make(
         (1_000_000, "crash", {"node": "n3"}),
@@ -75,6 +76,7 @@ def test_a_stop_is_no_transition_and_a_start_is_one(stage: Any) -> None:
     expect(page.locator(".machine-said")).to_contain_text("1.300 s: n3 is follower, starts.")
 
 
+@pytest.mark.full
 def test_what_the_diagram_does_not_allow_is_said(stage: Any) -> None:
     page = shown(stage, "Roles", 0.3, scenario="steady")
     replace = """(() => {
@@ -92,6 +94,7 @@ def test_what_the_diagram_does_not_allow_is_said(stage: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_on_a_phone_the_arrows_carry_numbers_and_the_words_stand_below(stage: Any) -> None:
     stage.page.set_viewport_size({"width": 360, "height": 900})
     page = shown(stage, "Roles", 0.45)
@@ -121,6 +124,7 @@ def test_the_handler_of_the_selected_message_is_marked_and_in_sight(stage: Any) 
     assert code["y"] <= box["y"] <= code["y"] + code["height"] - box["height"]
 
 
+@pytest.mark.full
 def test_a_note_leads_to_the_line_that_says_it_and_a_reply_to_a_client_to_the_clients_code(
     stage: Any,
 ) -> None:
@@ -134,6 +138,7 @@ def test_a_note_leads_to_the_line_that_says_it_and_a_reply_to_a_client_to_the_cl
     assert page.locator(".source-bar select").first.input_value() == "client.py"
 
 
+@pytest.mark.full
 def test_one_can_go_to_any_handler_by_name(stage: Any) -> None:
     page = shown(stage, "Source", 1.0)
     expect(page.locator(".code li").first).to_be_visible()
@@ -142,6 +147,7 @@ def test_one_can_go_to_any_handler_by_name(stage: Any) -> None:
     expect(page.locator(".code .c-k").first).to_be_attached()
 
 
+@pytest.mark.full
 def test_a_message_and_a_timer_lead_from_what_is_told_of_them_to_their_code(stage: Any) -> None:
     page = shown(stage, "Log", 2.0)
     page.locator('[data-node="n1"] .hit').click()
@@ -153,6 +159,7 @@ def test_a_message_and_a_timer_lead_from_what_is_told_of_them_to_their_code(stag
     expect(page.locator(".popover")).to_be_hidden()
 
 
+@pytest.mark.full
 def test_code_that_cannot_be_fetched_says_so_and_is_asked_for_again(stage: Any) -> None:
     stage.open()
     page = stage.page
@@ -188,6 +195,7 @@ def test_events_are_found_by_node_and_by_words(stage: Any) -> None:
     expect(page.locator(".events .empty")).to_have_text("No event matches this search.")
 
 
+@pytest.mark.full
 def test_a_row_leads_to_its_moment_and_shows_all_it_says(stage: Any) -> None:
     page = shown(stage, "Events", 2.4)
     page.get_by_role("button", name="Messages").click()
@@ -206,6 +214,7 @@ def test_a_row_leads_to_its_moment_and_shows_all_it_says(stage: Any) -> None:
     expect(page.locator(".event-more")).to_have_count(0)
 
 
+@pytest.mark.full
 def test_the_list_does_not_tell_that_a_message_will_be_lost(stage: Any) -> None:
     run = stage.make(until_us=3_000_000, loss_percent=30)
     page = shown(stage, "Events", 0.3, run=run)
@@ -225,6 +234,7 @@ def test_the_list_does_not_tell_that_a_message_will_be_lost(stage: Any) -> None:
     until(page, told)
 
 
+@pytest.mark.full
 def test_with_thousands_of_messages_the_list_stays_small(stage: Any) -> None:
     page = shown(stage, "Events", 20.0, scenario="busy")
     page.get_by_role("button", name="Messages").click()
@@ -234,6 +244,7 @@ def test_with_thousands_of_messages_the_list_stays_small(stage: Any) -> None:
     assert page.locator(".event-list > li").count() <= 210
 
 
+@pytest.mark.full
 def test_after_a_command_elsewhere_the_list_tells_the_new_story(stage: Any) -> None:
     page = shown(stage, "Events", 2.0, scenario="steady")
     player(page, "(p.viewer.seen_us = 3e6, p.viewer.invalidate())")
@@ -252,6 +263,7 @@ def test_after_a_command_elsewhere_the_list_tells_the_new_story(stage: Any) -> N
     assert told != before
 
 
+@pytest.mark.full
 def test_a_row_is_made_again_where_its_event_is_another_of_the_same_number(stage: Any) -> None:
     page = shown(stage, "Events", 0.5)
     assert "n3 became leader of term 1" in " ".join(rows(page))
@@ -309,6 +321,7 @@ def test_a_broken_promise_shows_its_evidence_and_lights_it(stage: Any) -> None:
     expect(page.locator(".node.proof")).to_have_count(0)
 
 
+@pytest.mark.full
 def test_hints_come_one_after_another(stage: Any) -> None:
     page = shown(stage, "Challenges", 1.0)
     challenge = find("raft").challenges[0]
@@ -342,6 +355,7 @@ def test_progress_is_shown_and_a_goal_met_says_so_and_leads_to_its_moment(stage:
 # Jumps
 
 
+@pytest.mark.full
 def test_one_jumps_from_election_to_election_by_buttons_and_by_keys(stage: Any) -> None:
     page = shown(stage, "Log", 5.0)
     page.get_by_role("combobox", name="Jump to").select_option("election")
@@ -368,6 +382,7 @@ def test_one_jumps_from_election_to_election_by_buttons_and_by_keys(stage: Any) 
     )
 
 
+@pytest.mark.full
 def test_the_kinds_are_the_labs_own(stage: Any) -> None:
     page = shown(stage, "Log", 1.0)
     told = page.locator(".jumps option").all_inner_texts()
@@ -382,6 +397,7 @@ def test_the_kinds_are_the_labs_own(stage: Any) -> None:
     ]
 
 
+@pytest.mark.full
 def test_marks_that_the_server_tells_are_known_before_their_chunks_and_gone_with_a_rewind(
     stage: Any,
 ) -> None:
@@ -407,6 +423,7 @@ def test_marks_that_the_server_tells_are_known_before_their_chunks_and_gone_with
     assert 61_000_000 not in player(page, marks)
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("width", sample([360, 768, 1440]))
 def test_no_panel_is_wider_than_the_screen(stage: Any, width: int) -> None:
     stage.page.set_viewport_size({"width": width, "height": 900})

@@ -76,6 +76,7 @@ def test_the_tray_lists_what_is_under_way_the_next_thing_first(stage: Any) -> No
     assert {"election", "heartbeat", "think"} <= {name for _, name in shown}
 
 
+@pytest.mark.full
 def test_the_tray_follows_the_playhead_forward_and_back(stage: Any) -> None:
     page = pending(stage)
     at_first = page.locator(".pending").inner_text()
@@ -87,6 +88,7 @@ def test_the_tray_follows_the_playhead_forward_and_back(stage: Any) -> None:
     assert page.locator(".pending").inner_text() == at_first
 
 
+@pytest.mark.full
 def test_a_message_is_delivered_at_once_and_the_ears_hear_it(stage: Any) -> None:
     page = pending(stage)
     seq, src, dst = player(
@@ -166,6 +168,7 @@ def test_a_timer_is_fired_and_its_node_stands_for_election(stage: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_acting_while_it_plays_stops_the_run_first(stage: Any) -> None:
     page = pending(stage)
     player(page, "(p.clock.speed = 0.02, p.transport.play())")
@@ -179,6 +182,7 @@ def test_acting_while_it_plays_stops_the_run_first(stage: Any) -> None:
     assert commands(stage)[0]["args"]["node"].startswith("c")
 
 
+@pytest.mark.full
 def test_what_was_just_stepped_to_can_be_acted_on(stage: Any) -> None:
     """A step stands on the event's own moment; the command has to come after it, or the message
     would not be sent yet.
@@ -217,6 +221,7 @@ def test_what_is_no_longer_pending_gets_a_sentence(stage: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_a_row_and_its_message_in_the_cluster_are_lit_together(stage: Any) -> None:
     page = pending(stage)
     page.mouse.move(5, 5)
@@ -249,6 +254,7 @@ def test_a_row_and_its_message_in_the_cluster_are_lit_together(stage: Any) -> No
     expect(row).to_have_class(re.compile("pointed"))
 
 
+@pytest.mark.full
 def test_pointing_at_a_timer_lights_its_node(stage: Any) -> None:
     page = pending(stage)
     row = page.locator(TIMERS).filter(has_text="election").first
@@ -258,6 +264,7 @@ def test_pointing_at_a_timer_lights_its_node(stage: Any) -> None:
     )
 
 
+@pytest.mark.full
 def test_the_keyboard_reaches_everything_in_the_tray_by_one_stop_and_the_arrows(stage: Any) -> None:
     page = pending(stage)
     player(page, "p.querySelector('.player').focus()")
@@ -288,6 +295,7 @@ def test_the_keyboard_reaches_everything_in_the_tray_by_one_stop_and_the_arrows(
     )
 
 
+@pytest.mark.full
 def test_the_popover_of_a_message_and_of_a_node_offer_the_same(stage: Any) -> None:
     page = pending(stage)
     seq = player(page, "p.viewer.now.state.flight[0].seq")
@@ -303,6 +311,7 @@ def test_the_popover_of_a_message_and_of_a_node_offer_the_same(stage: Any) -> No
     assert commands(stage)[0]["args"] == {"node": "n2", "timer": "election"}
 
 
+@pytest.mark.full
 def test_a_delivered_message_says_so_afterwards_and_a_dropped_one_too(stage: Any) -> None:
     page = pending(stage)
     for action, words in (("Deliver now", "arrived"), ("Drop", "dropped on the way")):
@@ -319,6 +328,7 @@ def test_a_delivered_message_says_so_afterwards_and_a_dropped_one_too(stage: Any
         page.keyboard.press("Escape")
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("action", "crosses"), [("Deliver now", 0), ("Drop", 1)])
 def test_played_again_a_delivery_by_hand_leaves_no_cross_and_a_drop_by_hand_does(
     stage: Any, action: str, crosses: int
@@ -333,6 +343,7 @@ def test_played_again_a_delivery_by_hand_leaves_no_cross_and_a_drop_by_hand_does
     assert player(page, "p.view.cluster.flight.crosses.length") == crosses
 
 
+@pytest.mark.full
 def test_where_nothing_can_be_done_the_tray_says_why(stage: Any) -> None:
     page = pending(stage)
     player(
@@ -344,6 +355,7 @@ def test_where_nothing_can_be_done_the_tray_says_why(stage: Any) -> None:
     expect(page.locator(MESSAGES).first).to_be_visible()
 
 
+@pytest.mark.full
 def test_a_lost_message_is_listed_until_it_vanishes(stage: Any) -> None:
     page = pending(stage)
     told = page.evaluate(
@@ -374,6 +386,7 @@ SET = {
 }
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("view", "arcs"),
     [
@@ -396,6 +409,7 @@ def test_the_next_timer_of_a_node_is_an_arc_that_drains(
 # Links
 
 
+@pytest.mark.full
 def test_a_link_offers_each_way_alone_and_what_fits_how_it_is(stage: Any) -> None:
     page = pending(stage)
     player(page, "p.view.selection.set({ type: 'link', a: 'n1', b: 'n3' })")
@@ -432,6 +446,7 @@ def test_a_link_offers_each_way_alone_and_what_fits_how_it_is(stage: Any) -> Non
     )
 
 
+@pytest.mark.full
 def test_links_are_reached_by_keys_both_ways_round_and_are_wide_enough_for_a_finger(
     stage: Any,
 ) -> None:
@@ -467,6 +482,7 @@ def test_links_are_reached_by_keys_both_ways_round_and_are_wide_enough_for_a_fin
     expect(page.locator(".popover h3")).to_have_text("Link n1 – n5")
 
 
+@pytest.mark.full
 def test_the_menu_of_faults_leads_to_the_tray(stage: Any) -> None:
     page = pending(stage)
     show_panel(page, "Log")
@@ -480,6 +496,7 @@ def test_the_menu_of_faults_leads_to_the_tray(stage: Any) -> None:
 # Size
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("theme", ["light", "dark"])
 def test_on_a_phone_nothing_is_cut_off_and_everything_can_be_touched(
     stage: Any, theme: str

@@ -103,6 +103,7 @@ def test_a_message_is_drawn_as_far_as_it_has_come(blank: Any) -> None:
     }
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("fate", ["lost", "cut"])
 def test_a_lost_message_looks_like_any_other_until_it_vanishes_halfway(
     blank: Any, fate: str
@@ -116,6 +117,7 @@ def test_a_lost_message_looks_like_any_other_until_it_vanishes_halfway(
     }
 
 
+@pytest.mark.full
 def test_a_dropped_message_ends_where_it_was_dropped_and_not_before_that_is_known(
     blank: Any,
 ) -> None:
@@ -130,6 +132,7 @@ def test_a_dropped_message_ends_where_it_was_dropped_and_not_before_that_is_know
     )
 
 
+@pytest.mark.full
 def test_a_message_that_was_moved_bends_where_it_was_and_only_once_that_is_known(
     blank: Any,
 ) -> None:
@@ -141,6 +144,7 @@ def test_a_message_that_was_moved_bends_where_it_was_and_only_once_that_is_known
 # What is drawn
 
 
+@pytest.mark.full
 def test_lives_of_nodes_have_no_hole_and_meet_from_chunk_to_chunk(
     blank: Any, chunks: list[dict[str, Any]]
 ) -> None:
@@ -190,6 +194,7 @@ def test_the_future_is_not_told(stage: Any) -> None:
     assert max(thing.get("x2", 0) for thing in drawn(page)) <= known_x + 0.01
 
 
+@pytest.mark.full
 def test_what_was_seen_stays_after_going_back_and_the_window_follows(stage: Any) -> None:
     page = shown(stage, 2.4)
     scrub(page, 2.3)
@@ -202,6 +207,7 @@ def test_what_was_seen_stays_after_going_back_and_the_window_follows(stage: Any)
 # Moving in it
 
 
+@pytest.mark.full
 def test_it_scales_by_buttons_keys_and_wheel_around_what_is_looked_at(stage: Any) -> None:
     page = shown(stage, 2.4)
     span = player(page, "panel.window.span_us")
@@ -220,6 +226,7 @@ def test_it_scales_by_buttons_keys_and_wheel_around_what_is_looked_at(stage: Any
     ) or player(page, "panel.window.following")
 
 
+@pytest.mark.full
 def test_without_the_focus_the_wheel_belongs_to_the_page(stage: Any) -> None:
     page = shown(stage, 2.4)
     span = player(page, "panel.window.span_us")
@@ -230,6 +237,7 @@ def test_without_the_focus_the_wheel_belongs_to_the_page(stage: Any) -> None:
     assert player(page, "panel.window.span_us") == span
 
 
+@pytest.mark.full
 def test_dragging_moves_the_window_and_follow_brings_it_back(stage: Any) -> None:
     page = shown(stage, 2.4)
     box = page.locator(".st-field").bounding_box()
@@ -250,6 +258,7 @@ def test_dragging_moves_the_window_and_follow_brings_it_back(stage: Any) -> None
     )
 
 
+@pytest.mark.full
 def test_clients_can_be_left_out(stage: Any) -> None:
     page = shown(stage, 2.4)
     page.get_by_role("button", name="Clients", exact=True).click()
@@ -264,6 +273,7 @@ def test_clients_can_be_left_out(stage: Any) -> None:
 # Selecting
 
 
+@pytest.mark.full
 def test_an_arrow_is_told_under_the_pointer_and_selected_by_a_click(stage: Any) -> None:
     page = shown(stage, 2.4)
     for _ in range(4):
@@ -285,6 +295,7 @@ def test_an_arrow_is_told_under_the_pointer_and_selected_by_a_click(stage: Any) 
     expect(page.locator(".source-words")).to_contain_text("AppendEntries")
 
 
+@pytest.mark.full
 def test_what_is_selected_elsewhere_comes_into_the_window(stage: Any) -> None:
     page = shown(stage, 2.4)
     player(
@@ -300,6 +311,7 @@ def test_what_is_selected_elsewhere_comes_into_the_window(stage: Any) -> None:
     expect(page.locator(".st-words")).to_contain_text("became leader of term 1")
 
 
+@pytest.mark.full
 def test_by_keyboard_one_goes_along_a_line_and_from_line_to_line_and_selects(stage: Any) -> None:
     page = shown(stage, 2.4)
     page.locator(".st-field").focus()
@@ -320,6 +332,7 @@ def test_by_keyboard_one_goes_along_a_line_and_from_line_to_line_and_selects(sta
     assert player(page, "p.clock.t_us") == at
 
 
+@pytest.mark.full
 def test_with_reduced_motion_the_window_stands_still_until_the_playhead_leaves_it(
     stage: Any,
 ) -> None:
@@ -337,6 +350,7 @@ def test_with_reduced_motion_the_window_stands_still_until_the_playhead_leaves_i
     until(page, f"panel.window.from_us > {from_us}")
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("theme", ["light", "dark"])
 def test_its_colours_are_the_themes(stage: Any, theme: str) -> None:
     page = shown(stage, 2.4)

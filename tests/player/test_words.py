@@ -17,6 +17,7 @@ from labs.engine.commands import Command
 from labs.engine.simulation import Simulation
 from tests.player.test_busy_panels import a_run, scrub, tab
 from tests.player.test_panels import broken
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -121,7 +122,7 @@ def every_event(slug: str) -> dict[tuple[str, str], dict[str, Any]]:
     return found
 
 
-@pytest.mark.parametrize("slug", catalog.slugs())
+@pytest.mark.parametrize("slug", sample(catalog.slugs(), 3))
 def test_every_event_has_a_sentence_without_a_name_of_the_code(stage: Any, slug: str) -> None:
     found = every_event(slug)
     assert {kind for kind, _ in found} >= {"message", "state", "fault", "node", "operation"}

@@ -62,7 +62,7 @@ def test_the_command_shows_lost_commits_with_their_evidence_and_exits_with_1(cap
     assert "Durability: violated. Lost commits: The primary pg-2 lacks" in said
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_dropped_table_comes_back_and_a_synchronous_failover_loses_nothing():
     async def script(user):

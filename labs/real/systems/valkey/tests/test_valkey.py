@@ -103,7 +103,7 @@ def test_the_servers_refuse_the_console_user_what_the_console_does_not_offer():
     assert "Write SET a key <b>é" in messages(played)
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_slot_moves_without_a_wrong_answer_and_a_cut_off_primary_loses_a_write():
     async def script(user):
@@ -136,7 +136,7 @@ def test_a_slot_moves_without_a_wrong_answer_and_a_cut_off_primary_loses_a_write
     assert [name for name, *_ in rows(played, "check")] == ["durability"]
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_full_cache_refuses_or_evicts_as_its_policy_says():
     async def script(user):
@@ -154,7 +154,7 @@ def test_a_full_cache_refuses_or_evicts_as_its_policy_says():
     assert 0 < state["cached"].count("1") < 100 and state["volatile"]
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_the_keys_with_a_ttl_are_those_that_the_picture_shows():
     async def script(user):
