@@ -14,7 +14,6 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
 from tests.browser.test_axe import violations
 from tests.lab_page import log_in
-from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 QUIZ = "check-8-1"  # every type but the challenge; two predict questions in each attempt
@@ -83,9 +82,8 @@ def site(live_site):
     }
 
 
-@pytest.mark.parametrize(
-    ("who", "pages"), sample([("student", "student pages"), ("ines", "staff pages")])
-)
+@pytest.mark.parametrize(("who", "pages"), [("student", "student pages"), ("ines", "staff pages")])
+@pytest.mark.full
 def test_quizzes_have_no_grave_violation_and_fit_a_phone(page, site, who, pages):
     log_in(page, site["address"], site[who])
     found = []

@@ -361,6 +361,7 @@ def end_the_term(instructor):
     call_command("gradebook", "--check")
 
 
+@pytest.mark.full
 def test_the_first_term_works_as_written(live_site, new_context):
     labels = set()
     people = [Person(new_context().new_page(), labels) for _ in range(3)]

@@ -41,6 +41,7 @@ LABS = slugs()
 S = 1_000_000
 SECONDS = 8
 # The soak tier repeats most. So does `test-lab`, which has no tiers and only one lab to test.
+IS_FULL = "full" in os.environ.get("ACADEMY_TEST_TIERS", "full")
 SOAK = os.environ.get("ACADEMY_TEST_TIERS", "soak").endswith("soak")
 
 
@@ -113,7 +114,7 @@ def chunks_of(run, log, until_us=SECONDS * S):
 
 
 @pytest.mark.parametrize("slug", LABS)
-@settings(max_examples=25 if SOAK else 4, deadline=None)
+@settings(max_examples=25 if SOAK else 4 if IS_FULL else 2, deadline=None)
 @given(data=st.data(), seed=st.integers(0, 2**31 - 1), at=st.integers(0, 3))
 def test_a_run_with_dumps_and_rewinds_has_the_bytes_of_its_log_replayed_at_once(
     slug, data, seed, at

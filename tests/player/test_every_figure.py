@@ -1,7 +1,8 @@
 """Every figure of every lab fits three widths, at the start and with each control at its end.
 
-CI draws one figure for each picture, and uses the mouse on one control of each kind. The full tier
-does both for all figures. With FIGURE_SHOTS=folder, the tests leave their screenshots there.
+CI draws one figure for each picture on a phone, and uses the mouse on one control of each kind.
+The full tier does both for all figures and widths.
+With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 """
 
 import pytest
@@ -10,7 +11,7 @@ from labs import catalog
 from tests.lab_page import player
 from tests.player.figure_page import look_at, overlaps
 from tests.player.readers import BrowserReader
-from tests.tiers import covering, sample
+from tests.tiers import choose_breadth, covering, sample
 
 pytestmark = pytest.mark.slow
 
@@ -31,7 +32,7 @@ ADJUSTED = {
     for name, values in figure["adjustable"].items()
     for value in (values[0], values[-1])
 }
-WIDTHS = {1440: 900, 768: 1024, 390: 800}
+WIDTHS = choose_breadth({390: 800}, {1440: 900, 768: 1024, 390: 800})
 
 
 def look_at_all_widths(reader, name):
@@ -62,7 +63,7 @@ def check_figure(reader, slug, figure):
 
 
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_PICTURE)
-def test_a_picture_is_tidy_at_three_widths(engine_reader, slug, figure):
+def test_a_picture_is_tidy_at_each_width(engine_reader, slug, figure):
     check_figure(engine_reader, slug, figure)
 
 

@@ -7,6 +7,7 @@ from django.test import Client
 
 from labs import catalog
 from labs.pages import source
+from tests.tiers import sample
 
 pytestmark = pytest.mark.django_db
 
@@ -97,7 +98,7 @@ def test_a_note_leads_to_the_line_that_says_it(raft):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", catalog.slugs())
+@pytest.mark.parametrize("slug", sample(catalog.slugs(), 3))
 def test_every_lab_tells_its_source_and_every_spot_is_in_it(client, slug):
     told = client.get(f"/labs/{slug}/source/").json()
     sizes = {file["name"]: len(file["lines"]) for file in told["files"]}
