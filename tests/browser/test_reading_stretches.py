@@ -10,7 +10,7 @@ from lessons.progress.tracking import list_published
 from lessons.routes.files import list_routes
 from lessons.routes.steps import list_steps, outline_lessons
 
-pytestmark = [pytest.mark.slow, pytest.mark.full, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 PHONE = {"width": 390, "height": 844}
 SCREENS_MAX = 3
 # The heights before, between and after a page's actions, from its title to its Next button.

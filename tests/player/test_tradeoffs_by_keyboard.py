@@ -7,7 +7,7 @@ from tests.player.figure_page import settle
 from tests.player.readers import BrowserReader
 from tests.player.test_lesson_guides import GUIDES, play_guide
 
-pytestmark = [pytest.mark.slow, pytest.mark.full]
+pytestmark = pytest.mark.full
 
 TABS_MAX = 60
 
