@@ -6,11 +6,13 @@ filling it. A second thread then raises an error, or silently renders text with 
 
 from markdown_it import MarkdownIt
 
-# An autolink needs mdurl's tables for both encoding and decoding.
-SAMPLE = "*A* [link](https://example.org/a) and <https://example.org/b>."
+ADDRESS = "https://example.org/a"
 
 
 def warm_up(parser: MarkdownIt) -> MarkdownIt:
     """Call it at import, after the last change of rules, because a change discards the tables."""
-    parser.parse(SAMPLE)
+    for ruler in (parser.core.ruler, parser.block.ruler, parser.inline.ruler, parser.inline.ruler2):
+        ruler.getRules("")
+    parser.normalizeLink(ADDRESS)
+    parser.normalizeLinkText(ADDRESS)
     return parser

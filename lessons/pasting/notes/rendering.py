@@ -13,6 +13,7 @@ from mdit_py_plugins.deflist import deflist_plugin
 from mdit_py_plugins.footnote import footnote_plugin
 from mdit_py_plugins.gfm_autolink import gfm_autolink_plugin
 
+from labs.markdown_parsers import warm_up
 from lessons.pasting import formulas
 from lessons.pasting.notes import block_rules, comments, inline_rules, notebooks, repairs
 from lessons.pasting.notes.latex import Latex
@@ -110,7 +111,7 @@ def build_parser() -> MarkdownIt:
     return parser
 
 
-PARSER = build_parser()
+PARSER = warm_up(build_parser())
 
 
 def render_note(note: Note, latex: Latex) -> str:
