@@ -26,6 +26,7 @@ from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
 from academy.tables import TableRefused
+from lessons.questions import registry
 
 ANONYMOUS = "marks_without_names"  # in the session
 
@@ -77,7 +78,8 @@ def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> Ht
     except Refused as refused:
         form.add_error(None, str(refused))
     listed = marking.questions(schedule)
-    has_puzzles = any("puzzle" in progress.question.spec for progress in listed)
+    kinds = (registry.types().get(progress.question.type) for progress in listed)
+    has_puzzles = any(kind and kind.is_puzzle for kind in kinds)
     page |= {"form": form, "questions": listed, "has_puzzles": has_puzzles}
     page["is_finalised"] = bool(final_grades.load_released(schedule.school_class))
     status = 422 if form.errors or "problems" in page else 200

@@ -163,6 +163,7 @@ class QuestionType(ABC):
     simulates: ClassVar[bool] = False
     # whether `grade` waits for a worker, so that practice stores the mark of the last try
     replays_answers: ClassVar[bool] = False
+    is_puzzle: ClassVar[bool] = False  # a marker can type its letters from a paper
     # rises whenever `grade` would give another mark to the same answer
     grader_version: ClassVar[int] = 1
     # whether `deal` names the `challenge` of a lab, and the answer a run that meets it

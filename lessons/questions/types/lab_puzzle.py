@@ -57,6 +57,7 @@ class LabPuzzle(QuestionType):
     deals_again = True
     simulates = True
     replays_answers = True
+    is_puzzle = True
     needs_why = True
     slowness = 2.5
 
