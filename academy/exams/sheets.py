@@ -95,7 +95,7 @@ class Item:
         return any("steps" in key for key in self.keys)
 
     def list_notes(self) -> Iterator[str]:
-        """What the rules add to its key."""
+        """The additions that the rules make to its key."""
         if (newest := self.correction.keys[0]) != self.version:
             yield (
                 "The key was corrected."

@@ -1,4 +1,4 @@
-"""What staff should know about a standing, in the words that all their pages share."""
+"""Warnings for staff about a standing, in the words that all their pages share."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What changed between two texts of a lesson, in pages, blocks and words instead of Markdown."""
+"""Compares two texts of a lesson, in pages, blocks and words instead of Markdown."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""What a conversion's child sends back. The web process can load this without the readers."""
+"""The result of a conversion. The web process can load this without the readers."""
 
 from __future__ import annotations
 

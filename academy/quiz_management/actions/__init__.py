@@ -1,1 +1,1 @@
-"""What staff do for one student in an assessment. All pages share one class for each action."""
+"""Staff actions for one student in an assessment. All pages share one class for each action."""
