@@ -22,6 +22,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
+from academy.classes.models import Membership
 from academy.learning import choices
 from academy.learning.models import RouteChoice
 from academy.learning.plan_route import (
@@ -32,7 +33,7 @@ from academy.learning.plan_route import (
     takes_attempts,
 )
 from academy.learning.results import Results
-from academy.planning.terms import Entry, Term, list_terms
+from academy.planning.terms import Entry, Term, list_enrolments, list_terms
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.visibility import Viewer
@@ -106,8 +107,12 @@ class Path:
         return policy.now()
 
     @cached_property
+    def enrolments(self) -> list[Membership]:
+        return list_enrolments(self.user)
+
+    @cached_property
     def terms(self) -> list[Term]:
-        terms = list_terms(self.user, outline_lessons(self.published))
+        terms = list_terms(self.user, outline_lessons(self.published), self.enrolments)
         return [mask_held_back(term, self.shapes) for term in terms]
 
     @cached_property

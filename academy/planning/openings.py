@@ -7,8 +7,10 @@ does not build a whole `Term`. A test compares the two.
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, time
+from operator import attrgetter
 from typing import Any
 
 from django.db.models import (
@@ -26,7 +28,7 @@ from django.db.models import (
 from django.db.models.functions import Coalesce
 
 from academy.classes.access import STAFF, is_somebody
-from academy.classes.models import Membership
+from academy.classes.models import Membership, Role, SchoolClass
 from academy.planning.models import Item, ItemDates, Week
 from academy.planning.terms import WEEK
 from lessons.access.readers import Opening, find_earliest
@@ -55,26 +57,51 @@ def list_openings(user: Any) -> dict[str, Opening]:
         return {}
     enrolments = Membership.objects.agreed().filter(user=user.pk)
     own = enrolments.filter(school_class=OuterRef("plan__school_class"))
-    dates = ItemDates.objects.filter(item=OuterRef("pk"), section__in=enrolments.values("section"))
+    items = select_limited(enrolments.values("school_class"), enrolments.values("section"))
+    items = items.annotate(is_staff=Exists(own.filter(role__in=STAFF)))
+    return group_openings((item, find_opening(item)) for item in items)
+
+
+def list_class_openings(school_class: SchoolClass) -> dict[str, Opening]:
+    """Like `list_openings`, for all students of a class: an item opens with its last section."""
+    students = school_class.memberships.agreed().filter(role=Role.STUDENT)
+    by_item = defaultdict(list)
+    for section in set(students.values_list("section", flat=True)) or {None}:
+        for item in select_limited([school_class.pk], [section]).annotate(is_staff=Value(False)):
+            by_item[item].append(find_opening(item))
+    return group_openings(
+        (item, max(openings, key=attrgetter("at")))
+        for item, openings in by_item.items()
+        if all(openings)
+    )
+
+
+def select_limited(class_ids: Iterable[Any], section_ids: Iterable[Any]) -> Any:
+    """The items of limited lessons in these classes, with the dates of one section of each."""
+    dates = ItemDates.objects.filter(item=OuterRef("pk"), section__in=section_ids)
     earlier = Week.objects.filter(plan=OuterRef("plan"), position__lt=OuterRef("week__position"))
     items = select_items().filter(
-        plan__school_class__in=enrolments.values("school_class"),
+        plan__school_class__in=class_ids,
         number__in=Lesson.objects.filter(~Q(audience=Audience.EVERYONE)).values("number"),
     )
-    items = items.select_related("plan__school_class").annotate(
-        is_staff=Exists(own.filter(role__in=STAFF)),
+    return items.select_related("plan__school_class").annotate(
         section_opens_at=Subquery(dates.values("opens_at")),
         section_due_at=Subquery(dates.values("due_at")),
         weeks_before=Coalesce(
             Subquery(earlier.order_by().values("plan").annotate(n=Count("pk")).values("n")), 0
         ),
     )
-    found = defaultdict(list)
-    for item in items:
-        if opening := find_opening(item):
-            found[item.number].append(replace(opening, anchor=item.name.partition("/")[2]))
+
+
+def group_openings(openings: Iterable[tuple[Any, Opening | None]]) -> dict[str, Opening]:
+    """Turns the openings of items into those of their lessons."""
+    by_lesson = defaultdict(list)
+    for item, opening in openings:
+        if opening:
+            by_lesson[item.number].append(replace(opening, anchor=item.name.partition("/")[2]))
     return {
-        number: replace(find_earliest(parts), parts=tuple(parts)) for number, parts in found.items()
+        number: replace(find_earliest(parts), parts=tuple(parts))
+        for number, parts in by_lesson.items()
     }
 
 

@@ -233,21 +233,29 @@ def load_term(school_class: SchoolClass, course: Course | None = None) -> Term |
 
 
 @compile_once
-def _list_planned_enrolments(user: int) -> QuerySet[Membership]:
+def _list_enrolments(user: int) -> QuerySet[Membership]:
     return (
         Membership.objects.agreed()
-        .filter(user=user, role=Role.STUDENT, school_class__archived_at=None)
-        .filter(school_class__plan__isnull=False)
+        .filter(user=user, school_class__archived_at=None)
         .select_related("school_class__plan")
         .order_by("school_class")
     )
 
 
-def list_terms(user: Any, course: Course | None = None) -> list[Term]:
+def list_enrolments(user: Any) -> list[Membership]:
+    """In open classes and in any role, each with its class and that class's plan."""
+    return list(_list_enrolments(user.pk)) if is_somebody(user) else []
+
+
+def list_terms(
+    user: Any, course: Course | None = None, enrolments: Sequence[Membership] | None = None
+) -> list[Term]:
     """The plans of the open classes in which the user is a student, with the user's dates."""
-    if not is_somebody(user):
-        return []
-    enrolments = _list_planned_enrolments(user.pk)
+    enrolments = [
+        enrolment
+        for enrolment in (list_enrolments(user) if enrolments is None else enrolments)
+        if enrolment.role == Role.STUDENT and hasattr(enrolment.school_class, "plan")
+    ]
     if not enrolments:
         return []
     course = outline_lessons(readers.list_readable(user)) if course is None else course

@@ -58,9 +58,9 @@ def list_openings(user: Any) -> Mapping[str, Opening]:
     """The earliest for each limited lesson, by its number. Like permissions, they are cached on the
     user object, which lasts for one request.
     """
-    if not user.is_authenticated:
-        return {}
     if not hasattr(user, "lesson_openings"):
+        if not user.is_authenticated:
+            return {}
         user.lesson_openings = import_string(settings.LESSONS_OPENINGS)(user)
     return user.lesson_openings
 

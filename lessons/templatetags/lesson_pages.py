@@ -2,13 +2,10 @@ from collections.abc import Collection
 
 from django import template
 from django.template.base import NodeList, Parser, Token
-from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 
-from lessons.access import rights
 from lessons.content.pages import Page
 from lessons.course import addresses
-from lessons.models import Lesson
 
 register = template.Library()
 
@@ -29,14 +26,6 @@ def direct_links(parser: Parser, token: Token) -> DirectLinks:
     nodelist = parser.parse(("enddirect_links",))
     parser.delete_first_token()
     return DirectLinks(nodelist)
-
-
-@register.simple_tag(takes_context=True)
-def editor_address(context: template.Context, lesson: Lesson) -> str:
-    """Empty for those who may not edit, and on a draft, whose banner leads to the editor."""
-    if context.get("draft") or not rights.may_write(context["request"].user):
-        return ""
-    return reverse("admin:lessons_lesson_change", args=[lesson.pk])
 
 
 @register.filter

@@ -10,6 +10,7 @@ from academy.classes.models import SchoolClass
 from academy.learning import reviews
 from academy.learning.agendas import Agenda, Assignment, find_agenda, group_work, list_graded_next
 from academy.learning.paths import Turn, find_path
+from academy.learning.staff_menu import StaffMenu, build_menu
 from academy.learning.summaries import KINDS, Summary, sum_up_route
 from academy.learning.taught import list_untaught
 from academy.quizzes.models import Attempt
@@ -69,6 +70,14 @@ def route_pages(context: Any, lesson: Lesson, done: Collection[str] = ()) -> dic
 @register.simple_tag(takes_context=True)
 def page_label(context: Any, lesson: Lesson, page: Page) -> str:
     return label_page(route_pages(context, lesson)["taken"], page)
+
+
+@register.simple_tag(takes_context=True)
+def load_staff_menu(context: Any) -> StaffMenu | None:
+    """A draft has none, because its banner leads to the editor."""
+    if context.get("draft"):
+        return None
+    return build_menu(context.request, context["lesson"], context.get("page"))
 
 
 @register.simple_tag(takes_context=True)

@@ -1,0 +1,78 @@
+"""The staff's menu on a lesson. It acts for one of their classes, which the session remembers.
+
+The menu only hides entries, and each entry's view checks access itself. It finds the staff in the
+enrolments that a page loads for its route anyway, so it costs a student no query.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from django.http import HttpRequest
+
+from academy.classes.access import STAFF, access
+from academy.classes.models import SchoolClass
+from academy.learning.paths import find_path
+from academy.planning.class_reader import ClassReader
+from lessons.access import rights
+from lessons.content.pages import Page
+from lessons.course.outlines import load_shape
+from lessons.models import Lesson
+
+SESSION_KEY = "taught_class"  # the id of a class, or NO_CLASS
+NO_CLASS = 0
+
+
+def list_taught_classes(request: HttpRequest) -> list[SchoolClass]:
+    """The open classes on whose staff the user is: the newest first, and sample classes last."""
+    enrolments = reversed(find_path(request).enrolments)
+    classes = [enrolment.school_class for enrolment in enrolments if enrolment.role in STAFF]
+    return sorted(classes, key=lambda school_class: school_class.is_sample)
+
+
+def find_taught_class(request: HttpRequest) -> SchoolClass | None:
+    """The class that the user has chosen in the menu, or else their first."""
+    classes = list_taught_classes(request)
+    if not classes or (chosen := request.session.get(SESSION_KEY)) == NO_CLASS:
+        return None
+    return next((taught for taught in classes if taught.pk == chosen), classes[0])
+
+
+@dataclass(frozen=True, kw_only=True)
+class StaffMenu:
+    user: Any
+    classes: list[SchoolClass]
+    school_class: SchoolClass | None
+    lesson: Lesson
+    page: Page | None  # None on the overview and the whole text of a divided lesson
+
+    @property
+    def may_edit(self) -> bool:
+        return rights.may_write(self.user)
+
+    @cached_property
+    def may_plan(self) -> bool:
+        return self.school_class is not None and access(self.user, self.school_class).manage
+
+    @cached_property
+    def is_open(self) -> bool:
+        """Whether the class may read this page now, or without a page any part of the lesson."""
+        pages = ClassReader(self.school_class).list_open_pages(self.lesson)
+        return self.page in pages if self.page else bool(pages)
+
+
+def build_menu(request: HttpRequest, lesson: Lesson, page: Page | None) -> StaffMenu | None:
+    """None for those who neither teach a class nor write lessons."""
+    classes = list_taught_classes(request)
+    if not (classes or rights.may_write(request.user)):
+        return None
+    shape = load_shape(lesson)
+    return StaffMenu(
+        user=request.user,
+        classes=classes,
+        school_class=find_taught_class(request),
+        lesson=lesson,
+        page=page if shape.is_divided else shape.pages[0],
+    )
