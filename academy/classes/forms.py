@@ -140,13 +140,6 @@ class CodeForm(forms.Form):
         return at
 
 
-class RosterForm(forms.Form):
-    file = forms.FileField(
-        label="Roster",
-        help_text="CSV with the columns username, email, name. At most 2,000 lines and 1 MB.",
-    )
-
-
 def check_name(value: str) -> None:
     """As the roster takes names."""
     if problem := problem_of_text(1, "name", value):

@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.audit.models import record
-from academy.classes import matching, member_details, names, roster, roster_import
+from academy.classes import matching, member_details, names, roster, roster_import, typed_roster
 from academy.classes.invitation_views import show_new_links
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed, report_closed_work
@@ -45,18 +45,13 @@ DONE = {
 @login_required
 @require_http_methods(["GET", "POST"])
 def upload(request: HttpRequest, pk: int) -> HttpResponse:
-    """Choose a file; then what it would do, line by line; then do it. The people go to the browser
-    and back and are checked again.
+    """Previews a file or typed addresses line by line, and then applies them. The people go to the
+    browser and back and are checked again.
     """
     found = managed(request, pk)
     if request.method != "POST":
         return page_of(request, found)
-    sent = request.FILES.get("file")
-    read = roster.read(
-        sent.read(roster.BYTES_MAX + 1)
-        if sent is not None
-        else request.POST.get("text", "").encode()
-    )
+    read = read_roster(request)
     if read.problems:
         return page_of(request, found, problems=read.problems)
     if request.POST.get("do") == "apply":
@@ -72,14 +67,22 @@ def upload(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
+def read_roster(request: HttpRequest) -> roster.Roster:
+    if (file := request.FILES.get("file")) is not None:
+        return roster.read(file.read(roster.BYTES_MAX + 1))
+    if "addresses" in request.POST:
+        return typed_roster.read(request.POST["addresses"].strip("\r\n"))
+    return roster.read(request.POST.get("text", ""))
+
+
 def page_of(request: HttpRequest, found: SchoolClass, **what: Any) -> HttpResponse:
     status = 400 if what.get("problems") else 200
     plans = what.get("plans", [])
     left = sum(one.kind == "left" for one in plans)
     counts = told(roster_import.counts(plans) | {"left": left}, WOULD)
-    return render(
-        request, "classes/roster.html", {"class": found, "counts": counts, **what}, status=status
-    )
+    addresses = request.POST.get("addresses", "").strip("\r\n")
+    context = {"class": found, "counts": counts, "addresses": addresses, **what}
+    return render(request, "classes/roster.html", context, status=status)
 
 
 def told(counts: dict[str, int], words: dict[str, str]) -> str:

@@ -194,7 +194,7 @@ def enrol_students(site, instructor, student, laggard, photograph):
     instructor.choose("People")
     instructor.sees("Join code")
     code = instructor.page.locator(".join-code").inner_text()
-    instructor.choose("Upload a roster")
+    instructor.choose("Invite students")
     instructor.upload(["username,name", *(f"student{n:02},Student {n:02}" for n in STUDENTS)])
     instructor.choose("Preview the changes")
     photograph(instructor.page, "roster", 444)
