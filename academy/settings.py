@@ -157,6 +157,7 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
                 "csp.context_processors.nonce",
                 "academy.site.context.theme",
+                "academy.site.context.offer_brand",
                 "academy.accounts.context.connections",
                 "lessons.pages.context.build_course_context",
             ],
@@ -546,8 +547,8 @@ SILENCED_SYSTEM_CHECKS = (
 )
 
 UNFOLD = {
-    "SITE_TITLE": "Academy",
-    "SITE_HEADER": "Academy",
+    "SITE_TITLE": "academy.brand.memory.get_site_name",
+    "SITE_HEADER": "academy.brand.memory.get_site_name",
     "SITE_URL": "/",
     "SITE_FAVICONS": [
         {"rel": "icon", "type": "image/svg+xml", "href": lambda request: static("icon.svg")}

@@ -24,6 +24,8 @@ from django.middleware import csrf
 from django.utils.crypto import get_random_string
 from playwright.sync_api import expect
 
+from academy.brand import memory
+from academy.models import Brand
 from academy.operations.launch.processes import Program, last_lines, processes
 from academy.operations.launch.servers.private_postgresql import build_jail_url
 from academy.operations.launch.site_programs import WITH_JAILS, withhold_secrets
@@ -89,6 +91,12 @@ def eventually():
 @pytest.fixture(autouse=True)
 def forget_credentials():
     credentials.clear()
+
+
+@pytest.fixture(autouse=True)
+def keep_default_brand():
+    """It never expires by itself, so the number of a page's queries does not depend on the time."""
+    memory.brand_memory.last, memory.brand_memory.loaded_s = Brand(), float("inf")
 
 
 @pytest.fixture(scope="session", autouse=True)

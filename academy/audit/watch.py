@@ -62,7 +62,7 @@ USER_FIELDS = ["username", "password", "is_active", "is_staff", "is_superuser"]
 def begin() -> None:
     told = [
         *(apps.get_model("lessons", name) for name in LESSONS),
-        *(apps.get_model(name) for name in (*RULES, *CONNECTIONS)),
+        *(apps.get_model(name) for name in (*RULES, *CONNECTIONS, "academy.Brand")),
     ]
     for model in (*told, *apps.get_app_config("classes").get_models()):
         watch(model)

@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from academy.brand.memory import get_site_name
 from academy.calendars import deadlines
 from academy.calendars.models import Feed
 from academy.classes import codes
@@ -66,7 +67,7 @@ def feed(request: HttpRequest, token: str) -> HttpResponse:
     result = icalendar.Calendar()
     result.add("prodid", "-//Academy//Deadlines//EN")
     result.add("version", "2.0")
-    result.add("x-wr-calname", "Academy deadlines")
+    result.add("x-wr-calname", f"{get_site_name()} deadlines")
     result.add("refresh-interval", icalendar.vDuration(REFRESH), {"VALUE": "DURATION"})
     for deadline in deadlines.list_events(list_agendas(Path(user))):
         event, address = icalendar.Event(), request.build_absolute_uri(deadline.path)

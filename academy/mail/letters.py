@@ -5,17 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
+from email.utils import formataddr, parseaddr
 from typing import Any
 from uuid import UUID
 
 from django.conf import settings
-from django.core.mail import EmailMessage
+from django.core.mail import EmailMessage, EmailMultiAlternatives
 from django.db.models import EmailField, QuerySet, Value
 from django.db.models.functions import Coalesce, NullIf
 from django.template.loader import render_to_string
 from django.urls import reverse
 
 from academy.accounts import one_time_links
+from academy.brand.memory import brand_memory, get_site_name
 from academy.classes import members
 from academy.classes.models import Invitation, Membership, SchoolClass
 from academy.mail.models import Announcement, Message
@@ -54,11 +56,26 @@ def compose(message: Message) -> EmailMessage | None:
         return None
     preferences = settings.SITE_URL + reverse("mail:preferences")
     links = {"link": settings.SITE_URL + letter.path, "preferences": preferences}
-    text = render_to_string(f"mail/letters/{message.kind}.txt", letter.details | links)
+    context = letter.details | links | {"brand": brand_memory.get()}
+    text = render_to_string(f"mail/letters/{message.kind}.txt", context)
     headers = {"Auto-Submitted": "auto-generated"}
     if letter.is_optional:
         headers["List-Unsubscribe"] = f"<{preferences}>"
-    return EmailMessage(" ".join(letter.subject.split()), text, to=[letter.to], headers=headers)
+    subject = " ".join(letter.subject.split())
+    return add_brand(EmailMultiAlternatives(subject, text, to=[letter.to], headers=headers))
+
+
+def add_brand(mail: EmailMultiAlternatives) -> EmailMessage:
+    """A school's name signs the mail, and names a sender that has no name. A logo needs HTML."""
+    brand, text = brand_memory.get(), str(mail.body).strip()
+    if brand.logo_url:
+        context = {"brand": brand, "logo_url": settings.SITE_URL + brand.logo_url, "text": text}
+        mail.attach_alternative(render_to_string("mail/letter.html", context), "text/html")
+    if brand.is_renamed:
+        name, address = parseaddr(mail.from_email)
+        mail.from_email = formataddr((name or brand.name, address))
+        mail.body = f"{text}\n\n-- \n{brand.name}\n"
+    return mail
 
 
 def invitation(message: Message) -> Letter | None:
@@ -80,7 +97,7 @@ def reset(message: Message) -> Letter | None:
     assert message.user is not None
     return Letter(
         to=message.user.email if message.user.is_active else "",
-        subject="Set a new password for Academy",
+        subject=f"Set a new password for {get_site_name()}",
         path=one_time_links.reset_path(message.user),
         details={"username": message.user.username},
     )

@@ -20,6 +20,7 @@ class Tool(NamedTuple):
 
 
 TOOLS = (
+    Tool("Name and logo", "brand", "Give the site your school’s name and logo."),
     Tool(
         "Users",
         "admin:accounts_user_changelist",

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_GET, require_POST, require_safe
 from kombu.exceptions import OperationalError as BrokerError
 from redis.exceptions import RedisError
 
+from academy.brand.memory import brand_memory
 from academy.site.context import THEMES
 from academy.site.health import readiness
 from labs.runs.workers import NotReady
@@ -126,6 +127,6 @@ def wait(request: HttpRequest) -> HttpResponse:
 
 def static_page(template: str, **words: object) -> str:
     try:
-        return str(loader.render_to_string(template, words))
+        return str(loader.render_to_string(template, words | {"brand": brand_memory.last}))
     except Exception:  # the page that tells of failures must not fail
         return LAST_RESORT

@@ -16,6 +16,8 @@ from django.core import signing
 from django.http import parse_cookie
 from django.template.loader import render_to_string
 
+from academy.brand.memory import brand_memory
+
 RETRY_S = (4, 10)  # a range, so that those who were refused together do not come back together
 RETRIES = "The site is busy, and it saves quiz answers first. This page tries again by itself."
 NOT_DONE = "The site is busy, so your request was not carried out. Try again in a few seconds."
@@ -67,13 +69,13 @@ async def refuse(scope: Any, send: Any) -> None:
     else:
         retries = scope["method"] == "GET"  # a refresh would drop what a form has sent
         headers += [(b"refresh", seconds)] if retries else []
-        kind, body = b"text/html; charset=utf-8", render_page(retries)
+        kind, body = b"text/html; charset=utf-8", render_page(retries, brand_memory.last.name)
     headers += [(b"content-type", kind), (b"content-length", str(len(body)).encode())]
     await send({"type": "http.response.start", "status": 503, "headers": headers})
     await send({"type": "http.response.body", "body": body})
 
 
 @cache
-def render_page(retries: bool) -> bytes:
+def render_page(retries: bool, site_name: str) -> bytes:
     page = {"text": RETRIES if retries else NOT_DONE, "retries": retries}
-    return render_to_string("503.html", page).encode()
+    return render_to_string("503.html", page | {"brand": {"name": site_name}}).encode()

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from academy.brand.memory import get_site_name
 from academy.classes import codes
 from academy.lti.models import Platform, RegistrationLink, origin_of
 from academy.lti.protocol import claims, remote, services
@@ -99,7 +100,7 @@ def description(tool: ToolAddresses, offer: dict[str, Any]) -> dict[str, Any]:
     picker: dict[str, Any] = {
         "type": "LtiDeepLinkingRequest",
         "target_link_uri": tool.launch,
-        "label": "Academy",
+        "label": get_site_name(),
     }
     messages = claims.part(offer, PLATFORM).get("messages_supported")
     for message in messages if isinstance(messages, list) else ():
@@ -111,7 +112,7 @@ def description(tool: ToolAddresses, offer: dict[str, Any]) -> dict[str, Any]:
         "application_type": "web",
         "response_types": ["id_token"],
         "grant_types": ["implicit", "client_credentials"],
-        "client_name": "Academy",
+        "client_name": get_site_name(),
         "initiate_login_uri": tool.login,
         "redirect_uris": [tool.launch],
         "jwks_uri": tool.keyset,

@@ -19,7 +19,7 @@ from tests.web.site.addresses import list_url_patterns
 LOGINS = ("account_", "mfa_", "sso", "reset_password", "first_login", "one_time", "connect_school")
 OPEN = {
     *(f"lti:{name}" for name in ("login", "launch", "open", "pick", "enter", "keyset")),
-    *("favicon", "theme", "healthz", "readyz", "labs:picture", "quizzes:clock"),
+    *("favicon", "logo", "theme", "healthz", "readyz", "labs:picture", "quizzes:clock"),
     "help_requests:thread",
     "mail:reset",
 }

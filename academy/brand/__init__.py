@@ -1,0 +1,1 @@
+"""The name and logo that a school gives to its site."""
