@@ -10,12 +10,14 @@ MACROS = {
     "substack": r"\begin{subarray}{c}#1\end{subarray}",
     "displaylines": r"\begin{gathered}#1\end{gathered}",
 }
+SPACED_BREAK = r"\\\\\[-?[\d.]+ ?[a-z]{2}\]"  # with more space between two lines
+LOST_LAYOUT = re.compile(rf"{SPACED_BREAK}|\\(?:smash|mathclap)\b|smallmatrix")
 REWRITES = {
     r"(\\(?:begin|end))\{split\}": r"\1{aligned}",
     r"(\\(?:begin|end))\{smallmatrix\}": r"\1{matrix}",
     r"\\begin\{eqnarray\*?\}": r"\\begin{array}{rcl}",
     r"\\end\{eqnarray\*?\}": r"\\end{array}",
-    r"\\\\\[-?[\d.]+ ?[a-z]{2}\]": r"\\\\",  # more space between two lines
+    SPACED_BREAK: r"\\\\",
     r"\\left\s*<": r"\\left\\langle ",
     r"\\right\s*>": r"\\right\\rangle ",
     r"\\sqrt\s*(\d[\d.]*\d)": r"\\sqrt{\1}",

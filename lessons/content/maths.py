@@ -26,7 +26,7 @@ ATTRIBUTES = {
     *("class", "notation", "accentunder", "largeop", "movablelimits", "symmetric"),
     *("lspace", "rspace", "minsize", "maxsize", "height", "depth", "voffset"),
 }
-# Our pages forbid inline styles, so base.css has these. The others only adjust sizes and spaces.
+# Our pages forbid inline styles, so base.css has these.
 CLASSES = {
     "text-align:left": "tex-left",
     "text-align:right": "tex-right",
@@ -34,8 +34,15 @@ CLASSES = {
     "padding-right:0": "tex-joins-right",
     "padding-left:1em": "tex-apart",
     "padding-top:0": "tex-tight",
+    "font-variant-caps:small-caps": "tex-small-caps",
+    "margin-left:-0.16666667em": "tex-closer",
     "width:50%": "tex-margin",
     **{f"border-{side}": f"tex-rule-{side}" for side in ("top", "right", "bottom", "left")},
+}
+LOST_STYLES = {  # the other properties belong to the converter's own layout of tables
+    "font-size": ("The formula's text keeps its usual size.", r"no \small or \large."),
+    "margin-left": ("The formula leaves out a negative space.", r"\! for a thin one."),
+    "color": ("Black, white and grey are shown in the colour of the text.", "another colour."),
 }
 HUES = {0: "red", 35: "orange", 120: "green", 220: "blue", 310: "purple", 360: "red"}
 STYLE = re.compile(r'(<\w+[^<>]*?) style="([^"]*)"')
@@ -101,6 +108,9 @@ def convert_formula(source: str, display: str) -> Formula:
         (f"The formula leaves out “{comment[:40]}”, as a comment.", r"\% for a percent sign.")
         for comment in comments
     ]
+    for layout in dict.fromkeys(latex.LOST_LAYOUT.findall(source)):
+        what = f"The formula keeps its usual size and spacing despite “{layout}”."
+        warnings.append((what, "a formula that is legible without it."))
     try:
         markup = call_converter(normal, display)
     except LatexError as error:
@@ -116,7 +126,14 @@ def convert_formula(source: str, display: str) -> Formula:
         warnings.append((what, f"braces, as in ^{{{script[1]}}}."))
     if "(??)" in markup:
         warnings.append(("A reference to an equation is shown as (??).", "its number, typed."))
+    warnings += warn_of_lost_styles(markup)
     return Formula(STYLE.sub(replace_style, markup), warnings=tuple(warnings))
+
+
+def warn_of_lost_styles(markup: str) -> list[tuple[str, str]]:
+    declarations = ";".join(style for _, style in STYLE.findall(markup)).replace(" ", "").split(";")
+    lost = {style.partition(":")[0] for style in declarations if not choose_class(style)}
+    return [warning for name, warning in LOST_STYLES.items() if name in lost]
 
 
 def call_converter(source: str, display: str) -> str:

@@ -33,7 +33,7 @@ def render(source):
     [
         ("$$\n\\begin{aligned}\nL &= r w \\\\\n  &= 40\n\\end{aligned}\n$$", "L =rw; =40"),
         (r"$$\begin{gather} x = 1 \\ 2y = 6 \end{gather}$$", "x=1 (1); 2y=6 (2)"),
-        (r"$$\begin{split} a &= b \\[4pt] &= c \end{split}$$", "a =b; =c"),
+        (r"$$\begin{split} a &= b \\ &= c \end{split}$$", "a =b; =c"),
         (r"$$x = 1 \\ 2y = 6$$", "x=1; 2y=6"),
         (r"$$x \tag{3} \label{x}$$", "x(3)"),
         (r"It sends $\text{<vote, 3>}$ to all.", "It sends <vote, 3> to all."),
@@ -147,3 +147,24 @@ def test_the_upgrade_renews_fingerprints_and_makes_no_version(instructor):
     rows.update(fingerprint="of the former rendering", words="Is a/→b?", index_form=0)
     question_store.index_older_questions()
     assert rows.get() == expected
+
+
+@pytest.mark.parametrize(
+    ("source", "words"),
+    [
+        (r"\text{\small vote}", "usual size"),
+        (r"a\kern-3pt b", "negative space"),
+        (r"\color{white}x", "colour of the text"),
+        (r"a\\[2em]b", r"despite “\\[2em]”"),
+        (r"\begin{smallmatrix}a\end{smallmatrix}", "despite “smallmatrix”"),
+    ],
+)
+def test_a_lost_size_space_or_colour_gets_a_warning(source, words):
+    [(warning, _)] = maths.convert_formula(source, "block").warnings
+    assert words in warning
+
+
+def test_small_capitals_and_thin_spaces_are_kept():
+    formula = maths.convert_formula(r"\textsc{Commit}\!(x)", "inline")
+    assert re.findall(r"tex-[\w-]+", formula.mathml) == ["tex-small-caps", "tex-closer"]
+    assert not formula.warnings
