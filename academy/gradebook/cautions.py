@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from academy.gradebook import standings
 from academy.gradebook.models import GradebookEvent
 from academy.gradebook.numbers import format_points
-from academy.gradebook.standings import Stage, Standing
-from academy.quizzes.models import QuizSchedule
-from academy.tables.notes import listed
+from academy.gradebook.standings import Standing
 
 SOLUTIONS = {"brief": "classmates’ designs in the gallery", "exercise": "a solution"}
 
@@ -52,18 +49,6 @@ def warn_of_decision(standing: Standing) -> str:
     if standing.decision is None:
         return ""
     return f"The {name_decision(standing.decision)} hides any result until an instructor lifts it."
-
-
-def warn_of_marks_by_hand(schedule: QuizSchedule) -> str:
-    """After a change of dates that lets a whole class or section sit."""
-    names = [
-        standing.enrolment.name
-        for standing in standings.load_standings(schedule)
-        if standing.decision and standing.stage is Stage.EXPECTED
-    ]
-    if not names:
-        return ""
-    return f"A mark by hand would hide the result of {listed(names)}. You can lift it under Live."
 
 
 def describe_showing(standing: Standing, at: datetime, is_direct: bool) -> str:

@@ -149,7 +149,7 @@ class Standing:
     # --- The solutions ---
 
     def find_exposure(self, *, is_reopening: bool = False) -> Exposure | None:
-        """What the student could know if they wrote now."""
+        """The solutions that the student could know if they wrote now."""
         return self.exposures.find(self.enrolment.user_id, self.at, is_reopening=is_reopening)
 
     def list_exposed_attempts(self) -> list[tuple[Attempt, Exposure]]:
@@ -199,6 +199,7 @@ def load_standings(
         standings[attempt.user_id].attempts.append(attempt)
     for decision in results.select_decisions(column__schedule=schedule).filter(own):
         standings[decision.user_id].decision = decision
+        decision.user = enrolments[decision.user_id].user
     if schedule.mode == Mode.PAPER:
         add_papers(schedule, standings)
     return list(standings.values())
@@ -226,7 +227,7 @@ def add_papers(schedule: QuizSchedule, standings: dict[int, Standing]) -> None:
 
 def load_decisions(**where: Any) -> list[GradebookEvent]:
     """The marks by hand and exemptions in force, with their columns."""
-    return list(results.select_decisions(**where).select_related("column"))
+    return list(results.select_decisions(**where).select_related("column", "user"))
 
 
 @compile_once

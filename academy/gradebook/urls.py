@@ -1,6 +1,14 @@
 from django.urls import path
 
-from academy.gradebook import column_views, file_views, final_views, mark_views, scheme_views, views
+from academy.gradebook import (
+    column_views,
+    file_views,
+    final_views,
+    lifting,
+    mark_views,
+    scheme_views,
+    views,
+)
 
 app_name = "gradebook"
 
@@ -14,6 +22,7 @@ urlpatterns = [
         views.manage_cell,
         name="cell",
     ),
+    path("classes/<int:pk>/gradebook/lift/", lifting.lift_marks, name="lift"),
     path("classes/<int:pk>/gradebook/columns/", column_views.manage_columns, name="columns"),
     path(
         "classes/<int:pk>/gradebook/columns/<int:column>/",

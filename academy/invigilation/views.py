@@ -26,7 +26,7 @@ from academy.accounts.redirects import is_from_script
 from academy.classes.access import Access
 from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
-from academy.gradebook import cautions
+from academy.gradebook import cautions, standings
 from academy.invigilation import rows, seats
 from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management import extra_time, lost_time, marking, notices, waiting
@@ -34,7 +34,7 @@ from academy.quiz_management.actions.action import NO_LONGER
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.marking import late_answers
-from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models import QuizSchedule, State
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
 
@@ -141,7 +141,9 @@ def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpRespon
         warning = rule_warnings.others_still_answer(held, policy.now())
         return f"Added {counted(data['minutes'], 'minute')} for {students}. {warning}".strip()
 
-    page = {"form": form, "seen_at": timezone.now()}
+    writing = late_answers.select_attempts(held).filter(state=State.IN_PROGRESS).values("user")
+    decisions = standings.load_decisions(column__schedule=held, user__in=writing)
+    page = {"form": form, "seen_at": timezone.now(), "decisions": decisions}
     done = carry_out(request, held, form, give)
     return done or show_panel(request, held, "time_for_all", "Add time for all", page)
 

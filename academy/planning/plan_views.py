@@ -23,6 +23,7 @@ from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
+from academy.gradebook import lifting
 from academy.planning import actions, editing
 from academy.planning.balance import count_required_minutes
 from academy.planning.catalogue import load_course, load_public_course
@@ -50,7 +51,9 @@ def plan(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST":
         found = managed(request, pk)
         try:
-            messages.success(request, actions.perform(found, request.POST))
+            with lifting.offer_afterwards(request, found):
+                done = actions.perform(found, request.POST)
+            messages.success(request, done)
         except Refused as refused:
             messages.error(request, str(refused))
         return show_change(request, found)
@@ -172,10 +175,11 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     is_reset = request.POST.get("do") == "reset"
     if is_reset or form.is_valid():
         try:
-            if is_reset:
-                editing.set_dates(found, entry.key, section, None, None)
-            else:
-                save_item(found, entry, section, form)
+            with lifting.offer_afterwards(request, found, "planning:plan"):
+                if is_reset:
+                    editing.set_dates(found, entry.key, section, None, None)
+                else:
+                    save_item(found, entry, section, form)
         except Refused as refused:
             form.add_error(None, str(refused))
         else:

@@ -18,7 +18,7 @@ from academy.classes.invitation_views import number
 from academy.classes.models import Role, RosterDetails, SchoolClass
 from academy.classes.section_views import managed_section
 from academy.classes.staff_views import managed, student_of
-from academy.gradebook import cautions
+from academy.gradebook import lifting
 from academy.planning import copies, section_dates
 from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
@@ -129,15 +129,15 @@ def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> 
     form = SectionDatesForm(quiz, own, None if is_back else request.POST or None)
     if is_back or form.is_valid():
         try:
-            section_dates.change(quiz, held, None if is_back else form.cleaned_data)
+            with lifting.offer_afterwards(request, held.school_class):
+                section_dates.change(quiz, held, None if is_back else form.cleaned_data)
         except Refused as refused:
             messages.error(request, str(refused))
             return redirect("classes:class", pk)
         whose = "the dates of the class" if is_back else "its own dates"
         messages.success(request, f"{held} has {whose} for {quiz.quiz}.")
-        hidden = cautions.warn_of_marks_by_hand(quiz)
         for note in filter(
-            None, [*form.notes, hidden, rule_warnings.accommodation_cut_short(quiz, policy.now())]
+            None, [*form.notes, rule_warnings.accommodation_cut_short(quiz, policy.now())]
         ):
             messages.warning(request, note)
         return redirect("planning:section_quizzes", pk, section)
@@ -188,7 +188,8 @@ def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse
     form = AccommodationForm(held, request.POST or None)
     if form.is_valid():
         try:
-            members.set_details(held, form.cleaned_data)
+            with lifting.offer_afterwards(request, found):
+                members.set_details(held, form.cleaned_data)
         except Refused as refused:
             form.add_error(None, str(refused))
         else:

@@ -80,14 +80,13 @@ def render_page(
     widest = Limit(within=timedelta(minutes=max(WINDOWS)), seen_at=limit.seen_at)
     losses = lost_time.find(schedule, limit.seen_at)
     users = {loss.attempt.user_id for loss in losses} | {one.attempt.user_id for one in late}
-    students = found.memberships.filter(user__in=users).select_related("user")
     page = {
         "class": found,
         "may": may,
         "schedule": schedule,
         "periods": slow_periods.find(schedule),
         "losses": losses,
-        "standings": standings.load_standings(schedule, students),
+        "decisions": standings.load_decisions(column__schedule=schedule, user__in=users),
         "late": late,
         "later": sum(
             one.late_s > limit.within.total_seconds() for one in late_answers.find(schedule, widest)

@@ -20,8 +20,7 @@ from academy.classes.names import by_last_name
 from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.formats.plurals import counted
-from academy.gradebook import standings
-from academy.gradebook.cautions import warn_of_marks_by_hand
+from academy.gradebook import lifting, standings
 from academy.quiz_management import frame, overview, scheduling
 from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
 from academy.quiz_management.forms import ScheduleForm
@@ -125,12 +124,13 @@ def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         before = scheduling.running(held)
         try:
-            made = scheduling.change(
-                held,
-                rules=form.rules(),
-                points=form.cleaned_data["points"],
-                weight=form.cleaned_data["weight"],
-            )
+            with lifting.offer_afterwards(request, found):
+                made = scheduling.change(
+                    held,
+                    rules=form.rules(),
+                    points=form.cleaned_data["points"],
+                    weight=form.cleaned_data["weight"],
+                )
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
@@ -138,8 +138,8 @@ def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
                 request,
                 f"Saved the settings of {held.quiz}.{reached(before, scheduling.running(made))}",
             )
-            notes = [rule_warnings.hides_feedback(made, policy.now()), warn_of_marks_by_hand(made)]
-            for note in filter(None, [*form.notes, *notes]):
+            hidden = rule_warnings.hides_feedback(made, policy.now())
+            for note in filter(None, [*form.notes, hidden]):
                 messages.warning(request, note)
             return redirect("quiz_management:change", pk, schedule)
     return rules_page(request, found, form, held)

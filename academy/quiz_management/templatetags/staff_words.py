@@ -8,7 +8,7 @@ from django import template
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
-from academy.gradebook import cautions
+from academy.gradebook import cautions, lifting
 from academy.quiz_management import overview, scheduling, waiting
 from academy.quizzes.models import PolicyOverride
 from academy.quizzes.models.schedules import When
@@ -42,6 +42,13 @@ def is_different(override: PolicyOverride) -> bool:
 @register.filter
 def as_written(answer: Any) -> str:
     return overview.written(answer)
+
+
+@register.simple_tag(takes_context=True)
+def offer_lifting(context: Any, decisions: Any) -> str:
+    """Takes a decision, or a list of them."""
+    listed = decisions if isinstance(decisions, list) else [decisions]
+    return lifting.render_offer(context["class"], listed, context.request.get_full_path())
 
 
 @register.inclusion_tag("quizzes/staff/needs.html")

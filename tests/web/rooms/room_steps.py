@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 from decimal import Decimal
+from html import unescape
 
 from django.db.models import F
 from django.utils import timezone
@@ -92,6 +93,16 @@ def read_own_code(staff, exam, student):
 def read_lift(staff, url):
     """The value of the tick that lifts a decision."""
     return re.search(r'name="lift" value="(\d+)"', staff.get(url).text)[1]
+
+
+def lift_offered(staff, page):
+    """Follows the page's offer, if it has one, and says how many grades that lifted."""
+    if not (link := re.search(r'href="([^"]*/gradebook/lift/[^"]*)"', page.text)):
+        return 0
+    url = unescape(link[1])
+    ticks = re.findall(r'name="lift" value="(\d+)" checked', staff.get(url).text)
+    assert staff.post(url, {"lift": ticks, "reason": "Why."}).status_code == 302
+    return len(ticks)
 
 
 def answer(client, attempt, percent):

@@ -1,4 +1,4 @@
-"""What an exam should make of a student, written without the site's code. Time counts steps."""
+"""A model of a student in an exam, written without the site's code. Time counts steps."""
 
 from dataclasses import dataclass, field
 
@@ -11,6 +11,15 @@ class Paper:
     ended_at: int | None = None
     counts: bool = True
     is_exposed: bool = False
+    second_mark: int | str | None = None  # of question 2, by hand: points, or "excused"
+
+    @property
+    def score(self):
+        """In percent. With 50 %, the first of the two answers is the right one."""
+        first = 50 if self.percent else 0
+        if self.second_mark is None:
+            return self.percent or 0
+        return 2 * first if self.second_mark == "excused" else first + 50 * self.second_mark
 
     @property
     def original(self):
@@ -22,6 +31,7 @@ class Exam:
     is_open: bool = True
     shows: str = ""  # or "marks", or "solutions"
     has_leaked: bool = False
+    curve: int = 0
 
 
 @dataclass
@@ -88,7 +98,8 @@ class Student:
             return None if self.decision == "exempt" else self.decision
         marked = [paper if paper.ended_at else paper.earlier for paper in self.counting]
         missing = None if self.is_open or self.running else 0
-        return max((paper.percent or 0 for paper in marked if paper), default=missing)
+        curved = (min(100, paper.score + self.exam.curve) for paper in marked if paper)
+        return max(curved, default=missing)
 
     @property
     def has_hidden_work(self):

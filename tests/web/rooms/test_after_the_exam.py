@@ -9,6 +9,7 @@ from django.utils import timezone
 from academy.classes import members
 from academy.classes.models import Role
 from academy.help_requests.models import HelpRequest
+from academy.planning import editing, terms
 from academy.quiz_management import releases, scheduling
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import GradeEvent
@@ -22,6 +23,7 @@ from tests.web.rooms.room_steps import (
     change_rules,
     decide_cell,
     enter,
+    lift_offered,
     list_findings,
     locate,
     read_lift,
@@ -183,3 +185,43 @@ def test_a_make_up_on_paper_is_awaited_until_it_is_marked(sealed, ines, bob):
     assert releases.count_turnout(paper).expected == ["bob"]
     mark_paper(2)
     assert releases.count_turnout(paper).is_over
+
+
+@pytest.mark.parametrize("where", ["plan", "section", "accommodation"])
+def test_new_dates_or_attempts_offer_to_lift_a_mark(exam, ines, alice, bob, where):
+    school, later = exam.school_class, f"{timezone.now() + 900 * MINUTE:%Y-%m-%dT%H:%M}"
+    for student in alice, bob:
+        decide_cell(ines, exam, student, "override", points=7)
+    fields, grades = {"due_at": later, "closes_at": later}, [7, None]
+    if where == "plan":
+        editing.start(school, None, timezone.now().date(), 1)
+        term = terms.load_term(school)
+        path = f"plan/item/?key={term.entries[0].key}"
+        fields |= {"week": term.weeks[0].pk, "status": "graded"}
+    elif where == "section":
+        section = school.sections.create(name="Late")
+        bob.memberships.update(section=section)
+        path = f"sections/{section.pk}/quizzes/{exam.pk}/"
+    else:
+        change_rules(exam, closes_at=timezone.now() + 90 * MINUTE)
+        path = f"accommodations/{alice.memberships.get().pk}/"
+        fields, grades = {"extra_attempts": 1}, [50, 7]
+    page = ines.post(f"/classes/{school.pk}/{path}", fields, follow=True)
+    assert "mark by hand (7 of 100) would hide a new result of" in read_text(page)
+    assert lift_offered(ines, page) == 1
+    assert read_grades(exam, alice, bob) == grades
+
+
+def test_only_its_instructors_lift_the_mark_that_they_saw(
+    exam, ines, alice, bob, as_user, person, taught
+):
+    marks, url = [], f"/classes/{exam.school_class_id}/gradebook/lift/"
+    for points in 7, 8:
+        decide_cell(ines, exam, alice, "override", points=points)
+        marks.append({"lift": [exam.column.events.latest("pk").pk, "x"], "reason": "Why."})
+    bob.memberships.update(role=Role.ASSISTANT)
+    for asker, status in (alice, 403), (bob, 403), (person("charlie"), 404):
+        assert as_user(asker).post(url, marks[1]).status_code == status
+    ines.post(f"/classes/{taught(name='Other').pk}/gradebook/lift/", marks[1])
+    assert ines.post(f"{url}?next=//a.example/", marks[0]).url == url.removesuffix("lift/")
+    assert read_grades(exam, alice) == [8]

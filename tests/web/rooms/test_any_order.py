@@ -5,21 +5,26 @@ import random
 import re
 from collections import Counter
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 from bs4 import BeautifulSoup
+from django.test import Client
 from django.utils import timezone
 
 from academy.gradebook import consistency
 from academy.gradebook.models import GradebookEvent
+from academy.help_requests.models import HelpRequest
 from academy.invigilation.student_actions import ACTIONS
 from academy.lti import outbox
 from academy.lti.models import Identity, LineItem, Platform
-from academy.quiz_management import releases
+from academy.quiz_management import curving, releases
+from academy.quizzes.models import Outage
+from academy.quizzes.schedules.curves import Curve
 from tests.job_cases import work_off
 from tests.tiers import repeats, sample
 from tests.web.rooms import room_steps as steps
-from tests.web.rooms.standing_model import Exam, Paper, Student
+from tests.web.rooms.standing_model import Exam, Paper, Rules, Student
 
 STEPS_MIN, STEPS_MAX = 30, 200
 WEIGHTS = {"begin": 4, "submit": 3, "reopen": 3, "make_up": 2, "mark": 2, "release": 0.2}
@@ -42,13 +47,20 @@ class Days:
         conditions = {
             "begin admit unadmit": model.can_begin,
             "factor": model.can_begin and not (model.counting or model.rules[-1].is_make_up),
-            "submit end time": model.running,
+            "submit end time time_for_all give_back review": model.running,
+            "mark_answer excuse_answer reply": model.counting and not model.running,
+            "clear_answer": any(
+                p.second_mark is not None for p in model.counting[-1:] if p.ended_at
+            ),
+            "own_rules": not (model.running or model.rules[-1].is_make_up),
+            "usual_rules": model.rules[-1].attempts > 1 and not model.running,
+            "open": not self.exam.is_open,
             "reopen void": model.counting and not model.running,
             "go_back": latest and (model.running or latest[0]).earlier,
             "restore": model.excluded,
             "make_up": not model.running,
             "cancel_make_up": model.has_make_up,
-            "mark": True,
+            "mark curve": True,
             "lift": model.decision not in (None, "exempt"),
             "excuse": model.decision != "exempt",
             "unexcuse": model.decision == "exempt",
@@ -92,11 +104,12 @@ class Days:
     def find(self, paper):
         return self.user.attempts.get(number=paper.number)
 
-    def choose_lift(self):
+    def choose_lift(self, is_own_page=False):
         if self.model.decision is None or self.random.random() < 0.6:
             return ""
         self.model.decision = None
-        return steps.read_lift(self.staff, steps.locate(self.schedule, self.user))
+        url = steps.locate(self.schedule, self.user)
+        return steps.read_lift(self.staff, url.replace("live", "students") if is_own_page else url)
 
     def enter(self, code):
         assert steps.QUESTION in steps.enter(self.device, self.schedule, code)
@@ -122,6 +135,8 @@ class Days:
         paper, percent = self.model.running, self.random.choice([0, 50, 100])
         steps.answer(self.device, self.find(paper), percent)
         paper.is_exposed |= self.exam.has_leaked and percent != paper.percent
+        if paper.percent is None or (percent == 100) != (paper.percent == 100):
+            paper.second_mark = None  # it stays only with its answer
         paper.percent, paper.ended_at = percent, self.now
 
     def do_end(self):
@@ -132,6 +147,80 @@ class Days:
         self.act_on(self.model.running, "time", "extend", "extra-", minutes=1)
         if not self.model.running.earlier:
             self.add_rules()
+
+    def do_time_for_all(self):
+        url, fields = f"{steps.locate(self.schedule)}time/", {"minutes": 1, "reason": "Why."}
+        self.extend_all(url, url, fields)
+
+    def do_give_back(self):
+        Outage.objects.create(start=timezone.now(), end=timezone.now())
+        url = f"{self.base}quizzes/{self.schedule.pk}/late/"
+        fields = {"outage-to_return": 2, "outage-reason": "Why.", "done": 0}
+        self.extend_all(url, f"{url}give-back/", fields)
+
+    def extend_all(self, page, url, fields):
+        writing = [model for model in self.models.values() if model.running]
+        self.take_offer(self.staff.get(page), [m for m in writing if m.decision is not None])
+        assert self.staff.post(url, fields | {"seen_at": timezone.now()}).status_code == 302
+        for model in writing:
+            if not model.running.earlier:
+                model.rules.append(replace(model.rules[-1], since=self.now))
+
+    def take_offer(self, page, outranked):
+        assert steps.lift_offered(self.staff, page) == len(outranked)
+        for model in outranked:
+            model.decision = None
+
+    def do_review(self):
+        """The student changes device, and the first one still sends an answer."""
+        first, attempt = self.device, self.find(self.model.running)
+        self.device = self.devices[self.user] = Client()
+        self.device.force_login(self.user)
+        self.enter(steps.read_own_code(self.staff, self.schedule, self.user))
+        assert steps.save(first, attempt, f"word {self.now}") == 410
+        self.act("review", seen_at=timezone.now())
+
+    def do_reply(self):
+        paper = self.model.counting[-1]
+        self.device.post(f"/ask/?place=attempt:{self.find(paper).pk}:2", {"text": "Why?"})
+        asked, lift = HelpRequest.objects.get(closed_at=None), self.choose_lift()
+        self.act("reply", request=asked.pk, text="So.", audience="student", points=0.2, lift=lift)
+        paper.second_mark = 0.2
+
+    def do_mark_answer(self, do="mark", mark=1):
+        paper = self.model.counting[-1]
+        url = f"{self.base}quizzes/{self.schedule.pk}/attempts/{self.find(paper).pk}/mark/2/"
+        fields = {"do": do, "q2-points": 1, "q2-reason": "Why."}
+        assert self.staff.post(url, fields).status_code == 302
+        paper.second_mark = mark
+
+    def do_excuse_answer(self):
+        self.do_mark_answer("excuse", "excused")
+
+    def do_clear_answer(self):
+        self.do_mark_answer("clear", None)
+
+    def do_curve(self):
+        self.exam.curve = 5 - self.exam.curve
+        curve = Curve(added=Decimal(self.exam.curve))
+        curving.set_curve(self.schedule, curve, actor=None, reason="Why.")
+
+    def change_own_rules(self, rules, fields):
+        url = steps.locate(self.schedule, self.user).replace("live", "students")
+        assert self.staff.post(url, fields).status_code == 302
+        self.add_rules(rules)
+
+    def do_own_rules(self):
+        attempts = self.model.rules[-1].attempts + 1
+        fields = {"attempts_max": attempts, "reason": "Why.", "lift": self.choose_lift(True)}
+        self.change_own_rules(Rules(attempts=attempts), fields)
+
+    def do_usual_rules(self):
+        self.change_own_rules(Rules(), {"do": "back", "back-reason": "Why."})
+
+    def do_open(self):
+        steps.change_rules(self.schedule, closes_at=timezone.now() + 300 * steps.MINUTE)
+        self.exam.is_open = True
 
     def do_factor(self):
         self.act("factor", time_factor="1.1")
@@ -268,7 +357,7 @@ def test_every_page_agrees_with_the_model(sealed, ines, alice, bob, as_user, see
     connect_lms(sealed, [alice, bob])
     days = Days(seed, sealed, ines, {user: as_user(user) for user in (alice, bob)})
     wanted = {name.removeprefix("do_") for name in dir(days) if name.startswith("do_")}
-    assert ACTIONS.keys() - wanted == {"reply", "review"}  # which need a message or a second device
+    assert ACTIONS.keys() <= wanted
     logged = set()
     while days.now < STEPS_MIN or wanted - days.done.keys():
         assert days.now < STEPS_MAX, wanted - days.done.keys()
