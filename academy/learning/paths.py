@@ -161,11 +161,26 @@ class Path:
         return self.list_steps_of(self.route)
 
     def list_steps_of(self, route: Route) -> tuple[Step, ...]:
-        """Of a plan, without its optional steps."""
+        """Without the steps that are optional for this student."""
         plan = self.offered_plan
         if plan is None or route != plan.route:
-            return list_steps(route, self.course)
+            optional = self.list_new_steps(route)
+            return tuple(step for step in list_steps(route, self.course) if step not in optional)
         return tuple(step for _, step in plan.required.values())
+
+    def list_new_steps(self, route: Route) -> list[Step]:
+        """A student who has read a route's former pages stays finished. These are the pages and
+        quizzes that it has gained since, and each joins the student's steps once it is done.
+        """
+        if not (route.former_lines and self.user.is_authenticated):
+            return []
+        former = list_steps(replace(route, lines=route.former_lines), self.course)
+        pages = {(step.lesson, step.page): step for step in former if step.kind == "page"}
+        if not all(map(self.is_done, pages.values())):
+            return []
+        in_pages = (step for step in list_steps(route, self.course) if step.page)
+        gained = (step for step in in_pages if (step.lesson, step.page) not in pages)
+        return [step for step in gained if not self.is_done(step)]
 
     # --- what has been done ---
 

@@ -56,6 +56,10 @@ class Summary:
     lesson: Lesson | None = None
 
     @cached_property
+    def rows_new(self) -> list[tuple[Step, bool]]:
+        return [(step, False) for step in self.path.list_new_steps(self.route)]
+
+    @cached_property
     def rows(self) -> list[tuple[Step, bool]]:
         """Each step, and whether it is done."""
         return [(step, self.path.is_done(step)) for step in self.steps]

@@ -75,7 +75,7 @@ def list_uses(
 ) -> Iterator[tuple[str, str]]:
     """Pairs of a page's name, or a whole lesson's number, and the words for its user."""
     for route in list_following_routes(source):
-        for line in update_lines(route.lines, shapes):
+        for line in update_lines(route, shapes):
             if line.kind == "page":
                 yield line.name, f"the route {route.title}"
     for path in settings.LESSONS_PAGE_USES:

@@ -1,7 +1,8 @@
 """Keeps a route whole when its pages change, although the site cannot write to the route's file.
 
 A page that is cut from one on a route follows it there. The lesson stores these additions under
-the lines that the route had for it, so they lapse once somebody edits those lines.
+the lines that the route had for it, so they lapse once somebody edits those lines, unless the
+route keeps them as its former pages.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,20 +19,21 @@ from lessons.routes import files
 from lessons.routes.files import Route
 
 
-def update_lines(lines: Sequence[Line], shapes: Mapping[str, Shape]) -> Iterator[Line]:
+def update_lines(route: Route, shapes: Mapping[str, Shape]) -> Iterator[Line]:
     """The lines with the names that their pages have now, and with the additions."""
-    for line in lines:
+    for line in route.lines:
         if line.kind != "page":
             yield line
             continue
-        for name in follow_line(line, lines, shapes):
-            if name == line.name or Line("page", name) not in lines:
+        for name in follow_line(line, route, shapes):
+            if name == line.name or Line("page", name) not in route.lines:
                 yield Line("page", name)
 
 
-def follow_line(line: Line, lines: Sequence[Line], shapes: Mapping[str, Shape]) -> list[str]:
-    key = make_key(line, lines)
-    added = (name for shape in shapes.values() for name in shape.route_additions.get(key, ()))
+def follow_line(line: Line, route: Route, shapes: Mapping[str, Shape]) -> list[str]:
+    key, former_key = make_key(line, route.lines), make_key(line, route.former_lines)
+    stored = (shape.route_additions for shape in shapes.values())
+    added = (name for by_key in stored for name in by_key.get(key, by_key.get(former_key, ())))
     return [resolve_page(shapes, name) or name for name in (line.name, *added)]
 
 
@@ -53,7 +55,7 @@ def extend_routes(
     shapes = outlines.load_shapes() | {lesson.number: shape}
     for route in list_following_routes(new.source):
         for line in route.lines:
-            names = follow_line(line, route.lines, shapes) if line.kind == "page" else []
+            names = follow_line(line, route, shapes) if line.kind == "page" else []
             if parts.keys() & names:
                 groups = ([name, *(part.name for part in parts.get(name, ()))] for name in names)
                 pages = [name for group in groups for name in group]

@@ -29,6 +29,7 @@ class Route:
     # What the route takes from lessons that no line names: nothing, everything but their optional
     # pages, or everything. Unless it is "none", lessons come in the site's order.
     other_lessons: OtherLessons = "none"
+    former_lines: tuple[Line, ...] = ()  # the pages that it had before it was revised
 
 
 class RouteFile(msgspec.Struct, kw_only=True, forbid_unknown_fields=True):
@@ -36,6 +37,7 @@ class RouteFile(msgspec.Struct, kw_only=True, forbid_unknown_fields=True):
     summary: str
     other_lessons: OtherLessons = "none"
     steps: list[Annotated[dict[Kind, str], msgspec.Meta(min_length=1, max_length=1)]] | None = None
+    former_pages: tuple[str, ...] = ()
 
 
 def read_route(path: Path) -> Route:
@@ -48,6 +50,7 @@ def read_route(path: Path) -> Route:
         summary=written.summary,
         lines=tuple(Line(*pair) for step in written.steps or () for pair in step.items()),
         other_lessons=written.other_lessons,
+        former_lines=tuple(Line("page", name) for name in written.former_pages),
     )
 
 

@@ -82,7 +82,7 @@ def make_outline(lesson: Lesson, shape: Shape) -> Outline:
 def list_steps(route: Route, course: tuple[Outline, ...]) -> tuple[Step, ...]:
     """Each step once, in the order of the route. `course` is in the site's order."""
     shapes = {lesson.number: lesson.shape for lesson in course}
-    lines = list(update_lines(route.lines, shapes))
+    lines = list(update_lines(route, shapes))
     vacated = find_vacated_lessons(route.lines, shapes)
     steps = list(follow_lines(lines, course, vacated))
     if route.other_lessons != "none":

@@ -219,6 +219,29 @@ def test_the_end_says_what_was_shown_and_what_was_skipped(as_user, client, alice
     assert "Continue as a guest" in client.get(END).text
 
 
+def test_whoever_read_the_former_pages_stays_finished(as_user, alice, bob, lessons, monkeypatch):
+    former = make_route("", "page 9.1/c", "page 9.2/a").lines
+    route = make_route("essentials", "page 9.1/a", "page 9.2/a", "page 9.2/b", former_lines=former)
+    monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": route}, ()))
+    for user, lesson, section in (alice, 0, "c"), (alice, 1, "a"), (bob, 1, "a"):
+        tracking.record_reading(user, lessons[lesson], sections={section})
+    assert "1 of 4 steps done" in as_user(bob).get("/").text
+    assert next_on(as_user(alice), "/") == END
+    tracking.record_reading(alice, lessons[1], sections={"b"})
+    assert [step.name for step in Path(alice).steps] == ["9.2/a", "9.2/b"]
+    for address in "/", END:
+        offer = as_user(alice).get(address).text.partition("New in Essentials")[2]
+        assert re.findall('href="([^"]*)"', offer.partition("</section>")[0]) == FIRST[:2]
+
+
+def test_a_page_that_a_site_split_off_stays_on_the_revised_route(lessons):
+    former = make_route("", "page 9.2/a").lines
+    Lesson.objects.filter(number="9.2").update(route_additions={"9.2/a a": ["9.2/b"]})
+    route = make_route("essentials", "page 9.2/a", "page 9.2/c", former_lines=former)
+    steps = Path(AnonymousUser()).list_steps_of(route)
+    assert [step.name for step in steps] == ["9.2/a", "9.2/b", "9.2/c"]
+
+
 # --- choosing a route ---
 
 
