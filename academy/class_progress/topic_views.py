@@ -16,7 +16,7 @@ from academy.class_progress import topics
 from academy.class_progress.totals import GROUP_SIZE
 from academy.gradebook.views import find_class_for_staff
 from academy.lectures import presenting
-from academy.lectures.views import taught
+from academy.lectures.access import taught
 from academy.planning import terms
 from academy.planning.catalogue import load_course
 from academy.quizzes.schedules import policy

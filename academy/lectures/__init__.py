@@ -1,1 +1,1 @@
-"""Follow me: one of the staff presents a run, and the class sees the same moment."""
+"""Follow me: one of the staff presents a page or a run, and the class sees the same."""

@@ -30,6 +30,7 @@ class Cue(msgspec.Struct, tag="cue", tag_field="kind", frozen=True, kw_only=True
     playing: bool
     exact: bool = False  # the presenter steps from event to event
     window: Annotated[str, msgspec.Meta(max_length=32)] = ""  # which of the presenter's windows
+    task: Annotated[str, msgspec.Meta(max_length=1000)] = ""  # the step of the presenter's guide
     scenario: str = ""  # set by the server
     age_ms: int = 0  # set by the server
 

@@ -11,10 +11,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from academy.classes.access import STAFF
+from academy.classes.models import SchoolClass
 from academy.lectures import polls
+from academy.lectures.access import require_member, taught
 from academy.lectures.poll_forms import PollForm
-from academy.lectures.views import require_member, taught
+from academy.planning.class_reader import ClassReader
 from academy.question_bank import tryouts
+from academy.quizzes.inline.questions import load_readable
 from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.engine.errors import LabError
 from lessons.models import QuestionVersion
@@ -111,7 +114,7 @@ def describe_poll(request: HttpRequest, pk: int) -> dict[str, Any]:
     votes = polls.load_votes(poll) if poll else {}
     state = polls.describe_state(poll, len(votes), is_staff)
     context: dict[str, Any] = {"class": school_class, "may": may, "state": state}
-    if poll is None or not state or (version := find_open_version(poll)) is None:
+    if poll is None or not state or (version := find_open_version(poll, school_class)) is None:
         return context
     tryout, vote = tryouts.load_tryout(version, poll.dealt), votes.get(request.user.pk or 0)
     if vote or poll.stage == "revealed":
@@ -132,7 +135,10 @@ def describe_poll(request: HttpRequest, pk: int) -> dict[str, Any]:
     }
 
 
-def find_open_version(poll: polls.Poll) -> QuestionVersion | None:
-    """None if the question has come under embargo since it was drawn."""
-    versions = QuestionVersion.objects.filter(pk=poll.version_id).select_related("question")
-    return versions.exclude(question__uid__in=Viewer().find_hidden(Use.PUBLIC)).first()
+def find_open_version(poll: polls.Poll, school_class: SchoolClass) -> QuestionVersion | None:
+    """None if the question has come under embargo since it was drawn, or its page has closed."""
+    versions = QuestionVersion.objects.filter(pk=poll.version_id).select_related("question__lesson")
+    version = versions.exclude(question__uid__in=Viewer().find_hidden(Use.PUBLIC)).first()
+    if version and version.question.lesson and version.question.lesson.is_held:
+        return version if load_readable(ClassReader(school_class), [version.question.uid]) else None
+    return version

@@ -5,6 +5,7 @@ reads or writes them can raise RedisError.
 """
 
 import secrets
+import uuid
 from collections import Counter
 from dataclasses import dataclass
 from typing import Any, Literal
@@ -49,6 +50,10 @@ def name_key(class_id: int) -> str:
     return f"lecture:{class_id}:poll"
 
 
+def name_parked_key(class_id: int) -> str:
+    return f"lecture:{class_id}:parked"
+
+
 def decode_poll(stored: Any) -> Poll | None:
     return msgspec.json.decode(stored, type=Poll) if stored else None
 
@@ -67,16 +72,42 @@ def store_poll(class_id: int, poll: Poll) -> None:
     stream.connection().set(name_key(class_id), msgspec.json.encode(poll), ex=KEEP_SECONDS)
 
 
-def begin_poll(class_id: int, version: QuestionVersion) -> None:
+def deal_poll(version: QuestionVersion, stage: Stage) -> Poll:
     """Deals one practice variant for everybody, so they can discuss it. Raises LabError."""
     dealt = dealing.deal(version, selection.generate_seed(), dealing.Purpose.PRACTICE)
+    return Poll(id=secrets.token_hex(8), version_id=version.pk, dealt=dealt, stage=stage)
+
+
+def begin_poll(class_id: int, version: QuestionVersion) -> None:
+    poll = deal_poll(version, "preview")
     close_poll(class_id)
-    store_poll(class_id, Poll(id=secrets.token_hex(8), version_id=version.pk, dealt=dealt))
+    store_poll(class_id, poll)
 
 
 def close_poll(class_id: int) -> None:
     if poll := load_poll(class_id):
         stream.connection().delete(name_key(class_id), poll.votes_key)
+
+
+def park_poll(class_id: int, lecture_id: uuid.UUID) -> None:
+    """Takes the poll off the screens, and keeps it with its votes for a return to its slide."""
+    poll: Any = stream.connection().get(name_key(class_id))
+    pipe = stream.connection().pipeline()
+    pipe.hset(name_parked_key(class_id), lecture_id.hex, poll or "")
+    pipe.expire(name_parked_key(class_id), KEEP_SECONDS)
+    pipe.delete(name_key(class_id))
+    pipe.execute()
+
+
+def load_parked(class_id: int, lecture_id: uuid.UUID) -> Poll | None:
+    return decode_poll(stream.connection().hget(name_parked_key(class_id), lecture_id.hex))
+
+
+def close_all(class_id: int) -> None:
+    close_poll(class_id)
+    parked: Any = stream.connection().hvals(name_parked_key(class_id))
+    votes = (poll.votes_key for poll in map(decode_poll, parked) if poll)
+    stream.connection().delete(name_parked_key(class_id), *votes)
 
 
 def cast_vote(poll: Poll, user_id: int, vote: Vote) -> None:

@@ -7,33 +7,37 @@ presenter's runs that have the lecture's place, and no others.
 from __future__ import annotations
 
 import uuid
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
 from django.db import transaction
 from django.db.models import F, QuerySet
 from django.db.models.functions import Coalesce
+from redis.exceptions import RedisError
 
 from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
-from academy.lectures import cues
+from academy.lectures import cues, polls
 from academy.lectures.models import PLACE, Lecture
 from academy.oncall import shifts
 from academy.quizzes.attempts import challenges
 from labs import runs
 from labs.models import Run
-from labs.runs import copies
+from labs.runs import copies, recordings
 from labs.runs.rights import why_embargoed
 from lessons.content.blocks import LabBlock
 from lessons.content.lab_references import values_of
 
+Choice = Run | tuple[str, str] | LabBlock | str
+
 
 def ongoing() -> QuerySet[Lecture]:
     """A lecture is over when its class is archived, or its presenter is no longer staff."""
-    lectures = Lecture.objects.alias(presenter=Coalesce("run__owner", "shift__user"))
+    lectures = Lecture.objects.alias(speaker=Coalesce("presenter", "run__owner", "shift__user"))
     return lectures.select_related("run").filter(
         school_class__archived_at=None,
-        school_class__memberships__user=F("presenter"),
+        school_class__memberships__user=F("speaker"),
         school_class__memberships__role__in=access.STAFF,
         school_class__memberships__agreed_at__isnull=False,
     )
@@ -54,13 +58,11 @@ def roles_in(class_id: int, **only: Any) -> dict[int, str]:
 
 
 @transaction.atomic
-def begin(
-    user: Any, school_class: SchoolClass, what: Run | tuple[str, str] | LabBlock | str
-) -> Lecture:
+def begin(user: Any, school_class: SchoolClass, what: Choice) -> Lecture:
     """Present a copy of a run, a lab's scenario, a lesson's figure or the incident with this
     slug, in place of what the class was shown. Raises Refused.
     """
-    end(SchoolClass.objects.select_for_update(no_key=True).get(pk=school_class.pk))
+    lock_class(school_class)
     lecture = Lecture(school_class=school_class)
     if isinstance(what, Run):
         if why := why_embargoed(what):
@@ -71,20 +73,43 @@ def begin(
     elif isinstance(what, str):
         lecture.shift = shifts.start(user, what)
     elif isinstance(what, LabBlock):
-        info = runs.lab(what.lab).info()
-        scenario, parameters = what.scenario, values_of(what.parameters, info)
-        if what.view:
-            figure = what.view.of(info)
-            scenario, parameters = figure["scenario"], {**figure["parameters"], **parameters}
-            lecture.figure = figure | {"parameters": parameters}
-        lecture.run = runs.create(user, what.lab, scenario, parameters, place=lecture.place)
+        attach_run(user, lecture, what)
     else:
         lecture.run = runs.create(user, *what, place=lecture.place)
+    end(school_class)
     lecture.save()
     return lecture
 
 
+def lock_class(school_class: SchoolClass) -> None:
+    SchoolClass.objects.select_for_update(no_key=True).get(pk=school_class.pk)
+
+
+def attach_run(user: Any, lecture: Lecture, block: LabBlock) -> None:
+    """Gives the lecture the block's figure, and a new run unless its place has one already."""
+    info = runs.lab(block.lab).info()
+    scenario, parameters = block.scenario, values_of(block.parameters, info)
+    if block.view:
+        figure = block.view.of(info)
+        scenario, parameters = figure["scenario"], {**figure["parameters"], **parameters}
+        lecture.figure = figure | {"parameters": parameters}
+    clusters = Run.objects.filter(pk__in=recordings.unfinished().values("pk"), lab=block.lab)
+    lecture.run = (
+        runs.latest(user, lecture.place, block.lab)
+        or clusters.filter(owner=user, place=lecture.place).first()
+        or runs.create(user, block.lab, scenario, parameters, place=lecture.place)
+    )
+
+
 def end(school_class: SchoolClass) -> None:
+    """The questions of slides end with their lecture, while a drawn one stays open."""
+    if Lecture.objects.filter(school_class=school_class).exclude(slide="").exists():
+        with suppress(RedisError):  # they expire anyway
+            polls.close_all(school_class.pk)
+    remove_lecture(school_class)
+
+
+def remove_lecture(school_class: SchoolClass) -> None:
     Lecture.objects.filter(school_class=school_class).delete()
     transaction.on_commit(lambda: cues.clear(school_class.pk))
 

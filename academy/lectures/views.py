@@ -6,22 +6,22 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from academy.classes.access import Access
-from academy.classes.models import SchoolClass
-from academy.classes.views import seen
-from academy.lectures import presenting
+from academy.lectures import decks, presenting
+from academy.lectures.access import require_member, taught
 from academy.lectures.forms import PresentForm
 from academy.lectures.poll_forms import PollForm
+from academy.lectures.slide_views import describe_slide
 from academy.oncall.pages import render_night
 from academy.site.refusals import Refused
 from labs import runs
 from labs.pages.player import player_context
+from labs.runs import known_labs
+from lessons.authoring import figure_gallery
 
 
 @login_required
@@ -33,17 +33,22 @@ def lecture(request: HttpRequest, pk: int) -> HttpResponse:
     if found is not None and (shift := found.shift):
         return redirect(shift) if shift.user == request.user else render_night(request, shift)
     page: dict[str, Any] = {"class": school_class, "may": may, "lecture": found}
-    if may.runs:
-        page |= {"form": PresentForm(request.user), "poll_form": PollForm()}
     if found is not None and (run := found.run):
         page |= player_context(
             request.user, run.lab, run.scenario, place=found.place, run=run, figure=found.figure
         )
+        page["hosts_url"] = ""  # a lecture runs in the simulator
+    if found is not None:
+        presenter = found.run.owner if found.run else found.presenter
         page |= {
-            "hosts_url": "",  # a lecture runs in the simulator
-            "presents": run.owner_id == request.user.pk,
-            "presenter": school_class.name_of(run.owner),
+            "presents": presenter == request.user,
+            "presenter": school_class.name_of(presenter),
         }
+        if found.slide:
+            page |= describe_slide(request, found)
+            return render(request, "lectures/slides/page.html", page)
+    if may.runs:
+        page |= {"form": PresentForm(request.user), "poll_form": PollForm()}
     return render(request, "lectures/lecture.html", page)
 
 
@@ -67,19 +72,28 @@ def begin(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def end(request: HttpRequest, pk: int) -> HttpResponse:
-    presenting.end(taught(request, pk))
-    return redirect("lectures:lecture", pk)
+    """After slides, it leads back to their page."""
+    school_class, ended = taught(request, pk), presenting.lecture_of(pk)
+    presenting.end(school_class)
+    deck = decks.load_deck(school_class, ended.page) if ended else None
+    return redirect(deck.url) if deck else redirect("lectures:lecture", pk)
 
 
-def require_member(request: HttpRequest, pk: int) -> tuple[SchoolClass, Access]:
-    school_class, may = seen(request, pk)
-    if not may.role:
-        raise PermissionDenied("Only the members of a class attend its lectures.")
-    return school_class, may
+@login_required
+@require_GET
+def show_gallery(request: HttpRequest, pk: int) -> HttpResponse:
+    """A lab without figures is listed too, because it can be presented whole."""
+    school_class = taught(request, pk)
+    groups = {group["lab"]["slug"]: group for group in figure_gallery.list_groups()}
+    for lab in known_labs.listed():
+        groups.setdefault(lab.slug, {"lab": lab})
+    page = {"class": school_class, "groups": groups.values()}
+    return render(request, "lectures/gallery.html", page)
 
 
-def taught(request: HttpRequest, pk: int) -> SchoolClass:
-    school_class, may = seen(request, pk)
-    if not may.runs:
-        raise PermissionDenied("Only the staff of a class that is not archived can present to it.")
-    return school_class
+@login_required
+@require_GET
+def show_thumbnail(request: HttpRequest, pk: int, slug: str, figure: str) -> HttpResponse:
+    """The editor's address would refuse a teaching assistant."""
+    taught(request, pk)
+    return figure_gallery.render_thumbnail(request, slug, figure)

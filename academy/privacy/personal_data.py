@@ -73,6 +73,7 @@ OF_ACCOUNTS = (
         "a class belongs to all who are in it",
     ),
     Line("exercises.Achievement", "user", "achievements", DELETED),
+    Line("lectures.Lecture", "presenter", "", DELETED, "not exported: the slide on show now"),
     Line("exercises.StoredModule", "user", "modules", KEPT, "one that was handed in is an answer"),
     Line("exercises.Token", "user", "tokens", DELETED),
     Line("exercises.Submission", "user", "submissions", DELETED, "a mark keeps its own verdict"),

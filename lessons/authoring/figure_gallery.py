@@ -1,4 +1,4 @@
-"""The gallery from which an author inserts a figure.
+"""The gallery from which an author inserts a figure, and a lecturer presents one.
 
 No image is stored. Each card fetches the figure's own player when it comes into sight, and stops
 it within its poster, so a new or changed figure has its picture at once.
@@ -33,6 +33,10 @@ def list_groups() -> list[dict[str, Any]]:
 @require_safe
 def show_thumbnail(request: HttpRequest, slug: str, figure: str) -> HttpResponse:
     rights.require_writer(request)
+    return render_thumbnail(request, slug, figure)
+
+
+def render_thumbnail(request: HttpRequest, slug: str, figure: str) -> HttpResponse:
     try:
         shown = figure_of(runs.lab(slug).info(), figure)
         context = player_context(request.user, slug, place=f"gallery#{slug}-{figure}", figure=shown)

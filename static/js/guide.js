@@ -26,6 +26,7 @@ function connect(lab, elements) {
   lab.viewer.on("restart", () => active()?.restarted());
   lab.viewer.on("present", () => active()?.stopReplay());
   lab.viewer.on("drawn", (moment) => active()?.look(moment));
+  lab.addEventListener("leaving", () => active()?.leave()); // a lecture takes its slide away
   strip.show(active());
   lab.classList.toggle("without-console", !guides.some((guide) => guide.mayNeedConsole));
   // A loop would take back orders and events just before a step speaks of them.

@@ -255,9 +255,8 @@ def see_who_is_behind(site, instructor, student, laggard):
 def give_a_lecture(instructor, student, photograph):
     instructor.open_the_class()
     instructor.choose("Start a lecture")
-    instructor.labels.add("Run or scenario")
-    instructor.page.get_by_label("Run or scenario").select_option("raft/leader-crash")
-    instructor.choose("Present")
+    instructor.choose("Choose a figure")
+    instructor.page.get_by_role("button", name="Present The race to lead").click()
     until(instructor.page, "p.playback.here")
     student.open_the_class()
     student.choose("Join the lecture")

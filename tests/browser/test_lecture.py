@@ -3,8 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from lessons.publishing import revisions
 from tests.lab_page import log_in, player, scrub, until
-from tests.lecture_hall import lecture_with_people
+from tests.lecture_hall import LESSON, lecture_with_people
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWER_MS = 20_000
@@ -87,3 +88,39 @@ def test_the_class_answers_a_drawn_question(live_site, page, new_context):
     expect(student.get_by_text("Your answer is")).to_be_visible(timeout=ANSWER_MS)
     presenter.get_by_role("button", name="Close the question").click()
     expect(student.locator(".lecture-poll")).to_have_count(0, timeout=ANSWER_MS)
+
+
+def test_a_clicker_takes_the_class_through_a_page(live_site, page, new_context):
+    revisions.take_file(LESSON)
+    lecture, ines, alice, _ = lecture_with_people()
+    presenter, student, errors = page, new_context().new_page(), []
+    for window, user in ((presenter, ines), (student, alice)):
+        window.on("pageerror", lambda error: errors.append(str(error)))
+        log_in(window, live_site, user)
+    presenter.goto(f"{live_site}/lessons/9.1/page/elections/")
+    presenter.get_by_role("button", name="Teach").click()
+    presenter.get_by_role("button", name="Present").click()
+    expect(presenter.get_by_text("You are presenting.")).to_be_visible(timeout=ANSWER_MS)
+    presenter.keyboard.press("ArrowRight")
+    student.goto(f"{live_site}/classes/{lecture.school_class_id}/lecture/")
+    expect(student.get_by_role("figure")).to_contain_text("Majorities overlap", timeout=ANSWER_MS)
+
+    presenter.keyboard.press("PageDown")
+    until(presenter, "p.playback.here && p.clock.playing")
+    expect(presenter.locator(".guide-strip")).to_contain_text("Who leads after a crash?")
+    presenter.locator(".figure-pause").click()
+    scrub(presenter, 2)
+    sees_the_same(student, presenter)
+    expect(student.locator(".figure-task")).to_contain_text("• Another server")
+
+    presenter.keyboard.press("ArrowRight")
+    student.locator("[name=q1-value]").fill("1")
+    student.get_by_role("button", name="Send my answer").click()
+    expect(presenter.get_by_text("1 student has answered.")).to_be_visible(timeout=ANSWER_MS)
+    presenter.keyboard.press("PageDown")
+    expect(student.get_by_text("Your answer is")).to_be_visible(timeout=ANSWER_MS)
+
+    presenter.keyboard.press("PageUp")
+    until(student, "p.playback.here && p.viewer.now.t_us === 2e6")
+    assert presenter.evaluate("Boolean(document.fullscreenElement)")
+    assert errors == []

@@ -33,6 +33,7 @@ def site_reach(request: HttpRequest, code: str = "") -> dict[str, Any]:
     }
 
 
+@register.filter("qr_code")
 @lru_cache(maxsize=64)
 def draw_qr_code(url: str) -> str:
     """Returns a data URL. The library loads Pillow, which most processes never need."""

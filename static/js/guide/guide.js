@@ -62,8 +62,12 @@ export class Guide {
     const canBegin = () => this.waitsForReader && (hasRun || (this.fitsRun && !lab.real));
     if (this.phase === "watch" && !canBegin()) this.phase = "ready";
     if (hasRun) this.resume(this.storage.read());
-    addEventListener("pagehide", () => (this.hasBegun || this.hasActed) && this.remember());
+    addEventListener("pagehide", () => this.leave());
     this.show();
+  }
+
+  leave() {
+    if (this.element.isConnected && (this.hasBegun || this.hasActed)) this.remember();
   }
 
   remember() {

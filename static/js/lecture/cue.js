@@ -22,7 +22,7 @@ export function momentOf(cue, now_ms) {
 /** Shows the cue's run, standing at the cue's moment. */
 export function goTo({ session, clock, viewer, runs, transport }, cue) {
   const t_us = momentOf(cue, performance.now());
-  viewer.emit("restart");
+  if (session.run) viewer.emit("restart");
   clock.pause();
   if (cue.window) clock.speed = cue.speed;
   if (session.run === cue.run) return transport.jump(t_us);

@@ -1,5 +1,6 @@
 // A student's side: keeps the player at the presenter's moment, until the student moves the
 // playhead or acts. The player calls `steer` and `supplies` in each frame.
+import { setText } from "../../player/dom.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
 import { goTo, isSilent, momentOf } from "./cue.js";
 
@@ -11,7 +12,7 @@ export class Follower {
   constructor(player, connection, cue, presenter) {
     const { session, clock, playback, viewer, runs, transport, commands } = player;
     Object.assign(this, { session, clock, playback, viewer, runs, transport, commands });
-    Object.assign(this, { connection, cue, presenter });
+    Object.assign(this, { player, connection, cue, presenter });
     this.storage = new TabStorage(`attending ${cue.lecture}`);
     this.following = false;
     this.reported = { mode: null, t_us: 0, at_ms: 0 };
@@ -32,6 +33,11 @@ export class Follower {
     this.following = false;
     this.storage.write({ left: true });
     this.viewer.invalidate();
+  }
+
+  /** If the lecture returns to this slide, the student follows again. */
+  close() {
+    this.storage.forget();
   }
 
   hear(cue) {
@@ -86,6 +92,15 @@ export class Follower {
     const mode = document.hidden ? "away" : this.mode;
     const at_s = this.following || document.hidden ? 0 : Math.floor(this.clock.t_us / 1e6);
     return { kind: "position", mode, t_us: at_s * 1e6 };
+  }
+
+  /** A follower reads the step of the presenter's guide, and anybody else the figure's task. */
+  showTask() {
+    const { player, following, cue } = this;
+    const element = player.querySelector(".figure-task:not(.challenge-task)");
+    if (!element) return;
+    this.ownTask ??= element.textContent;
+    setText(element, (following && cue.task) || this.ownTask);
   }
 
   report(now_ms) {

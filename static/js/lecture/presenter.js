@@ -2,16 +2,39 @@
 import { dated, goTo, momentOf, REPEAT_MS } from "./cue.js";
 
 const DRIFT_MS_MAX = 120;
+const TASK_LENGTH_MAX = 1000;
+const COMPARED = ["run", "speed", "playing", "exact", "task"];
 
 export class Presenter {
-  constructor({ session, clock, viewer, runs, transport, frames }, connection, cue) {
+  constructor(player, connection, cue, leads) {
+    const { session, clock, viewer, runs, transport, frames } = player;
     Object.assign(this, { session, clock, viewer, runs, transport, frames, connection, cue });
+    this.player = player;
     this.window = Math.random().toString(36).slice(2);
+    if (leads && player.figure && !cue.window) this.openFigure(player);
+    else this.takeOver();
+    this.leads = leads;
+  }
+
+  /** A figure begins as it does in a lesson, or stands where the presenter left its slide. */
+  openFigure({ figure, lab }) {
+    const { runs, cue } = this;
+    const left = runs.storage.read();
+    const isReturn = left.run === cue.run;
+    const waits = runs.isPosterHeld || figure.challenge;
+    this.cue = { ...cue, t_us: isReturn ? left.t_us : waits ? 0 : runs.opensAt };
     this.takeOver();
-    addEventListener("pagehide", () => {
-      clock.pause();
-      this.report(performance.now());
-    });
+    const plays = isReturn ? left.playing : !waits;
+    if (plays && !lab.real && !this.viewer.reduced) this.transport.play();
+  }
+
+  pause() {
+    this.clock.pause();
+    this.report(performance.now());
+  }
+
+  close() {
+    this.runs.remember();
   }
 
   takeOver() {
@@ -41,14 +64,25 @@ export class Presenter {
       speed: clock.speed,
       exact: clock.exact,
       playing,
+      task: this.readGuide(),
     };
     if (this.isNews(cue, now_ms) && this.connection.send(cue)) this.sent = dated(cue);
+  }
+
+  /** The guide's step with its choices, which students read in place of the figure's task. */
+  readGuide() {
+    const strip = this.player.querySelector(".guide-strip:not([hidden])");
+    if (!strip) return "";
+    const choices = strip.querySelectorAll("[data-phase=predict] .strip-buttons button");
+    const words = strip.querySelector(".strip-words").textContent.replace(/\s+/g, " ").trim();
+    const task = [words, ...[...choices].map((choice) => choice.textContent.trim())].join("\n• ");
+    return [...task].slice(0, TASK_LENGTH_MAX).join("");
   }
 
   isNews(cue, now_ms) {
     const { sent } = this;
     if (!sent || now_ms - sent.at_ms > REPEAT_MS) return true;
-    if (["run", "speed", "playing", "exact"].some((name) => cue[name] !== sent[name])) return true;
+    if (COMPARED.some((name) => cue[name] !== sent[name])) return true;
     const allowed_us = cue.playing ? DRIFT_MS_MAX * 1000 * cue.speed : 0;
     return Math.abs(cue.t_us - momentOf(sent, now_ms)) > allowed_us;
   }

@@ -79,3 +79,18 @@ def test_the_run_closes_with_the_lecture(school, lecture, alice, bob, change):
     assert not rights(bob, lecture.run).view
     change(school)
     assert not rights(alice, lecture.run).view
+
+
+def test_the_gallery_replaces_the_scenarios_which_can_still_be_posted(school, instructor, as_user):
+    ines, path = as_user(instructor), f"/classes/{school.pk}/lecture/"
+    assert "raft/" not in ines.get(path).text
+    gallery = ines.get(f"{path}gallery/").text
+    assert 'value="raft#islands"' in gallery and 'value="raft/"' in gallery
+
+    def present(what):
+        ines.post(f"{path}begin/", {"what": what})
+        return Lecture.objects.get()
+
+    assert present("raft#islands").figure["name"] == "islands"
+    assert present("raft/leader-crash").run.scenario == "leader-crash"
+    assert present("raft/").run.scenario == runs.lab("raft").free_play.scenario

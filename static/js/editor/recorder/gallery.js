@@ -1,10 +1,12 @@
 // The gallery of figures: its search, its pictures, and the click that inserts one. The lesson
-// editor shows it in a frame, and gives that frame a `host` (../lab_tools.js).
+// editor shows it in a frame, and gives that frame a `host` (../lab_tools.js). On a lecture's page,
+// a card submits a form instead.
 
 const LOADING_MAX = 3;
 const TIMEOUT_MS = 60_000;
 const search = document.querySelector(".gallery-head input");
 const status = document.querySelector(".gallery-head [role=status]");
+const invitation = status.textContent;
 const cards = [...document.querySelectorAll(".gallery-card")];
 const waiting = new Set(); // the boxes in sight that have no picture yet
 let loading = 0;
@@ -16,10 +18,10 @@ function filterCards() {
     card.hidden = !words.every((word) => text.includes(word));
   }
   for (const section of document.querySelectorAll(".gallery > section"))
-    section.hidden = !section.querySelector(".gallery-card:not([hidden])");
+    section.hidden = words.length > 0 && !section.querySelector(".gallery-card:not([hidden])");
   const count = cards.filter((card) => !card.hidden).length;
   status.textContent = count
-    ? `${count} figure${count === 1 ? "" : "s"} found. Choose a picture to insert it.`
+    ? `${count} figure${count === 1 ? "" : "s"} found. ${invitation}`
     : "No figure has these words. Try fewer or shorter ones.";
   scrollTo(0, 0);
 }
@@ -71,11 +73,11 @@ const sight = new IntersectionObserver((entries) => {
 
 for (const card of cards) {
   const insert = card.querySelector(".gallery-insert");
-  insert.onclick = () => frameElement.host.insertFigure(card.dataset);
+  insert.onclick = () => frameElement?.host.insertFigure(card.dataset);
   insert.disabled = false;
   sight.observe(card.querySelector(".gallery-picture"));
 }
-addEventListener("keydown", ({ key }) => key === "Escape" && frameElement.host.close());
+addEventListener("keydown", ({ key }) => key === "Escape" && frameElement?.host.close());
 search.oninput = filterCards;
 if (search.value) filterCards();
 search.focus();

@@ -1,0 +1,103 @@
+"""Takes a class through the slides of a page.
+
+Each slide is a lecture of its own, so students follow a step as they follow any new lecture. Its id
+is derived from the presentation and the slide, so going back finds the same run and the same votes.
+"""
+
+import uuid
+from contextlib import suppress
+from typing import Any
+
+from django.db import transaction
+
+from academy.classes.models import SchoolClass
+from academy.lectures import decks, polls, presenting
+from academy.lectures.decks import Deck, Slide
+from academy.lectures.models import Lecture
+from labs import runs
+from labs.engine.errors import LabError
+from lessons.content.blocks import LabBlock
+from lessons.item_bank import dealing, selection
+
+
+def begin_deck(user: Any, school_class: SchoolClass, deck: Deck) -> None:
+    """Shows its title in place of what the class was shown."""
+    lecture = build_lecture(user, school_class, uuid.uuid4(), deck, decks.TITLE)
+    with transaction.atomic():
+        presenting.lock_class(school_class)
+        presenting.end(school_class)
+        polls.close_poll(school_class.pk)
+        lecture.save()
+    prepare_questions(deck)
+
+
+def prepare_questions(deck: Deck) -> None:
+    dealing.prepare(version for slide in deck.slides for version in slide.pool)
+
+
+def build_lecture(
+    user: Any, school_class: SchoolClass, presentation: uuid.UUID, deck: Deck, slide: Slide
+) -> Lecture:
+    return Lecture(
+        id=uuid.uuid5(presentation, f"{deck.name}#{slide.key}"),
+        school_class=school_class,
+        presenter=user,
+        presentation=presentation,
+        page=deck.name,
+        slide=slide.key,
+    )
+
+
+def take_step(lecture: Lecture, to: str) -> None:
+    """`to` is "next", "previous", a slide's key, or "again" for a new variant of the question."""
+    deck = decks.load_deck(lecture.school_class, lecture.page)
+    if deck is None:
+        return
+    current = deck.find_slide(lecture.slide) or decks.TITLE
+    if to == "again":
+        if poll := deal_poll(current):
+            polls.close_poll(lecture.school_class_id)
+            polls.store_poll(lecture.school_class_id, poll)
+    elif offset := {"next": 1, "previous": -1}.get(to):
+        index = deck.slides.index(current) + offset
+        if 0 <= index < len(deck.slides):
+            show_slide(lecture, deck, deck.slides[index])
+        elif neighbour := decks.load_neighbour(deck, offset):
+            show_slide(lecture, neighbour, decks.TITLE if offset > 0 else decks.END)
+            prepare_questions(neighbour)
+    elif (slide := deck.find_slide(to)) and to != lecture.slide:
+        show_slide(lecture, deck, slide)
+
+
+def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
+    """Does nothing if the `last` slide has been replaced meanwhile."""
+    assert last.presentation is not None
+    school_class = last.school_class
+    lecture = build_lecture(last.presenter, school_class, last.presentation, deck, slide)
+    # Dealing can wait for a worker, so it comes before the lock.
+    poll = polls.load_parked(school_class.pk, lecture.pk) or deal_poll(slide)
+    with transaction.atomic():
+        presenting.lock_class(school_class)
+        if not Lecture.objects.filter(pk=last.pk).exists():
+            return
+        presenting.remove_lecture(school_class)
+        if isinstance(slide.part, LabBlock):
+            # Without a run, the slide shows the figure as the lesson does.
+            with suppress(runs.RunRequestRefused, LabError, LookupError):
+                presenting.attach_run(last.presenter, lecture, slide.part)
+        lecture.save()
+        polls.park_poll(school_class.pk, last.pk)
+        if poll:
+            polls.store_poll(school_class.pk, poll)
+
+
+def deal_poll(slide: Slide) -> polls.Poll | None:
+    """None if the slide asks nothing, or if the run of its prediction is not ready."""
+    versions = {version.question.uid: version for version in slide.pool}
+    if not versions:
+        return None
+    uid = selection.shuffle_ids(versions, selection.generate_seed(), "slide")[0]
+    try:
+        return polls.deal_poll(versions[uid], "open")
+    except LabError:
+        return None

@@ -1,0 +1,155 @@
+"""Ines presents a page as slides, and Alice follows."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from academy.classes import members
+from academy.classes.models import JoinMethod, Role
+from academy.lectures import polls
+from academy.lectures.models import Lecture
+from academy.planning import editing
+from academy.planning.models import Plan
+from academy.quizzes.models import QuizSchedule
+from labs.runs.rights import rights
+from lessons.item_bank import dealing
+from lessons.models import Audience, Lesson, Question
+from lessons.publishing import revisions
+from tests.lecture_hall import LESSON
+from tests.web.question_bank.test_bank_pages import set_exam
+
+FIGURE, QUESTION = "lab-first:1", "quiz-asked-1:1"
+
+
+class Hall:
+    def __init__(self, school, ines, alice):
+        self.school, self.ines, self.alice = school, ines, alice
+        self.path = f"/classes/{school.pk}/lecture/"
+
+    @property
+    def poll(self):
+        return polls.load_poll(self.school.pk)
+
+    def present(self, page="9.1/elections"):
+        return self.ines.post(f"{self.path}page/", {"page": page}, follow=True)
+
+    def step(self, to):
+        self.ines.post(f"{self.path}step/", {"lecture": Lecture.objects.get().pk, "to": to})
+        return Lecture.objects.get()
+
+    def watch(self):
+        return self.alice.get(self.path).text
+
+    def plan(self, *pages, days=0):
+        term = editing.start(self.school, None, timezone.now().date() + timedelta(days), 1)
+        editing.add(self.school, term.weeks[0].pk, [f"page:9.1/{page}" for page in pages])
+
+
+@pytest.fixture
+def hall(taught, alice, instructor, as_user):
+    revisions.take_file(LESSON)
+    hall = Hall(taught(alice), as_user(instructor), as_user(alice))
+    yield hall
+    polls.close_all(hall.school.pk)
+
+
+def test_a_student_who_comes_at_any_slide_sees_only_that_slide(hall):
+    hall.present()
+    assert "Join the lecture" in hall.alice.get("/classes/").text
+    marks = ["Majorities overlap", "<lab-run", "round trip", "Diagram as text", "Read the page"]
+    for mark in marks:
+        hall.step("next")
+        page = hall.watch()
+        assert [other for other in marks if other in page] == [mark]
+        assert "And back." not in page and "Who leads" not in page
+    assert hall.ines.post(f"{hall.path}end/").url == "/lessons/9.1/page/elections/"
+
+
+def test_going_back_finds_the_same_run_and_votes_until_the_lecture_ends(hall, alice):
+    hall.present()
+    run = hall.step(FIGURE).run
+    assert rights(alice, run).view
+    hall.step("next")
+    assert not rights(alice, run).view
+    poll = hall.poll
+    hall.alice.post(f"{hall.path}poll/vote/", {"poll": poll.id, "q1-value": 1})
+    assert (hall.step("previous").run, hall.poll) == (run, None)
+    hall.step("next")
+    assert "Sent." in hall.watch()
+    hall.step("next")
+    hall.ines.post(f"{hall.path}end/")
+    assert polls.load_votes(poll) == {}
+
+
+def test_asking_again_deals_other_practice_variants(hall):
+    hall.present()
+    hall.step(QUESTION)
+    variants = set()
+    for _ in range(8):
+        hall.step("again")
+        variants.add(dealing.get_variant_id(hall.poll.dealt))
+    question = Question.objects.get(uid="q-trip")
+    assert len(variants) > 1
+    assert {dealing.find_purpose(question, id) for id in variants} == {dealing.Purpose.PRACTICE}
+
+
+def test_an_exam_takes_its_question_off_the_projector_too(hall):
+    hall.present()
+    hall.step(QUESTION)
+    set_exam(Question.objects.get(uid="q-trip"), hall.school)
+    QuizSchedule.objects.update(hides_variants=True)
+    assert "round trip" not in hall.watch() + hall.ines.get(hall.path).text
+    hall.step(FIGURE)
+    assert hall.step("next").slide == "diagram:1"
+
+
+def test_a_classs_own_page_is_presented_only_to_it_and_only_while_it_is_open(hall, taught):
+    hall.plan("elections", days=7)
+    Lesson.objects.update(audience=Audience.DATED)
+    assert "not open to Systems" in hall.present().text
+    Plan.objects.update(first_day=timezone.now().date() - timedelta(1))
+    assert "not open to Other" in Hall(taught(name="Other"), hall.ines, None).present().text
+    assert not Lecture.objects.exists()
+    hall.present()
+    hall.step(QUESTION)
+    vote = {"poll": hall.poll.id, "q1-value": 1}
+    assert "Sent." in hall.alice.post(f"{hall.path}poll/vote/", vote).text
+    Plan.objects.update(first_day=timezone.now().date() + timedelta(7))
+    assert "no longer open" in hall.watch()
+    assert "round trip" not in hall.alice.get(f"{hall.path}poll/").text
+
+
+def test_the_slides_go_on_with_the_next_page_of_the_plan(hall):
+    hall.plan("elections", "real")
+    hall.present("9.1")
+    assert hall.step("previous").slide == "title"
+    hall.step("end")
+    assert hall.step("next").page == "9.1/real"
+    assert hall.step("next").run is None, "no worker offers a cluster"
+    assert "each screen plays this figure by itself" in hall.watch()
+    hall.step("title")
+    assert hall.step("previous").page == "9.1/elections"
+
+
+def test_staff_present_and_only_the_presenter_steps(hall, bob, person, as_user, client):
+    members.enrol(hall.school, bob, JoinMethod.CODE)
+    bob.memberships.update(role=Role.ASSISTANT)
+    hall.present()
+    title = Lecture.objects.get()
+    posted = {"lecture": title.pk, "to": "next", "page": "9.1/logs"}
+    for asker, status in ((hall.alice, 403), (as_user(person("charlie")), 404), (client, 302)):
+        for action in ("page/", "step/"):
+            assert asker.post(hall.path + action, posted).status_code == status
+        for page in ("gallery/", "gallery/raft/election/"):
+            assert asker.get(hall.path + page).status_code == status
+    assistant = as_user(bob)
+    assert assistant.post(f"{hall.path}step/", posted).status_code == 403
+    assert Lecture.objects.get() == title
+    for _ in range(2):
+        hall.ines.post(f"{hall.path}step/", posted)
+    assert Lecture.objects.get().slide == "figure-majorities:1", "an outdated step does nothing"
+    assert "has no figure" in assistant.post(f"{hall.path}page/", posted, follow=True).text
+    assert "<lab-run" in assistant.get(f"{hall.path}gallery/raft/election/").text
+    bob.memberships.update(role=Role.STUDENT)
+    assert "Nobody is presenting" in hall.watch()
