@@ -3,6 +3,7 @@
 // while the modules behind them may move. docs/extending/figures.md explains how to draw with them.
 export { eventsIn, messagesIn, recentNotes, recentOperations } from "./figure/history.js";
 export { drawPowerButton } from "./figure/input/power.js";
+export { sliceBetween } from "./figure/input/slice.js";
 export {
   dragAlong,
   dragRound,

@@ -12,7 +12,7 @@
  * A meaning, to which figure.css gives a colour. The numbers are for things that only differ.
  * @typedef {"plain" | "muted" | "info" | "accent" | "ok" | "warn" | "bad" | "leader" | "highlight"
  *   | "token" | "wire" | "empty" | "track" | "inverse" | "ink" | 1 | 2 | 3 | 4 | 5 | 6
- *   | "term-3" | "term-4" | "term-5"} Tone
+ *   | `term-${3 | 4 | 5 | 6 | 7 | 8 | 9 | 10}`} Tone
  */
 
 /**

@@ -20,6 +20,13 @@ const PRODUCTS = {
   shoe: { tone: "plain", d: "M-9 -10h10v9l7 3q3 1 3 5v3h-20zM-9 7h20M-2 -6h3M-2 -3h3" },
   lamp: { tone: "highlight", d: "M-5 -11h10l4 12h-18zM0 1v7M-6 11a6 3 0 0 1 12 0z" },
   book: { tone: "ok", d: "M0 -6q-5 -4 -11 -2v15q6 -2 11 2q5 -4 11 -2v-15q-6 -2 -11 2v15" },
+  hat: { tone: 4, d: "M-7 4v-12h14v12h4v4h-22v-4zM-7 1h14" },
+  ball: { tone: 2, d: "M0 -10a10 10 0 1 0 .01 0zM-10 0h20M0 -10v20" },
+  umbrella: { tone: "term-4", d: "M-11 0a11 10 0 0 1 22 0zM0 0v11M0 11h-4" },
+  bag: { tone: "term-3", d: "M-8 -3h16l2 13h-20zM-4 -3v-3a4 4 0 0 1 8 0v3" },
+  watch: { tone: "term-8", d: "M0 -7a7 7 0 1 0 .01 0zM-4 -6l1 -5h6l1 5M-4 6l1 5h6l1 -5M0 -3v3h3" },
+  bottle: { tone: "term-6", d: "M-2 -11h4v5l4 4v13h-12v-13l4 -4zM-6 2h12M-6 7h12" },
+  kite: { tone: "term-7", d: "M0 -11l9 8l-9 14l-9 -14zM0 -11v22M-9 -3h18" },
 };
 
 /** @param {number} price Zero stands for no entry. */
