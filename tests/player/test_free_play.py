@@ -62,23 +62,26 @@ def test_raft_keeps_a_payment_when_it_loses_its_leader(stage, width):
 @at_both_widths
 def test_a_new_shard_takes_keys_and_their_load(stage, width):
     page, picture = open_free_play(stage, "sharding", width)
-    expect(picture).to_contain_text("107 % load")
+    expect(picture).to_contain_text("108 % load")
     press(page, "Add a shard", then_s=1)
     expect(picture).to_contain_text("Moving keys under load")
     expect(page.get_by_role("button", name="Add a shard")).to_be_disabled()
     player(page, "void (p.clock.seek(11e6), p.viewer.cut())")
-    expect(picture).to_contain_text("4 shards, after moving 8 of 36 keys")
-    expect(picture).to_contain_text("87 % load")
+    expect(picture).to_contain_text("4 shards, after moving 3 of 20 keys")
+    expect(picture).to_contain_text("Shard 272 % load")
+    expect(picture).to_contain_text("to add Shard 4Ring3 of 20Modulo17 of 20")
+    press(page, "Remove Shard 1", then_s=0.5)
+    expect(picture).to_contain_text("to remove Shard 1Ring4 of 20")
 
 
 @at_both_widths
 def test_an_empty_cache_overloads_the_database(stage, width):
     page, picture = open_free_play(stage, "caching", width)
-    press(page, "Change the price of shirt 1", then_s=2)
+    press(page, "Change the price of the shirt", then_s=2)
     expect(picture).to_contain_text(re.compile(r"\$80 (stale|old)DB: \$75"))
     expect(picture.locator(".struck")).to_have_count(0)
     expect(picture).to_contain_text("The database is keeping up")
-    press(page, "Empty the caches", then_s=2)
+    press(page, "Empty the caches", then_s=1.5)
     expect(picture).to_contain_text("The database is overloaded")
     expect(page.locator(".chip.rules")).to_have_text("Off: Single flight")
     page.get_by_role("switch", name="Single flight").check()
@@ -86,6 +89,7 @@ def test_an_empty_cache_overloads_the_database(stage, width):
     expect(picture).not_to_contain_text("Refused so far: 0")
     press(page, "Stop the database", then_s=1)
     expect(picture).to_contain_text("The database is not running")
+    expect(picture).to_contain_text(re.compile(r"\d+ shoppers wait in vain"))
     expect(picture).not_to_contain_text("Refused so far: 0")
 
 
@@ -97,6 +101,115 @@ def open_run_at(stage, slug, t_us, *log, **settings):
     player(stage.page, f"void (p.clock.pause(), p.clock.seek({t_us}), p.viewer.cut())")
     until(stage.page, f"p.playback.t_us === {t_us}")
     return stage.page, stage.page.locator(".free-play svg")
+
+
+SPLIT = (at(1, "partition", nodes=["minority"]), at(1.01, "write_payment"))
+
+
+def test_each_side_of_a_split_counts_and_the_fork_stays_in_view(stage):
+    page, picture = open_run_at(stage, "raft", 1_250_000, *SPLIT)
+    expect(picture).to_contain_text("2 of 5 acks")
+    expect(picture).to_contain_text("3 of 5: a majority2 of 5: no majority")
+    lab = find("raft")
+    played = play(lab, 3 * S, SPLIT, lab.scenario("free-play").parameters, seed=7)
+    for note, tally in (("election_started", "1 of 5 votes"), ("became_leader", "3 of 5 votes")):
+        scrub(page, played.notes(note)[-1].t_us / S + 0.005)
+        expect(picture).to_contain_text(tally)
+    scrub(page, 7)
+    expect(picture).to_contain_text("Logs diverge at #3")
+    expect(picture).to_contain_text(re.compile(r"#3 · t(erm )?3no-op.*#3 · t(erm )?1"))
+    expect(picture).to_contain_text(re.compile(r"#13 .*acked by.*3 of 5$"))
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("start", ["beside the ring", "on a link's button"])
+def test_a_swipe_divides_the_cluster(stage, start):
+    page, picture = open_free_play(stage, "raft", 390)
+    link = page.get_by_role("button", name="Cut the link between n4 and n5")
+    link.scroll_into_view_if_needed()
+    box = link.bounding_box()
+    x, y = box["x"] + (-10 if start == "beside the ring" else 10), box["y"] + 16
+    for length in (20, 170):  # the first is a slip
+        page.mouse.move(x, y)
+        page.mouse.down()
+        page.mouse.move(x + length, y, steps=2)
+        page.mouse.up()
+    until(page, f"p.session.revision && {SETTLED}")
+    commands = [frame for frame in stage.said if frame["kind"] == "command"]
+    assert [(sent["action"], sent["args"]) for sent in commands] == [
+        ("partition", {"nodes": ["n3", "n4"]})
+    ]
+    player(page, "p.clock.pause()")
+    scrub(page, 1.2)
+    expect(picture).to_contain_text("2 of 5: no majority")
+
+
+def read_model(page, module, function):
+    """Calls a function of a module beside the picture with the current view."""
+    return page.evaluate(
+        """async ([module, name]) => {
+          const p = document.querySelector("lab-run");
+          const { viewOf } = await import("/static/player/figure/view.js");
+          const model = await import(`/static/labs/catalog/${p.lab.slug}/pictures/${module}.js`);
+          const moment = { ...p.viewer.now, lab: p.lab, store: p.session.store };
+          const view = viewOf({ ...moment, settings: p.runs.settings }, p.lab.free_play);
+          return structuredClone(model[name](view));
+        }""",
+        [module, function],
+    )
+
+
+@pytest.mark.parametrize("single_flight", sample([True, False]))
+def test_single_flight_merges_the_shoppers_of_a_product(stage, single_flight):
+    settings = {"single_flight": single_flight, "reads_percent": 100}
+    page, picture = open_run_at(stage, "caching", 1_700_000, at(1, "flush"), **settings)
+    state = player(page, "p.playback.state")
+    database, waiting = state["nodes"]["db"]["state"], state["operations"].values()
+    queries = read_model(page, "free-play-queue-model", "listQueries")
+    drawn = [query["key"] for query in queries for _ in range(query["shoppers"])]
+    assert sorted(drawn) == sorted(read["key"] for read in waiting)
+    assert len(queries) == database["queue"] + database["busy"]
+    assert len(queries) == len(set(drawn) if single_flight else drawn)
+    assert len(drawn) > len(set(drawn))
+    expect(picture).to_contain_text(f"{len(drawn)} shoppers wait for {len(queries)} queries")
+
+
+@pytest.mark.full
+def test_the_stage_sets_ttl_and_capacity_and_a_tile_follows_its_node(stage):
+    page, picture = open_free_play(stage, "caching", 1440)
+    press(page, "Lower TTL", then_s=0.1)
+    expect(picture).to_contain_text("TTLat most 10 s")
+    press(page, "Lower Capacity", then_s=0.1)
+    expect(picture).to_contain_text("n2: 6 of 6")
+    expect(picture.get_by_text("n1", exact=True)).to_have_count(4)
+    press(page, "Stop cache node n1", then_s=1)
+    expect(picture.get_by_text("n2", exact=True)).to_have_count(12)
+
+
+@pytest.mark.full
+def test_every_key_sits_on_an_arc_of_its_shard_and_queues_are_drawn(stage):
+    add = at(0.1, "add_shard", node="spare")
+    page, picture = open_run_at(stage, "sharding", 9 * S, add, rate_per_s=48)
+    arcs = read_model(page, "free-play-model", "listArcs")
+    shards = read_model(page, "free-play-model", "readShards")
+    cats = [cat for shard in shards for cat in shard["cats"]]
+    assert len(cats) == 20
+    for cat in cats:
+        own = [arc for arc in arcs if arc["shard"] == cat["shard"]]
+        assert any((cat["degrees"] - arc["from"]) % 360 <= arc["to"] - arc["from"] for arc in own)
+        assert cat["isMoved"] == (cat["shard"] == "s4")
+    waiting = sum(shard["node"]["state"]["waiting"] for shard in shards)
+    assert waiting > 0
+    expect(picture.locator("circle.tone-empty")).to_have_count(4 * 4 - waiting)
+
+
+def test_a_run_from_before_the_score_still_draws(stage):
+    former = {"scored": False, "virtual_nodes": 128, "keys": 36, "spares": 3}
+    _, picture = open_run_at(
+        stage, "sharding", 1_600_000, rate_per_s=48, service_us=50_000, **former
+    )
+    expect(picture).to_contain_text("36 keys on 3 shards")
+    expect(picture).to_contain_text("107 % load")
 
 
 def test_a_rebalancing_that_waits_for_a_stopped_shard_says_so(stage):
@@ -120,14 +233,19 @@ def test_the_figure_of_recovery_says_when_a_database_is_restoring(stage):
     expect(stage.page.locator(".figure-picture > svg")).to_contain_text("Primaryrestoring")
 
 
-def test_five_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
-    handovers = [at(1 + turn, "transfer", node="any-follower") for turn in range(1, 5)]
-    page, picture = open_run_at(stage, "raft", 6 * S, *handovers, think_ms=600_000)
-    expect(picture).to_contain_text("leads in term 5")
-    fills = picture.locator("rect.fill-solid").evaluate_all(
-        "marks => marks.map((mark) => getComputedStyle(mark).fill)"
-    )
-    assert len(set(fills)) == 6  # with the legend's grey
+def test_ten_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
+    handovers = [at(1 + turn / 2, "transfer", node="any-follower") for turn in range(9)]
+    page, picture = open_run_at(stage, "raft", 5_900_000, *handovers, think_ms=600_000)
+    fills = set()
+    for term in (4, 7, 10):
+        scrub(page, 0.45 + term / 2)
+        expect(picture).to_contain_text(f"leads in term {term}")
+        fills.update(
+            picture.locator("rect.fill-solid").evaluate_all(
+                "marks => marks.map((mark) => getComputedStyle(mark).fill)"
+            )
+        )
+    assert len(fills) == 11  # with the legend's grey
     show_panel(page, "Space-time")
     expect(page.locator(".st-names span", has_text="spare")).to_have_text(["n6spare", "n7spare"])
 
@@ -179,7 +297,7 @@ def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage
 
 def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stage):
     stop, start = (3 * S, "crash", {"node": "s3"}), (11 * S, "restart", {"node": "s3"})
-    open_run_at(stage, "sharding", 10 * S, stop, start, rate_per_s=24)
+    open_run_at(stage, "sharding", 10 * S, stop, start, service_us=50_000)
     status = stage.page.locator(".chip.status")
     expect(status).to_have_text(re.compile(r"Shard 3 down: \d+ requests hang"))
     scrub(stage.page, 18)
@@ -188,7 +306,7 @@ def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stag
 
 def test_a_recovery_is_not_dated_before_the_outage(stage):
     stop, start = (3 * S, "crash", {"node": "s3"}), (4 * S, "restart", {"node": "s3"})
-    open_run_at(stage, "sharding", 3_900_000, stop, start, rate_per_s=24)
+    open_run_at(stage, "sharding", 3_900_000, stop, start, service_us=50_000)
     status = stage.page.locator(".chip.status")
     expect(status).to_have_text("Shard 3 down")
     scrub(stage.page, 4.5)

@@ -148,7 +148,7 @@ LAB = Lab(
     ),
     figures=(*SHOP_FIGURES, *FIGURES),
     rows={"held": list[Held], "written": dict[str, Written], **SHOP_ROWS},
-    constants=SHOP_CONSTANTS,
+    constants=SHOP_CONSTANTS | free_play.CONSTANTS,
     invariants=INVARIANTS,
     transient=("database-overload",),
     challenges=CHALLENGES,

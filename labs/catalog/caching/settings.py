@@ -20,6 +20,8 @@ from labs.catalog.caching.switches import SWITCHES
 from labs.engine.settings import Change, Setting, Shared
 from labs.engine.simulation import Simulation
 
+NODES_MAX = 5
+
 
 def set_rate(simulation: Simulation, per_s: int) -> str:
     asking = clients(simulation)
@@ -159,7 +161,7 @@ SETTINGS = (
     Setting(
         "sizes", "Sizes", "equal", choices=("equal", "mixed"), help="1 kB, or 250 to 3,500 bytes."
     ),
-    Setting("nodes", "Cache nodes", 2, 1, 5),
+    Setting("nodes", "Cache nodes", 2, 1, NODES_MAX),
     CAPACITY,
     POLICY,
     Setting(

@@ -53,10 +53,18 @@ def spares(simulation: Simulation) -> list[str]:
     return [id for id in simulation.servers if id not in members][:1]
 
 
+def choose_minority(simulation: Simulation) -> list[str]:
+    """The largest minority that consists of the leader, if any, and its neighbours in the ring."""
+    members = sorted(members_of(simulation))
+    first = next((members.index(id) for id in leader(simulation) if id in members), 0)
+    return (members[first:] + members[:first])[: max(1, (len(members) - 1) // 2)]
+
+
 SELECTORS: dict[str, Callable[[Simulation], list[str]]] = {
     "leader": leader,
     "any-follower": lambda simulation: followers(simulation)[:1],
     "two-followers": lambda simulation: followers(simulation)[:2],
+    "minority": choose_minority,
     "spare": spares,
     "paused": lambda simulation: [
         id for id in simulation.servers if simulation.processes[id].status == PAUSED

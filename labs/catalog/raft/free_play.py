@@ -142,12 +142,12 @@ SCENARIO = Scenario(
     },
     objective=Objective(p99_ms=3000, failures_percent=1),
     panel="Space-time",
-    steps=("write-payment", "stop-leader", "cut-leader", "restart-all", "heal"),
+    steps=("write-payment", "stop-leader", "split", "heal"),
 )
 FIGURE = Figure(
     name=TOPIC,
     title="Free play",
-    task="Press a server to stop or start it, and the dot on a link to cut or repair it.",
+    task="A payment needs a majority. Press a server or a link, or swipe across the cluster.",
     alt="The servers form a ring, with a link between each two. Each has a log, and three "
     "customers show what they were told.",
     scenario=TOPIC,

@@ -245,6 +245,7 @@ LAB = Lab(
         step("heal", "Repair all links", "heal"),
         step("transfer", "Transfer leadership to a follower", "transfer", node="any-follower"),
         step("write-payment", "Write a payment", "write_payment"),
+        step("split", "Split the cluster", "partition", nodes=["minority"]),
     ),
     free_play=free_play.FIGURE,
     invariants=(*SAFETY, *LIVENESS),

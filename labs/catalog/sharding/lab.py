@@ -18,7 +18,7 @@ from labs.catalog.sharding.challenges import CHALLENGES
 from labs.catalog.sharding.client import ShardingClient, ShardingClientConfig
 from labs.catalog.sharding.coordinator import Coordinator
 from labs.catalog.sharding.experiments import fame, growth, handover
-from labs.catalog.sharding.experiments.base import TRANSFER_US
+from labs.catalog.sharding.experiments.base import QUEUE_MAX, TRANSFER_US
 from labs.catalog.sharding.figures import FIGURES
 from labs.catalog.sharding.invariants import INVARIANTS
 from labs.catalog.sharding.keys import REGIONS, region_of
@@ -89,6 +89,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         zones=zones_of(members + spares) if parameters["places"] != "one site" else {},
     )
     experiment = EXPERIMENTS.get(parameters["experiment"])
+    if experiment is free_play.EXPERIMENT and parameters["scored"]:
+        experiment = free_play.SCORED_EXPERIMENT
     return experiment.adapt_setup(usual) if experiment else usual
 
 
@@ -276,9 +278,10 @@ LAB = Lab(
         step("restart-all", "Start all stopped nodes", "restart_all"),
     ),
     figures=FIGURES,
-    rows={**ROWS, **fame.ROWS, **growth.ROWS, **handover.ROWS},
+    rows={**ROWS, **fame.ROWS, **growth.ROWS, **handover.ROWS, **free_play.ROWS},
     constants={
         "queue_slots": WATCHED_QUEUE_MAX - 1,
+        "experiment_queue_slots": QUEUE_MAX - 1,
         "boundaries": FIRST_BOUNDARIES,
         "fans_per_s": fame.FANS_PER_S,
         "likes_per_s": fame.LIKES_PER_S,

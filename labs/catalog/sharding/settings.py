@@ -126,6 +126,12 @@ SETTINGS = (
         help="For placement by range. The clients then read all keys in turn, at a steady rate.",
     ),
     Setting(
+        "scored",
+        "Compare ring and modulo",
+        False,
+        help="In free play, count the keys that each would move when a shard joins or leaves.",
+    ),
+    Setting(
         "experiment",
         "Experiment",
         "none",

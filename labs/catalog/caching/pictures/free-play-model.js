@@ -1,11 +1,14 @@
 // @ts-check
 // The facts that caching's free play draws and describes.
-import { messagesIn, recentOperations } from "/static/player/drawing.js";
+import { formatPrice, messagesIn, recentOperations } from "/static/player/drawing.js";
+import { describeWaiting, listQueries } from "./free-play-queue-model.js";
 
-/** @import { Fields, Tone, View } from "/static/player/figure/types.js" */
+/** @import { Fields, Node, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof listProducts>[number]} Product */
+/** @typedef {ReturnType<typeof listLimits>[number]} Limit */
 
-const PRODUCTS_MAX = 30;
+const TTL_STOPS_MS = [1000, 2000, 5000, 10_000, 30_000, 60_000];
+const CAPACITY_STOPS_KB = [2, 4, 6, 12];
 const WINDOW_US = 2_000_000;
 const STEP_US = 250_000; // so that a number stands long enough to be read
 
@@ -28,28 +31,104 @@ function findPrice({ state, constants }, key, version) {
   return constants.old_price - 5 * ((cuts + Number(key.slice(1))) % 13);
 }
 
+/**
+ * Products are numbered if there are more of them than kinds. A missing key has no kind.
+ * @param {View} view
+ * @param {string} key
+ */
+export function identifyProduct({ constants: { assortment }, settings }, key) {
+  const index = Number(key.match(/^k(\d+)$/)?.[1]);
+  /** @type {string} */
+  const kind = assortment[index % assortment.length] ?? "";
+  const number = settings.keys > assortment.length ? Math.floor(index / assortment.length) + 1 : "";
+  return { kind, number, name: kind ? (number ? `${kind} ${number}` : `the ${kind}`) : key };
+}
+
+/**
+ * The clients turn to the next node on the ring while they cannot reach a product's `home`.
+ * @param {View} view
+ * @param {string[]} preference
+ */
+function findNodes({ state, settings }, preference) {
+  const ids = preference.filter((id) => id in state.nodes);
+  const isReachable = (/** @type {string} */ id) =>
+    state.nodes[id].status === "up" &&
+    !state.links.some(
+      ({ src, dst, how }) => how.cut && [src, dst].includes(id) && [src, dst].includes("c1"),
+    );
+  return {
+    home: ids[0],
+    node: (settings.writes !== "write-back" && ids.find(isReachable)) || ids[0],
+  };
+}
+
 /** @param {View} view */
 export function listProducts(view) {
-  const { products } = view.constants;
-  /** @type {Fields[]} */
-  const held = listCaches(view)
-    .filter(({ status }) => status === "up")
-    .flatMap(({ state }) => state.held);
-  return Array.from({ length: Math.min(view.settings.keys, PRODUCTS_MAX) }, (_, number) => {
-    const key = `k${number}`;
-    const kind = products[number % products.length];
-    const entry = held.find((row) => row.key === key && row.expires_us > view.t_us);
+  /** @type {string[][]} */
+  const preferences = view.constants.preferences;
+  return preferences.slice(0, view.settings.keys).map((preference, index) => {
+    const key = `k${index}`;
+    const { home, node } = findNodes(view, preference);
+    const { status, state } = view.state.nodes[node];
+    /** @type {Fields[]} */
+    const entries = status === "up" ? state.held : [];
+    const entry = entries.find((row) => row.key === key && row.expires_us > view.t_us);
     const latest = view.state.nodes.db.state.versions[key] ?? 0;
     return {
+      ...identifyProduct(view, key),
       key,
-      kind,
-      name: `${kind} ${Math.floor(number / products.length) + 1}`,
+      home,
+      node,
       price: findPrice(view, key, latest),
       cached: entry ? findPrice(view, key, entry.version) : 0,
       isStale: entry ? entry.version < latest : false,
       left_us: entry ? entry.expires_us - view.t_us : 0,
     };
   });
+}
+
+/**
+ * The TTL and the capacity, each with the values that the stage offers and its command.
+ * @param {View} view
+ */
+export function listLimits(view) {
+  const { settings } = view;
+  const { ttl_us, capacity_bytes } = listCaches(view)[0].state;
+  const sort = (/** @type {number[]} */ stops) => stops.sort((a, b) => a - b);
+  return [
+    {
+      name: "TTL",
+      value: ttl_us / 1000,
+      stops: sort([...TTL_STOPS_MS, settings.ttl_ms]),
+      format: (/** @type {number} */ ms) =>
+        `${settings.jitter_percent ? "at most " : ""}${ms / 1000} s`,
+      action: "set_ttl",
+      arg: "ms",
+    },
+    {
+      name: "Capacity",
+      value: capacity_bytes / 1000,
+      stops: sort([...CAPACITY_STOPS_KB, settings.capacity_kb]),
+      format: (/** @type {number} */ kb) => `${kb}${nameUnit(view)} per node`,
+      action: "set_capacity",
+      arg: "kb",
+    },
+  ];
+}
+
+/**
+ * Entries of equal size take 1 kB each, so they can simply be counted.
+ * @param {View} view
+ */
+const nameUnit = ({ settings }) => (settings.sizes === "equal" ? "" : " kB");
+
+/**
+ * @param {View} view
+ * @param {Node} node
+ */
+export function describeNode(view, { id, status, state }) {
+  if (status !== "up") return `${id}: ${status === "down" ? "stopped" : status}`;
+  return `${id}: ${Math.round(state.used_bytes / 1000)} of ${state.capacity_bytes / 1000}${nameUnit(view)}`;
 }
 
 /**
@@ -114,31 +193,51 @@ export function readDatabase({ state, settings }) {
   const refused = counters.length
     ? counters.reduce((sum, node) => sum + node.state.refusals, 0)
     : database.refused;
-  if (status !== "up")
-    return { queue: 0, refused, isFailing: true, summary: "The database is not running" };
+  if (status !== "up") return { refused, isFailing: true, summary: "The database is not running" };
   const wait_ms = (queue * settings.database_ms) / settings.workers;
   const isFailing = wait_ms >= settings.overload_ms || queue >= settings.queue_max;
   const condition = isFailing ? "overloaded" : queue > settings.workers ? "busy" : "keeping up";
-  return { queue, refused, isFailing, summary: `The database is ${condition}` };
+  return { refused, isFailing, summary: `The database is ${condition}` };
 }
 
 /** @param {View} view */
 export function describe(view) {
-  const { summary, queue, refused } = readDatabase(view);
+  const { summary, refused } = readDatabase(view);
   const products = listProducts(view);
-  const stale = products.filter(({ isStale }) => isStale);
+  const queries = listQueries(view);
   const cached = products.filter((product) => product.cached).length;
   return {
-    summary: `${summary}: ${queue} waiting, ${refused} refused. ${cached} of ${products.length} prices are cached.`,
+    summary: `${summary}. ${describeWaiting(queries)}. Refused so far: ${refused}. ${cached} of ${products.length} prices are cached.`,
     parts: [
       {
         title: "Lookups",
         items: measureLookups(view).map(({ label, percent }) => `${percent} % ${label}`),
       },
       {
-        title: "Stale prices",
-        columns: ["Product", "Cache", "Database"],
-        rows: stale.map((product) => [product.name, `$${product.cached}`, `$${product.price}`]),
+        title: "Cache",
+        items: [
+          ...listLimits(view).map(({ name, value, format }) => `${name}: ${format(value)}`),
+          ...listCaches(view).map((node) => describeNode(view, node)),
+        ],
+      },
+      {
+        title: "Prices",
+        columns: ["Product", "Node", "Cache", "Database"],
+        rows: products.map(({ name, node, cached, price }) => [
+          name,
+          node,
+          formatPrice(cached),
+          formatPrice(price),
+        ]),
+      },
+      {
+        title: "Queries",
+        columns: ["Product", "Query", "Shoppers waiting"],
+        rows: queries.map(({ key, shoppers, isWrite, isLost }) => [
+          identifyProduct(view, key).name,
+          isLost ? "lost" : isWrite ? "write" : "read",
+          shoppers,
+        ]),
       },
     ],
   };

@@ -23,7 +23,18 @@ import { countQuorum, isLeader, listPayments } from "./bank-model.js";
 /** @import { Area, DrawingView, Fields, Node, Point, Scene, Tone } from "/static/player/figure/types.js" */
 
 /** @type {Tone[]} None is grey, green or red, which the legends use for other things. */
-const TERM_TONES = ["info", "accent", "term-3", "term-4", "term-5"];
+const TERM_TONES = [
+  "info",
+  "accent",
+  "term-3",
+  "term-4",
+  "term-5",
+  "term-6",
+  "term-7",
+  "term-8",
+  "term-9",
+  "term-10",
+];
 
 /** @param {number} term */
 export function chooseTermTone(term) {

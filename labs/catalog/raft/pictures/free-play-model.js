@@ -1,7 +1,8 @@
 // @ts-check
 // The facts that Raft's free play draws and describes.
-import { roleOf } from "/static/player/drawing.js";
+import { lastIndex, roleOf } from "/static/player/drawing.js";
 import { isLeader, listServers } from "./bank-model.js";
+import { describeForks, findTerm, listForks } from "./free-play-columns.js";
 
 /** @import { Fields, Node, View } from "/static/player/figure/types.js" */
 
@@ -27,7 +28,13 @@ export function summarise(view) {
   const running = servers.filter(({ id, status }) => members.includes(id) && status === "up");
   if (2 * running.length <= members.length)
     return `No majority: ${running.length} of ${members.length} servers are running`;
-  if (leader) return `${leader.id} leads in term ${leader.state.term}`;
+  if (leader) {
+    const rival = servers.find((server) => server !== leader && isLeader(server));
+    const detail = rival
+      ? `, but ${rival.id} has not heard`
+      : `, elected by ${leader.state.votes.length} votes`;
+    return `${leader.id} leads in term ${leader.state.term}${detail}`;
+  }
   const isVoting = running.some(({ state }) => state.role !== "follower");
   return isVoting ? "No leader: the servers are voting" : "No leader: election timers are running";
 }
@@ -36,6 +43,67 @@ export function summarise(view) {
 export function findAlarm(view) {
   const [problem, detail] = summarise(view).split(":");
   return detail ? problem : "";
+}
+
+/**
+ * The members of which a leader knows that they have this entry, including itself.
+ * @param {Node} leader
+ * @param {number} index
+ * @returns {number}
+ */
+export function countAcks({ id, state }, index) {
+  const hasEntry = (/** @type {string} */ member) =>
+    member === id || state.match_index[member] >= index;
+  return state.members.filter(hasEntry).length;
+}
+
+/**
+ * A candidate counts votes, and a leader the acknowledgements of its newest entry. The winning
+ * votes stay until the term's first entry is committed, so that there is time to read them.
+ * @param {Node} server
+ */
+export function readTally(server) {
+  const { role, votes, members, log, commit_index } = server.state;
+  if (server.status !== "up" || role === "follower") return undefined;
+  const isNew = log.at(-1)?.command === "" && commit_index < lastIndex(server);
+  const countsAcks = role === "leader" && !isNew;
+  const count = countsAcks ? countAcks(server, lastIndex(server)) : votes.length;
+  const unit = countsAcks ? "acks" : role === "pre-candidate" ? "pre-votes" : "votes";
+  return { words: `${count} of ${members.length} ${unit}`, isMajority: 2 * count > members.length };
+}
+
+/**
+ * The groups of servers between which every link is cut.
+ * @param {View} view
+ */
+export function listPartitions(view) {
+  const cuts = new Set(
+    view.state.links.filter(({ how }) => how.cut).map(({ src, dst }) => `${src} ${dst}`),
+  );
+  /** @type {string[][]} */
+  let groups = [];
+  for (const { id } of readCluster(view).active) {
+    const linked = groups.filter((group) =>
+      group.some((peer) => !cuts.has(`${id} ${peer}`) || !cuts.has(`${peer} ${id}`)),
+    );
+    groups = [...groups.filter((group) => !linked.includes(group)), [...linked.flat(), id]];
+  }
+  return groups;
+}
+
+/**
+ * @param {View} view
+ * @param {string[]} ids The servers on one side of a partition.
+ * @returns {{text: string, tone: "ok" | "bad"}}
+ */
+export function judgeSide(view, ids) {
+  const { members } = readCluster(view);
+  const count = ids.filter(
+    (id) => members.includes(id) && view.state.nodes[id].status === "up",
+  ).length;
+  const isMajority = 2 * count > members.length;
+  const text = `${count} of ${members.length}: ${isMajority ? "a majority" : "no majority"}`;
+  return { text, tone: isMajority ? "ok" : "bad" };
 }
 
 /** @param {string} command */
@@ -57,8 +125,9 @@ export function listEntries(view, server) {
   return state.log.map((/** @type {Fields} */ { term, command }, /** @type {number} */ offset) => {
     const index = state.log_first + offset;
     const isCommitted = witnesses.some(
-      ({ state: other }) =>
-        index <= other.commit_index && other.log[index - other.log_first]?.term === term,
+      (other) =>
+        index <= other.state.commit_index &&
+        findTerm(other, Math.max(index, other.state.log_first)) === term,
     );
     return { index, term, label: nameEntry(command), isCommitted };
   });
@@ -91,23 +160,38 @@ export function readCustomer(view, name) {
 
 /** @param {View} view */
 export function describe(view) {
-  const rows = readCluster(view).active.map((server) => {
+  const { active, members } = readCluster(view);
+  const forks = listForks(active.filter(({ id }) => members.includes(id)));
+  const rows = active.map((server) => {
     const entries = listEntries(view, server)
       .slice(-5)
       .map(({ index, label, term }) => `${index}: ${label} (term ${term})`);
     const { term, commit_index } = server.state;
-    return [server.id, roleOf(server).word, term, commit_index, entries.join(", ")];
+    return [
+      server.id,
+      roleOf(server).word,
+      term,
+      readTally(server)?.words ?? "",
+      commit_index,
+      entries.join(", "),
+    ];
   });
   const customers = CUSTOMERS.map((name) => readCustomer(view, name));
   const cuts = view.state.links.filter(({ how }) => how.cut);
   return {
-    summary: `${summarise(view)}.`,
+    summary: `${summarise(view)}.${forks.length ? ` ${describeForks(forks)}.` : ""}`,
     parts: [
-      { title: "Servers", columns: ["Server", "Role", "Term", "Committed", "Log"], rows },
+      { title: "Servers", columns: ["Server", "Role", "Term", "Count", "Committed", "Log"], rows },
       {
         title: "Customers",
         columns: ["Customer", "Request", "Answer"],
         rows: customers.map(({ name, outcome, detail }) => [name, outcome, detail]),
+      },
+      {
+        title: "Connected servers",
+        items: listPartitions(view).map(
+          (ids) => `${ids.join(", ")} (${judgeSide(view, ids).text})`,
+        ),
       },
       { title: "Cut links", items: cuts.map(({ src, dst }) => `${src} to ${dst}`) },
     ],

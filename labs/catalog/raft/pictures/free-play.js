@@ -12,79 +12,156 @@ import {
   definePicture,
   drawIcon,
   drawPerson,
-  HEADING,
-  lastIndex,
   legend,
   locateOnRing,
-  NOTE,
   offerTap,
   path,
   rect,
   remaining,
-  roleOf,
+  SMALL,
+  sliceBetween,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
-import { chooseTermTone, drawEntry, drawServer, offerPower } from "./bank.js";
+import { chooseTermTone, drawServer, offerPower } from "./bank.js";
 import { isLeader } from "./bank-model.js";
+import { drawLogs } from "./free-play-logs.js";
 import {
   CUSTOMERS,
   describe,
   findAlarm,
-  listEntries,
+  judgeSide,
+  listPartitions,
   readCluster,
   readCustomer,
+  readTally,
   summarise,
 } from "./free-play-model.js";
 
 /** @import { Area, DrawingView, Message, Node, Point, Scene } from "/static/player/figure/types.js" */
 /** @typedef {Record<string, Point>} Places */
 
-const WIDE = { ring: 128, server: 25, middle: 222, customers: 396, row: 52 };
-const NARROW = { ring: 104, server: 20, middle: 178, customers: 322, row: 37 };
-const NAMES_WIDTH = 52;
-const ENTRY_WIDTH = 62;
+/**
+ * @param {DrawingView} view
+ * @param {number} count Of the servers that take part.
+ */
+function layOut({ width }, count) {
+  const isWide = width >= 720;
+  const right = isWide ? Math.max(390, width * 0.53) : width;
+  const people = { x: 1, y: isWide ? 84 : 30, width: 102, height: isWide ? 300 : 228 };
+  const cluster = { x: 106, y: 22, width: right - 106, height: isWide ? 400 : 240 };
+  const size = isWide ? 26 : 19;
+  const radius = Math.min(isWide ? 150 : 86, cluster.width / 2 - size - 8);
+  const logs = isWide
+    ? { x: right + 20, y: 60, width: width - right - 22, height: 330 }
+    : { x: 1, y: 284, width: width - 2, height: 43 + 21 * Math.max(5, count) };
+  const ring = { centre: { x: centre(cluster).x, y: centre(cluster).y + 8 }, radius };
+  return { people, cluster, ring, size, logs, height: isWide ? 440 : logs.y + logs.height };
+}
 
 /**
  * @param {Scene} scene
  * @param {DrawingView} view
  */
 function draw(scene, view) {
-  const isWide = view.width >= 700;
-  const sizes = isWide ? WIDE : NARROW;
-  const width = isWide ? Math.max(370, view.width * 0.47) : view.width;
   const { active, leader } = readCluster(view);
-  const ring = { centre: { x: width / 2, y: sizes.middle }, radius: sizes.ring };
-  /** @type {Places} */
-  const places = {};
-  text(scene, width / 2, 11, summarise(view), { strong: true, tone: leader ? undefined : "bad" });
-  for (const [index, server] of active.entries()) {
-    places[server.id] = locateOnRing(ring, index / active.length);
-    drawMember(scene, view, server, places[server.id], sizes.server, ring.centre);
-  }
+  const { people, cluster, ring, size, logs, height } = layOut(view, active.length);
+  const places = Object.fromEntries(
+    active.map(({ id }, index) => [id, locateOnRing(ring, index / active.length)]),
+  );
+  const cut = (/** @type {string[]} */ nodes) => view.send("partition", { nodes });
+  const sliced = sliceBetween(scene, { area: cluster, places, cut });
+  const sides = sliced.length
+    ? [sliced, Object.keys(places).filter((id) => !sliced.includes(id))]
+    : listPartitions(view);
+  text(scene, view.width / 2, 9, summarise(view), {
+    strong: true,
+    tone: leader ? undefined : "bad",
+  });
+  for (const ids of sides.length > 1 ? sides : [])
+    path(
+      scene,
+      traceIsland(
+        ids.map((id) => places[id]),
+        size + 11,
+      ),
+      { tone: judgeSide(view, ids).tone, fill: "tint" },
+    );
+  for (const server of active)
+    drawMember(scene, view, server, places[server.id], size, ring.centre);
   drawLinks(scene, view, places);
-  for (const [index, name] of CUSTOMERS.entries()) {
-    const area = {
-      x: (index * width) / 3 + 3,
-      y: sizes.customers,
-      width: width / 3 - 6,
-      height: 56,
-    };
-    const customer = readCustomer(view, name);
-    drawPerson(scene, area, customer);
-    text(scene, centre(area).x, area.y + 67, customer.detail, CAPTION);
-    places[name] = { x: centre(area).x, y: area.y - 6 };
-  }
-  for (const message of view.state.flight) drawMessage(scene, view, message, places);
-  const foot = sizes.customers + 92;
-  legend(scene, Math.max(2, width / 2 - 170), foot, [
+  offerJoining(scene, view, {
+    x: cluster.x + cluster.width - 62,
+    y: cluster.y + 4,
+    width: 60,
+    height: 24,
+  });
+  const ends = { ...places, ...drawCustomers(scene, view, people) };
+  for (const message of view.state.flight) drawMessage(scene, view, message, ends);
+  drawLegend(scene, view, sides, {
+    x: view.narrow ? 2 : ring.centre.x - 170,
+    y: cluster.y + cluster.height + 9,
+  });
+  drawLogs(scene, view, logs);
+  return height;
+}
+
+/**
+ * The outline that keeps a margin around the points.
+ * @param {Point[]} points
+ * @param {number} margin
+ */
+function traceIsland(points, margin) {
+  return Array.from({ length: 72 }, (_, step) => {
+    const { x, y } = locateOnRing({ centre: { x: 0, y: 0 }, radius: margin }, step / 72);
+    const [outermost] = [...points].sort((a, b) => (b.x - a.x) * x + (b.y - a.y) * y);
+    return { x: outermost.x + x, y: outermost.y + y };
+  });
+}
+
+/**
+ * During a partition, it explains the two largest sides instead of the messages.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {string[][]} sides
+ * @param {Point} point
+ */
+function drawLegend(scene, view, sides, { x, y }) {
+  const largest = [...sides].sort((a, b) => b.length - a.length).slice(0, 2);
+  if (sides.length > 1)
+    return legend(
+      scene,
+      x + 36,
+      y,
+      largest.map((ids) => ({ ...judgeSide(view, ids), fill: "soft", square: true })),
+    );
+  legend(scene, x, y, [
     { text: "heartbeat", tone: "plain" },
     { text: "entry", tone: "plain", square: true },
     { text: "vote", tone: "ok" },
     { text: "election timer", tone: "plain", line: true, thick: true },
   ]);
-  const [x, y] = isWide ? [width + 20, 0] : [2, foot + 16];
-  const bottom = drawLogs(scene, view, { x, y, width: view.width - x - 2, height: sizes.row });
-  return Math.max(foot + 12, bottom);
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} column
+ * @returns {Places}
+ */
+function drawCustomers(scene, view, column) {
+  const places = CUSTOMERS.map((name, index) => {
+    const area = {
+      ...column,
+      y: column.y + (index * column.height) / CUSTOMERS.length,
+      height: 56,
+    };
+    const customer = readCustomer(view, name);
+    drawPerson(scene, area, customer);
+    text(scene, centre(area).x, area.y + 65, customer.detail, CAPTION);
+    return [name, { x: area.x + area.width - 10, y: area.y + 42 }];
+  });
+  return Object.fromEntries(places);
 }
 
 /**
@@ -107,11 +184,16 @@ function drawMember(scene, view, server, point, radius, middle) {
   }
   drawServer(scene, server, point, radius);
   offerPower(scene, view, server, point, radius);
-  const isLeft = point.x < middle.x - 1;
-  const isTop = Math.abs(point.x - middle.x) < 1 && point.y < middle.y;
-  const x = point.x + (isLeft ? -1 : 1) * (radius + 10);
-  const y = point.y - (isTop ? 14 : 6);
-  text(scene, x, y, `term ${server.state.term}`, { ...NOTE, anchor: isLeft ? "end" : "start" });
+  const above = isLeader(server) ? radius * 1.9 : radius + 16; // clear of the crown
+  const y = point.y + (point.y > middle.y + 1 ? radius + 16 : -above);
+  const tally = readTally(server);
+  if (!tally) return text(scene, point.x, y, `term ${server.state.term}`, CAPTION);
+  const style = { ...SMALL, strong: true };
+  const width = widthOf(tally.words, style) + 12;
+  const x = Math.min(between(middle, point, 1.12).x, view.width - width / 2);
+  const tone = tally.isMajority ? "ok" : "warn";
+  rect(scene, around({ x, y }, width, 18), { tone, radius: 9 });
+  text(scene, x, y, tally.words, { ...style, tone });
 }
 
 /**
@@ -177,56 +259,19 @@ function drawMessage(scene, view, message, places) {
 }
 
 /**
- * Returns the bottom of the table.
+ * A quiet button for the next spare, which does not compete with the headline actions.
  * @param {Scene} scene
  * @param {DrawingView} view
- * @param {Area} table Its height is that of one row.
- */
-function drawLogs(scene, view, { x, y, width, height }) {
-  const { servers, active, members } = readCluster(view);
-  const count = Math.floor((width - NAMES_WIDTH) / ENTRY_WIDTH);
-  const first = Math.max(1, Math.max(...servers.map(lastIndex)) - count + 1);
-  const locate = (/** @type {number} */ index) => x + NAMES_WIDTH + (index - first) * ENTRY_WIDTH;
-  text(scene, x, y + 11, "Logs", HEADING);
-  legend(scene, x + NAMES_WIDTH, y + 11, [
-    { text: "committed", tone: "plain", square: true },
-    { text: "unconfirmed", tone: "plain", square: true, fill: "none", dashed: true },
-  ]);
-  text(scene, x, y + 36, "index", NOTE);
-  for (let index = first; index < first + count; index++)
-    text(scene, locate(index + 0.5) - 2, y + 36, index, CAPTION);
-  for (const [row, server] of servers.entries()) {
-    const top = y + 48 + row * height;
-    const isSpare = !members.includes(server.id);
-    text(scene, x, top + 8, server.id, HEADING);
-    text(scene, x, top + 24, isSpare ? "spare" : roleOf(server).word, NOTE);
-    const entries = listEntries(view, server).filter(({ index }) => index >= first);
-    if (isSpare && (!active.includes(server) || !entries.length))
-      offerJoining(scene, view, server.id, { x: locate(first), y: top, width: 180, height: 32 });
-    else if (!entries.length && first > 1)
-      text(scene, locate(first), top + 16, `Its log ends at index ${lastIndex(server)}.`, NOTE);
-    for (const entry of entries)
-      drawEntry(
-        scene,
-        { x: locate(entry.index), y: top, width: ENTRY_WIDTH - 3, height: 32 },
-        entry,
-      );
-  }
-  return y + 48 + servers.length * height;
-}
-
-/**
- * A quiet button, which does not compete with the headline actions.
- * @param {Scene} scene
- * @param {DrawingView} view
- * @param {string} node
  * @param {Area} area
  */
-function offerJoining(scene, view, node, area) {
+function offerJoining(scene, view, area) {
+  const { servers, members } = readCluster(view);
+  const node = servers.find(({ id, status }) => status === "up" && !members.includes(id))?.id;
+  if (!node) return;
   const label = `Add ${node} to the cluster`;
-  rect(scene, area, { radius: area.height / 2 });
-  text(scene, centre(area).x, centre(area).y, label);
-  offerTap(scene, view, `add ${node}`, { area, label, action: "add_server", args: { node } });
+  rect(scene, area, { tone: "wire", radius: area.height / 2 });
+  text(scene, centre(area).x, centre(area).y, `Add ${node}`, SMALL);
+  offerTap(scene, view, "add", { area, label, action: "add_server", args: { node } });
 }
 
 export default { ...definePicture(draw, {}, describe), findAlarm };

@@ -15,9 +15,9 @@ const FROWN = "M-2.5 7q2.5 -3.5 5 0";
  * @param {Scene} scene
  * @param {Point} centre
  * @param {number} size
- * @param {{isFamous?: boolean, isFailing: boolean}} look
+ * @param {{isFamous?: boolean, isFailing: boolean, tone?: Tone}} look
  */
-export function drawCat(scene, { x, y }, size, { isFamous, isFailing }) {
+export function drawCat(scene, { x, y }, size, { isFamous, isFailing, tone: ownTone }) {
   const drawPart = (/** @type {string} */ d, /** @type {Tone} */ tone, fill = "none") =>
     scene.add("shapes", "path", {
       d,
@@ -26,7 +26,7 @@ export function drawCat(scene, { x, y }, size, { isFamous, isFailing }) {
       class: `tone-${tone} fill-${fill}`,
     });
   const usualTone = isFailing ? "bad" : "info";
-  const tone = isFamous ? "highlight" : usualTone;
+  const tone = ownTone ?? (isFamous ? "highlight" : usualTone);
   drawPart(HEAD, tone, "soft");
   drawPart((isFailing ? FROWN : SMILE) + (size > 30 ? WHISKERS : ""), tone);
   if (isFamous) drawPart(SUNGLASSES, "ink", "solid");

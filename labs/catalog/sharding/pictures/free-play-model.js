@@ -1,48 +1,137 @@
 // @ts-check
 // The facts that sharding's free play draws and describes. Loads are counted from the requests.
-import { messagesIn, recentNotes, recentOperations } from "/static/player/drawing.js";
-import { nameOf, shardsOf } from "./keys.js";
+import { clamp, messagesIn, recentNotes, recentOperations } from "/static/player/drawing.js";
+import { catalogueOf, nameOf, shardsOf } from "./keys.js";
 
-/** @import { Node, View } from "/static/player/figure/types.js" */
+/** @import { Fields, Node, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readShards>[number]} Shard */
+/**
+ * @typedef {object} Cat
+ * @property {string} key
+ * @property {string} shard
+ * @property {number} degrees
+ * @property {boolean} isFamous
+ * @property {boolean} isFailing
+ * @property {boolean} isMoved
+ */
 
 const WINDOW_US = 3_000_000;
-const STEP_US = 750_000; // so that a number stands long enough to be read
 const HANGING_US = 2_000_000; // the scenario's objective
-const MOVED_US = 8_000_000;
+const REFUSING_US = 400_000;
+/** @type {Tone[]} */
+const SHARD_TONES = [1, 2, 3, "term-7", "term-4", "term-5", 6, "term-3", 4, "term-8", 5, "term-6"];
+
+/** @param {string} id */
+export const chooseShardTone = (id) => SHARD_TONES[Number(id.slice(1)) - 1];
+
+/**
+ * The client asks for all keys in turn, so a load that is counted over whole rounds stands still.
+ * @param {View} view
+ * @param {string} id
+ */
+function measureLoad(view, id) {
+  const { keys, rate_per_s, service_us } = view.settings;
+  const gap_us = Math.floor(1e6 / rate_per_s);
+  const round_us = clamp(keys * gap_us, 500_000, 2_000_000);
+  const rounds = Math.floor((view.t_us - gap_us / 2) / round_us);
+  const end_us = rounds * round_us + gap_us / 2; // between two requests
+  const span_us = clamp(rounds, 1, 2) * round_us;
+  const requests = messagesIn(view, end_us - span_us, end_us).filter(
+    ({ type, dst }) => type === "Request" && dst === id,
+  );
+  return Math.round((100 * requests.length * service_us) / span_us);
+}
 
 /** @param {View} view */
 export function readShards(view) {
-  const end_us = view.t_us - (view.t_us % STEP_US);
-  const span_us = Math.max(1, Math.min(WINDOW_US, end_us));
-  const requests = messagesIn(view, end_us - span_us, end_us).filter(
-    ({ type }) => type === "Request",
+  const coordinator = view.state.nodes.m1.state;
+  const moved = "moved_keys" in coordinator ? coordinator.moved_keys : [];
+  const refusals = messagesIn(view, view.t_us - REFUSING_US, view.t_us).filter(
+    ({ fields }) => fields.outcome === "busy",
   );
-  const transfers = messagesIn(view, view.t_us - MOVED_US, view.t_us).filter(
-    ({ type }) => type === "Transfer",
-  );
-  const failed = listFailures(view).map(({ invoke }) => invoke.key);
+  const catalogue = catalogueOf(view.state);
   const famous = findFamous(view);
   const owners = findNewOwners(view);
   return shardsOf(view.state).map((/** @type {Node} */ node) => {
-    const own = requests.filter(({ dst }) => dst === node.id);
-    const arrived = transfers.filter(({ dst }) => dst === node.id).flatMap(listMovedKeys);
     /** @type {string[]} */
-    const held = node.state.held.filter(
-      (/** @type {string} */ key) => key === famous || (owners.get(key) ?? node.id) === node.id,
-    );
-    const toLoad = (/** @type {number} */ count) =>
-      Math.round((100 * count * view.settings.service_us) / span_us);
-    const cats = held.map((key) => ({
-      key,
-      load: toLoad(own.filter(({ fields }) => fields.key === key).length),
-      isFamous: key === famous,
-      isFailing: node.status !== "up" || failed.includes(key),
-      hasMoved: arrived.includes(key),
-    }));
-    const isSpare = node.state.role === "spare";
-    return { node, name: nameOf(node), isSpare, cats, load: toLoad(own.length) };
+    const keys = node.state.held;
+    /** @type {Cat[]} */
+    const cats = keys
+      .filter((key) => key === famous || (owners.get(key) ?? node.id) === node.id)
+      .map((key) => ({
+        key,
+        shard: node.id,
+        degrees: catalogue.get(key).degrees,
+        isFamous: key === famous,
+        isFailing: node.status !== "up",
+        isMoved: moved.includes(key),
+      }));
+    return {
+      node,
+      cats,
+      name: nameOf(node),
+      isSpare: node.state.role === "spare",
+      load: measureLoad(view, node.id),
+      waiting: node.status === "down" ? 0 : node.state.waiting,
+      isRefusing: refusals.some(({ src }) => src === node.id),
+    };
   });
+}
+
+/**
+ * Every key once, the most popular first. A replicated key counts for the shard of its arc.
+ * @param {View} view
+ * @param {Shard[]} shards
+ * @returns {Cat[]}
+ */
+export function listCats(view, shards) {
+  const { catalogue, points } = view.state.nodes.m1.state;
+  /** @type {Map<string, Cat>} */
+  const byKey = new Map();
+  for (const cat of shards.flatMap(({ cats }) => cats)) {
+    const next =
+      points.find((/** @type {Fields} */ { degrees }) => degrees >= cat.degrees) ?? points[0];
+    if (!byKey.has(cat.key) || next?.shard === cat.shard) byKey.set(cat.key, cat);
+  }
+  return catalogue.flatMap((/** @type {Fields} */ { key }) => byKey.get(key) ?? []);
+}
+
+/**
+ * In degrees. There are none under another placement, or with too many virtual nodes to draw.
+ * @param {View} view
+ */
+export function listArcs(view) {
+  /** @type {{degrees: number, shard: string}[]} */
+  const points = view.state.nodes.m1.state.points;
+  return points.map(({ degrees, shard }, index) => {
+    const from = index ? points[index - 1].degrees : points[points.length - 1].degrees - 360;
+    return { from, to: degrees, shard };
+  });
+}
+
+/** @param {View} view */
+export function explainPlacement(view) {
+  const { scheme, members, points, virtual_nodes } = view.state.nodes.m1.state;
+  if (points.length) return "Each cat is a key. It belongs to the next shard clockwise.";
+  if (scheme === "ring") return `Each shard has ${virtual_nodes} virtual nodes, too many to draw.`;
+  const rule = scheme === "modulo" ? `hash mod ${members.length}` : scheme;
+  return `Keys are placed by ${rule}, which ignores the ring.`;
+}
+
+/** @param {View} view */
+export function readScore(view) {
+  const coordinator = view.state.nodes.m1.state;
+  if (!("score" in coordinator) || !coordinator.score.shard) return undefined;
+  const { shard, ring, modulo, ring_total, modulo_total } = coordinator.score;
+  const verb = coordinator.members.includes(shard) ? "add" : "remove";
+  return {
+    change: `to ${verb} ${nameOf({ id: shard })}`,
+    rows: [
+      { label: "Ring", moved: ring, isUsed: coordinator.scheme === "ring" },
+      { label: "Modulo", moved: modulo, isUsed: coordinator.scheme === "modulo" },
+    ],
+    totals: modulo_total > modulo ? `In all: ${ring_total} vs ${modulo_total}` : "",
+  };
 }
 
 /**
@@ -68,13 +157,13 @@ export const listMovedKeys = ({ fields }) =>
   fields.items.map((/** @type {string[]} */ item) => item[0]);
 
 /** @param {View} view */
-export function findFamous(view) {
+function findFamous(view) {
   const { popularity } = view.state.nodes.c1.state;
   return popularity === "uniform" ? "" : view.state.nodes.m1.state.catalogue[0].key;
 }
 
 /** @param {View} view */
-export const listFailures = (view) =>
+const listFailures = (view) =>
   recentOperations(view, 1_000_000).filter(
     ({ type, invoke }) => type !== "ok" && ["read", "write"].includes(invoke.f),
   );
@@ -130,24 +219,44 @@ export function summarise(view) {
     return "No keys can move while a shard is unreachable";
   const remedy = findRemedy(view);
   if (remedy) return `${remedy} to finish the rebalancing`;
-  const { phase, members, keys_to_move } = state.nodes.m1.state;
+  const { phase, members, keys_to_move, virtual_nodes } = state.nodes.m1.state;
   if (phase === "moving")
     return `Moving keys under load: ${keys_to_move} of ${settings.keys} change shard`;
-  if (!keys_to_move) return `${members.length} shards hold ${settings.keys} keys`;
+  const points = virtual_nodes > 1 ? `, ${virtual_nodes} virtual nodes each` : "";
+  if (!keys_to_move) return `${settings.keys} keys on ${members.length} shards${points}`;
   return `${members.length} shards, after moving ${keys_to_move} of ${settings.keys} keys`;
 }
 
 /** @param {View} view */
 export function describe(view) {
-  const rows = readShards(view).map(({ node, name, cats, load }) => [
+  const score = readScore(view);
+  const rows = readShards(view).map(({ node, name, cats, load, waiting }) => [
     name,
     node.status === "up" ? node.state.role : node.status,
     cats.length,
     `${load} %`,
+    waiting,
     cats.some(({ isFamous }) => isFamous) ? "yes" : "no",
   ]);
   return {
     summary: `${summarise(view)}. Failed requests in the last second: ${listFailures(view).length}.`,
-    parts: [{ title: "Shards", columns: ["Server", "State", "Keys", "Load", "Famous cat"], rows }],
+    parts: [
+      {
+        title: "Shards",
+        columns: ["Server", "State", "Keys", "Load", "Queue", "Famous cat"],
+        rows,
+      },
+      {
+        title: "Ring",
+        items: [
+          explainPlacement(view),
+          ...listArcs(view).map(({ to, shard }) => `${nameOf({ id: shard })} stands at ${to}°.`),
+        ],
+      },
+      {
+        title: "Keys moved",
+        items: score?.rows.map(({ label, moved }) => `${label}: ${moved} ${score.change}`) ?? [],
+      },
+    ],
   };
 }

@@ -1,42 +1,63 @@
 // @ts-check
-// A router between two rows of shards, each with its cats and its load. Cats fly when keys move.
+// The ring of keys, beside a row for each shard with its requests, queue, load and keys.
 import {
   around,
   arrow,
   between,
   CAPTION,
   centre,
-  circle,
   clamp,
+  cross,
   definePicture,
-  drawButton,
   drawPowerButton,
   gauge,
   HEADING,
+  inFlight,
   LABEL,
   legend,
+  NOTE,
+  offerTap,
+  queue,
   rect,
-  side,
+  SMALL,
   text,
   traffic,
   wire,
 } from "/static/player/drawing.js";
-import { drawCat } from "./cat.js";
 import {
+  chooseShardTone,
   describe,
+  explainPlacement,
   findAlarm,
-  findFamous,
-  listFailures,
+  listCats,
   listMovedKeys,
+  readScore,
   readShards,
   summarise,
 } from "./free-play-model.js";
+import { CATS_MAX, drawKey, drawRing } from "./free-play-ring.js";
 
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
-/** @import { Shard } from "./free-play-model.js" */
+/** @import { Cat, Shard } from "./free-play-model.js" */
 
-const [TOP, BOX_HEIGHT, AISLE] = [30, 168, 84];
-const CATS_MAX = 60; // drawn in one shard
+const ROW_MIN = 32;
+const ROOMY = 50; // a row of this height also shows its keys
+const CAT_STEP = 29;
+
+/**
+ * @param {DrawingView} view
+ * @param {number} count Of the servers.
+ */
+function layOut({ width }, count) {
+  if (width < 700) {
+    const ring = { centre: { x: width / 2, y: 145 }, radius: 124 };
+    return { ring, table: { x: 1, y: 274, width: width - 2, height: count * ROW_MIN } };
+  }
+  const radius = Math.min(200, width * 0.23);
+  const x = 2 * radius + 36;
+  const table = { x, y: 34, width: width - x - 1, height: Math.max(390, count * ROW_MIN) };
+  return { ring: { centre: { x: radius + 4, y: 226 }, radius }, table };
+}
 
 /**
  * @param {Scene} scene
@@ -44,43 +65,35 @@ const CATS_MAX = 60; // drawn in one shard
  */
 function draw(scene, view) {
   const shards = readShards(view);
-  const columns = Math.ceil(shards.length / 2);
-  const gap = view.narrow ? 6 : 20;
-  const step = (view.width - 2 + gap) / columns;
-  const router = around({ x: view.width / 2, y: TOP + BOX_HEIGHT + AISLE / 2 }, 84, 26);
-  text(scene, view.width / 2, 11, summarise(view), { strong: true });
-  rect(scene, router, { radius: 13 });
-  text(scene, centre(router).x, centre(router).y, "Router");
-  const failures = listFailures(view).length;
-  if (failures)
-    text(scene, router.x + 94, centre(router).y, `✕ ${failures} failed/s`, {
-      ...HEADING,
-      tone: "bad",
-    });
-  const boxes = shards.map((shard, index) => {
-    const isUpper = index < columns;
-    const y = isUpper ? TOP : TOP + BOX_HEIGHT + AISLE;
-    const box = { x: 1 + (index % columns) * step, y, width: step - gap, height: BOX_HEIGHT };
+  const cats = listCats(view, shards);
+  const { ring, table } = layOut(view, shards.length);
+  const step = table.height / shards.length;
+  const lane = table.width * 0.27;
+  text(scene, view.width / 2, 9, summarise(view), { strong: true });
+  drawRing(scene, view, ring, cats);
+  /** @type {Record<string, Area>} */
+  const boxes = {};
+  for (const [index, shard] of shards.entries()) {
+    const row = { ...table, y: table.y + index * step, height: step * 0.88 };
+    const box = { ...row, x: row.x + lane, width: row.width - lane };
+    boxes[shard.node.id] = box;
     if (shard.isSpare && shard.node.status === "up") drawSpare(scene, view, box, shard);
     else {
-      const [from, to] = [
-        side(router, isUpper ? "top" : "bottom"),
-        side(box, isUpper ? "bottom" : "top"),
-      ];
-      const way = wire(scene, from, to, { bend: "y" });
-      traffic(scene, view, way, "r1", shard.node.id, (type) => type === "Request" && { r: 3.5 });
+      drawQueue(scene, view, { ...row, width: lane }, shard);
       drawShard(scene, view, box, shard);
     }
-    return box;
-  });
-  scene.lift(() => drawTransfers(scene, view, shards, boxes));
-  const foot = TOP + 2 * BOX_HEIGHT + AISLE + 16;
-  legend(scene, 2, foot, [
-    { text: "request", tone: "info" },
-    { text: "just moved", tone: "accent", fill: "soft" },
-    { text: "a request failed", tone: "bad", fill: "soft" },
+  }
+  text(scene, table.x, table.y - 6, "Queues", NOTE);
+  scene.lift(() => drawTransfers(scene, view, cats, boxes));
+  const foot = table.y + table.height + 7;
+  legend(scene, table.x + 2, foot, [
+    { text: "request", tone: "plain" },
+    { text: "refused: queue full", cross: true },
+    { text: "moved key", tone: "ink", fill: "soft" },
   ]);
-  return foot + 10;
+  if (table.x > ring.radius && readScore(view))
+    text(scene, 2, foot + 10, explainPlacement(view), NOTE);
+  return foot + (view.narrow ? 7 : 18);
 }
 
 /**
@@ -91,15 +104,44 @@ function draw(scene, view) {
  */
 function drawSpare(scene, view, box, { node, name }) {
   const { x, y } = centre(box);
-  rect(scene, box, { tone: "empty", fill: "none", dashed: true, radius: 12 });
-  text(scene, x, y - 24, "Spare server", CAPTION);
-  if (view.state.nodes.m1.state.phase !== "idle") return;
-  drawButton(scene, view, `add ${node.id}`, {
-    area: around({ x, y: y + 8 }, Math.min(130, box.width - 8), 34),
-    label: `Add ${name.toLowerCase()}`,
+  const label = `Add ${name.toLowerCase()}`;
+  rect(scene, box, { tone: "empty", fill: "none", dashed: true, radius: 10 });
+  text(scene, x, y, `+ ${label}`, {
+    tone: view.state.nodes.m1.state.phase === "idle" ? "ink" : "muted",
+  });
+  offerTap(scene, view, `add ${node.id}`, {
+    area: box,
+    label,
     action: "add_shard",
     args: { node: node.id },
   });
+}
+
+/**
+ * Requests arrive from the left, and wait in the slots before the shard.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} lane
+ * @param {Shard} shard
+ */
+function drawQueue(scene, view, lane, { node, waiting, isRefusing }) {
+  const slots = view.constants.experiment_queue_slots;
+  const { y } = centre(lane);
+  const [start, tail, head] = [0.03, 0.4, 0.97].map((part) => ({
+    x: lane.x + part * lane.width,
+    y,
+  }));
+  const way = wire(scene, start, tail, { tone: "empty" });
+  traffic(
+    scene,
+    view,
+    way,
+    "r1",
+    node.id,
+    (type) => type === "Request" && { tone: "plain", r: 3.5 },
+  );
+  queue(scene, head, tail, slots, waiting, { tone: isRefusing ? "bad" : "plain" });
+  if (isRefusing) cross(scene, { x: tail.x - 7, y }, { r: 5 });
 }
 
 /**
@@ -108,70 +150,69 @@ function drawSpare(scene, view, box, { node, name }) {
  * @param {Area} box
  * @param {Shard} shard
  */
-function drawShard(scene, view, box, { node, name, cats, load }) {
+function drawShard(scene, view, box, shard) {
+  const { node, name, cats, load } = shard;
   const isUp = node.status === "up";
-  const tone = !isUp || load > 100 ? "bad" : load >= 80 ? "warn" : "ok";
-  const [x, width] = [box.x + 8, box.width - 16];
-  rect(scene, box, {
-    tone: tone === "bad" ? tone : "wire",
-    fill: "none",
-    dashed: !isUp,
-    radius: 12,
-  });
-  text(scene, x, box.y + 17, name, HEADING);
-  drawPowerButton(scene, view, node, { x: x + width - 9, y: box.y + 17 }, name);
-  const detail =
-    width > 200
-      ? `, ${cats.length} ${cats.length === 1 ? "key" : "keys"}, ${node.state.waiting} waiting`
-      : "";
-  const words = isUp ? `${load} % load${detail}` : "not running";
-  text(scene, x, box.y + box.height - 30, words, { ...LABEL, size: "normal", strong: true, tone });
-  gauge(scene, { x, y: box.y + box.height - 18, width, height: 10 }, isUp ? load / 100 : 0, {
+  const isRoomy = box.height >= ROOMY;
+  const tone = !isUp || load > 100 ? "bad" : "plain";
+  const y = isRoomy ? box.y + 18 : centre(box).y;
+  const right = box.x + box.width;
+  rect(scene, box, { tone: isUp ? chooseShardTone(node.id) : "muted", dashed: !isUp, radius: 10 });
+  text(scene, box.x + 8, y, name, HEADING);
+  text(scene, box.x + 72, y, isUp ? `${load} % load` : "not running", {
+    ...LABEL,
+    strong: tone === "bad",
     tone,
   });
-  for (const [index, cat] of cats.slice(0, CATS_MAX).entries()) {
-    const { point, size } = locateCat(box, index, cats.length);
-    if (cat.hasMoved) circle(scene, point, size / 2, { tone: "accent" });
-    drawCat(scene, point, size * clamp(0.52 + 0.07 * Math.sqrt(cat.load), 0, 1.3), cat);
+  const bar = { x: box.x + 152, y: y - 4, width: box.width - 256, height: 8 };
+  if (isUp && bar.width > 24) gauge(scene, bar, load / 100, { tone });
+  drawPowerButton(scene, view, node, { x: right - 16, y }, name);
+  offerRemoval(scene, view, around({ x: right - 63, y }, 60, 20), shard);
+  const step = Math.min(CAT_STEP, box.height * 0.42, (box.width - 16) / cats.length);
+  for (const [index, cat] of (isRoomy ? cats.slice(0, CATS_MAX) : []).entries()) {
+    const x = box.x + 8 + (index + 0.5) * step;
+    drawKey(scene, { x, y: box.y + box.height * 0.72 }, step * 0.72, cat);
   }
-}
-
-/**
- * The place of a cat in the largest grid that has room for all.
- * @param {Area} box
- * @param {number} index
- * @param {number} count
- */
-function locateCat(box, index, count) {
-  const [width, height] = [box.width - 8, box.height - 72];
-  const places = clamp(count, 15, CATS_MAX);
-  let size = 48;
-  while (size > 4 && Math.floor(width / size) * Math.floor(height / size) < places) size -= 1;
-  const columns = Math.floor(width / size);
-  const x = box.x + 4 + (((index % columns) + 0.5) * width) / columns;
-  return { point: { x, y: box.y + 31 + (Math.floor(index / columns) + 0.5) * size }, size };
 }
 
 /**
  * @param {Scene} scene
  * @param {DrawingView} view
- * @param {Shard[]} shards
- * @param {Area[]} boxes
+ * @param {Area} area
+ * @param {Shard} shard
  */
-function drawTransfers(scene, view, shards, boxes) {
-  for (const message of view.state.flight.filter(({ type }) => type === "Transfer")) {
-    const [key] = listMovedKeys(message);
+function offerRemoval(scene, view, area, { node, name }) {
+  const { can_shrink, phase } = view.state.nodes.m1.state;
+  const { x, y } = centre(area);
+  if (node.state.role !== "shard") return text(scene, x, y, node.state.role, CAPTION);
+  if (!can_shrink) return;
+  const isReady = phase === "idle" && node.status === "up";
+  rect(scene, area, { tone: isReady ? "plain" : "empty", radius: area.height / 2 });
+  text(scene, x, y, "Remove", isReady ? SMALL : CAPTION);
+  offerTap(scene, view, `remove ${node.id}`, {
+    area,
+    label: `Remove ${name}`,
+    action: "remove_shard",
+    args: { node: node.id },
+  });
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Cat[]} cats
+ * @param {Record<string, Area>} boxes
+ */
+function drawTransfers(scene, view, cats, boxes) {
+  for (const message of inFlight(view).filter(({ type }) => type === "Transfer")) {
+    const cat = cats.find(({ key }) => key === listMovedKeys(message)[0]);
     const [from, to] = [message.src, message.dst].map((id) => {
-      const number = shards.findIndex(({ node }) => node.id === id);
-      const { cats } = shards[number];
-      const index = Math.min(cats.filter((cat) => cat.key < key).length, CATS_MAX - 1);
-      return locateCat(boxes[number], index, cats.length).point;
+      const { x, y, width, height } = boxes[id];
+      return { x: x + width * 0.6, y: y + height - 15 };
     });
-    const part = (view.t_us - message.t_us) / (message.arrives_us - message.t_us);
-    const point = between(from, to, view.reduced ? 0.5 : clamp(part));
-    arrow(scene, from, to, { tone: "accent", dashed: true });
-    circle(scene, point, 19, { tone: "accent" });
-    drawCat(scene, point, 26, { isFamous: key === findFamous(view), isFailing: false });
+    arrow(scene, from, to, { tone: "ink", dashed: true });
+    if (cat)
+      drawKey(scene, between(from, to, clamp(message.part)), 24, { ...cat, shard: message.src });
   }
 }
 
