@@ -54,6 +54,11 @@ def show_panel(within: Any, title: str) -> None:
     tab.click()
 
 
+def show_picture(page: Any) -> None:
+    """A workbench in a lesson opens with the diagram."""
+    page.get_by_role("button", name="Show the picture").click()
+
+
 def stop_the_leader(page: Any) -> None:
     """Meets Raft's first challenge in its figure."""
     leader = "Object.values(p.viewer.now.state.nodes).find((n) => n.state.role === 'leader')"

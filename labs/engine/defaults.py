@@ -23,6 +23,7 @@ FAULTS = (
 FAILED = {"text": "{node} failed: {error}", "mark": "fault"}  # the engine's note of an exception
 MESSAGE_SHAPES = ("arrow", "ring", "square", "diamond", "triangle", "kite", "box", "dot")
 
+# It has no tab: it lets the stage draw a figure in every run of its scenario.
 FIGURE: dict[str, Any] = {"panel": "figure", "title": "Figure"}
 SPACE_TIME: dict[str, Any] = {"panel": "space-time", "title": "Space-time"}
 EVENTS: dict[str, Any] = {"panel": "events", "title": "Events"}

@@ -34,6 +34,7 @@ from labs.engine.requirements import Requirement
 from labs.engine.settings import Setting, check_tunable
 from labs.engine.shapes import describe_type
 from labs.engine.simulation import Simulation
+from labs.engine.subjects import Subject
 from labs.engine.topology import for_browser, wrong_topology
 
 # Raise it when the engine or `labs.parts` compute other events: labs outside the project stand on
@@ -181,6 +182,7 @@ class Lab:
     retired_actions: tuple[Action, ...] = ()
     # the workbench draws it in place of the cluster, in every run that has its `parameters`
     free_play: Figure | None = None
+    subjects: tuple[Subject, ...] = ()  # free play offers these first, and then the other figures
     requirements: tuple[Requirement, ...] = ()  # of the controls that do not work in every run
 
     def __post_init__(self) -> None:
@@ -298,6 +300,10 @@ class Lab:
         controls = tuple(control.starting_with(parameters) for control in figure.controls)
         return replace(figure, scenario=scenario.name, controls=controls)
 
+    def adapt_figures(self) -> list[Figure]:
+        """Return the figures that `subjects` name, as free play shows them."""
+        return [self._place_figure(subject.adapt(self.figures)) for subject in self.subjects]
+
     def _check_story(self) -> None:
         steps = {step.name for step in self.steps}
         seen = {action.name for action in self.actions} | set(self.notes)
@@ -323,7 +329,7 @@ class Lab:
             raise DefinitionError(f"The lab {self.slug} has no step or action {min(unknown)!r}.")
 
     def _check_figures(self) -> None:
-        for figure in filter(None, (*self.figures, self.free_play)):
+        for figure in filter(None, (*self.figures, *self.adapt_figures(), self.free_play)):
             given = self.scenario(figure.scenario).parameters | figure.parameters
             for name, values in figure.adjustable.items():
                 for value in values:

@@ -52,6 +52,7 @@ class Card:
     lessons: Sequence[str] = ()  # those that it names itself
     state: str = ""  # empty until the student has started
     done: bool = False
+    has_free_play: bool = False
 
     @property
     def listing(self) -> Listing:

@@ -51,10 +51,9 @@ def is_replaced(slug: str, figure: str) -> bool:
 
 
 def build_page_context(player: dict[str, Any]) -> dict[str, Any]:
-    """Adds the ways into an installed lab: its figures, and the scenario for free play."""
+    """Adds the ways into an installed lab: its figures, and free play unless it is real."""
     context, shown = {"player": player, **player}, player["lab"]
     if player["listed"]:
         context["figures"] = list_offered_figures(shown)
-        if not known_labs.is_real(shown.slug):
-            context["free_scenario"] = shown.scenario(shown.free_play and shown.free_play.scenario)
+        context["has_free_play"] = not known_labs.is_real(shown.slug)
     return context

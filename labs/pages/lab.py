@@ -28,6 +28,7 @@ from labs.pages.figures import figure_of
 from labs.pages.gallery import arrange_cards, build_page_context, list_offered_figures
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
+from labs.pages.subjects import find_subject
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
 
@@ -55,15 +56,16 @@ def _card(lab: Lab, tried: bool, passed: set[tuple[str, str]]) -> Card:
         lessons=lab.lessons,
         state=f"{count} of {total} challenges" if count else "Tried" if tried else "",
         done=count == total if total else tried,
+        has_free_play=not known_labs.is_real(lab.slug),
     )
 
 
 @require_GET
 def lab(request: HttpRequest, slug: str) -> HttpResponse:
     """A lab's own page. It opens with a figure, or with the workbench if the address asks for a
-    scenario, or if the lab has no figure or is about the user's own design.
+    scenario or for free play, or if the lab has no figure or is about the user's own design.
     """
-    is_exploring = "scenario" in request.GET or "figure" in request.GET
+    is_exploring = any(name in request.GET for name in ("scenario", "figure", "play"))
     if not is_exploring and (graded := import_string(settings.LABS_DIVERT)(request, "lab", slug)):
         return graded
     asked, place = request.GET.get("scenario"), f"lab:{slug}"
@@ -71,12 +73,17 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
         found, figure = runs.resolve(slug, None, None)[0], None
         wanted = request.GET.get("challenge")
         challenge = next((one for one in found.challenges if one.name == wanted), None)
+        subject = None
         if challenge:
             asked = challenge.scenario
             if challenge_figures.has_figure(found, challenge.name):
                 figure = challenge_figures.build_figure(found, challenge)
         elif wanted is not None:
             raise Http404("This lab has no such challenge.")
+        elif "play" in request.GET:
+            subject = find_subject(found, request.GET["play"])
+            asked = subject.scenario if subject else found.scenarios[0].name
+        start = challenge or subject
         is_designed = any(one.type == "document" for one in found.parameters)
         if found.figures and asked is None and ("figure" in request.GET or not is_designed):
             best = (list_offered_figures(found) or found.figures)[0]
@@ -85,11 +92,11 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
             request.user,
             slug,
             asked,
-            challenge.parameters if challenge else None,
+            start.parameters if start else None,
             place=place,
             fresh=asked is not None,
             figure=figure,
-        ) | {"takes_on": challenge}
+        ) | {"takes_on": challenge, "opening_subject": subject}
     except LabError as error:
         raise Http404(str(error)) from error
     left = runs.latest(request.user, place, slug) if figure and not challenge else None

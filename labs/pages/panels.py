@@ -15,7 +15,8 @@ from typing import Any
 from django.contrib.staticfiles import finders
 
 from labs.engine.definition import Lab
-from labs.pages.pictures import DRAWING, describe_figures, describe_free_play, is_static
+from labs.pages.pictures import DRAWING, is_static
+from labs.pages.subjects import describe_subjects
 from labs.runs import known_labs
 
 PLAYER = "player/player.js"
@@ -45,7 +46,7 @@ def panels_of(lab: Lab) -> list[dict[str, Any]]:
         if wanted and name not in declared
     ]
     return [
-        panel | describe_figures(lab) if panel["panel"] == "figure" else panel
+        panel
         for panel in (*lab.panels, *added)
         if finders.find(module_of(panel["panel"]))
         and (panel["panel"] != "checks" or len(lab.invariants) > CHECKS_IN_STRIP)
@@ -57,19 +58,19 @@ def module_of(panel: str) -> str:
 
 
 def addresses_of(lab: Lab) -> dict[str, str]:
-    """The modules that the workbench imports by name: its panels, and their figures' pictures."""
-    panels = panels_of(lab)
-    figures = [one for panel in panels for one in panel.get("figures", ())]
-    figures += filter(None, [describe_free_play(lab)])
-    return {panel["panel"]: module_of(panel["panel"]) for panel in panels} | {
-        one["module"]: one["module"] for one in figures
-    }
+    """The modules that the workbench imports by name: its panels, and its subjects' pictures."""
+    panels = {panel["panel"]: module_of(panel["panel"]) for panel in panels_of(lab)}
+    figures = describe_subjects(lab)["figures"]
+    return panels | {figure["module"]: figure["module"] for figure in figures}
 
 
 @cache
 def panel_modules(lab: Lab) -> list[str]:
-    """The modules of the lab's panels and all that they import, without those of the player."""
-    entries = list(addresses_of(lab).values())
+    """The modules of the lab's panels and all that they import, without those of the player.
+    Free play adds the picture that it opens with.
+    """
+    entries = [module_of(panel["panel"]) for panel in panels_of(lab)]
+    entries += [figure["module"] for figure in describe_subjects(lab)["figures"][:1]]
     entries += filter(None, [lab.topology.get("picture")])
     needed = dict.fromkeys(module for entry in entries for module in with_imports(entry))
     return [module for module in needed if module not in with_imports(PLAYER)]

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from functools import cache
 from hashlib import blake2b
 from pathlib import Path
@@ -79,22 +79,6 @@ def describe_figure(lab: Lab, figure: Mapping[str, Any]) -> dict[str, Any]:
     """Adds what the figure's picture needs (static/player/figure/view.js)."""
     picture = find_picture(lab.slug, figure["picture"])
     return {**figure, "module": picture.module, **describe_names(lab, picture.lab or lab)}
-
-
-def describe_free_play(lab: Lab) -> dict[str, Any] | None:
-    figure = getattr(lab, "free_play", None)  # which archived versions may lack
-    return describe_figure(lab, asdict(figure)) if figure else None
-
-
-def describe_figures(lab: Lab) -> dict[str, Any]:
-    """Returns all of a lab's figures for the workbench, with each owner's names only once."""
-    figures, names = [], {}
-    for figure in lab.figures:
-        picture = find_picture(lab.slug, figure.picture)
-        owner = picture.lab or lab
-        figures.append(asdict(figure) | {"module": picture.module, "owner": owner.slug})
-        names[owner.slug] = describe_names(lab, owner)
-    return {"figures": figures, "names": names}
 
 
 def describe_names(lab: Lab, owner: Lab) -> dict[str, Any]:

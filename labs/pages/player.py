@@ -27,7 +27,8 @@ from labs.pages.panels import (
     panel_sheets,
     panels_of,
 )
-from labs.pages.pictures import describe_figure, describe_free_play, is_static
+from labs.pages.pictures import describe_figure, is_static
+from labs.pages.subjects import describe_subjects
 from labs.real import demonstrations
 from labs.real.definition import RealLab
 from labs.runs import posters
@@ -152,7 +153,7 @@ def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | Non
 @cache
 def _lab_json(lab: Lab) -> str:
     info = {**LATER_FIELDS, **lab.info(), "panels": panels_of(lab)}
-    info["free_play"] = describe_free_play(lab)
+    info["subjects"] = describe_subjects(lab)
     used = {name: info[name] for name in info if name not in UNUSED}
     return _for_script(json.dumps(used, separators=(",", ":")))
 

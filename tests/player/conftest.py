@@ -33,9 +33,10 @@ from labs.engine.dump import dump, load
 from labs.engine.simulation import Simulation
 from labs.engine.topology import first_snapshot
 from labs.pages.panels import panels_of
-from labs.pages.pictures import describe_free_play, serve_picture
+from labs.pages.pictures import serve_picture
 from labs.pages.player import view_context
 from labs.pages.source import source
+from labs.pages.subjects import describe_subjects
 
 ROOT = Path(__file__).resolve().parents[2]
 HOST = "player.test"  # tests/conftest.py sends the browser to this machine for it
@@ -336,7 +337,7 @@ class Stage:
         context = {
             "lab": lab,
             "lab_json": json.dumps(
-                {**lab.info(), "panels": panels_of(lab), "free_play": describe_free_play(lab)}
+                {**lab.info(), "panels": panels_of(lab), "subjects": describe_subjects(lab)}
             ).replace("<", "\\u003c"),
             **view_context(lab, figure),
             "poster_json": "" if run else frame.replace("<", "\\u003c"),

@@ -4,7 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from labs.catalog import find
-from tests.lab_page import player, show_panel, until
+from labs.pages.subjects import list_subjects
+from tests.lab_page import player, show_panel, show_picture, until
 from tests.player.figure_page import advance
 from tests.tiers import covering, sample
 
@@ -73,13 +74,13 @@ def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
     shown.get_by_role("button", name="Start a run for this challenge").click()
     until(page, f"p.session.run && p.runs.scenario.name === '{challenge.scenario}'")
 
-    show_panel(page, "Figure")
+    show_picture(page)
     for at_us, name, args in challenge.solution:
         play_to(page, at_us)
         enter(page, lab.action(name), args)
     play_to_goal(page, challenge.name, at_us)
 
-    expect(page.locator(".figure-panel .figure-picture > svg")).to_be_visible()
+    expect(page.locator(".free-play .figure-picture > svg")).to_be_visible()
     show_panel(page, "Challenges")
     expect(shown).to_contain_text("Goal met.")
     assert stage.created[-1]["challenge"] == challenge.name
@@ -90,15 +91,21 @@ SCENARIOS = sorted({(slug, one.scenario) for slug in LABS for one in find(slug).
 
 @pytest.mark.parametrize(("slug", "scenario"), sample(SCENARIOS, 2))
 def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenario):
-    stage.lab, panel = slug, stage.page.locator(".figure-panel")
+    stage.lab, panel = slug, stage.page.locator(".free-play")
     stage.open(scenario)
     until(stage.page, "true")
-    show_panel(stage.page, "Figure")
-    expect(panel.locator(".figure-picture > svg")).to_be_visible()
-    for title in panel.locator("select:visible option").all_text_contents():
-        panel.get_by_label("Figure", exact=True).select_option(label=title)
-        figure = next(one for one in find(slug).figures if one.title == title)
-        expect(panel.get_by_role("img", name=figure.alt)).to_be_visible()
+    player(
+        stage.page,
+        f"p.runs.startChallenge(p.lab.challenges.find((one) => one.scenario === '{scenario}'))",
+    )
+    show_picture(stage.page)
+    expect(panel.locator(".figure-picture text").first).to_be_visible()
+    menu = stage.page.locator(".subjects select:visible")
+    for title in menu.locator("option").all_text_contents():
+        menu.select_option(label=title)
+        figure = next(one for one in list_subjects(find(slug)) if one.title == title)
+        expect(panel.get_by_role("img", name=figure.alt).locator("text").first).to_be_visible()
+    assert len(stage.created) == 1
 
 
 def test_the_buttons_on_the_picture_are_those_of_the_runs_topic(stage):
@@ -118,8 +125,9 @@ def test_a_challenge_is_met_with_the_controls_of_its_figure(stage):
     expect(page.locator(".popover")).not_to_contain_text("webhook", ignore_case=True)
     page.keyboard.press("Escape")
 
-    page.locator('.figure-panel [data-control="drop"]').get_by_role("switch").check()
-    page.locator(".figure-panel").get_by_role("radio", name="HTTP/3").check()
+    show_picture(page)
+    page.locator('.free-play [data-control="drop"]').get_by_role("switch").check()
+    page.locator(".free-play").get_by_role("radio", name="HTTP/3").check()
     until(page, "p.session.marks().filter((one) => one.action).length === 2")
     play_to_goal(page, "unblock", 0)
 
@@ -131,8 +139,8 @@ def test_a_figures_slider_keeps_its_keys_in_the_workbench(stage):
     stage.lab = "failover"
     stage.open("flaky")
     until(stage.page, "true")
-    show_panel(stage.page, "Figure")
-    stage.page.locator(".figure-panel").get_by_role("slider", name="Threshold").press("End")
+    show_picture(stage.page)
+    stage.page.locator(".free-play").get_by_role("slider", name="Threshold").press("End")
     until(stage.page, "p.session.marks().some((one) => one.action)")
     [command] = list(stage.runs.values())[-1].log
     assert (command.action, command.args) == ("set_threshold", {"value": 6})

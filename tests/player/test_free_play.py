@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from labs.catalog import find
 from labs.engine.actions import at
 from labs.engine.testing import play
-from tests.lab_page import player, scrub, show_panel, until
+from tests.lab_page import player, scrub, show_panel, show_picture, until
 from tests.player.figure_page import advance, open_figure
 from tests.tiers import sample
 
@@ -228,6 +228,7 @@ def test_the_figure_of_recovery_says_when_a_database_is_restoring(stage):
     stage.lab = "recovery"
     run = stage.make(at(1, "drop_table"), at(1.1, "restore"), until_us=3 * S)
     stage.open("quiet", run=run)
+    show_picture(stage.page)
     until(stage.page, "p.session.greeted")
     player(stage.page, "void (p.clock.pause(), p.clock.seek(1_200_000), p.viewer.cut())")
     expect(stage.page.locator(".figure-picture > svg")).to_contain_text("Primaryrestoring")
@@ -264,6 +265,7 @@ def test_a_disabled_headline_action_leads_to_free_play_and_back(stage, slug, nam
     figure = next(figure for figure in find(slug).info()["figures"] if figure["name"] == name)
     page = open_figure(stage, slug, figure)
     player(page, "p.openWorkbench()")
+    page.get_by_role("button", name="Show the network diagram").click()
     expect(page.get_by_role("button", name=step)).to_be_disabled()
     page.get_by_role("button", name="Switch to “Free play”").first.click()
     expect(page.locator(".free-play svg text").first).to_be_visible()

@@ -17,7 +17,7 @@ from labs.engine.dump import dump, load
 from labs.engine.errors import ParameterError
 from labs.engine.events import FaultEvent
 from labs.engine.testing import Played
-from labs.pages.pictures import describe_free_play
+from labs.pages.subjects import describe_subjects
 from tests.tiers import sample
 
 REFUSAL = re.compile(
@@ -122,7 +122,7 @@ def check_controls(page, lab, menu):
             lab, lab.scenario(figure.scenario), figure.parameters
         )
     question = {
-        "lab": {**lab.info(), "free_play": describe_free_play(lab)},
+        "lab": {**lab.info(), "subjects": describe_subjects(lab)},
         "starts": [start.situation for start in starts.values()],
         "menu": menu,
     }

@@ -58,7 +58,6 @@ SCENARIOS = (
         name="wide-open",
         title="Every connection and every scope allowed",
         parameters={"network": "flat", "scopes": "wide", "habit": "everything", "intruder_s": 1},
-        panel="Figure",
         why="Mallory is inside almost at once, and Alice uses every connection that she needs.",
     ),
 )

@@ -11,7 +11,9 @@ export class ChallengeStage {
     const { lab, figure, viewer } = parts;
     const specs = [
       { panel: figure.picture ? "picture" : "cluster", title: "System" },
-      ...figure.challenge.panels.map((name) => lab.panels.find(({ title }) => title === name)),
+      ...figure.challenge.panels.flatMap(
+        (name) => lab.panels.find(({ title }) => title === name) ?? [],
+      ),
     ];
     this.marked = { selected: null, request: null, pointed: null, thing: null, proof: null };
     const mark = (changes) => {

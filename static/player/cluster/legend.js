@@ -4,7 +4,7 @@
 import { el, setTone, svg } from "../dom.js";
 import { CROSS, messageMark } from "../graphics/shapes.js";
 import { LOST, marksIn } from "../series.js";
-import { withNames } from "../text/labels.js";
+import { spellMessage } from "../text/labels.js";
 
 export class Legend {
   constructor(lab) {
@@ -76,7 +76,7 @@ function entriesOf(lab) {
   const kinds = [...looks].map(([look, names]) => {
     const [tone, shape] = look.split(" ");
     const { d, filled } = messageMark(shape);
-    return entry(tone, d, filled, names, withNames(lab, names.join(", ")));
+    return entry(tone, d, filled, names, names.map((name) => spellMessage(lab, name)).join(", "));
   });
   return [...kinds, entry("lost", CROSS, false, [LOST])];
 }

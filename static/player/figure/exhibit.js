@@ -1,10 +1,11 @@
 // The picture, numbers and controls of a figure, which the figure's own view and the workbench's
-// panel both show. Each of them says what `send(option)` does.
+// stage both show. Each of them says what `send(option)` does.
 
-import { adaptToTouch, el } from "../dom.js";
+import { adaptToTouch, el, setAttribute, setText } from "../dom.js";
 import { find } from "../page/registry.js";
 import { argsFrom } from "../widgets/actions.js";
-import { Controls } from "./controls.js";
+import { Verdict } from "../widgets/verdict.js";
+import { Controls, hasParameters } from "./controls.js";
 import { PictureDescription } from "./description.js";
 import { Readout } from "./numbers.js";
 import { Scene } from "./scene.js";
@@ -13,9 +14,18 @@ import { viewOf } from "./view.js";
 
 const NARROW = 520; // a picture narrower than this is laid out for a phone
 
+/** The {kind, text} of the status line, for each value of `Figure.status`. */
+const STATUS = {
+  service: (verdict) => verdict,
+  guarantees: (verdict) => (verdict.kind === "violated" ? verdict : { kind: "ok", text: "" }),
+  picture: (_, moment, figure) =>
+    find(figure.module).numbers.status(viewOf(moment, figure)) ?? { kind: "ok", text: "" },
+  none: ({ kind }) => ({ kind, text: "" }),
+};
+
 export class Exhibit {
-  /** `pace`: the speed of the figure's scenario. */
-  constructor(lab, figure, pace) {
+  constructor(lab, figure, scenario) {
+    const pace = scenario.speed ?? 1;
     Object.assign(this, { lab, figure, pace });
     this.scene = new Scene(figure.alt);
     this.picture = this.scene.element;
@@ -37,6 +47,12 @@ export class Exhibit {
       ),
       el("dl", { class: "figure-numbers" }, ...this.readouts.map(({ element }) => element)),
     );
+    this.subject = figure.status ?? "service"; // archived labs and stored lectures name none
+    this.verdict = new Verdict(lab, { brief: true });
+    this.status = el("p", { class: "figure-status", "data-subject": this.subject });
+    if (this.subject === "service") this.status.title = checked(lab, scenario);
+    if (this.subject === "none") this.status.hidden = true;
+    this.stage.append(this.status);
   }
 
   /** Needs `width`, which is the picture's. */
@@ -45,6 +61,21 @@ export class Exhibit {
     for (const readout of this.readouts) readout.update(moment);
     this.controls.update(moment);
     this.description.update(moment, () => this.describe(moment));
+  }
+
+  /** Writes the status line, and returns its {kind, text}. */
+  updateStatus(moment) {
+    const verdict = this.verdict.at(moment, this.readouts.find((readout) => readout.alarm)?.alarm);
+    this.isViolated = verdict.kind === "violated";
+    const status = STATUS[this.subject](verdict, moment, this.figure);
+    setAttribute(this.status, "data-kind", status.kind);
+    setText(this.status, status.text);
+    return status;
+  }
+
+  /** No command can undo a violation, so from then on a setting starts a new run. */
+  needsNewRun(option) {
+    return !option.action || (this.isViolated && hasParameters(option));
   }
 
   describe(moment) {
@@ -89,4 +120,15 @@ export class Exhibit {
     }
     return undefined;
   }
+}
+
+/** What the status is about. */
+function checked({ checkers }, { objective }) {
+  const guarantees = checkers.filter(({ safety }) => safety).map(({ title }) => title);
+  return [
+    objective && `Service level objective (SLO): a p99 latency of at most ${objective.p99_ms} ms`,
+    guarantees.length && `Guarantees: ${guarantees.join("; ")}`,
+  ]
+    .filter(Boolean)
+    .join("\n");
 }

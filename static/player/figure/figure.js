@@ -2,13 +2,10 @@
 // few controls and a few numbers, all named by the figure's data (labs/engine/figures.py).
 
 import { adaptToTouch, button, el, icon, setAttribute, setText } from "../dom.js";
-import { add, find } from "../page/registry.js";
+import { add } from "../page/registry.js";
 import { Banner } from "../widgets/banner.js";
-import { Verdict } from "../widgets/verdict.js";
-import { hasParameters } from "./controls.js";
 import { Exhibit } from "./exhibit.js";
 import { Scrubber } from "./scrubber.js";
-import { viewOf } from "./view.js";
 
 const NOTICE_MS = 6000;
 const START_AGAIN = "Start again";
@@ -16,27 +13,12 @@ const STATUS_LABELS = { failing: "failing", recovered: "recovered" };
 const NEW_TRY = "Your move in the past began a new try. ";
 const NEW_RUN = "The figure has started again with this setting.";
 
-/** The {kind, text} of the status line, for each value of `Figure.status`. */
-const STATUS = {
-  service: (verdict) => verdict,
-  guarantees: (verdict) => (verdict.kind === "violated" ? verdict : { kind: "ok", text: "" }),
-  picture: (_, moment, figure) =>
-    find(figure.module).numbers.status(viewOf(moment, figure)) ?? { kind: "ok", text: "" },
-  none: ({ kind }) => ({ kind, text: "" }),
-};
-
 export class Figure extends Exhibit {
   /** `host`: the element. `run`: the parts of run/assemble.js. `signal` ends the view. */
   constructor(host, parts, signal) {
     const { lab, clock, viewer, runs, transport, commands, figure } = parts;
-    super(lab, figure, runs.scenario.speed ?? 1);
+    super(lab, figure, runs.scenario);
     Object.assign(this, { clock, viewer, runs, transport, commands });
-    this.subject = figure.status ?? "service"; // archived labs and stored lectures name none
-    this.verdict = new Verdict(lab, { brief: true });
-    this.status = el("p", { class: "figure-status", "data-subject": this.subject });
-    if (this.subject === "service") this.status.title = checked(lab, runs.scenario);
-    if (this.subject === "none") this.status.hidden = true;
-    this.stage.append(this.status);
     this.scrubber = new Scrubber(parts, this.pace, signal);
     this.announcement = this.scrubber.announcer.element;
     this.notice = el("p", { class: "figure-notice", role: "status" });
@@ -63,9 +45,9 @@ export class Figure extends Exhibit {
       "div",
       { class: "figure", role: "group", tabindex: -1, "aria-label": `${figure.title}, live lab` },
       adaptToTouch(el("p", { class: "figure-task" }, figure.task)),
-      notices,
       this.stage,
       this.controls.element,
+      notices,
       el(
         "div",
         { class: "figure-foot" },
@@ -129,8 +111,7 @@ export class Figure extends Exhibit {
     const label = control?.kind === "buttons" ? option.label : control?.label;
     viewer.emit("move", { control, label, action, args, value: option.value, operated });
     viewer.engage();
-    const isSpoiled = this.isViolated && hasParameters({ parameters });
-    if (!action || isSpoiled) {
+    if (this.needsNewRun(option)) {
       const hasMoves = runs.session.revision > (runs.scenario.script?.length ?? 0);
       const losesMoves = hasMoves && !this.isGuided;
       runs.startWith({ ...this.controls.parameters(), ...parameters });
@@ -188,14 +169,10 @@ export class Figure extends Exhibit {
   }
 
   drawStatus(moment) {
-    const alarm = this.readouts.find((readout) => readout.alarm)?.alarm;
-    const verdict = this.verdict.at(moment, alarm);
-    this.isViolated = verdict.kind === "violated";
-    const { kind, text } = STATUS[this.subject](verdict, moment, this.figure);
+    const before = this.status.dataset.kind;
+    const { kind, text } = this.updateStatus(moment);
     moment.verdict = kind; // a guide may be waiting for it
-    if (kind !== this.status.dataset.kind) this.markStatus(kind, text, moment);
-    setAttribute(this.status, "data-kind", kind);
-    setText(this.status, text);
+    if (kind !== before) this.markStatus(kind, text, moment);
   }
 
   update(moment) {
@@ -235,17 +212,6 @@ function makeDisclosure(attributes, content, show) {
     show(isOpen);
   });
   return made;
-}
-
-/** What the status is about. */
-function checked({ checkers }, { objective }) {
-  const guarantees = checkers.filter(({ safety }) => safety).map(({ title }) => title);
-  return [
-    objective && `Service level objective (SLO): a p99 latency of at most ${objective.p99_ms} ms`,
-    guarantees.length && `Guarantees: ${guarantees.join("; ")}`,
-  ]
-    .filter(Boolean)
-    .join("\n");
 }
 
 add("figure", Figure);

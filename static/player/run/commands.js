@@ -14,6 +14,7 @@ export class Commands {
     Object.assign(this, { lab, session, clock, playback, viewer, runs, transport, waits });
     this.busy = false;
     this.mayPrecedeScript = false; // in a figure, where a command otherwise waits for its script
+    this.isStaged = false; // the workbench shows a figure's picture, and so waits for it too
     this.waiting = null; // {step, role, until_us}
     this.unheard = new Set(); // the seq of each command, until playback has passed it
     viewer.on("jump", () => {
@@ -101,7 +102,7 @@ export class Commands {
     const { page, scenario } = this.runs;
     const last = scenario.script?.at(-1);
     const prepared_us = last ? Math.max(last.at_us, scenario.opens_at_us ?? 0) : 0;
-    if (page.figure && !this.session.recorded && this.clock.t_us < prepared_us)
+    if ((page.figure || this.isStaged) && !this.session.recorded && this.clock.t_us < prepared_us)
       this.clock.seek(prepared_us);
   }
 

@@ -98,7 +98,8 @@ export class Runs {
    */
   asked() {
     const { own, takesOn, figure } = this.page;
-    return own === "true" && Boolean((takesOn && !figure) || query().has("scenario"));
+    const namesStart = query().has("scenario") || query().has("play");
+    return own === "true" && Boolean((takesOn && !figure) || namesStart);
   }
 
   resume(run, t_us, { seen_us = 0, parent = null, playing = true, scenario = null, parameters }) {

@@ -17,6 +17,12 @@ export function titleOf(lab, name) {
   return label.charAt(0).toUpperCase() + label.slice(1);
 }
 
+/** "Probe reply" for the message `ProbeReply`, unless the lab has a label for it. */
+export function spellMessage(lab, name) {
+  const words = name.replace(/\B[A-Z](?=[a-z])/g, (capital) => ` ${capital.toLowerCase()}`);
+  return lab.labels?.[name] ?? words;
+}
+
 /** A value with its unit, or by the label of a choice: "LRU". */
 export function valueLabel(lab, name, value) {
   return (typeof value === "string" && lab.labels?.[value]) || measured(name, value);

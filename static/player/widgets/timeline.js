@@ -80,8 +80,15 @@ export class Timeline {
     this.updateRange(view.t_us, span_us, view.playing && document.activeElement === this.range);
     this.updateToggle(view);
     this.jumps.update();
-    if (Number(this.speed.value) !== view.speed) this.speed.value = String(view.speed);
+    if (Number(this.speed.value) !== view.speed) this.showSpeed(view.speed);
     this.updateMarks(view, span_us);
+  }
+
+  /** A scenario may have a speed that the menu lacks. */
+  showSpeed(speed) {
+    const next = [...this.speed.options].find(({ value }) => Number(value) >= speed);
+    if (Number(next?.value) !== speed) this.speed.add(speedOption(speed), next);
+    this.speed.value = String(speed);
   }
 
   updateRange(t_us, span_us, isQuiet) {
@@ -103,9 +110,10 @@ export class Timeline {
     );
   }
 
-  updateMarks({ marks, marksKey, now_ms }, span_us) {
+  updateMarks({ marks, marksKey, now_ms, playing }, span_us) {
     const key = `${marksKey} ${span_us} ${this.width}`;
-    if (key === this.marksKey || (now_ms < this.marked_ms + MARKS_MS_MIN && this.marksKey)) return;
+    const canWait = playing && this.marksKey && now_ms < this.marked_ms + MARKS_MS_MIN;
+    if (key === this.marksKey || canWait) return;
     Object.assign(this, { marksKey: key, marked_ms: now_ms });
     const labelled = placeLabels(
       marks().filter(({ t_us }) => t_us <= span_us),
@@ -158,8 +166,12 @@ function button(name, label, onclick, extra = "") {
   );
 }
 
+function speedOption(speed) {
+  return el("option", { value: speed }, `${Number(speed.toPrecision(2))}x`);
+}
+
 function speedSelect(transport) {
-  const options = SPEEDS.map((speed) => el("option", { value: speed }, `${speed}x`));
+  const options = SPEEDS.map(speedOption);
   const select = el("select", { "aria-label": "Speed", title: "Playback speed" }, ...options);
   select.addEventListener("change", () => transport.setSpeed(Number(select.value)));
   return select;

@@ -61,6 +61,12 @@ export class Acting {
     this.playOn();
   }
 
+  /** For a setting that no command can change. */
+  restartWith(parameters) {
+    this.runs.startWith(parameters);
+    this.viewer.tell("The run has started again with this setting.");
+  }
+
   playOn() {
     if (!this.clock.playing && !this.viewer.reduced) this.transport.play();
   }

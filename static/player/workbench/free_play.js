@@ -1,62 +1,160 @@
-// The picture of `Lab.free_play`, which takes the cluster's place in the runs that it can draw.
+// The workbench's stage. If one of the lab's subjects can draw the run, its task and picture take
+// the place of the network diagram. A menu leads to the other subjects.
 
-import { button, el, setAttribute, setText } from "../dom.js";
-import { Exhibit } from "../figure/exhibit.js";
+import { adaptToTouch, button, el, icon, setAttribute, setText } from "../dom.js";
 import { explainFailure, loadPicture } from "../figure/picture.js";
-import { viewOf } from "../figure/view.js";
 import { find } from "../page/registry.js";
+import { TabStorage } from "../page/tab_storage.js";
+import { SubjectExhibit } from "./subject_exhibit.js";
+import { canDraw, chooseSubject, listSubjects } from "./subjects.js";
 
 const CAUGHT_FROM = 0.3; // of a message's way, where it is clear of its sender
+const UNFIT = "The picture cannot draw a run with these parameters, so this is its diagram.";
 
-export class FreePlay extends Exhibit {
-  constructor({ lab, runs, viewer, transport }, addresses, acting) {
-    const figure = lab.free_play;
-    super(lab, figure, lab.scenarios.find(({ name }) => name === figure.scenario).speed);
-    Object.assign(this, { runs, viewer, transport, acting });
-    this.isWanted = true;
+export class FreePlay {
+  /** `parts`: those of the run, with `acting`, `addresses` of modules and `onSubject()`. */
+  constructor(parts, signal) {
+    Object.assign(this, parts);
+    const { lab, page, figure } = parts;
+    this.subjects = listSubjects(lab);
+    this.storage = new TabStorage(`subject ${lab.slug}`);
+    this.chosen = page.subject ?? figure?.name;
+    // A lesson or a question that embeds the workbench was written about the diagram.
+    this.prefersPicture = figure || (page.own && !page.takesOn && !page.challenge) ? true : null;
     this.isCatching = false;
-    this.hint = el("p", { class: "figure-hint" }, figure.task);
-    this.element = el("div", { class: "free-play" }, this.hint, this.stage, this.controls.element);
+    this.makeElements();
+    this.size = new ResizeObserver(() => {
+      this.exhibit.measure();
+      this.viewer.invalidate();
+    });
+    signal.addEventListener("abort", () => {
+      this.size.disconnect();
+      this.commands.isStaged = false;
+    });
+  }
+
+  makeElements() {
+    this.select = el("select", { onchange: () => this.choose(this.select.value) });
+    this.menu = el("label", { class: "subjects" }, el("span", {}, "Subject"), this.select);
     this.switcher = button("", () => this.switchPicture(), "link switch-picture");
-    const canDrop = lab.actions.some(({ name }) => name === "drop_message");
+    this.task = el("p", {});
+    this.answer = el("p", { class: "answering", "aria-hidden": "true" }); // the narrator says it
+    this.again = button("Start again", () => this.startAgain(), "figure-again bare");
+    this.again.prepend(icon("replay"));
+    this.bar = el("div", { class: "task-bar" }, this.task, this.again, this.answer);
+    this.element = el("div", { class: "free-play" });
+    const canDrop = this.lab.actions.some(({ name }) => name === "drop_message");
     this.buttons = canDrop ? [button("Drop a message", () => this.beginCatching())] : [];
-    this.load(addresses);
   }
 
-  send(move) {
-    return this.acting.makeMove(move);
+  get picture() {
+    return this.exhibit?.picture;
   }
 
-  async load(addresses) {
+  get isLoaded() {
+    return Boolean(this.subject && find(this.subject.module));
+  }
+
+  get isShown() {
+    const { subject, hasFailed, prefersPicture } = this;
+    return Boolean(subject && !hasFailed && (prefersPicture ?? subject.dedicated));
+  }
+
+  /** Another run would leave the challenge or the recording. */
+  get isFixed() {
+    const { page, session } = this;
+    return Boolean(page.challenge || page.recorded || session.place.request.challenge);
+  }
+
+  /** When the player shows another run, or has learnt its parameters. */
+  showRun() {
+    const { runs, session, isFixed } = this;
+    const { scenario, settings } = runs;
+    const run = { scenario: scenario.name, settings, commands: session.commands };
+    const stored = this.storage.read();
+    if (session.run && stored.run === session.run) this.chosen ??= stored.subject;
+    const subject = chooseSubject(this.subjects, run, this.chosen);
+    if (session.greeted || !this.page.run) this.chosen = subject?.name;
+    if (session.greeted) this.storage.write({ run: session.run, subject: this.chosen });
+    if (subject !== this.subject || isFixed !== this.exhibit?.isFixed) this.stageSubject(subject);
+    this.fillMenu(this.subjects.filter((other) => !isFixed || canDraw(other, run)));
+    this.hasFailed = false;
+    this.again.hidden = isFixed;
+  }
+
+  stageSubject(subject) {
+    this.size.disconnect();
+    if (subject?.dedicated && this.prefersPicture === false) this.prefersPicture = null;
+    this.subject = subject;
+    this.exhibit = subject && new SubjectExhibit(subject, this, this.isFixed);
+    this.element.replaceChildren(this.exhibit?.stage ?? "");
+    if (!subject) return;
+    this.task.replaceChildren(this.isFixed ? subject.title : subject.task);
+    adaptToTouch(this.task);
+    for (const element of [this.picture, this.bar]) this.size.observe(element);
+    if (this.isShown && !this.isFixed) this.onSubject();
+    this.loading = null;
+  }
+
+  /** A run without a subject is listed by its scenario. */
+  fillMenu(subjects) {
+    const other = { name: "", title: this.runs.scenario.title };
+    const items = this.subject ? subjects : [other, ...subjects];
+    const key = items.map(({ title }) => title).join();
+    if (key !== this.menuKey)
+      this.select.replaceChildren(
+        ...items.map(({ name, title }) => el("option", { value: name, disabled: !name }, title)),
+      );
+    this.menuKey = key;
+    this.select.value = this.subject?.name ?? "";
+    this.menu.hidden = items.length < 2;
+  }
+
+  choose(name) {
+    this.chosen = name;
+    this.prefersPicture = true;
+    if (this.isFixed) this.showRun();
+    else this.start(this.subjects.find((subject) => subject.name === name));
+    this.viewer.cut();
+  }
+
+  startAgain() {
+    this.exhibit.controls.waiting = [];
+    this.start(this.subject);
+  }
+
+  start({ scenario, parameters }) {
+    const { seed, opens_at_us } = this.lab.scenarios.find(({ name }) => name === scenario);
+    this.viewer.engage();
+    this.runs.startAgain({ scenario, seed, parameters });
+    this.clock.seek(opens_at_us ?? 0);
+  }
+
+  async load(subject) {
     try {
-      await loadPicture(this.figure, addresses);
-      this.isLoaded = true;
+      await loadPicture(subject, this.addresses);
     } catch (error) {
-      this.isWanted = false;
-      this.viewer.tell(explainFailure(this.figure, error), "refused");
+      if (subject === this.subject) this.fail(explainFailure(subject, error));
     }
     this.viewer.invalidate();
   }
 
-  get fitsRun() {
-    const { settings } = this.runs;
-    return Object.entries(this.figure.parameters).every(
-      ([name, value]) => settings[name] === value,
-    );
-  }
-
-  get isShown() {
-    return this.fitsRun && this.isWanted;
+  fail(reason) {
+    this.hasFailed = true;
+    this.loading = null;
+    this.viewer.tell(reason, "refused");
+    this.viewer.cut();
   }
 
   switchPicture() {
-    this.isWanted = !this.isWanted;
+    this.prefersPicture = !this.isShown;
+    this.hasFailed = false;
     this.viewer.cut();
   }
 
   /** A message is too quick for a finger, so the run plays up to the next one and pauses there. */
   beginCatching() {
-    this.isWanted = this.isCatching = true;
+    this.prefersPicture = this.isCatching = true;
     this.transport.play();
   }
 
@@ -71,30 +169,32 @@ export class FreePlay extends Exhibit {
     this.viewer.tell("Paused. Press a circled message to drop it.", "pending");
   }
 
-  /** Returns whether it is shown. The narrator's `notice` is repeated beside the buttons. */
+  /** Returns whether it has drawn the moment. The narrator's `notice` covers the task. */
   draw(moment, notice) {
-    const answer = ["pending", "refused"].includes(notice?.kind) && notice.text;
-    setText(this.hint, answer || this.figure.task);
-    this.hint.classList.toggle("answering", Boolean(answer));
-    const { fitsRun, isWanted, isShown } = this;
-    setAttribute(this.element, "hidden", !isShown && "");
-    setAttribute(this.switcher, "hidden", !fitsRun && "");
-    setText(this.switcher, isWanted ? "Show the network diagram" : "Show the picture");
-    if (!isShown) return false;
-    // Until a new run has arrived, the moment still has the state of the one before.
-    const isCurrent = moment.state && moment.store.at(moment.t_us);
-    if (!isCurrent || !this.isLoaded || !this.width) return true;
-    // At time 0, the nodes have yet to publish their state.
-    if (Object.values(moment.state.nodes).some(({ state }) => !Object.keys(state).length))
-      return true;
+    const { isShown, subject } = this;
+    setText(this.answer, ["pending", "refused"].includes(notice?.kind) ? notice.text : "");
+    for (const element of [this.bar, this.element]) setAttribute(element, "hidden", !isShown && "");
+    setAttribute(this.switcher, "hidden", !subject && "");
+    setText(this.switcher, isShown ? "Show the network diagram" : "Show the picture");
+    this.commands.isStaged = isShown && !this.isFixed && !subject.dedicated;
+    if (isShown) this.loading ??= this.load(subject);
+    if (!isShown || !this.isReadyFor(moment)) return false;
     if (this.isCatching) this.catchMessage(moment);
-    this.update(moment);
-    this.alarm = find(this.figure.module).findAlarm?.(viewOf(moment, this.figure));
-    for (const { control, element } of this.controls.widgets) {
-      const [option] = control.options;
-      const obstacle = option.action && this.acting.findObstacle(option);
-      if (element) setAttribute(element, "aria-disabled", obstacle ? "true" : false);
+    try {
+      this.exhibit.update(moment);
+    } catch (error) {
+      // "Set up" can change what a picture relies on, such as which nodes there are.
+      if (!(error instanceof TypeError) || subject.dedicated) throw error;
+      this.fail(UNFIT);
     }
-    return true;
+    return !this.hasFailed;
+  }
+
+  isReadyFor({ state, store, t_us }) {
+    // Until a new run has arrived, the moment still has the state of the one before.
+    if (!state || !store.at(t_us) || !this.isLoaded || !this.exhibit.width) return false;
+    // At time 0, the nodes have yet to publish their state, which a figure's picture expects.
+    const isBlank = (node) => !Object.keys(node.state).length;
+    return !this.subject.dedicated || !Object.values(state.nodes).some(isBlank);
   }
 }

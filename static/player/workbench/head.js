@@ -4,8 +4,8 @@ import { Verdict } from "../widgets/verdict.js";
 import { Health } from "./health.js";
 
 export class Head {
-  /** `on`: what each button does. */
-  constructor({ lab, page, session, runs }, on) {
+  /** `on`: what each button does. `subjects`: the menu of free play, if the lab has one. */
+  constructor({ lab, page, session, runs }, on, subjects) {
     Object.assign(this, { lab, page, session, runs });
     this.verdict = new Verdict(lab);
     this.chips = {
@@ -35,6 +35,7 @@ export class Head {
       { class: "head" },
       on.figure && backButton(on.figure),
       el("b", { class: "title" }, lab.title),
+      subjects,
       el("div", { class: "run-chips" }, ...Object.values(this.chips)),
       ...Object.values(this.buttons),
     );

@@ -89,7 +89,7 @@ function nameOf(event) {
 /** A figure's slider keeps the keys that move it. The timeline's slider leaves them to the table. */
 function isTyping({ target, key }) {
   if (target.matches?.("input[type=range]"))
-    return Boolean(target.closest(".figure-slider")) && /^(Arrow|Home|End)/.test(key);
+    return Boolean(target.closest(".free-play")) && /^(Arrow|Home|End)/.test(key);
   return Boolean(target.closest?.("input, select, textarea, [contenteditable]"));
 }
 

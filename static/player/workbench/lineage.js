@@ -1,4 +1,4 @@
-// The relatives of the run that is shown, in one line above the cluster: what it branched from with
+// The relatives of the run that is shown, in one line below the timeline: what it branched from with
 // the way back, and what branched from it.
 
 import { el } from "../dom.js";

@@ -85,7 +85,7 @@ function findScenario(lab, requirements) {
       allows(parameters, { ...defaults, ...scenario.parameters }),
     ),
   );
-  return fitting.find(({ name }) => name === lab.free_play?.scenario) ?? fitting[0];
+  return fitting.find(({ name }) => name === lab.subjects?.figures[0]?.scenario) ?? fitting[0];
 }
 
 /**

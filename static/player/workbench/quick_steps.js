@@ -22,12 +22,12 @@ export class QuickSteps {
 
   showRun() {
     const { lab, runs, freePlay } = this;
-    const key = JSON.stringify([runs.scenario.name, runs.settings]);
+    const key = JSON.stringify([runs.scenario.name, runs.settings, freePlay?.subject?.name]);
     if (key === this.key) return;
     this.key = key;
     const steps = listHeadlines(lab, runs.scenario, runs.settings);
     this.buttons = new Map(steps.map((step) => [step, button(step.title, () => this.take(step))]));
-    const extras = freePlay?.fitsRun ? freePlay.buttons : [];
+    const extras = freePlay?.subject?.dedicated ? freePlay.buttons : [];
     this.element.replaceChildren(...this.buttons.values(), ...extras, this.reasons);
   }
 

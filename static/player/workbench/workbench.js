@@ -3,7 +3,7 @@
 // and passes every frame on to them.
 
 import { Cluster } from "../cluster/cluster.js";
-import { el } from "../dom.js";
+import { el, setAttribute } from "../dom.js";
 import { onThemeChange } from "../page/reader_settings.js";
 import { add, find } from "../page/registry.js";
 import { checksStrip } from "../panels/checks/list.js";
@@ -29,6 +29,7 @@ import { Selection } from "./selection.js";
 import { setupForm } from "./setup.js";
 import { Sharing } from "./sharing.js";
 import { Tabs } from "./tabs.js";
+import { WatchedMarks } from "./watched_marks.js";
 
 export class Workbench {
   /** `host`: the element. `run`: the parts of run/assemble.js. `signal` ends the view. */
@@ -52,18 +53,66 @@ export class Workbench {
     const start = (request) => this.startRun(request);
     const acting = new Acting({ ...run, popover, dialogs, start });
     Object.assign(this, { cluster, tabs, popover, selection, dialogs, acting });
-    if (lab.free_play && !page.letter) {
-      this.freePlay = new FreePlay(run, host.panelAddresses, acting);
-      cluster.element.after(this.freePlay.element);
-    }
-    this.picture = cluster.element;
+    if (lab.subjects?.figures.length && !page.letter) this.makeFreePlay(signal);
     this.seedSweep = new SeedSweep({ ...run, popover, dialogs }, signal);
     this.narrator = new Narrator(lab);
     this.returnLink = new ReturnLink(host, viewer);
     this.narrator.element.append(this.returnLink.element, this.freePlay?.switcher ?? "");
     this.timeline = new Timeline(transport);
+    this.watchedMarks = new WatchedMarks(run);
     this.makePanels();
-    this.head = new Head(run, {
+    this.head = new Head(run, this.listHeadActions(), this.freePlay?.menu);
+    this.lineage = new Lineage(run, signal);
+    const notices = el("div", { class: "notices" });
+    this.hostBar = new HostBar(run, notices);
+    // Whatever comes and goes during a run stands below the picture, which therefore never moves.
+    const alerts = el("div", { class: "notices alerts" });
+    this.banner = new Banner(cluster.element, alerts);
+    this.element = el(
+      "div",
+      { class: "player", role: "group", tabindex: -1, "aria-label": `${lab.title}, live lab` },
+      this.head.element,
+      notices,
+      stage,
+      this.narrator.element,
+      alerts,
+      this.timeline.element,
+      this.lineage.element,
+      this.seedSweep.element,
+    );
+    host.replaceChildren(this.element);
+    this.listen(signal);
+    this.head.showRun();
+    this.freePlay?.showRun();
+    this.lineage.show();
+    const isFree = !page.letter && !page.recorded && !page.challenge;
+    if (isFree && lab.steps.length && !lab.topology.picture) {
+      this.quick = new QuickSteps({ ...run, acting, freePlay: this.freePlay });
+      this.quick.showRun();
+      cluster.element.before(this.quick.element);
+    }
+    if (!page.letter) this.seedSweep.resume();
+  }
+
+  get picture() {
+    return this.freePlay?.isShown ? this.freePlay.element : this.cluster.element;
+  }
+
+  makeFreePlay(signal) {
+    const { run, acting, cluster, tabs } = this;
+    const onSubject = () => {
+      tabs.showNamed("events"); // it suits every subject, unlike the lab's first panel
+      tabs.showTitled(run.runs.scenario.panel);
+    };
+    const addresses = this.host.panelAddresses;
+    this.freePlay = new FreePlay({ ...run, acting, addresses, onSubject }, signal);
+    cluster.element.before(this.freePlay.bar);
+    cluster.element.after(this.freePlay.element);
+  }
+
+  listHeadActions() {
+    const { host, run, popover, dialogs } = this;
+    return {
       share: () => new Sharing({ ...run, popover, dialogs }).open(),
       seeds: () => this.seedSweep.ask(),
       help: () => this.showHelp(),
@@ -71,33 +120,7 @@ export class Workbench {
       setup: () => this.showSetup(),
       act: () => this.showMenu(),
       figure: run.figure && (() => this.toFigure()),
-    });
-    this.lineage = new Lineage(run, signal);
-    const notices = el("div", { class: "notices" });
-    this.hostBar = new HostBar(run, notices);
-    this.banner = new Banner(cluster.element, notices);
-    this.element = el(
-      "div",
-      { class: "player", role: "group", tabindex: -1, "aria-label": `${lab.title}, live lab` },
-      this.head.element,
-      this.lineage.element,
-      notices,
-      stage,
-      this.narrator.element,
-      this.timeline.element,
-      this.seedSweep.element,
-    );
-    host.replaceChildren(this.element);
-    this.listen(signal);
-    this.head.showRun();
-    this.lineage.show();
-    const isFree = !page.letter && !page.recorded && !page.challenge;
-    if (isFree && lab.steps.length && !lab.topology.picture) {
-      this.quick = new QuickSteps({ ...run, acting, freePlay: this.freePlay });
-      this.quick.showRun();
-      stage.prepend(this.quick.element);
-    }
-    if (!page.letter) this.seedSweep.resume();
+    };
   }
 
   makePanels() {
@@ -169,6 +192,7 @@ export class Workbench {
     on("played", (played) => cluster.flight?.passed(...played));
     on("passed", (passed) => viewer.engaged && narrator.passed(...passed));
     on("run", () => this.head.showRun());
+    on("run", () => this.freePlay?.showRun());
     on("run", () => this.quick?.showRun());
     on("restart", () => popover.close());
     on("accepted", () => popover.close());
@@ -181,14 +205,12 @@ export class Workbench {
     });
     const size = new ResizeObserver(() => {
       cluster.resize?.(cluster.element.clientWidth, cluster.element.clientHeight);
-      if (this.freePlay) this.freePlay.width = this.freePlay.picture.clientWidth;
       this.timeline.measure();
       tabs.measure();
       viewer.invalidate();
     });
     size.observe(cluster.element);
     size.observe(this.side);
-    if (this.freePlay) size.observe(this.freePlay.picture);
     signal.addEventListener("abort", () => {
       size.disconnect();
       cluster.close?.();
@@ -202,11 +224,10 @@ export class Workbench {
     const { seq: selected, pointed, thing, request, proof } = this.selection;
     const waiting = shown.status?.line ?? "";
     const moment = { ...shown, selected, pointed, thing, request, proof, waiting };
-    this.timeline.update(moment);
+    this.timeline.update({ ...moment, ...this.watchedMarks.at(moment) });
     this.narrator.update(moment);
     this.acting.withdrawRefusal();
-    const isCovered = this.freePlay?.draw(moment, this.narrator.notice);
-    this.head.update({ ...moment, alarm: isCovered && this.freePlay.alarm });
+    const isCovered = this.drawSubject(moment);
     shown.verdict = this.head.verdict.found?.kind; // a guide may be waiting for it
     this.hostBar.update();
     this.banner.show(moment.status?.banner);
@@ -219,6 +240,19 @@ export class Workbench {
     this.strip?.update(moment);
     this.selection.refresh();
     return moves;
+  }
+
+  /** Draws the subject, and the head with its status. Returns whether it covers the cluster. */
+  drawSubject(moment) {
+    const { freePlay } = this;
+    const isDrawn = freePlay?.draw(moment, this.narrator.notice);
+    this.head.update({ ...moment, alarm: isDrawn && freePlay.exhibit.alarm });
+    const kind = freePlay?.isShown && (freePlay.subject.dedicated ? "dedicated" : "figure");
+    setAttribute(this.element, "data-picture", kind ?? false);
+    // A challenge needs its panels beside the picture, and so does whoever fills the window.
+    const needsPanels = freePlay?.isFixed || this.host.classList.contains("whole");
+    this.element.classList.toggle("panels-below", kind === "figure" && !needsPanels);
+    return Boolean(kind);
   }
 
   get isDrawn() {

@@ -75,6 +75,6 @@ def test_the_studio_opens_with_its_workbench_unless_its_figure_is_asked_for(clie
 def test_a_lab_opens_with_its_best_figure_and_offers_no_replaced_one(client, slug, best, replaced):
     page = client.get(f"/labs/{slug}/")
     assert page.context["figure"]["name"] == best
-    assert '?scenario=free-play">Play freely' in page.text
+    assert '?play">Play freely' in page.text
     assert f'?figure={replaced}"' not in page.text
     assert client.get(f"/labs/{slug}/?figure={replaced}").context["figure"]["name"] == replaced

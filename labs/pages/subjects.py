@@ -1,0 +1,70 @@
+"""Lists the pictures that the workbench can put on its stage, and the runs that each can draw."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from functools import cache
+from typing import Any
+
+from labs.engine.definition import Lab
+from labs.engine.errors import ParameterError
+from labs.engine.figures import Figure
+from labs.pages.gallery import list_offered_figures
+from labs.pages.pictures import describe_names, find_picture
+from labs.real.definition import RealLab
+
+
+def list_subjects(lab: Lab) -> list[Figure]:
+    """Free play opens with the first. An archived lab keeps the pictures that it had."""
+    if isinstance(lab, RealLab) or lab.topology.get("picture"):
+        return []
+    figures = list(filter(None, [getattr(lab, "free_play", None)]))
+    if hasattr(lab, "subjects"):
+        figures += lab.adapt_figures()
+    elif not _find_figure_panel(lab):
+        return figures
+    names = {figure.name for figure in figures}
+    return figures + [figure for figure in list_offered_figures(lab) if figure.name not in names]
+
+
+def find_subject(lab: Lab, name: str) -> Figure | None:
+    """Returns the first subject for an empty name, or None if the lab has no picture."""
+    subjects = [figure for figure in list_subjects(lab) if name in ("", figure.name)]
+    if name and not subjects:
+        raise ParameterError(f"{lab.title} has no subject {name[:40]!r}.")
+    return next(iter(subjects), None)
+
+
+@cache
+def describe_subjects(lab: Lab) -> dict[str, Any]:
+    """The data for static/player/workbench/subjects.js, with each owner's names only once."""
+    figures, names = [], {}
+    for figure in list_subjects(lab):
+        picture = find_picture(lab.slug, figure.picture)
+        owner = picture.lab or lab
+        names[owner.slug] = describe_names(lab, owner)
+        figures.append(
+            asdict(figure)
+            | {"module": picture.module, "owner": owner.slug}
+            | _describe_runs(lab, figure)
+        )
+    return {"figures": figures, "names": names}
+
+
+def _describe_runs(lab: Lab, figure: Figure) -> dict[str, Any]:
+    """A picture draws the runs of its `scenarios` that have the parameters which it `needs`."""
+    if figure is getattr(lab, "free_play", None):
+        scenarios = [scenario.name for scenario in lab.scenarios]
+        return {"scenarios": scenarios, "needs": figure.parameters, "dedicated": True}
+    if panel := _find_figure_panel(lab):
+        alike = [name for name, like in panel.get("like", {}).items() if like == figure.scenario]
+        return {"scenarios": [figure.scenario, *alike], "needs": {}}
+    options = [option for control in figure.controls for option in control.options]
+    free = {name for option in options for name in option.parameters} | set(figure.adjustable)
+    needs = {name: value for name, value in figure.parameters.items() if name not in free}
+    return {"scenarios": [figure.scenario], "needs": needs}
+
+
+def _find_figure_panel(lab: Lab) -> dict[str, Any] | None:
+    """A lab with this panel declares that its pictures cope with any run of their scenarios."""
+    return next((panel for panel in lab.panels if panel["panel"] == "figure"), None)

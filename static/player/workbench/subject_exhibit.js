@@ -1,0 +1,82 @@
+// @ts-check
+// One subject on the workbench's stage: its picture, controls and numbers.
+
+import { setAttribute } from "../dom.js";
+import { Exhibit } from "../figure/exhibit.js";
+import { viewOf } from "../figure/view.js";
+import { find } from "../page/registry.js";
+
+/** @import { Fields, Moment } from "../figure/types.js" */
+
+const SCALE_MAX = 1.45;
+const SURROUNDINGS_PX = 440; // of the window, for everything above and below the picture
+
+export class SubjectExhibit extends Exhibit {
+  /**
+   * @param {Fields} subject
+   * @param {Fields} parts Those of the run, with `acting`.
+   * @param {boolean} isFixed No control may start another run, as in a challenge.
+   */
+  constructor(subject, { lab, runs, acting }, isFixed) {
+    const sendsCommands = (/** @type {{options: Fields[]}} */ { options }) =>
+      options.every(({ action }) => action);
+    const controls = isFixed ? subject.controls.filter(sendsCommands) : subject.controls;
+    const status = subject.dedicated ? "none" : subject.status; // the head has it then
+    const figure = /** @type {any} */ ({ ...subject, controls, status });
+    super(lab, figure, runs.scenario);
+    this.figure = figure;
+    this.runs = runs;
+    this.acting = acting;
+    this.isFixed = isFixed;
+    this.width = 0;
+    this.height = 0;
+    this.scale = 1;
+    // Controls come before numbers, so that a phone shows them together with the picture.
+    this.stage.firstElementChild.after(this.controls.element);
+  }
+
+  /** A picture keeps the width that it has in a lesson, and is enlarged to fill a larger stage. */
+  measure() {
+    const { clientWidth, clientHeight, parentElement } = this.picture;
+    const across = parentElement.clientWidth / clientWidth;
+    const down = (innerHeight - SURROUNDINGS_PX) / clientHeight;
+    this.width = clientWidth;
+    this.height = clientHeight;
+    this.scale = Math.max(1, Math.min(across, down, SCALE_MAX));
+  }
+
+  /** @param {Fields} option */
+  async send(option) {
+    if (this.isFixed || !this.needsNewRun(option)) return this.acting.makeMove(option);
+    const { runs, controls } = this;
+    return this.acting.restartWith({
+      ...runs.settings,
+      ...controls.parameters(),
+      ...option.parameters,
+    });
+  }
+
+  /** @param {Moment} moment */
+  update(moment) {
+    super.update(moment);
+    if (moment.settled) this.updateStatus(moment);
+    this.picture.style.scale = this.scale;
+    this.picture.style.marginBottom = `${(this.scale - 1) * this.height}px`;
+    this.alarm = find(this.figure.module).findAlarm?.(viewOf(moment, this.figure));
+    for (const { control, element } of this.controls.widgets)
+      if (element) this.markObstacles(control.options, element);
+  }
+
+  /**
+   * Each button has its own obstacle, and a setting is disabled only if no position works.
+   * @param {Fields[]} options
+   * @param {HTMLElement} element
+   */
+  markObstacles(options, element) {
+    const blocked = options.map((option) => option.action && this.acting.findObstacle(option));
+    const buttons = [...element.querySelectorAll("button")];
+    for (const [index, button] of buttons.entries())
+      setAttribute(button, "aria-disabled", blocked[index] ? "true" : false);
+    if (!buttons.length) setAttribute(element, "aria-disabled", blocked.every(Boolean) && "true");
+  }
+}
