@@ -92,12 +92,9 @@ SCENARIOS = sorted({(slug, one.scenario) for slug in LABS for one in find(slug).
 @pytest.mark.parametrize(("slug", "scenario"), sample(SCENARIOS, 2))
 def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenario):
     stage.lab, panel = slug, stage.page.locator(".free-play")
-    stage.open(scenario)
+    asked = next(one.name for one in find(slug).challenges if one.scenario == scenario)
+    stage.open(scenario, around=stage.partial(scenario, asked_challenge=asked))
     until(stage.page, "true")
-    player(
-        stage.page,
-        f"p.runs.startChallenge(p.lab.challenges.find((one) => one.scenario === '{scenario}'))",
-    )
     show_picture(stage.page)
     expect(panel.locator(".figure-picture text").first).to_be_visible()
     menu = stage.page.locator(".subjects select:visible")
@@ -105,7 +102,7 @@ def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenari
         menu.select_option(label=title)
         figure = next(one for one in list_subjects(find(slug)) if one.title == title)
         expect(panel.get_by_role("img", name=figure.alt).locator("text").first).to_be_visible()
-    assert len(stage.created) == 1
+    assert len(stage.created) <= 1, "A subject must not leave the challenge."
 
 
 def test_the_buttons_on_the_picture_are_those_of_the_runs_topic(stage):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.access import shop
 from labs.catalog.access.calls import INJECTION
 from labs.engine.figures import Figure, button, buttons, click, option, readout
+from labs.engine.subjects import Subject
 
 REQUEST_ALT = "A request meets the gateway and the order service on its way to the database."
 THREAT_ALT = "Mallory's request meets two gates, the gateway and the service, before the database."
@@ -314,5 +315,11 @@ FIGURES = (
             click("restore", "node", "Click a backup to restore it.", "restore"),
         ),
         numbers=LEAKS,
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "orders",
+        task="You are Mallory. Ask for Bob's order, and then make the shop check who owns it.",
     ),
 )

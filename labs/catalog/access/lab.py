@@ -14,7 +14,7 @@ from labs.catalog.access.calls import THREATS
 from labs.catalog.access.challenges import CHALLENGES
 from labs.catalog.access.database import Database, Load, Read, Review
 from labs.catalog.access.egress import EgressProxy, Websites
-from labs.catalog.access.figures import FIGURES
+from labs.catalog.access.figures import FIGURES, SUBJECTS
 from labs.catalog.access.gateway import Gateway, Rule
 from labs.catalog.access.identity import FLOW_STEPS, IdentityProvider, Prints
 from labs.catalog.access.invariants import INVARIANTS
@@ -128,6 +128,7 @@ LAB = Lab(
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("revocation", "containment"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "settings": list[SettingRow],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.autoscale.settings import MINIMUM, PROBES, RATE, REPLICAS, TARGET
 from labs.engine.figures import Figure, Number, button, choice, click, readout
+from labs.engine.subjects import Subject
 
 ALT = "A load balancer above nine machines, on which replicas start, serve requests and stop."
 CHART = "A chart compares the served and the failed requests with the capacity."
@@ -111,5 +112,12 @@ FIGURES = (
         numbers=(READY, WAITING, ERRORS),
         show={"demand": True, "zones": True},
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "spike",
+        task="Triple the load, or stop a replica. Do the new replicas arrive in time?",
+        controls=("load", "minimum", "stop"),
     ),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.autoscale.challenges import CHALLENGES
 from labs.catalog.autoscale.documents import scaler, service
-from labs.catalog.autoscale.figures import FIGURES
+from labs.catalog.autoscale.figures import FIGURES, SUBJECTS
 from labs.catalog.autoscale.invariants import INVARIANTS
 from labs.catalog.autoscale.measures import GIVENS, MEASURES
 from labs.catalog.autoscale.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOLOGY
@@ -49,6 +49,7 @@ LAB = Lab(
     ),
     invariants=INVARIANTS,
     transient=("enough-ready", "budget", "safe-update", "steady"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"places": list[PlaceRow]},
     constants={"zones": ZONES, "workers": WORKERS},

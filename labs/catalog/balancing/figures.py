@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE, RATE
 from labs.engine.figures import Control, Figure, Number, button, readout, slider
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Clients send requests to a load balancer, which passes each to the queue of one server."
@@ -101,3 +102,4 @@ FIGURES = (
         status="none",
     ),
 )
+SUBJECTS = (Subject("slow-server", controls=("speed", "algorithm", "load")),)

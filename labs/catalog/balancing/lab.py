@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.balancing.actions import ACTIONS, SELECTORS
 from labs.catalog.balancing.challenges import CHALLENGES
-from labs.catalog.balancing.figures import FIGURES
+from labs.catalog.balancing.figures import FIGURES, SUBJECTS
 from labs.catalog.balancing.givens import GIVENS
 from labs.catalog.balancing.hedging import AXIS_MS, BIN_MS
 from labs.catalog.balancing.invariants import INVARIANTS, OBJECTIVE_MS
@@ -52,6 +52,7 @@ LAB = Lab(
         step("hedge-all", "Hedge after 1 ms", "set_hedging", ms=1),
         step("least", "Change the algorithm to least connections", "set_rule"),
     ),
+    subjects=SUBJECTS,
     figures=FIGURES,
     transient=tuple(invariant.name for invariant in INVARIANTS),
     invariants=INVARIANTS,

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from labs.catalog.capacity.service import DATABASE, IMAGE, PAGE, POOL, SERVICE
 from labs.catalog.capacity.settings import CONNECTIONS, DATABASE_WORKERS, WORKERS
 from labs.engine.figures import Control, Figure, Number, readout
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Requests queue for the service's workers, then for a connection, then for the database."
@@ -112,5 +113,11 @@ FIGURES = (
         controls=(size(SERVICE, "worker", (1, 2, 4, 8, 16, 24, 32), 1),),
         numbers=(Number(name="throughput", label="Throughput", unit="requests/s", decimals=1),),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "bottleneck",
+        task="Raise the load until a queue grows, and then enlarge the part that is full.",
     ),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.capacity.actions import ACTIONS as OWN_ACTIONS
 from labs.catalog.capacity.challenges import CHALLENGES
-from labs.catalog.capacity.figures import FIGURES
+from labs.catalog.capacity.figures import FIGURES, SUBJECTS
 from labs.catalog.capacity.measures import GIVENS, MEASURES
 from labs.catalog.capacity.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOLOGY
 from labs.catalog.capacity.scenarios import SCENARIOS
@@ -49,6 +49,7 @@ LAB = Lab(
     ),
     invariants=(Accounted, SlowBudget),
     transient=(SlowBudget.name,),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows=OCCUPANCY_ROWS,
     challenges=CHALLENGES,

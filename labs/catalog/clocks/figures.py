@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.clocks.settings import CLOCK, SKEW
 from labs.engine.figures import Figure, button
+from labs.engine.subjects import Subject
 
 FIGURES = (
     Figure(
@@ -35,5 +36,11 @@ FIGURES = (
         parameters={"resend": False},
         show={"vectors": True},
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "last-write-wins",
+        task="Ana's server has a fast clock. Let Ben correct her title: whose write wins?",
     ),
 )

@@ -9,7 +9,7 @@ from labs.catalog.clocks.actions import ACTIONS
 from labs.catalog.clocks.challenges import CHALLENGES
 from labs.catalog.clocks.clock_invariants import CLOCK_INVARIANTS
 from labs.catalog.clocks.data_invariants import DATA_INVARIANTS
-from labs.catalog.clocks.figures import FIGURES
+from labs.catalog.clocks.figures import FIGURES, SUBJECTS
 from labs.catalog.clocks.labels import LABELS, NOTES
 from labs.catalog.clocks.measures import GIVENS, MEASURES
 from labs.catalog.clocks.messages import Update
@@ -57,6 +57,7 @@ LAB = Lab(
     steps=STEPS,
     invariants=(*DATA_INVARIANTS, *CLOCK_INVARIANTS),
     transient=("convergence",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     challenges=CHALLENGES,
     measures=MEASURES,

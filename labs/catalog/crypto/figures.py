@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.crypto import shop
 from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
+from labs.engine.subjects import Subject
 
 IMPOSTOR = {"attack": "intercept", "traffic": "none"}
 PRESENTED = Control(
@@ -137,5 +138,11 @@ FIGURES = (
             ),
             button("keys", "Revoke the app's access", "revoke_access"),
         ),
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "handshake",
+        task="You run the café's router. Turn TLS off or pose as the shop to read Alice's order.",
     ),
 )

@@ -18,7 +18,7 @@ from labs.catalog.crypto.at_rest import (
     Thief,
 )
 from labs.catalog.crypto.challenges import CHALLENGES
-from labs.catalog.crypto.figures import FIGURES
+from labs.catalog.crypto.figures import FIGURES, SUBJECTS
 from labs.catalog.crypto.invariants import INVARIANTS
 from labs.catalog.crypto.measures import GIVENS, MEASURES
 from labs.catalog.crypto.passwords import DICTIONARY, Accounts, Cracker, HashRow, LootRow, User
@@ -105,6 +105,8 @@ ROLES = style_roles(
     ("keys", "follower", "octagon", "key service"),
 )
 LABELS = {
+    "ReEncryptKey": "Re-encryption request",
+    "ReEncrypted": "Re-encrypted key",
     "chain": "certificate chain",
     "accepted": "last accepted order",
     "overheard": "overheard order",
@@ -183,6 +185,7 @@ LAB = Lab(
     actions=ACTIONS,
     steps=STEPS,
     invariants=INVARIANTS,
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "settings": list[SettingRow],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.failover import settings
 from labs.engine.figures import Control, Figure, Option, button, readout
+from labs.engine.subjects import Subject
 
 ALT = "Two clients send orders to a primary database, and a monitor checks it and its standby."
 
@@ -117,5 +118,11 @@ FIGURES = (
             readout("rented", "Servers to pay for"),
         ),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "failover",
+        task="Stop the primary database, and watch the standby take over. Which step is slowest?",
     ),
 )

@@ -9,7 +9,7 @@ from labs.catalog.failover import arrangements, labels, monitor, pool
 from labs.catalog.failover import messages as m
 from labs.catalog.failover.challenges import CHALLENGES
 from labs.catalog.failover.database import Client, Database
-from labs.catalog.failover.figures import FIGURES
+from labs.catalog.failover.figures import FIGURES, SUBJECTS
 from labs.catalog.failover.invariants import NoLostWrites, OnePrimary
 from labs.catalog.failover.measures import GIVENS, MEASURES
 from labs.catalog.failover.settings import SETTINGS
@@ -145,6 +145,7 @@ LAB = Lab(
         step("restart-all", "Start all stopped nodes", "restart_all"),
     ),
     invariants=(OnePrimary, NoLostWrites),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"orders": list[m.Order], "tally": list[monitor.Tally], "outages": pool.Outages},
     constants={

@@ -11,6 +11,7 @@ from labs.catalog.geo.invariants import EU
 from labs.catalog.geo.placement import BORDER_LIMIT_MS, LAYOUTS, LIMIT_MS, MACHINES, NOWHERE
 from labs.engine.figures import Control, Figure, Number, Option, buttons, option, readout
 from labs.engine.regions import PLACES, one_way_us
+from labs.engine.subjects import Subject
 
 LOSE_REGION = option("Lose Frankfurt", "lose_region", region="frankfurt")
 REPAIR = option("Repair", "repair")
@@ -219,5 +220,11 @@ FIGURES = (
         ),
         show=on_map(*MACHINES)
         | {"budget": LAYOUTS["shop"].budget, "limit_ms": LIMIT_MS, "eu": list(EU)},
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "routing",
+        task="DNS sends users to a region. Lose Frankfurt: can the other two take its requests?",
     ),
 )

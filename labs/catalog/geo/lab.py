@@ -10,7 +10,7 @@ from labs.catalog.geo import labels
 from labs.catalog.geo import messages as m
 from labs.catalog.geo.actions import ACTIONS
 from labs.catalog.geo.challenges import CHALLENGES
-from labs.catalog.geo.figures import FIGURES
+from labs.catalog.geo.figures import FIGURES, SUBJECTS
 from labs.catalog.geo.invariants import EuResidency, Quorum, Residency
 from labs.catalog.geo.measures import GIVENS, MEASURES
 from labs.catalog.geo.placement import BORDER_LIMIT_MS, LIMIT_MS
@@ -112,6 +112,7 @@ LAB = Lab(
     steps=STEPS,
     invariants=(Residency, EuResidency, Quorum),
     transient=(EuResidency.name, Quorum.name),
+    subjects=SUBJECTS,
     figures=FIGURES,
     constants={"zones": m.ZONES, "share_rps": SCALE, "home": m.HOME},
     challenges=CHALLENGES,

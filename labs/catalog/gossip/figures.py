@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.gossip.settings import FAN_OUT, SUSPICION
 from labs.catalog.gossip.switches import ANTI_ENTROPY, TAGS
 from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
 ROUNDS = 8
@@ -91,5 +92,12 @@ FIGURES = (
         controls=(EDITS, TAGS.control("tags", "Tag each addition")),
         numbers=(readout("tuna", "Lists with tuna", "of 3"),),
         status="guarantees",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "rumour",
+        task="Send a new update, and watch nodes pass it to random peers. Can it go faster?",
+        controls=("update", "fan-out", "stop"),
     ),
 )

@@ -12,7 +12,7 @@ from labs.catalog.gossip.actions import ACTIONS, SELECTORS
 from labs.catalog.gossip.challenges import CHALLENGES
 from labs.catalog.gossip.config import ROUND_US, Settings
 from labs.catalog.gossip.display import Stored
-from labs.catalog.gossip.figures import FIGURES
+from labs.catalog.gossip.figures import FIGURES, SUBJECTS
 from labs.catalog.gossip.measures import GIVENS, MEASURES
 from labs.catalog.gossip.messages import Belief
 from labs.catalog.gossip.node import GossipNode
@@ -60,6 +60,7 @@ LAB = Lab(
         liveness.MembersAgree,
     ),
     transient=("convergence", "only-stopped-removed", "members-agree"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"members": list[Belief], "inside": list[Stored]},
     constants={"round_us": ROUND_US},

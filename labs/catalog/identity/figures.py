@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.identity import names
 from labs.engine.figures import Figure, button, buttons, click, option, readout
+from labs.engine.subjects import Subject
 
 FIGURES = (
     Figure(
@@ -94,5 +95,11 @@ FIGURES = (
             names.DENY.control(label="3. Deny"),
         ),
         numbers=(readout("stolen", "Mallory's calls allowed", source="field", most=0),),
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "factors",
+        task="Attack Alice's account as Mallory. Which kind of login stops all three attacks?",
     ),
 )

@@ -9,7 +9,7 @@ from labs.catalog.identity import files, iam, logins, names, sso
 from labs.catalog.identity import messages as m
 from labs.catalog.identity.actions import ACTIONS, STEPS
 from labs.catalog.identity.challenges import CHALLENGES
-from labs.catalog.identity.figures import FIGURES
+from labs.catalog.identity.figures import FIGURES, SUBJECTS
 from labs.catalog.identity.invariants import INVARIANTS
 from labs.catalog.identity.measures import GIVENS, MEASURES
 from labs.engine.appearance import rows_panel, style_messages, style_notes, style_roles
@@ -174,6 +174,7 @@ LAB = Lab(
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("least-privilege",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "settings": list[SettingRow],

@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.locks import settings
 from labs.catalog.locks.switches import RULES
 from labs.engine.figures import Control, Figure, Option, button, readout
+from labs.engine.subjects import Subject
 
 ALT = "Two workers take a lock with a lease, and read and write the stock of jackets in a store."
 LEASE = settings.LEASE.control("lease", "Lease", {s * 1000: f"{s} s" for s in (2, 3, 5, 8, 10)})
@@ -86,5 +87,13 @@ FIGURES = (
         ),
         numbers=(DEADLOCKED,),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "fencing",
+        title="Leases and fencing tokens",
+        task="Freeze Ana while she holds the lock. Can you keep the jacket from being sold twice?",
+        controls=("freeze", "lease", "fencing"),
     ),
 )

@@ -8,7 +8,7 @@ from typing import Any
 from labs.catalog.locks import labels
 from labs.catalog.locks.actions import ACTIONS, SELECTORS, STEPS
 from labs.catalog.locks.challenges import CHALLENGES
-from labs.catalog.locks.figures import FIGURES
+from labs.catalog.locks.figures import FIGURES, SUBJECTS
 from labs.catalog.locks.invariants import INVARIANTS
 from labs.catalog.locks.lock_server import LockRow, LockServer
 from labs.catalog.locks.measures import GIVENS, MEASURES
@@ -100,6 +100,7 @@ LAB = Lab(
     consistency=("mutual-exclusion",),
     effects={"acquired": "acquire", "admitted": "effect"},
     transient=("no-deadlock", "work-goes-on"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"locks": list[LockRow], "rows": list[StoreRow]},
     constants={"transfers": {id: transfer(place, 2) for place, id in enumerate(WORKERS[:2])}},

@@ -10,6 +10,7 @@ from labs.catalog.pipeline.config import BROKER, CALLS, QUEUE, SHOP
 from labs.catalog.pipeline.consumer import BEFORE_CHARGE
 from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, TRANSPORT
 from labs.engine.figures import Control, Figure, Number, Option, button, buttons, click, option
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
 CONSUMER = click("consumer", "node", "Click a consumer to stop or start it.", "crash", "restart")
@@ -209,5 +210,11 @@ FIGURES = (
         scenario="careless",
         controls=(CONSUMERS, MISHAPS),
         moments={"crashed": "crash", "ack_lost": "ack lost", "skipped": "duplicate skipped"},
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "consumer-group",
+        task="Each consumer reads orders from a partition. Stop one: who takes over its orders?",
     ),
 )

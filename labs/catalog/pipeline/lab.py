@@ -11,7 +11,7 @@ from labs.catalog.pipeline.broker import Reader, Strip
 from labs.catalog.pipeline.challenges import CHALLENGES
 from labs.catalog.pipeline.config import BANK, BROKER, CALLS, LOG, PEOPLE, SHOP, Settings
 from labs.catalog.pipeline.consumer import Payment, Service
-from labs.catalog.pipeline.figures import FIGURES
+from labs.catalog.pipeline.figures import FIGURES, SUBJECTS
 from labs.catalog.pipeline.group import Delays
 from labs.catalog.pipeline.invariants import INVARIANTS
 from labs.catalog.pipeline.ledger import Bank
@@ -66,6 +66,7 @@ LAB = Lab(
     actions=(*ACTIONS, *PROCESS_FAULTS, POWER_LOSS, *LINK_FAULTS, *CHAOS),
     invariants=INVARIANTS,
     transient=("in-time",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"strips": list[Strip], "readers": list[Reader], "delays": list[Delays]},
     challenges=CHALLENGES,

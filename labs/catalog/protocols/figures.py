@@ -6,6 +6,7 @@ from typing import Any
 
 from labs.catalog.protocols import settings
 from labs.engine.figures import Control, Figure, Number, Option, button, buttons, option, readout
+from labs.engine.subjects import Subject
 
 
 def field(name: str, label: str, of: str, unit: str = "", **more: Any) -> Number:
@@ -139,5 +140,11 @@ FIGURES = (
             field("duplicates", "Duplicate tickets", "duplicates", most=0),
         ),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "versions",
+        task="A browser loads images. Drop a packet: which images wait for it in each HTTP version?",
     ),
 )

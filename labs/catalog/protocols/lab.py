@@ -8,7 +8,7 @@ from typing import Any
 
 from labs.catalog.protocols import api, call, labels, page, schema, settings, updates, webhooks
 from labs.catalog.protocols.challenges import CHALLENGES
-from labs.catalog.protocols.figures import FIGURES
+from labs.catalog.protocols.figures import FIGURES, SUBJECTS
 from labs.catalog.protocols.invariants import INVARIANTS
 from labs.catalog.protocols.loader import BROWSER, PATIENCE_US, SERVER
 from labs.catalog.protocols.measures import GIVENS, MEASURES
@@ -177,6 +177,7 @@ LAB = Lab(
     ),
     invariants=INVARIANTS,
     transient=("audio-is-played",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "downloads": list[page.DownloadRow],

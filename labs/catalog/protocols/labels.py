@@ -52,6 +52,8 @@ ROLES = {
     "server": {"tone": "leader", "shape": "square", "word": "sender"},
 }
 LABELS = value_labels(SETTINGS) | {
+    "ApiRequest": "API request",
+    "ApiResponse": "API response",
     "says": "state",
     "began_us": "start of the page load",
     "load_ms": "load time",

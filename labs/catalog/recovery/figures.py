@@ -18,6 +18,7 @@ from labs.engine.figures import (
     readout,
     slider,
 )
+from labs.engine.subjects import Subject
 from labs.parts.pricing import OBJECT_STORE
 
 ALT = "A database with its replica and its backups, and the data and time that a disaster costs."
@@ -170,5 +171,12 @@ FIGURES = (
         alt="The database and its backups on disk and tape, in the shop's building and offsite.",
         scenario="one-disk",
         numbers=(readout("copies", "Copies that exist", least=1),),
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "places",
+        task="Cause a disaster, and restore the orders. Which backup plan always leaves a copy?",
+        controls=("disaster", "before", "plan"),
     ),
 )

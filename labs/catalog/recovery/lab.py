@@ -11,7 +11,7 @@ from labs.catalog.recovery import messages as m
 from labs.catalog.recovery.actions import ACTIONS, HARMLESS, SOURCES
 from labs.catalog.recovery.challenges import CHALLENGES
 from labs.catalog.recovery.database import SHIP_EVERY_MIN, UNTIL_THE_DROP, Customers, Database
-from labs.catalog.recovery.figures import FIGURES
+from labs.catalog.recovery.figures import FIGURES, SUBJECTS
 from labs.catalog.recovery.invariants import Rpo, Rto
 from labs.catalog.recovery.measures import GIVENS, MEASURES
 from labs.catalog.recovery.settings import SETTINGS
@@ -141,6 +141,7 @@ LAB = Lab(
         ),
     ),
     invariants=(Rpo, Rto),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"backups": list[ShownBackup], "log": list[b.LogLine], "replayed": list[b.LogLine]},
     constants={

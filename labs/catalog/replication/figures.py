@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.replication.settings import READ_FROM, REPLICATION, R
 from labs.catalog.replication.switches import SESSIONS
 from labs.engine.figures import Control, Figure, Number, Option, buttons, option
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
 MOMENTS = {
@@ -133,5 +134,16 @@ FIGURES = (
             ),
         ),
         status="guarantees",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "partition",
+        task="Ana keeps changing her picture. Cut Washington off: what does Ben see there?",
+        controls=("link", "reads", "follower"),
+    ),
+    Subject(
+        "read-repair",
+        task="Cut s3 off and let Ana write a new picture. Then connect s3, and let Ben read.",
     ),
 )

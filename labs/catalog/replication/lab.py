@@ -6,7 +6,7 @@ from labs.catalog.replication import labels
 from labs.catalog.replication.actions import ACTIONS
 from labs.catalog.replication.challenges import CHALLENGES
 from labs.catalog.replication.cluster import leader, setup
-from labs.catalog.replication.figures import FIGURES
+from labs.catalog.replication.figures import FIGURES, SUBJECTS
 from labs.catalog.replication.invariants import INVARIANTS
 from labs.catalog.replication.measures import GIVENS, MEASURES
 from labs.catalog.replication.puzzles import PUZZLES
@@ -34,6 +34,7 @@ LAB = Lab(
     history="kv",
     consistency=("linearizable", "causal-convergence"),
     transient=("convergence",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     challenges=CHALLENGES,
     measures=MEASURES,

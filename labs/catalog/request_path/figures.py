@@ -11,6 +11,7 @@ from labs.catalog.request_path.settings import (
     VISITOR,
 )
 from labs.engine.figures import Figure, Number, click, readout
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate
 
 CITIES = {"na": "Washington", "eu": "Frankfurt", "ap": "Tokyo"}
@@ -80,5 +81,11 @@ FIGURES = (
         scenario="one-server",
         controls=(SEPARATE_LAYERS.control(),),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "round-trips",
+        task="Each bar is a step in loading one page. Make the page faster for a distant visitor.",
     ),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.request_path.actions import ACTIONS
 from labs.catalog.request_path.challenges import CHALLENGES
-from labs.catalog.request_path.figures import FIGURES
+from labs.catalog.request_path.figures import FIGURES, SUBJECTS
 from labs.catalog.request_path.graph import setup
 from labs.catalog.request_path.invariants import INVARIANTS
 from labs.catalog.request_path.measures import GIVENS, MEASURES
@@ -52,6 +52,7 @@ LAB = Lab(
     ),
     invariants=INVARIANTS,
     transient=("latency-budget", "no-single-box", "bill"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     constants={
         "continents": tuple(CONTINENTS),

@@ -6,6 +6,7 @@ from labs.catalog.resilience.services import DATABASE, ORDER, PAGE
 from labs.catalog.resilience.settings import TIMEOUT
 from labs.catalog.resilience.small_shop import BULKHEAD
 from labs.engine.figures import Control, Figure, Number, Option, button, choice, slider, toggle
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency
 
 ALT = (
@@ -156,5 +157,12 @@ FIGURES = (
         numbers=(median(PAGE, 2),),
         status="none",
         moments={"breaker_opened": "breaker opens", "breaker_closed": "breaker closes"},
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "timeout",
+        task="Make the reviews slow, and watch pages take every worker. Can you save the orders?",
+        controls=("reviews", "timeout", "bulkheads"),
     ),
 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.resilience.challenges import CHALLENGES
-from labs.catalog.resilience.figures import FIGURES
+from labs.catalog.resilience.figures import FIGURES, SUBJECTS
 from labs.catalog.resilience.measures import GIVENS, MEASURES
 from labs.catalog.resilience.panels import LABELS, OUTCOMES, PANELS, TOPOLOGY
 from labs.catalog.resilience.scenarios import SCENARIOS
@@ -76,6 +76,7 @@ LAB = Lab(
     ),
     invariants=(Accounted, ErrorBudget, Amplification, Recovers),
     transient=(ErrorBudget.name, Amplification.name, Recovers.name),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={**OCCUPANCY_ROWS, "breakers": list[BreakerRow]},
     challenges=CHALLENGES,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from labs.catalog.storage import settings
 from labs.catalog.storage.invariants import SLOW_PERMILLE_MAX
 from labs.engine.figures import Figure, Number, buttons, option, readout
+from labs.engine.subjects import Subject
 
 RACKS = buttons(
     "racks",
@@ -80,5 +81,11 @@ FIGURES = (
             readout("imbalance", "Imbalance in blocks", source="field"),
         ),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "racks",
+        task="Each block of a file has three replicas. Lose a rack: how do they come back?",
     ),
 )

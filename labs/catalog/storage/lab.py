@@ -16,7 +16,7 @@ from labs.catalog.storage.data_node import (
     FileClient,
     LastRead,
 )
-from labs.catalog.storage.figures import FIGURES
+from labs.catalog.storage.figures import FIGURES, SUBJECTS
 from labs.catalog.storage.invariants import INVARIANTS
 from labs.catalog.storage.large_file import CLUSTER, LARGE_BLOCKS, Cluster
 from labs.catalog.storage.measures import GIVENS, MEASURES
@@ -149,6 +149,7 @@ LAB = Lab(
     ),
     invariants=INVARIANTS,
     transient=("hot-data-is-ready",),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "copying": list[Copy],

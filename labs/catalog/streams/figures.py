@@ -8,6 +8,7 @@ from labs.catalog.streams.projection import BEGINNING
 from labs.catalog.streams.settings import ALLOWANCE, CODE, LATE_EVENTS
 from labs.catalog.streams.stream import DROP, UPDATE
 from labs.engine.figures import Figure, Number, button, readout, slider
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
 ALT = "The events of a log, of which a projection has applied some, and the balances that result."
@@ -89,5 +90,11 @@ FIGURES = (
                 decimals=1,
             ),
         ),
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "replay",
+        task="A bug made the balances wrong. Fix the code, and replay the log to repair them.",
     ),
 )

@@ -11,7 +11,7 @@ from labs.catalog.streams import messages as m
 from labs.catalog.streams.actions import ACTIONS, STEPS
 from labs.catalog.streams.batch import Batch, BatchConfig
 from labs.catalog.streams.challenges import CHALLENGES
-from labs.catalog.streams.figures import FIGURES
+from labs.catalog.streams.figures import FIGURES, SUBJECTS
 from labs.catalog.streams.invariants import INVARIANTS
 from labs.catalog.streams.labels import LABELS, MESSAGES, NOTES
 from labs.catalog.streams.log import LISTED_MAX, Entry, Log, LogConfig
@@ -157,6 +157,7 @@ LAB = Lab(
     invariants=INVARIANTS,
     # A projection is derived from the log, so a replay repairs a wrong balance.
     transient=("windows-close", "balances-follow-events"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={
         "entries": list[Entry],

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.engine.figures import Control, Figure, Option, click, readout
+from labs.engine.subjects import Subject
 
 TWO = {"servers": 2, "more_than_half": False}
 THREE = {"servers": 3, "more_than_half": True}
@@ -33,5 +34,11 @@ FIGURES = (
             readout("sold", "Tickets sold"),
             readout("twice", "Seats sold twice", of="soldTwice", most=0),
         ),
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "seats",
+        task="Two servers sell the same seats. Cut their link: is each seat still sold only once?",
     ),
 )

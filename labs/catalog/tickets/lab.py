@@ -7,7 +7,7 @@ from typing import Any
 
 from labs.catalog.tickets import messages as m
 from labs.catalog.tickets.customer import Customer
-from labs.catalog.tickets.figures import FIGURES
+from labs.catalog.tickets.figures import FIGURES, SUBJECTS
 from labs.catalog.tickets.invariants import INVARIANTS
 from labs.catalog.tickets.node import ServerConfig, TicketServer
 from labs.engine import defaults
@@ -104,6 +104,7 @@ LAB = Lab(
         step("connect", "Repair all cables", "heal"),
         step("restart-all", "Start all stopped servers", "restart_all"),
     ),
+    subjects=SUBJECTS,
     figures=FIGURES,
     invariants=INVARIANTS,
     transient=("tickets-are-sold",),

@@ -6,6 +6,7 @@ from functools import partial
 
 from labs.catalog.tradeoffs.moves import BACKOFF, MIXED, REBOOT, RETRIES, SESSIONS, R, W
 from labs.engine.figures import Figure, readout, toggle
+from labs.engine.subjects import Subject
 
 score = partial(readout, drawn=True)
 
@@ -116,5 +117,11 @@ FIGURES = (
             "round_ended": "longest: {you} s",
         },
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "fleet",
+        task="Stop one of the shop's servers. Can the others serve everybody, within the budget?",
     ),
 )

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from labs.catalog.tradeoffs import balancer, basket, partition, quorum, storm
-from labs.catalog.tradeoffs.figures import FIGURES
+from labs.catalog.tradeoffs.figures import FIGURES, SUBJECTS
 from labs.catalog.tradeoffs.foundations import figures, moves, topics
 from labs.catalog.tradeoffs.moves import MOVES, SETTINGS
 from labs.catalog.tradeoffs.rounds import NEW_PRICE, SECOND_US
@@ -51,6 +51,7 @@ LAB = Lab(
     ),
     actions=(*MOVES, *moves.MOVES, *defaults.FAULTS),
     steps=(step("round", "Start a round", "start_round"),),
+    subjects=SUBJECTS,
     figures=(*FIGURES, *figures.FIGURES),
     challenges=(figures.HEADROOM,),
     panels=(defaults.FIGURE, OPEN_REQUESTS, defaults.SPACE_TIME, defaults.EVENTS),

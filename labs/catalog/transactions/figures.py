@@ -7,6 +7,7 @@ from labs.catalog.transactions.database import READ_COMMITTED, REPEATABLE_READ, 
 from labs.catalog.transactions.server import AFTER
 from labs.catalog.transactions.stories import ORDER, PEOPLE, STORIES, WRONG_ADDRESS
 from labs.engine.figures import Figure, button, buttons, option, readout
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
 MOMENTS = {"committed": "commit", "conflict": "abort", "round_wrong": "wrong result"}
@@ -87,5 +88,11 @@ FIGURES = (
         ),
         numbers=(readout("effects", "Steps in effect"), readout("undone", "Compensations")),
         status="none",
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "saga",
+        task="An order passes through several services. What is undone if one refuses or hangs?",
     ),
 )

@@ -16,7 +16,7 @@ from labs.catalog.transactions.database import (
     Database,
     VersionRow,
 )
-from labs.catalog.transactions.figures import FIGURES
+from labs.catalog.transactions.figures import FIGURES, SUBJECTS
 from labs.catalog.transactions.invariants import INVARIANTS
 from labs.catalog.transactions.measures import GIVENS, MEASURES
 from labs.catalog.transactions.program import Program
@@ -209,6 +209,7 @@ LAB = Lab(
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("short-locks", "rounds-end"),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={"rows": list[DataRow], "journal": list[Line], "versions": list[VersionRow]},
     constants={
