@@ -74,7 +74,13 @@ export class Presenter {
     const strip = this.player.querySelector(".guide-strip:not([hidden])");
     if (!strip) return "";
     const choices = strip.querySelectorAll("[data-phase=predict] .strip-buttons button");
-    const words = strip.querySelector(".strip-words").textContent.replace(/\s+/g, " ").trim();
+    // A bold lead, such as "You predicted it.", speaks only to the presenter.
+    const parts = [...strip.querySelector(".strip-words").childNodes];
+    const words = parts
+      .map((part) => (part.nodeName === "B" ? "" : part.textContent))
+      .join("")
+      .replace(/\s+/g, " ")
+      .trim();
     const task = [words, ...[...choices].map((choice) => choice.textContent.trim())].join("\n• ");
     return [...task].slice(0, TASK_LENGTH_MAX).join("");
   }

@@ -83,9 +83,11 @@ async function start(slide) {
   attendance.look();
   stopFitting();
   if (slide.dataset.presents) stopFitting = fitSlide(slide);
-  const player = slide.querySelector("lab-run");
+  const player = /** @type {any} */ (slide.querySelector("lab-run"));
   if (!player) return;
   await customElements.whenDefined("lab-run");
+  if (slide.dataset.presents)
+    player.viewer?.addEventListener("drawn", () => player.view.fillWindow?.(true), { once: true });
   const guides = slide.querySelector("template[data-part=guides]");
   if (guides instanceof HTMLTemplateElement) {
     // They wait in a template, since the module connects those that it finds when it loads.

@@ -304,7 +304,9 @@ def plant_classes(user, scheduled, alice):
         **drawn,
     )
     shift = Shift.objects.create(user=user, slug="planted-incident", night={})
-    Lecture.objects.create(school_class=first.school_class, run=user.runs.first(), shift=shift)
+    Lecture.objects.create(
+        school_class=first.school_class, run=user.runs.first(), shift=shift, presenter=user
+    )
     Invitation.objects.create(
         school_class=first.school_class, email=ADDRESS.upper(), token_hash="kept-link"
     )
