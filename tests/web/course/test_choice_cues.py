@@ -2,11 +2,11 @@
 
 import math
 import re
-from fractions import Fraction
-from statistics import fmean
 
 import pytest
+from django.utils.html import strip_tags
 
+from tests.web.course.blind_strategies import measure_gains
 from tests.web.course.course_text import QUESTIONS
 
 CHOICES = [question.items for question in QUESTIONS if question.type in ("single", "multiple")]
@@ -21,19 +21,6 @@ def match_length(extreme):
     def pick(choices):
         length = extreme(len(choice.text) for choice in choices)
         return [choice for choice in choices if len(choice.text) == length]
-
-    return pick
-
-
-def match_likeness(extreme):
-    """By the share of words that a choice has in common with each of the others."""
-
-    def pick(choices):
-        words = [set(re.findall(r"\w+", choice.text.lower())) for choice in choices]
-        sums = [
-            sum(Fraction(len(own & other), len(own | other)) for other in words) for own in words
-        ]
-        return [choice for choice, own in zip(choices, sums, strict=True) if own == extreme(sums)]
 
     return pick
 
@@ -65,9 +52,12 @@ def test_choices_with_a_cue_are_right_about_as_often_as_others(cue):
     assert right == pytest.approx(expected, abs=2.5 * deviation)
 
 
-@pytest.mark.parametrize("extreme", [max, min])
-def test_the_fixed_choice_that_is_most_or_least_like_the_others_earns_what_a_guess_does(extreme):
-    fixed = [one.items for one in QUESTIONS if one.type == "single" and not one.is_template]
-    picks = map(match_likeness(extreme), fixed)
-    earned = fmean(fmean(choice.right for choice in picked) for picked in picks)
-    assert -0.05 < earned - fmean(1 / len(choices) for choices in fixed) < 0.03
+def test_no_blind_strategy_beats_a_guess_on_fixed_choices():
+    """One that loses much is a cue too, because it rules out a choice."""
+    fixed = [
+        (strip_tags(question.prompt_html), {item.text: item.right for item in question.items})
+        for question in QUESTIONS
+        if question.type == "single" and not question.is_template
+    ]
+    gains = measure_gains(fixed)
+    assert {strategy: gain for strategy, gain in gains.items() if not -0.05 < gain < 0.03} == {}
