@@ -147,9 +147,12 @@ def _draw_trace(trace: dict[str, Any]) -> dict[str, Any]:
 def gather_clues(shift: Shift) -> dict[str, Any]:
     """The evidence of an introductory night, which shows all services side by side."""
     readings, variant = shift.readings, shift.variant
+    crashes = {
+        event.of: format_clock(event.at) for event in variant.events if event.what == "crash"
+    }
     services = [
         call
-        | {"failed": call["errors"] + call["timeouts"]}
+        | {"failed": call["errors"] + call["timeouts"], "crashed": crashes.get(call["name"])}
         | {"machines": [row for row in readings["machines"] if row["of"] == call["name"]]}
         for call in readings["calls"]
         if call["of"] == GATEWAY

@@ -7,8 +7,8 @@ steps:
   - page: 8.0/sync
   - page: 8.0/talk
   - page: 8.0/distance
-  - exercise: echo
   - incident: five-minutes
+  - exercise: echo
 
   # 8.1
   - page: 8.1/whole

@@ -101,12 +101,13 @@ def test_five_minutes_on_call_survive_a_wrong_rollback(phone, live_site, monkeyp
     service = phone.locator("li.oc-tile.bad b").inner_text()
     phone.get_by_text("How are the machines?").tap()
     assert violations(phone, "the short console") == []
+    crashed = phone.locator("p.oc-tile.bad", has_text=service).inner_text().split()[-1]
     for which, answer in (("has_not_text", "That did not help"), ("has_text", "fallen to 0 %")):
         phone.get_by_text("What changed tonight?").tap()
-        tap(phone.locator(".oc-change", **{which: service}).first, "Roll back")
+        tap(phone.locator(".oc-change", has_text=service).filter(**{which: crashed}), "Roll back")
         expect(phone.get_by_text(answer)).to_be_visible(**SIMULATED)
     phone.get_by_role("link", name="Explain what happened").tap()
-    for answer in (service, "a machine that was down", "health"):
+    for answer in (f"library was updated on one {service}", "a machine that was down", "health"):
         phone.get_by_role("radio", name=answer).tap()
     tap(phone, "Submit and replay")
     expect(phone.get_by_text("Diagnosis 100 %")).to_be_visible(**SIMULATED)

@@ -88,6 +88,20 @@ def test_a_short_post_mortem_takes_only_its_own_choices(hers, alice):
     assert Shift.objects.get().post_mortem
 
 
+def test_the_short_night_needs_two_clues(hers, monkeypatch):
+    monkeypatch.setattr(shifts, "draw_seed", lambda: 1)
+    url = hers.post("/on-call/start/", {"incident": "five-minutes"}).url
+    hers.get(url)
+    work_off("live")
+    page = hers.get(url)
+    [failing] = [service["name"] for service in page.context["services"] if service["failed"]]
+    changes, times = page.context["changes"], re.findall(r"down\s+since ([\d:]+)", page.text)
+    by_place = {change.get("index") for change in changes if failing in change.get("text", "")}
+    by_time = {change.get("index") for change in changes if change["clock"] in times}
+    assert len(by_place) == len(by_time) == 2
+    assert by_place & by_time == {Shift.objects.get().variant.trigger}
+
+
 def test_every_lost_mark_is_explained(hers, shift, monkeypatch):
     monkeypatch.setattr(judge, "OTHER_NIGHTS", 1)
     url, variant = shift.get_absolute_url(), shift.variant

@@ -8,10 +8,13 @@ service:
     - {id: $x, part: service, settings: {machines: 2}}
   wires:
     - {source: gateway, target: $x, settings: {carries: $x, checks: false, timeout_ms: 600}}
-trigger: {text: An update was installed on one $a machine., what: crash, of: $a, one_machine: true, reversible: true}
+# Two services lose a machine, and each has two changes, so no single clue names the trigger.
+settings: [{of: gateway-to-$b, name: checks, value: true}]
+trigger: {text: A library was updated on one $a machine., what: crash, of: $a, one_machine: true, reversible: true}
 lookalikes:
-  - {text: An update was installed on one $b machine., what: slow, of: $b, one_machine: true, reversible: true}
-  - {text: An update was installed on one $c machine., what: slow, of: $c, one_machine: true, reversible: true}
+  - {text: A driver was updated on one $a machine., what: slow, of: $a, one_machine: true, reversible: true}
+  - {text: A library was updated on one $b machine., what: slow, of: $b, one_machine: true, reversible: true}
+  - {text: A driver was updated on one $b machine., what: crash, of: $b, one_machine: true, reversible: true}
 decoys: []
 amplifier: {of: gateway-to-$a, name: checks, value: true}
 fix: [{of: gateway-to-$a, name: checks, value: true}]
@@ -35,9 +38,10 @@ debrief:
   text: >-
     An update stopped one of the two $a machines. The other could have served everybody, but the
     gateway kept sending every second request to the dead one. A spare machine helps only if
-    something notices the failure, which is the job of a health check.
+    something notices the failure, which is the job of a health check. The gateway does check $b,
+    so that service kept working when it lost a machine too.
   evidence:
-    trigger: Only requests for $a failed, and one of its machines was down.
+    trigger: Only requests for $a failed, and one of its machines went down in the minute of that update.
     amplifier: About half of the requests for $a got no answer, while its other machine was almost idle.
     fix: A machine that is down never answers, however large it is and however long you wait.
   lesson: 8.0/page/stops
