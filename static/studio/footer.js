@@ -109,8 +109,9 @@ export class Problems {
     if (same(texts, this.texts)) return;
     this.texts = texts;
     this.list.replaceChildren(...problems.map((problem) => this.row(problem)));
-    const key = problems.length ? " The exclamation mark leads to the fixes." : "";
-    setText(this.count, `The drawing has ${counted(problems.length, "problem")}.${key}`);
+    const count = counted(problems.length, "problem");
+    const notice = `The drawing has ${count}. The exclamation mark leads to the fixes.`;
+    setText(this.count, problems.length ? notice : ""); // a run can fail without a listed problem
   }
 
   row(problem) {

@@ -73,7 +73,12 @@ function reasonsOf(nodes) {
   for (const { state } of nodes)
     for (const [, count, reason] of (state.dropped ?? "").matchAll(/(\d+) ([^,]+)/g))
       counts.set(reason, (counts.get(reason) ?? 0) + Number(count));
-  return [...counts.keys()].sort((a, b) => counts.get(b) - counts.get(a));
+  return [...counts.keys()].sort((a, b) => counts.get(b) - counts.get(a)).map(explainReason);
+}
+
+/** @param {string} reason */
+function explainReason(reason) {
+  return reason.replace(/^no route for data for \S+/, "no route to a database");
 }
 
 /** A part without machines of its own seldom has a load, and tells its requests then. */
