@@ -102,3 +102,14 @@ def test_a_leader_on_an_island_counts_the_logs_that_the_picture_shows(engine_rea
     solver.wait_until(lambda: len(solver.nodes["n2"]["state"]["log"]) == 3)
     assert solver.nodes["n1"]["state"]["match_index"]["n2"] == 2
     expect(engine_reader.page.locator(".figure-picture svg")).to_contain_text("stored on 2")
+
+
+def test_a_right_tap_is_acknowledged_before_its_effect(engine_reader):
+    solver, receipt = (
+        open_solver(engine_reader, "checkout"),
+        engine_reader.page.locator(".strip-receipt"),
+    )
+    expect(receipt).to_be_empty()
+    solver.tap("node mail")
+    solver.wait(0.1)
+    expect(receipt).to_have_text("✓ Move made")

@@ -5,6 +5,7 @@ const FOCUS_MARGIN_PX = 8;
 const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
 const STRAYED = " With your changes, the figure may show something else.";
 const DETOUR = "The guide waits while you explore. Going back to it undoes your changes.";
+const FINISHED = "You have finished the guide, so experiment as you like.";
 const PAST = "You are looking at an earlier moment of the run.";
 
 export class GuideStrip {
@@ -12,6 +13,7 @@ export class GuideStrip {
     this.lab = lab;
     this.count = el("span", { class: "strip-count" });
     this.words = el("div", { class: "strip-words", "aria-live": "polite" });
+    this.receipt = el("span", { class: "strip-receipt", "aria-live": "polite" });
     this.buttons = el("div", { class: "strip-buttons" });
     // A lab's own guide hides the timeline, so its strip has to offer the pause.
     this.pause = button("Pause", () => lab.transport.toggle(), "strip-pause");
@@ -24,6 +26,7 @@ export class GuideStrip {
       this.words,
       this.buttons,
       this.pause,
+      this.receipt,
     );
     // Comments and hints stand below the figure, so that they never move it under the hand.
     this.remarks = el("div", { class: "guide-remarks", "aria-live": "polite" });
@@ -59,6 +62,7 @@ export class GuideStrip {
     const { done, steps, title } = guide;
     this.enterPhase(phase, guide.viewer.isReviewing);
     setText(this.count, `${done + 1} of ${steps.length}`);
+    setText(this.receipt, phase === "watch" ? acknowledgeMoves(guide) : "");
     const [words, buttons] = PHASES[phase](guide);
     const shown = `${title} ${done} ${phase} ${guide.tense} ${guide.early?.index}`;
     if (shown !== this.shown) this.words.replaceChildren(...words);
@@ -68,12 +72,13 @@ export class GuideStrip {
       this.element.focus({ preventScroll: true });
   }
 
-  /** The task takes the strip's height and link, because a drag can be what ends the guide. */
+  /** The task's place keeps the strip's height and link, because a drag can end the guide. */
   handOverToTask() {
     const task = this.lab.querySelector(".figure .figure-task");
     if (!task || this.lab.classList.contains("introducing")) return;
     task.style.minHeight = `${this.element.offsetHeight}px`;
-    if (!task.querySelector("a")) task.append(...this.buttons.querySelectorAll("a"));
+    const link = task.querySelector("a") ?? this.buttons.querySelector("a");
+    task.replaceChildren(FINISHED, link ?? "");
   }
 
   /** The picture learns what the step waits for, and is framed while it shows a reached goal. */
@@ -117,6 +122,17 @@ function choosePhase({ detour, early, tense, phase }) {
   if (detour && !early) return "detour";
   if (tense === "past") return "past";
   return early ? "early" : phase;
+}
+
+/**
+ * A move can take seconds to show its effect, and the reader must not repeat it meanwhile.
+ * @param {import("./guide.js").Guide} guide
+ */
+function acknowledgeMoves({ progress, coach }) {
+  if (!progress.met.some((term) => term.isReaders)) return "";
+  if (coach.comment) return "Not there yet: see below the figure";
+  const isReadersTurn = progress.due.some((term) => term.isReaders);
+  return isReadersTurn ? "✓ Right, now the next move" : "✓ Move made";
 }
 
 /** [words, buttons] of each phase. */

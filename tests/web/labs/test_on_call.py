@@ -97,7 +97,7 @@ def test_the_short_night_needs_two_clues(hers, monkeypatch):
     [failing] = [service["name"] for service in page.context["services"] if service["failed"]]
     changes, times = page.context["changes"], re.findall(r"down\s+since ([\d:]+)", page.text)
     by_place = {change.get("index") for change in changes if failing in change.get("text", "")}
-    by_time = {change.get("index") for change in changes if change["clock"] in times}
+    by_time = {change.get("index") for change in changes if change.get("clock") in times}
     assert len(by_place) == len(by_time) == 2
     assert by_place & by_time == {Shift.objects.get().variant.trigger}
 
