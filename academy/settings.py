@@ -417,6 +417,7 @@ LESSONS_PAGES_CHANGED = (
     "academy.planning.page_changes.follow_pages",
     "academy.exams.page_changes.follow_pages",
 )
+LESSONS_PLAN_ADDED_PAGES = "academy.planning.added_pages.plan_published"
 LESSONS_PAGE_USES = ("academy.planning.page_changes.list_uses", "academy.lti.page_links.list_uses")
 LESSONS_LOAD_DRAWING = "lessons.diagrams.store.load_drawing"  # the parser knows no tables
 LESSONS_TEACH_TOGETHER = "academy.classes.holds.teach_together"

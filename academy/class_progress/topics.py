@@ -8,7 +8,7 @@ because subtracting the known answers would reveal the others.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from json import loads
@@ -32,6 +32,7 @@ from lessons.questions.model import Question
 from lessons.questions.value_answers import LINE
 
 WORDS_MAX = 200
+Count = Callable[[Sequence[Answer]], Total | None]  # a question without a total is left out
 
 # Each student's first attempt at each quiz. In practice an answer can be checked and then changed,
 # and the one that was checked first says what the student believed. Of several variants, only the
@@ -65,10 +66,12 @@ class Topic:
     words: str
     total: Total
     source: Entry
+    block: str  # the key of its guide, or the name of its quiz
     figure: str  # as `8.5#raft-first`; empty if no figure shows it
     # Only one of these is set: what happens in a guide, or a quiz's question.
     outcome: str = ""
     question: Question | None = None
+    version: QuestionVersion | None = None  # of `question`
 
     @property
     def key_lines(self) -> list[str]:
@@ -86,24 +89,33 @@ def list_topics(
     term: Term, weeks: Sequence[TermWeek], course: Course, viewer: Any, at: datetime
 ) -> list[Topic]:
     """The worst first, by both the share and the number of wrong answers."""
-    school_class = term.school_class
+    entries = [entry for week in weeks for entry in week.entries if not entry.is_missing]
+    topics = count_topics(term.school_class, entries, course, Viewer(viewer, at), add_up)
+    return sorted(topics, key=lambda topic: (-topic.total.share * topic.total.wrong, topic.id))
+
+
+def count_topics(
+    school_class: SchoolClass,
+    entries: Sequence[Entry],
+    course: Course,
+    viewer: Viewer,
+    count: Count,
+) -> list[Topic]:
     students = list(sharing.list_students(school_class))
     if len(students) < GROUP_SIZE:
         return []
     shared = [one.user_id for one in students if sharing.is_shared(school_class, one)]
-    entries = [entry for week in weeks for entry in week.entries if not entry.is_missing]
     shapes = {lesson.number: lesson.shape for lesson in course}
     quizzes = map_quizzes(entries, shapes)
     answers = read_answers(school_class, quizzes, [one.user_id for one in students], shared)
-    topics = [
-        *list_predictions(entries, shapes, shared),
-        *list_questions(quizzes, shapes, answers, viewer, at),
+    return [
+        *list_predictions(entries, shapes, shared, count),
+        *list_questions(quizzes, shapes, answers, viewer, count),
     ]
-    return sorted(topics, key=lambda topic: (-topic.total.share * topic.total.wrong, topic.id))
 
 
 def list_predictions(
-    entries: Sequence[Entry], shapes: Mapping[str, Shape], users: Collection[int]
+    entries: Sequence[Entry], shapes: Mapping[str, Shape], users: Collection[int], count: Count
 ) -> Iterator[Topic]:
     planned = {
         (step.lesson, key): entry
@@ -124,12 +136,13 @@ def list_predictions(
     for (number, key), entry in planned.items():
         asked = shapes[number].predictions[key]
         choices = chosen[number, key].values()
-        if total := add_up([Answer(one not in asked.right, one) for one in choices]):
+        if total := count([Answer(one not in asked.right, one) for one in choices]):
             yield Topic(
                 id=key,
                 words=asked.question,
                 total=total,
                 source=entry,
+                block=asked.guide,
                 figure=f"{number}#{asked.lab}",
                 outcome="; ".join(asked.right),
             )
@@ -184,23 +197,23 @@ def list_questions(
     quizzes: Mapping[str, Entry],
     shapes: Mapping[str, Shape],
     answers: Answers,
-    viewer: Any,
-    at: datetime,
+    viewer: Viewer,
+    count: Count,
 ) -> Iterator[Topic]:
-    missed = [key for key, given in answers.items() if add_up([Answer(one) for one, _ in given])]
-    if not missed:
+    counted = [key for key, given in answers.items() if count([Answer(one) for one, _ in given])]
+    if not counted:
         return
-    versions = QuestionVersion.objects.select_related("question").in_bulk([pk for _, pk in missed])
+    versions = QuestionVersion.objects.select_related("question").in_bulk([pk for _, pk in counted])
     taught = {one.slug: (one.lesson, one.section) for one in own_concepts.list_concepts()}
-    hidden = Viewer(viewer, at).find_hidden(
+    hidden = viewer.find_hidden(
         Use.STATISTICS, {version.question.uid for version in versions.values()}
     )
-    for quiz, pk in missed:
+    for quiz, pk in counted:
         version, entry = versions[pk], quizzes[quiz]
         if version.question.uid in hidden:
             continue
         question = question_store.load_question(version)
-        if total := add_up(spell_answers(question, answers[quiz, pk])):
+        if total := count(spell_answers(question, answers[quiz, pk])):
             places = [taught[slug] for slug in version.concepts if slug in taught]
             places += [(step.lesson, step.page.id) for step in entry.steps if step.page]
             yield Topic(
@@ -209,7 +222,9 @@ def list_questions(
                 total=total,
                 source=entry,
                 figure=find_figure(places, shapes),
+                block=quiz,
                 question=question,
+                version=version,
             )
 
 

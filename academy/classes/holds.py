@@ -1,14 +1,14 @@
 """What classes have to do with a lesson that an instructor is holding back.
 
 Whoever teaches a class together with the holder may publish it too. A lesson that opens by its date
-reaches only the holder's classes, because another class could open it at once.
+reaches only the holder's classes, because another class could open it at once. So do added pages.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.site.refusals import Refused
@@ -35,7 +35,11 @@ def select_withheld(school_class: SchoolClass) -> QuerySet[Lesson]:
     """
     instructors = select_instructors().filter(user__is_active=True, user__is_staff=True)
     teaching = instructors.filter(school_class__is_sample=False).values("user")
-    held = Lesson.objects.filter(audience=Audience.DATED, held_by__in=teaching)
+    is_reserved = Q(audience=Audience.DATED) | Q(
+        audience=Audience.CLASSES, added_after__isnull=False
+    )
+    held = Lesson.objects.filter(is_reserved, held_by__in=teaching)
+    held = held.exclude(plans__school_class=school_class)
     return held.exclude(held_by__in=instructors.filter(school_class=school_class).values("user"))
 
 

@@ -21,7 +21,7 @@ from academy.learning.completion import find_excused
 from academy.learning.paths import Path
 from academy.planning import terms
 from academy.planning.models import Item
-from academy.planning.terms import WEEK, Entry, Term, TermWeek
+from academy.planning.terms import WEEK, Entry, Term, TermWeek, has_weekly_work
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
@@ -133,11 +133,11 @@ def group_work(assignments: Sequence[Assignment]) -> list[Group]:
     for work in (work for work in assignments if not work.entry.schedule):
         entry = work.entry
         if entry.lesson_title and entry.kind != "lesson":
-            if entry.lesson not in lessons:
-                lessons[entry.lesson] = []
-                groups.append((f"{entry.lesson} {entry.lesson_title}", lessons[entry.lesson]))
+            if entry.listed_in not in lessons:
+                lessons[entry.listed_in] = []
+                groups.append((f"{entry.listed_in} {entry.lesson_title}", lessons[entry.listed_in]))
                 groups.append(("", []))
-            lessons[entry.lesson].append(work)
+            lessons[entry.listed_in].append(work)
         else:
             groups[-1][1].append(work)
     is_short = len(assignments) <= UNFOLDED_MAX
@@ -179,7 +179,7 @@ class Agenda:
 
     @cached_property
     def has_weeks(self) -> bool:
-        return self.term is not None and plan_route.has_weekly_work(self.term)
+        return self.term is not None and has_weekly_work(self.term)
 
     @property
     def is_followed(self) -> bool:

@@ -27,13 +27,12 @@ from academy.learning import choices
 from academy.learning.models import RouteChoice
 from academy.learning.plan_route import (
     PlanRoute,
-    has_weekly_work,
     is_finished,
     mask_held_back,
     takes_attempts,
 )
 from academy.learning.results import Results
-from academy.planning.terms import Entry, Term, list_enrolments, list_terms
+from academy.planning.terms import Entry, Term, has_weekly_work, list_enrolments, list_terms
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.visibility import Viewer
@@ -343,8 +342,9 @@ class Path:
         return None
 
     def list_pages(self, number: str) -> list[Step]:
-        """The route's pages in a lesson."""
-        return [step for step in self.steps if step.lesson == number and step.kind == "page"]
+        """The route's pages in a lesson, with those that a class has added to it."""
+        steps = (step for step in self.steps if number in (step.lesson, step.host))
+        return [step for step in steps if step.kind == "page"]
 
     def enter_lesson(self, number: str) -> Turn:
         """From an overview to the route's first unread page of that lesson, or to its first page

@@ -8,7 +8,7 @@ from datetime import datetime, time, timedelta
 from functools import cached_property
 
 from academy.classes.models import SchoolClass
-from academy.planning.terms import Entry, Term, TermWeek, find_deadline
+from academy.planning.terms import Entry, Term, TermWeek, find_deadline, has_weekly_work
 from lessons.content.route_lines import Line
 from lessons.course.outlines import Shape
 from lessons.routes.files import Route
@@ -74,30 +74,25 @@ def mask_held_back(term: Term, shapes: Mapping[str, Shape]) -> Term:
     """
 
     def is_open(step: Step) -> bool:
-        return not (step.page and step.page.id in shapes[step.lesson].held)
+        return not (step.page and step.page.id in shapes[step.lesson].hidden)
 
     def list_entries(week: TermWeek) -> Iterator[Entry]:
         masked = set()
         for entry in week.entries:
-            shape = shapes.get(entry.lesson)
-            if entry.schedule or not entry.lesson or (shape and not shape.held):
+            shape, number = shapes.get(entry.lesson), entry.listed_in
+            if number != entry.lesson and number not in shapes:  # its host is held back
+                entry = replace(entry, lesson_title="")
+            if entry.schedule or not entry.lesson or (shape and not shape.hidden):
                 yield entry
             elif shape and (steps := tuple(filter(is_open, entry.steps))):
                 yield replace(entry, steps=steps)
-            elif (entry.lesson, entry.due_at) not in masked:
-                masked.add((entry.lesson, entry.due_at))
-                title = f"{'More of lesson' if shape else 'Lesson'} {entry.lesson}"
+            elif (number, entry.due_at) not in masked:
+                masked.add((number, entry.due_at))
+                title = f"{'More of lesson' if number in shapes else 'Lesson'} {number}"
                 yield replace(entry, title=title, lesson_title="", url="", steps=(), minutes=0)
 
     weeks = (replace(week, entries=tuple(list_entries(week))) for week in term.weeks)
     return replace(term, weeks=tuple(weeks))
-
-
-def has_weekly_work(term: Term) -> bool:
-    """False for a plan that only holds dates and quizzes, which is too little to follow."""
-    if term.plan.route:
-        return bool(term.steps)
-    return any(one.steps and not (one.schedule or one.item.has_own_dates) for one in term.entries)
 
 
 def is_finished(school_class: SchoolClass, term: Term | None, at: datetime) -> bool:

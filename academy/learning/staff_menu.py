@@ -14,8 +14,12 @@ from django.http import HttpRequest
 
 from academy.classes.access import STAFF, access
 from academy.classes.models import SchoolClass
-from academy.learning.paths import find_path
+from academy.learning.paths import Path, find_path
+from academy.planning.catalogue import load_course
 from academy.planning.class_reader import ClassReader
+from academy.planning.reach import describe_reach
+from academy.planning.skipping import find_skip
+from academy.planning.terms import Term, TermWeek, has_weekly_work, load_shared_term, select_section
 from lessons.access import rights
 from lessons.content.pages import Page
 from lessons.course.outlines import load_shape
@@ -27,9 +31,9 @@ NO_CLASS = 0
 
 def list_taught_classes(request: HttpRequest) -> list[SchoolClass]:
     """The open classes on whose staff the user is: the newest first, and sample classes last."""
-    enrolments = reversed(find_path(request).enrolments)
+    enrolments = find_path(request).enrolments
     classes = [enrolment.school_class for enrolment in enrolments if enrolment.role in STAFF]
-    return sorted(classes, key=lambda school_class: school_class.is_sample)
+    return sorted(classes, key=lambda taught: (taught.is_sample, -taught.pk))
 
 
 def find_taught_class(request: HttpRequest) -> SchoolClass | None:
@@ -38,6 +42,24 @@ def find_taught_class(request: HttpRequest) -> SchoolClass | None:
     if not classes or (chosen := request.session.get(SESSION_KEY)) == NO_CLASS:
         return None
     return next((taught for taught in classes if taught.pk == chosen), classes[0])
+
+
+def load_taught_term(school_class: SchoolClass | None) -> Term | None:
+    plan = getattr(school_class, "plan", None)
+    return load_shared_term(plan, load_course()) if plan else None
+
+
+def find_lesson_path(request: HttpRequest) -> Path:
+    """The path for a lesson's list of pages and its Next. Staff follow the plan of their class
+    there, so that they see what they have changed, unless they follow one as a student.
+    """
+    if "lesson_path" not in request.__dict__:
+        path = find_path(request)
+        if not path.plan and (term := load_taught_term(find_taught_class(request))):
+            path = Path(path.user, path.cookie)
+            path.terms = [select_section(term, None)]
+        request.__dict__["lesson_path"] = path
+    return request.__dict__["lesson_path"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,6 +77,38 @@ class StaffMenu:
     @cached_property
     def may_plan(self) -> bool:
         return self.school_class is not None and access(self.user, self.school_class).manage
+
+    @property
+    def may_add(self) -> bool:
+        return self.may_plan and rights.may_publish(self.user)
+
+    @property
+    def page_name(self) -> str:
+        return f"{self.lesson.number}/{self.page.id}" if self.page else ""
+
+    @property
+    def reach(self) -> str:
+        return describe_reach(self.user, self.lesson, self.page)
+
+    @cached_property
+    def term(self) -> Term | None:
+        return load_taught_term(self.school_class)
+
+    @cached_property
+    def week(self) -> TermWeek | None:
+        """The week in which the class reads the page."""
+        if self.term and (entry := self.term.find_page(self.page_name)):
+            return next(week for week in self.term.weeks if entry in week.entries)
+        return None
+
+    @cached_property
+    def is_skipped(self) -> bool:
+        is_absent = self.page is not None and self.week is None
+        return bool(is_absent and self.term and find_skip(self.term.plan, self.page_name))
+
+    @property
+    def has_plan(self) -> bool:
+        return self.term is not None and has_weekly_work(self.term)
 
     @cached_property
     def is_open(self) -> bool:

@@ -9,6 +9,7 @@ urlpatterns = [
     path("", views.path, name="path"),
     path("next/", views.next_step, name="next"),
     path("routes/", views.routes, name="routes"),
+    path("class/", views.choose_class, name="choose_class"),
     path("end/", finals.show_end, name="end"),
     path("end/final/", finals.begin_final, name="final"),
     path("end/share/", finals.share_report, name="share"),

@@ -5,14 +5,14 @@ from __future__ import annotations
 import uuid
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.cache import add_never_cache_headers
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from academy.learning import choices, reviews
+from academy.learning import choices, reviews, staff_menu
 from academy.learning.agendas import Agenda, list_agendas
 from academy.learning.finals.papers import find_current_final
 from academy.learning.finals.reports import map_subjects
@@ -21,6 +21,7 @@ from academy.learning.summaries import sum_up_route, sum_up_routes
 from academy.quizzes.pages import attempts
 from academy.site import views as site
 from academy.site.refusals import Refused
+from academy.web.local_addresses import keep_local
 from lessons.routes.files import list_routes
 
 get_or_post = require_http_methods(["GET", "HEAD", "POST"])
@@ -83,9 +84,7 @@ def next_step(request: HttpRequest) -> HttpResponse:
 def routes(request: HttpRequest) -> HttpResponse:
     """Compares the routes, and stores the choice of one."""
     mine = find_path(request)
-    back = request.GET.get("next", "")
-    if not url_has_allowed_host_and_scheme(back, None) or not back.startswith("/"):
-        back = ""
+    back = keep_local(request.GET.get("next", ""))
     if request.method != "POST":
         page = {"path": mine, "routes": sum_up_routes(mine), "back": back}
         return render(request, "learning/routes.html", page)
@@ -100,6 +99,17 @@ def routes(request: HttpRequest) -> HttpResponse:
         choices.store_choice(request, response, route.slug, plan.classes if plan else [])
         messages.success(request, f"Your route is now {route.title}.")
     return response
+
+
+@login_required
+@require_POST
+def choose_class(request: HttpRequest) -> HttpResponse:
+    """Stores the class for which the staff's menu acts."""
+    ids = [staff_menu.NO_CLASS, *(taught.pk for taught in staff_menu.list_taught_classes(request))]
+    if request.POST.get("class") not in map(str, ids):
+        raise Http404("You are not on the staff of this class.")
+    request.session[staff_menu.SESSION_KEY] = int(request.POST["class"])
+    return redirect(keep_local(request.POST.get("next", "")) or "home")
 
 
 @get_or_post

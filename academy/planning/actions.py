@@ -89,7 +89,11 @@ def remove(school_class: SchoolClass, sent: QueryDict) -> str:
 
 
 def undo_removal(school_class: SchoolClass, sent: QueryDict) -> str:
-    entries, change = removals.undo(school_class, number(str(sent.get("removal", ""))))
+    return restore(school_class, number(str(sent.get("removal", ""))))
+
+
+def restore(school_class: SchoolClass, removal_pk: int) -> str:
+    entries, change = removals.undo(school_class, removal_pk)
     if not entries:
         return "The plan has that already, so it stays as it is."
     closed = [f"“{e.label}”" for e in entries if e.schedule and editing.has_passed(e)]

@@ -38,6 +38,7 @@ class Material:
     lesson: str = ""  # its number; labs, exercises and briefs belong to none
     lesson_title: str = ""
     steps: tuple[Step, ...] = ()
+    host: str = ""  # as in `Step`; `lesson_title` is then the host's
 
 
 def load_course() -> Course:
@@ -82,7 +83,7 @@ def index_course(course: Course) -> Mapping[tuple[str, str], Material]:
                 found["quiz", name] = describe_step(make_quiz_step(lesson, None, name))
     titles = {lesson.number: lesson.title for lesson in course}
     return {
-        key: replace(material, lesson_title=titles.get(material.lesson, ""))
+        key: replace(material, lesson_title=titles.get(material.host or material.lesson, ""))
         for key, material in found.items()
     }
 
@@ -98,7 +99,7 @@ def list_checks(step: Step, course: Course) -> list[Line]:
 
 def describe_step(step: Step) -> Material:
     lesson = "" if step.kind in TASKS else step.lesson
-    return Material(title=step.title, url=step.url, lesson=lesson, steps=(step,))
+    return Material(title=step.title, url=step.url, lesson=lesson, steps=(step,), host=step.host)
 
 
 def describe_quiz(quiz: Quiz, time_limit_s: int | None) -> Material:

@@ -42,7 +42,7 @@ class ClassReader(AnonymousUser):
         planned = [
             (lessons[step.lesson], step.page)
             for step in (term.steps if term else ())
-            if step.kind == "page" and step.page and step.lesson == lesson.number
+            if step.kind == "page" and step.page and lesson.number in (step.lesson, step.host)
         ]
         if not planned:
             return [(lesson, page) for page in self.list_open_pages(lesson)]

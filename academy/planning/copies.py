@@ -160,7 +160,7 @@ def copy_plan(
     if plan is None:
         return
     first_day = plan.first_day + timedelta(days=shift.days)
-    new = clone(plan, school_class_id=made.pk, first_day=first_day)
+    new = clone(plan, school_class_id=made.pk, first_day=first_day, drafted_pages={})
     with disable_auditlog():  # the entry for the copy stands for hundreds
         week_ids = {week.pk: clone(week, plan_id=new.pk).pk for week in plan.weeks.all()}
         for item in plan.items.prefetch_related("section_dates"):

@@ -20,6 +20,12 @@ class Plan(models.Model):
     )
     first_day = models.DateField()
     route = models.CharField(max_length=SLUG_MAX, blank=True)  # the one it was started from
+    # The lesson that stores the class's added pages. A copy of the class shares it.
+    own_lesson = models.ForeignKey(
+        "lessons.Lesson", null=True, editable=False, on_delete=models.SET_NULL, related_name="plans"
+    )
+    # By the id of each added page that is not published yet, the name of the page before it.
+    drafted_pages = models.JSONField(default=dict, db_default={}, editable=False)
 
     class Meta:
         default_permissions = ()

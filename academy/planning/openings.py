@@ -31,6 +31,7 @@ from academy.classes.access import STAFF, is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.planning.models import Item, ItemDates, Week
 from academy.planning.terms import WEEK
+from labs.queries import compile_once
 from lessons.access.readers import Opening, find_earliest
 from lessons.models import Audience, Lesson
 
@@ -55,11 +56,15 @@ def list_openings(user: Any) -> dict[str, Opening]:
     """For LESSONS_OPENINGS. An archived class counts, so that its students keep what they read."""
     if not is_somebody(user):
         return {}
-    enrolments = Membership.objects.agreed().filter(user=user.pk)
+    return group_openings((item, find_opening(item)) for item in _list_own_items(user.pk))
+
+
+@compile_once
+def _list_own_items(user: int) -> QuerySet[Item]:
+    enrolments = Membership.objects.agreed().filter(user=user)
     own = enrolments.filter(school_class=OuterRef("plan__school_class"))
     items = select_limited(enrolments.values("school_class"), enrolments.values("section"))
-    items = items.annotate(is_staff=Exists(own.filter(role__in=STAFF)))
-    return group_openings((item, find_opening(item)) for item in items)
+    return items.annotate(is_staff=Exists(own.filter(role__in=STAFF)))
 
 
 def list_class_openings(school_class: SchoolClass) -> dict[str, Opening]:

@@ -8,18 +8,19 @@ page with new content joins the plans that had all of the lesson.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from auditlog.context import disable_auditlog
-from django.db.models import F
 
 from academy.classes import members
 from academy.classes.access import name_classes
 from academy.classes.models import Membership
-from academy.planning.copies import clone
 from academy.planning.models import Item, Plan
 from academy.planning.openings import select_items, select_lessons
+from academy.planning.page_items import copy_item
 from lessons.content.page_changes import Comparison, CoursePage, PageChange
+from lessons.models import Lesson
 
 
 def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
@@ -33,12 +34,27 @@ def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
 def follow_pages(comparison: Comparison) -> None:
     """For LESSONS_PAGES_CHANGED, within its transaction."""
     items = select_items().filter(number=comparison.number)
+    lesson = Lesson.objects.get(number=comparison.number)
+    if lesson.stores_added_pages:
+        comparison = ignore_drafted_pages(comparison, lesson)
     for plan in Plan.objects.filter(pk__in=items.values("plan")).order_by("school_class"):
         members.lock(plan.school_class_id)
         with disable_auditlog():  # the lesson's revision is the entry for them
             follow_exceptions(plan, comparison)
             follow_changes(plan, comparison)
-            add_fresh_pages(plan, comparison)
+            if not lesson.stores_added_pages:
+                add_fresh_pages(plan, comparison)
+
+
+def ignore_drafted_pages(comparison: Comparison, lesson: Lesson) -> Comparison:
+    """A page that one class adds inherits no items, even if it quotes or replaces another page."""
+    drafted = {f"{lesson.number}/{id}" for plan in lesson.plans.all() for id in plan.drafted_pages}
+    changes = (
+        replace(change, parts=tuple(part for part in change.parts if part.name not in drafted))
+        for change in comparison.changes
+        if not (change.successor and change.successor.name in drafted)
+    )
+    return replace(comparison, changes=tuple(changes))
 
 
 def follow_exceptions(plan: Plan, comparison: Comparison) -> None:
@@ -99,19 +115,3 @@ def add_fresh_pages(plan: Plan, comparison: Comparison) -> None:
         previous = items[known[0]]
         for entry in pages:
             previous = items.get(entry.name) or copy_item(previous, entry)
-
-
-def copy_item(model: Item, new: CoursePage) -> Item:
-    """Puts the page directly after the model, unless the plan has it."""
-    if present := Item.objects.filter(plan=model.plan_id, kind="page", name=new.name).first():
-        return present
-    model.refresh_from_db(fields=["position"])
-    later = Item.objects.filter(week=model.week_id, position__gt=model.position)
-    later.update(position=F("position") + 1)
-    is_optional = model.is_optional or new.page.optional
-    made = clone(
-        model, kind="page", name=new.name, position=model.position + 1, is_optional=is_optional
-    )
-    for own in model.section_dates.all():
-        clone(own, item_id=made.pk, former_id=None)
-    return made

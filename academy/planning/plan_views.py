@@ -25,6 +25,7 @@ from academy.classes.staff_views import managed
 from academy.classes.views import seen
 from academy.gradebook import lifting
 from academy.planning import actions, editing
+from academy.planning.added_pages import keep_added_pages
 from academy.planning.balance import count_required_minutes
 from academy.planning.catalogue import load_course, load_public_course
 from academy.planning.models import TITLE_MAX
@@ -34,6 +35,7 @@ from academy.planning.prerequisites import list_prerequisites
 from academy.planning.terms import Entry, load_term
 from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.site.refusals import Refused
+from academy.web.local_addresses import keep_local
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
 from lessons.models import Lesson, Quiz
@@ -109,20 +111,29 @@ def show_form(request: HttpRequest, name: str, page: dict[str, Any]) -> HttpResp
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 def start(request: HttpRequest, pk: int) -> HttpResponse:
+    """An action that needs a plan passes its own address as `?next=`, and its page as `?back=`."""
+    onward, back = (keep_local(request.GET.get(name, "")) for name in ("next", "back"))
     found, course = managed(request, pk), load_course()
     term, routes = load_term(found, course), list_routes()
     form = StartForm(found, term, request.POST or None)
     if form.is_valid():
         data = form.cleaned_data
         try:
-            editing.start(found, routes.get(data["route"]), data["first_day"], data["week_count"])
+            with keep_added_pages(found):
+                editing.start(
+                    found, routes.get(data["route"]), data["first_day"], data["week_count"]
+                )
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
-            return redirect("planning:plan", pk)
+            if not onward:
+                return redirect("planning:plan", pk)
+            messages.success(request, f"{found} has a plan now.")
+            return redirect(onward)
     public = load_public_course()
     offered = [(one, count_required_minutes(list_steps(one, public))) for one in routes.values()]
     page = {"class": found, "term": term, "form": form, "routes": offered, "no_route": NO_ROUTE}
+    page |= {"back": back}
     return render(request, "planning/start.html", page, status=422 if form.errors else 200)
 
 

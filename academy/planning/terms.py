@@ -75,7 +75,8 @@ class Entry:
     has_own_dates: bool  # False if it is simply due with its week
     sections: Mapping[Any, Any]  # by id, the dates of those that have their own
     former_id: int | None = None  # of the section's dates, if the student has those
-    lesson_title: str = ""
+    listed_in: str = ""  # `lesson`, or the host of an added page
+    lesson_title: str = ""  # of that one
     follows_page: bool = False  # a quiz whose page is in the same week
     week_count: int = 1  # the item's, unless the term has fewer weeks before it
     is_excused: bool = False  # for one student; the gradebook excuses graded work
@@ -212,9 +213,22 @@ class Term:
     def find(self, key: str) -> Entry | None:
         return next((entry for entry in self.entries if entry.key == key), None)
 
+    def find_page(self, name: str) -> Entry | None:
+        """The entry of a page such as "8.5/election", or else that of its whole lesson."""
+        line = Line("page", name)
+        having = (entry for entry in self.entries if any(step.line == line for step in entry.steps))
+        return min(having, key=lambda entry: entry.kind != "page", default=None)
+
     def find_week(self, at: datetime) -> TermWeek | None:
         """None before and after the term."""
         return next((week for week in self.weeks if week.starts_at <= at < week.ends_at), None)
+
+
+def has_weekly_work(term: Term) -> bool:
+    """False for a plan that only holds dates and quizzes, which is too little to follow."""
+    if term.plan.route:
+        return bool(term.steps)
+    return any(one.steps and not (one.schedule or one.item.has_own_dates) for one in term.entries)
 
 
 def label_material(kind: str, title: str) -> str:
@@ -444,6 +458,7 @@ def make_entry(
         title=shown.title,
         url=shown.url,
         lesson=shown.lesson,
+        listed_in=shown.host or shown.lesson,
         lesson_title=shown.lesson_title,
         steps=shown.steps,
         minutes=sum(step.minutes for step in shown.steps),

@@ -1,6 +1,13 @@
 from django.urls import path
 
-from academy.planning import catch_up_views, former_dates, lesson_weeks, plan_views, views
+from academy.planning import (
+    catch_up_views,
+    former_dates,
+    lesson_weeks,
+    page_views,
+    plan_views,
+    views,
+)
 
 app_name = "planning"
 
@@ -10,6 +17,9 @@ urlpatterns = [
     path("<int:pk>/plan/start/", plan_views.start, name="start"),
     path("<int:pk>/plan/add/", plan_views.add, name="add"),
     path("<int:pk>/plan/item/", plan_views.item, name="item"),
+    path("<int:pk>/plan/skip-page/", page_views.skip_page, name="skip_page"),
+    path("<int:pk>/plan/include-page/", page_views.include_page, name="include_page"),
+    path("<int:pk>/plan/add-page/", page_views.add_page, name="add_page"),
     path("<int:pk>/plan/catch-up/<int:enrolment>/", catch_up_views.decide, name="catch_up"),
     path("<int:pk>/dates/", former_dates.dates, name="dates"),
     path("<int:pk>/dates/<int:date>/delete/", former_dates.delete_date, name="delete_date"),

@@ -2,11 +2,11 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_POST
 
 from academy.classes.views import seen
 from academy.student_view.middleware import SESSION_KEY
+from academy.web.local_addresses import keep_local
 
 
 @login_required
@@ -21,8 +21,7 @@ def start(request: HttpRequest, pk: int) -> HttpResponse:
     if section not in sections:
         raise Http404("The class has no such section.")
     request.session[SESSION_KEY] = [pk, sections[section]]
-    back = request.POST.get("next", "")
-    if back.startswith("/") and url_has_allowed_host_and_scheme(back, None):
+    if back := keep_local(request.POST.get("next", "")):
         return redirect(back)
     return redirect("classes:class", pk)
 

@@ -5,6 +5,9 @@ also be held back, page by page, until the plan opens it. Authors read every les
 classes, so the function that `LESSONS_OPENINGS` names says what the plans contain. It is called at
 most once in a request, and only after a limited lesson has come up, so a public course costs no
 query.
+
+Copies of a class share the lesson that stores their added pages, so each of those pages is only for
+the classes that plan it.
 """
 
 from __future__ import annotations
@@ -72,21 +75,46 @@ def may_read(user: Any, lesson: Lesson) -> bool:
     opening = list_openings(user).get(lesson.number)
     if opening is None:
         return False
+    if lesson.stores_added_pages:
+        return bool(list_added_anchors(user, lesson))
     return lesson.audience != Audience.DATED or opening.has_come
 
 
+def list_added_anchors(user: Any, lesson: Lesson) -> set[str]:
+    """The ids of the added pages that are open to the user, with "" if all are. A page waits for
+    its date if its host does.
+    """
+    opening, hosts = list_openings(user).get(lesson.number), lesson.hosts
+    dated = {other.number for other in list_published() if other.audience == Audience.DATED}
+    return {
+        part.anchor
+        for part in (opening.parts if opening else ())
+        if part.anchor not in lesson.forwards  # a plan keeps the item of a deleted page
+        if part.has_come or dated.isdisjoint([lesson.number, hosts.get(part.anchor)])
+    }
+
+
 def is_waiting(user: Any, lesson: Lesson) -> bool:
-    """Whether some part of a held-back lesson opens later in one of the user's plans."""
+    """Whether the user's plans may keep some pages of the lesson from them."""
+    if lesson.stores_added_pages:
+        return lesson.is_limited and not may_write(user)
     if lesson.audience != Audience.DATED or may_write(user):
         return False
     opening = list_openings(user).get(lesson.number)
     return opening is not None and not all(part.has_come for part in opening.parts)
 
 
-def find_held_pages(user: Any, lesson: Lesson, pages: Sequence[Page]) -> dict[Page, Opening]:
-    """Those of a lesson's pages that none of the user's classes has opened yet."""
+def find_held_pages(
+    user: Any, lesson: Lesson, pages: Sequence[Page]
+) -> Mapping[Page, Opening | None]:
+    """Those of a lesson's pages that none of the user's classes has opened yet. An added page has
+    no opening, because it may be another class's.
+    """
     if not is_waiting(user, lesson):
         return {}
+    if lesson.stores_added_pages:
+        anchors = list_added_anchors(user, lesson)
+        return {page: None for page in pages if anchors.isdisjoint(["", *page.anchors])}
     by_class = defaultdict(list)
     for part in list_openings(user)[lesson.number].parts:
         by_class[part.school_class].append(part)

@@ -213,7 +213,7 @@ def publish_draft(
         return render_conflict(admin, request, lesson, form)
     drafts.discard_published(lesson, request.user, data)
     message = f"Revision {revision.n} is published."
-    if lesson.is_limited or lesson.published is None:
+    if (lesson.is_limited or lesson.published is None) and not lesson.stores_added_pages:
         message += f" {audience.EFFECTS[lesson.audience]}"
     twins = [f"Line {twin.line}: {twin.what}" for twin in results["checked"].twins]
     announce_publication(

@@ -1,11 +1,14 @@
 """The texts with which a new lesson begins."""
 
 import json
+import re
 from itertools import pairwise
 
+from lessons.content import line_ends
 from lessons.content.text import parse
 
 PAGE_WORDS_MIN = 250
+PAGES_KEY = re.compile(r"^pages:.*\n(?:[ \t#}].*\n|\n)*", re.MULTILINE)
 HEAD = """---
 id: "{number}"
 title: {quoted}
@@ -79,6 +82,14 @@ def add_pages(source: str) -> str:
 def mark_pages(source: str, section_ids: list[str]) -> str:
     pages = "".join(f'  {json.dumps(id, ensure_ascii=False)}: ""\n' for id in section_ids)
     return source.replace("\n---\n", f"\npages:\n{pages}---\n", 1)
+
+
+def append_page(source: str, id: str, title: str) -> str:
+    """Ends the text with an empty page. Its heading gives it its title."""
+    head, dashes, body = line_ends.plain(source).partition("\n---\n")
+    pages = json.dumps({**dict(parse(source).matter.pages), id: ""}, ensure_ascii=False)
+    head = PAGES_KEY.sub("", f"{head}\n")
+    return f"{head}pages: {pages}{dashes}{body.rstrip()}\n\n## {title} {{#{id}}}\n"
 
 
 def write_examples(number: str) -> str:

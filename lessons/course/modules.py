@@ -16,6 +16,7 @@ from lessons.content.front_matter import order_of
 from lessons.models import Lesson, Module
 
 PLACES = 1000  # of each module in `Lesson.order`
+SPARE = range(99, 49, -1)  # for either part of a number
 ASIDE = 2**31 - 1  # where a lesson waits during a swap, because the order is unique
 
 
@@ -69,11 +70,21 @@ def choose_order(number: str) -> int:
 
 def find_free_number(module: int | None = None) -> str:
     """Returns the number after the highest in this module, or in the whole course."""
-    taken = [order_of(number) for number in Lesson.objects.values_list("number", flat=True)]
+    ordinary = Lesson.objects.filter(added_after__isnull=True)
+    taken = [order_of(number) for number in ordinary.values_list("number", flat=True)]
     if module is not None:
         taken = [module * PLACES, *(order for order in taken if order // PLACES == module)]
     major, minor = divmod(max(taken, default=PLACES), PLACES)
     return f"{major}.{minor + 1}"
+
+
+def find_spare_number(module: int) -> str | None:
+    """Counts down from the end of this module and then of the others, which keeps a lesson that the
+    site creates away from the numbers that authors choose.
+    """
+    taken = set(Lesson.objects.values_list("number", flat=True))
+    numbers = (f"{major}.{minor}" for major in (module, *SPARE) for minor in SPARE)
+    return next((number for number in numbers if number not in taken), None)
 
 
 @transaction.atomic

@@ -65,6 +65,7 @@ class Shape:
     quizzes: Mapping[str, QuizShape]  # by name
     predictions: Mapping[str, PredictionShape]  # by `GuideStep.key`
     route_additions: Mapping[str, list[str]] = field(default_factory=dict)  # as `Lesson` has them
+    hosts: Mapping[str, str] = field(default_factory=dict)  # likewise
     # What `load_open_shape` has left out for one reader: when pages open, by id, and their anchors.
     held: Mapping[str, readers.Opening] = field(default_factory=dict)
     hidden: frozenset[str] = frozenset()
@@ -72,7 +73,14 @@ class Shape:
     @property
     def is_divided(self) -> bool:
         """Whether the lesson has an overview and pages, or is shown whole."""
+        if self.hosts:  # even a single added page is shown as a page of its host
+            return all(page.id for page in self.pages)
         return len(self.pages) + len(self.held) > 1
+
+    def find_host(self, anchor: str) -> str:
+        """The number of the lesson that lists this anchor's page, if that is an added page."""
+        page = self.page_of(anchor) if self.hosts else None
+        return self.hosts.get(page.id, "") if page else ""
 
     def page_of(self, anchor: str) -> Page | None:
         """The page that has this heading, `lab-NAME`, `guide-KEY` or footnote."""
@@ -115,7 +123,7 @@ def load_shape(lesson: Lesson) -> Shape:
         row = LessonShape.objects.filter(sha256=revision.sha256, form=FORM).first()
         if row is None:
             data = asdict(build_shape(parse(revision.source)))
-            del data["held"], data["hidden"], data["route_additions"]
+            del data["held"], data["hidden"], data["route_additions"], data["hosts"]
             row, _ = LessonShape.objects.update_or_create(
                 sha256=revision.sha256, defaults={"form": FORM, "data": data}
             )
@@ -124,11 +132,11 @@ def load_shape(lesson: Lesson) -> Shape:
 
 
 def add_history(shape: Shape, lesson: Lesson) -> Shape:
-    """Adds what the site has recorded about the lesson's earlier pages."""
-    if not (lesson.forwards or lesson.route_additions):
+    """Adds what the site has recorded about the lesson's earlier and added pages."""
+    if not (lesson.forwards or lesson.route_additions or lesson.added_after):
         return shape
     moved = {**lesson.forwards, **shape.moved}
-    return replace(shape, moved=moved, route_additions=lesson.route_additions)
+    return replace(shape, moved=moved, route_additions=lesson.route_additions, hosts=lesson.hosts)
 
 
 def load_open_shape(user: Any, lesson: Lesson) -> Shape:
@@ -154,7 +162,7 @@ def load_open_shape(user: Any, lesson: Lesson) -> Shape:
         predictions={
             key: one for key, one in shape.predictions.items() if f"guide-{one.guide}" not in hidden
         },
-        held={page.id: opening for page, opening in held.items()},
+        held={page.id: opening for page, opening in held.items() if opening},
         hidden=hidden,
     )
 

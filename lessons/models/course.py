@@ -85,6 +85,9 @@ class Lesson(models.Model):
     deleted_pages = models.JSONField(default=dict, db_default={}, editable=False)
     # The pages that were cut from those on routes (lessons/routes/additions.py).
     route_additions = models.JSONField(default=dict, db_default={}, editable=False)
+    # Only in a lesson that stores a class's added pages: by the id of each, the page of another
+    # lesson after which it was added, such as "8.5/election". That lesson is the page's host.
+    added_after = models.JSONField(null=True, editable=False)
     audience = models.CharField(
         "who can read it",
         max_length=8,
@@ -123,6 +126,15 @@ class Lesson(models.Model):
     @property
     def is_limited(self) -> bool:
         return self.audience != Audience.EVERYONE
+
+    @property
+    def stores_added_pages(self) -> bool:
+        return self.added_after is not None
+
+    @property
+    def hosts(self) -> dict[str, str]:
+        """By the id of each added page, the number of the lesson that lists it."""
+        return {id: name.partition("/")[0] for id, name in (self.added_after or {}).items()}
 
     @property
     def is_held(self) -> bool:

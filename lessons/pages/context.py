@@ -39,7 +39,8 @@ def find_resume_link(request: HttpRequest) -> dict[str, str]:
 
 
 def make_link(shapes: dict[str, Shape], number: str, section: str) -> dict[str, str]:
-    return {"number": number, "url": addresses.locate_anchor(shapes, number, section)}
+    host = shapes[number].find_host(section) if number in shapes else ""
+    return {"number": host or number, "url": addresses.locate_anchor(shapes, number, section)}
 
 
 def build_course_context(request: HttpRequest) -> dict[str, Any]:

@@ -14,7 +14,7 @@ def render_unavailable(request: HttpRequest, number: str) -> HttpResponse:
     found = Lesson.objects.filter(number=number).first()
     if found is not None and not readers.may_read(request.user, found):
         opening = readers.list_openings(request.user).get(number)
-        if opening is None or found.published_id is None:
+        if opening is None or found.published_id is None or found.stores_added_pages:
             raise Http404(f"There is no lesson {number}.")
         return render_held_back(request, number, opening, "lesson")
     lesson = found if found and found.withdrawn_id else None

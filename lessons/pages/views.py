@@ -29,6 +29,10 @@ def show_lesson(request: HttpRequest, number: str) -> HttpResponse:
         return unavailable.render_unavailable(request, number)
     if not outlines.load_shape(lesson).is_divided:
         return render_whole(request, lesson)
+    if lesson.stores_added_pages:
+        pages = outlines.load_open_shape(request.user, lesson).pages
+        if len(pages) == 1:
+            return redirect("lesson_page", number, pages[0].id)
     return render(request, "lessons/overview.html", build_context(request, lesson))
 
 
@@ -96,8 +100,10 @@ def build_context(
         if request.method == "GET":
             tracking.record_visit(request.user, lesson)
     shown = [page] if page else shape.pages if parts else []
+    host = shape.hosts.get(page.id) if page else None
     return {
         "lesson": lesson,
+        "listed_in": (host and readers.find_readable(request.user, host)) or lesson,
         "text": parse(get_source(lesson)),
         "shape": shape,
         "next_opening": readers.find_earliest(shape.held.values()) if shape.held else None,
@@ -105,6 +111,7 @@ def build_context(
         "parts": embeds.embed_parts(parts, request, place=lesson.number),
         "kinds": {part.kind for part in parts},
         "elsewhere": addresses.map_other_anchors(lesson.number, shape, shown),
+        "shows_results": "results" in request.GET,
         "mine": mine,
         "stop": stop,
         "done": mine.done if mine else set(),

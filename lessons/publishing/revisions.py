@@ -9,9 +9,11 @@ publishes it: what a file brings until then waits.
 
 from typing import Any, Literal
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
 from lessons.concepts import own_concepts
 from lessons.content import line_ends
@@ -235,6 +237,8 @@ def publish_revision(
     own_concepts.publish_concepts(lesson, text)
     question_store.publish_quizzes(lesson, text)
     indexing.index_lesson(lesson, text)
+    if lesson.stores_added_pages:
+        import_string(settings.LESSONS_PLAN_ADDED_PAGES)(lesson)
     if {heading.id for heading in text.sections} - {heading.id for heading in before}:
         page_history.adopt_deleted_pages(lesson, text)
 

@@ -52,6 +52,12 @@ class Step:
     lesson: str = ""  # its number; a lab, exercise or brief goes with the step before it
     page: Page | None = None  # the page itself, or the one that a quiz stands on
     display: str = Display.CARD  # of a quiz, which otherwise is a step only where a line names it
+    host: str = ""  # the number of the lesson to which a class has added the page
+
+    @property
+    def listed_in(self) -> str:
+        """The number of the lesson under which readers find it."""
+        return self.host or self.lesson
 
     @property
     def kind(self) -> Kind:
@@ -74,7 +80,8 @@ def outline_lessons(lessons: Iterable[Lesson]) -> tuple[Outline, ...]:
 
 def make_outline(lesson: Lesson, shape: Shape) -> Outline:
     assert lesson.published is not None
-    version = (lesson.published.sha256, lesson.forwards, lesson.route_additions, *shape.held)
+    history = (lesson.forwards, lesson.route_additions, lesson.added_after)
+    version = (lesson.published.sha256, *history, *sorted(shape.hidden))
     return Outline(number=lesson.number, version=repr(version), shape=shape, title=lesson.title)
 
 
@@ -88,7 +95,7 @@ def list_steps(route: Route, course: tuple[Outline, ...]) -> tuple[Step, ...]:
     if route.other_lessons != "none":
         named = vacated | {step.lesson for step in steps if step.kind == "page"}
         for lesson in course:
-            if lesson.number not in named:
+            if lesson.number not in named and (route == EVERYTHING or not lesson.shape.hosts):
                 whole = list_whole_lesson(lesson, optional=route.other_lessons == "all")
                 steps += whole if route == EVERYTHING else drop_cardless(whole)
         order = {lesson.number: n for n, lesson in enumerate(course)}
@@ -183,6 +190,7 @@ def make_page_step(lesson: Outline, page: Page) -> Step:
         minutes=max(1, page.minutes),
         lesson=lesson.number,
         page=page,
+        host=lesson.shape.hosts.get(page.id, ""),
     )
 
 
@@ -197,6 +205,7 @@ def make_quiz_step(lesson: Outline, page: Page | None, name: str) -> Step:
         display=quiz.display,
         lesson=lesson.number,
         page=page,
+        host=lesson.shape.find_host(quiz.section),
     )
 
 

@@ -308,7 +308,7 @@ def describe_kind(entry: SearchEntry) -> str:
     if entry.lesson is None:
         return entry.get_kind_display()
     return (
-        f"Lesson {entry.lesson.number}"
+        f"Lesson {load_shape(entry.lesson).find_host(entry.place) or entry.lesson.number}"
         if entry.kind == SearchEntry.Kind.SECTION
         else f"Concept, {entry.lesson.number}"
     )

@@ -12,6 +12,7 @@ register = template.Library()
 SUBJECTS = [
     template.Variable(path)
     for path in (
+        "listed_in",
         "lesson",
         "quiz.lesson",
         "attempt.quiz.lesson",

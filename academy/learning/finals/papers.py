@@ -9,8 +9,9 @@ from functools import cached_property
 
 from academy.learning import reviews
 from academy.learning.paths import Path
-from academy.learning.plan_route import PlanRoute, has_weekly_work
+from academy.learning.plan_route import PlanRoute
 from academy.learning.summaries import Summary, sum_up_route
+from academy.planning.terms import has_weekly_work
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.site.refusals import Refused
 from lessons.item_bank import selection

@@ -1,6 +1,5 @@
 """The route on other folders' pages, which may not import this one."""
 
-from collections.abc import Collection
 from dataclasses import replace
 from typing import Any
 
@@ -9,8 +8,9 @@ from django import template
 from academy.classes.models import SchoolClass
 from academy.learning import reviews
 from academy.learning.agendas import Agenda, Assignment, find_agenda, group_work, list_graded_next
+from academy.learning.page_list import PageList, build_page_list
 from academy.learning.paths import Turn, find_path
-from academy.learning.staff_menu import StaffMenu, build_menu
+from academy.learning.staff_menu import StaffMenu, build_menu, find_lesson_path
 from academy.learning.summaries import KINDS, Summary, sum_up_route
 from academy.learning.taught import list_untaught
 from academy.quizzes.models import Attempt
@@ -18,10 +18,8 @@ from academy.quizzes.pages.presentation import Row
 from labs.catalog.studio.brief import Brief
 from lessons.content.pages import Page, label_page
 from lessons.content.route_lines import Kind, Line
-from lessons.course.outlines import load_open_shape
 from lessons.models import Lesson
 from lessons.routes.steps import Step, name_page
-from lessons.templatetags.lesson_pages import is_read
 
 register = template.Library()
 
@@ -40,7 +38,7 @@ def step_turn(context: Any, kind: Kind, name: str) -> Turn:
 @register.simple_tag(takes_context=True)
 def lesson_turn(context: Any, lesson: Lesson, page: Page | None, is_overview: bool) -> Turn:
     """For a page, the overview, or else the whole text."""
-    path = find_path(context.request)
+    path = find_lesson_path(context.request)
     if page:
         line = name_page(lesson.number, page)
         return replace(path.find_turn(line), deeper=path.find_deeper(line))
@@ -48,28 +46,28 @@ def lesson_turn(context: Any, lesson: Lesson, page: Page | None, is_overview: bo
 
 
 @register.simple_tag(takes_context=True)
-def route_pages(context: Any, lesson: Lesson, done: Collection[str] = ()) -> dict[str, Any]:
-    """The lesson's pages that the reader's route has `taken`, and the `deeper` ones. `done` are
-    the sections that have been read.
-    """
-    path = find_path(context.request)
-    taken = [step.page for step in path.list_pages(lesson.number) if step.page]
-    pages = load_open_shape(path.user, lesson).pages
-    return {
-        "route": path.route,
-        "taken": taken,
-        "deeper": [page for page in pages if page not in taken],
-        # from the main pages, whose time is the lesson's own
-        "differs": bool(taken) and any((page in taken) == page.optional for page in pages),
-        "minutes": sum(page.minutes for page in taken),
-        "minutes_left": sum(page.minutes for page in taken if not is_read(page, done)),
-        "read": sum(is_read(page, done) for page in taken),
-    }
+def route_pages(context: Any) -> PageList:
+    return build_page_list(
+        find_lesson_path(context.request),
+        context["listed_in"].number,
+        open_number=context["lesson"].number,
+        open_page=context["page"],
+        done=context["done"],
+    )
+
+
+@register.simple_tag(takes_context=True)
+def lesson_route(context: Any) -> dict[str, Any]:
+    """The route's `title`, and the class if its staff follow its plan."""
+    path = find_lesson_path(context.request)
+    is_taught = path.plan and path is not find_path(context.request)
+    return {"title": path.route.title, "taught": path.terms[0].school_class if is_taught else None}
 
 
 @register.simple_tag(takes_context=True)
 def page_label(context: Any, lesson: Lesson, page: Page) -> str:
-    return label_page(route_pages(context, lesson)["taken"], page)
+    steps = find_lesson_path(context.request).list_pages(lesson.number)
+    return label_page([step.page for step in steps if step.page], page)
 
 
 @register.simple_tag(takes_context=True)
@@ -103,7 +101,7 @@ def lesson_dates(context: Any, number: str) -> dict[str, Any]:
     groups: dict[Any, list[Assignment]] = {}
     for term in path.terms:
         for one in Agenda(path=path, school_class=term.school_class, term=term).assignments:
-            if one.entry.lesson == number and one.entry.kind != "quiz" and one.is_expected:
+            if one.entry.listed_in == number and one.entry.kind != "quiz" and one.is_expected:
                 groups.setdefault((term.school_class, one.deadline), []).append(one)
     return {"dates": [(first, len(others)) for first, *others in groups.values()]}
 
@@ -126,7 +124,7 @@ def duration(minutes: int) -> str:
 def step_label(step: Step, number: str = "") -> str:
     """Its title, with its kind if it is a task and its lesson if that is not lesson `number`."""
     if step.kind == "page":
-        return step.title if step.lesson == number else f"{step.lesson} {step.title}"
+        return step.title if step.listed_in == number else f"{step.listed_in} {step.title}"
     return step.title if step.kind == "quiz" else f"{step.title} ({KINDS[step.kind][0]})"
 
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
-from academy.planning import lesson_weeks
+from academy.planning import lesson_weeks, reach
 from academy.planning.catalogue import TASKS
 from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
@@ -33,7 +33,7 @@ def hours(minutes: int) -> str:
 @register.filter
 def name_lessons(week: TermWeek, lessons: Mapping[str, Lesson]) -> list[Lesson]:
     """Those of which the week has a page."""
-    numbers = (entry.lesson for entry in week.entries if entry.kind in ("page", "lesson"))
+    numbers = (entry.listed_in for entry in week.entries if entry.kind in ("page", "lesson"))
     return [lessons[number] for number in dict.fromkeys(numbers) if number in lessons]
 
 
@@ -63,6 +63,8 @@ def describe_audience(entry: Entry, lessons: Mapping[str, Lesson]) -> str:
     audience = lesson.audience if lesson else Audience.EVERYONE
     if entry.kind != "quiz" and audience == Audience.DATED:
         return AUDIENCES[audience]
+    if entry.kind == "page" and entry.listed_in != entry.lesson:
+        return "Added for this class"
     has_opening = entry.item.opens_at or any(own.opens_at for own in entry.sections.values())
     if has_opening and entry.steps and not entry.schedule:
         is_held = audience == Audience.DATED
@@ -109,4 +111,7 @@ def nearby_weeks(school_class: SchoolClass, may: Access, term: Term | None) -> d
 
 @register.inclusion_tag("planning/parts/lesson_weeks.html", takes_context=True)
 def offer_weeks(context: Mapping[str, Any], lesson: Lesson) -> dict[str, Any]:
-    return lesson_weeks.build_offer(context["request"].user, lesson)
+    user = context["request"].user
+    if lesson.stores_added_pages:
+        return {"added_pages": reach.list_added_pages(user, lesson)}
+    return lesson_weeks.build_offer(user, lesson) | {"reach": reach.describe_reach(user, lesson)}

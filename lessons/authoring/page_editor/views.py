@@ -35,7 +35,8 @@ def describe_lesson(request: HttpRequest, number: str, source: str) -> dict[str,
     """Its nodes, or else its `conflicts`, or else the `refusal` that sends its author to Source."""
     try:
         if not any(text_limits.merge_markers(source)):
-            return nodes.read_lesson(source)
+            added = Lesson.objects.filter(number=number, added_after__isnull=False)
+            return nodes.read_lesson(source) | {"keepsPages": added.exists()}
         if conflicts := versions.describe_conflicts(request, number, source):
             return {"conflicts": conflicts}
         return {"refusal": "A merge has left some of its markers in the text."}

@@ -11,6 +11,7 @@ import { addMediaTools } from "./media_tools.js";
 import { addPage } from "./page/page.js";
 import { Surface } from "./page/surface.js";
 import { addPasting } from "./pasting.js";
+import { editTitle } from "./page/title.js";
 import { keepTelling } from "./presence.js";
 import { Preview } from "./preview.js";
 import { resumePublishing } from "./publishing.js";
@@ -70,6 +71,7 @@ addToolbar(editor);
 if ((source.isSource ? "top" : "page") in left) source.place = left;
 else if (form.dataset.startLine) source.goTo(Number(form.dataset.startLine));
 else if (/\n---\n# .*\n\n$/.test(source.value)) source.goTo(editor.lines.length); // an empty lesson
+if (form.dataset.startLine && !source.isSource && editor.surface?.tiptap.isEmpty) editTitle();
 editor.review.schedule();
 editor.review.addEventListener("reviewed", () => editor.names(), { once: true }); // for the forms
 keepTelling(form);

@@ -5,11 +5,12 @@ import io
 from datetime import timedelta
 
 import pytest
+from bs4 import BeautifulSoup
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from academy.class_progress.totals import Answer, add_up
+from academy.class_progress.totals import Answer, add_up, count_answers
 from academy.classes import members, sections
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.exercises.models import Achievement
@@ -20,6 +21,8 @@ from academy.privacy import erasure
 from academy.quiz_management import graded_items
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
+from academy.quizzes.inline.answers import check_answer
+from academy.quizzes.inline.questions import list_questions
 from academy.quizzes.models import PolicyOverride
 from lessons.content.route_lines import Line
 from lessons.course.outlines import load_shape
@@ -28,6 +31,7 @@ from lessons.progress import tracking
 from lessons.publishing import revisions
 from tests.job_cases import work_off
 from tests.quiz_source import VOTES, quiz_of
+from tests.web.learning.small_course import write_lesson
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 GUIDE = """
@@ -382,3 +386,70 @@ def test_an_assistant_is_not_shown_the_questions_of_their_own_exam(
     other = taught(assistant, name="Another")
     graded_items.grade(other, QUIZ, due_at=timezone.now() + timedelta(hours=1))
     assert list_topics(as_user(assistant), school) == []
+
+
+def read_results(client, address="/lessons/9.1/"):
+    page = BeautifulSoup(client.get(f"{address}?results").content, "html.parser")
+    return [" ".join(box.text.split()) for box in page.select(".class-result")]
+
+
+def test_a_page_shows_its_staff_only_what_students_were_told(
+    school, staff, as_user, client, person, alice, bob, lesson
+):
+    students = [alice, bob, *(join(school, person(f"s{n}")) for n in range(3))]
+    for student, choice in zip(students, "aabbb", strict=True):
+        answer(student, "b", checked=choice)
+        predict(student, lesson, 1)
+    work_off("grading")
+    tracking.mark_lesson_read(alice, lesson)
+    head, guide, quiz = read_results(staff)
+    assert "1 of 5 students have read" in head and "All or nearly all of the first 5" in guide
+    assert "2 of the first 5 were wrong at the first try. 2 answered" in quiz
+    assert read_results(as_user(alice)) == read_results(client) == []
+    [unplanned] = read_results(staff, "/lessons/9.2/")
+    assert "Nothing is counted" in unplanned
+    Membership.objects.filter(user=alice).update(progress_notice_at=None)
+    head, guide, quiz = read_results(staff)
+    assert "0 of 4 students" in head and "1 student is not counted" in head
+    assert "fewer than 5 students" in head and "No total" in guide and "No total" in quiz
+    SchoolClass.objects.update(shows_progress=False)
+    assert "Progress is private" in read_results(staff)[0]
+
+
+def test_the_readers_of_a_part_of_an_item_are_counted_in_groups(school, staff, person, alice, bob):
+    whole = revisions.take_file(write_lesson("9.3"))[0]
+    Item.objects.filter(kind="page").update(kind="lesson", name="9.3")
+    assert "a class this small" in read_results(staff, "/lessons/9.3/page/a/")[0]
+    for student in (alice, bob, *(join(school, person(f"s{n}")) for n in range(8))):
+        tracking.record_reading(student, whole, ["a", "b"] if student == bob else ["a"])
+    assert "At least 5 of 10" in read_results(staff, "/lessons/9.3/page/a/")[0]
+    assert "Fewer than 5 of 10" in read_results(staff, "/lessons/9.3/page/b/")[0]
+
+
+def test_first_answers_stand_beside_a_question_in_the_page(
+    school, staff, as_user, person, alice, bob, lesson_source
+):
+    inline = quiz_of(VOTES).replace(":title:", ":display: inline\n:title:")
+    revisions.take_file(lesson_source(extra=inline))
+    Item.objects.filter(kind="quiz").delete()
+    students = [alice, bob, *(join(school, person(f"s{n}")) for n in range(3))]
+    for student, choice in zip(students, "aaabb", strict=True):
+        for tried in (choice, "b"):
+            [asked] = list_questions(student, [Quiz.objects.get(name=QUIZ.name)])
+            check_answer(asked.item, student, tried)
+    assert read_results(staff)[1].startswith("3 of the first 5 were wrong")
+
+
+@pytest.mark.parametrize(
+    ("given", "wrong", "mistakes"),
+    [
+        (".....", 1, {}),
+        ("a....aaaa", 1, {}),
+        ("aaabb.....", 5, {"a": 3, "b": 2}),
+        ("aaabbc....", 6, {"a": 3}),
+        ("aaabb", 4, {}),
+    ],
+)
+def test_no_count_of_answers_singles_a_student_out(given, wrong, mistakes):
+    total = count_answers([Answer(letter != ".", letter) for letter in given])
+    assert (total.wrong, dict(total.mistakes)) == (wrong, mistakes)

@@ -147,7 +147,7 @@ def test_the_route_costs_a_page_few_queries(as_user, alice, lessons, monkeypatch
     count = len(asked)
     known = Path(alice)
     assert list(filter(known.is_open, known.steps))
-    monkeypatch.setattr("academy.learning.templatetags.learning.find_path", lambda request: known)
+    monkeypatch.setattr("academy.learning.paths.Path", lambda user, cookie: known)
     with CaptureQueriesContext(connection) as asked:
         client.get(address)
     assert count - len(asked) == queries

@@ -69,7 +69,7 @@ function listNotes(nodes) {
 }
 
 function dividePages(nodes, starts, lessonTitle) {
-  if (starts.length < 2) return [{ id: null, title: lessonTitle, nodes }];
+  if (!starts.length) return [{ id: null, title: lessonTitle, nodes }];
   const pages = starts.map(([id, title]) => ({ id, title, nodes: [] }));
   let at = 0;
   for (const node of nodes) {
@@ -85,20 +85,22 @@ function dividePages(nodes, starts, lessonTitle) {
 export class Manuscript {
   #written;
 
-  /** `reading` is what the site has made of `text`. */
-  static read(schema, text, { matter, title, headRows, starts, blocks }) {
+  /** `reading` is what the site has made of `text`. With `keepsPages`, one page has a title too. */
+  static read(schema, text, { matter, title, headRows, starts, blocks, keepsPages }) {
     const lines = text.split("\n");
     const nodes = readNodes(schema, text, blocks, headRows);
     const shown = nodes.filter((node) => !isNote(node));
+    const hasPage = Boolean(keepsPages && starts[0]?.[0]); // a text without sections has none
     const original = {
       matter,
       title,
       nodes,
-      starts: starts.length > 1 ? starts : [],
+      keepsPages: hasPage,
+      starts: starts.length > 1 || hasPage ? starts : [],
       head: lines.slice(0, headRows),
       end: ["", ...lines.slice((blocks.at(-1)?.last ?? headRows - 1) + 1)].join("\n"),
     };
-    const [pages, notes] = [dividePages(shown, starts, title), listNotes(nodes)];
+    const [pages, notes] = [dividePages(shown, original.starts, title), listNotes(nodes)];
     return new Manuscript({ schema, original, title, pages, notes });
   }
 
@@ -153,7 +155,7 @@ export class Manuscript {
   }
 
   get isDivided() {
-    return this.pages.length > 1;
+    return this.pages.length > 1 || this.original.keepsPages;
   }
 
   /**

@@ -4,7 +4,7 @@ import { isSection, textOf } from "./manuscript.js";
 /** A lesson of one page has no page titles, so readers see the lesson's title and every heading. */
 function withPages(manuscript, pages) {
   const [first] = pages;
-  if (pages.length === 1) {
+  if (pages.length === 1 && !manuscript.original.keepsPages) {
     const nodes = first.title === manuscript.title ? first.nodes : revealTitle(manuscript, first);
     return manuscript.with({ pages: [{ id: null, title: manuscript.title, nodes }] });
   }
