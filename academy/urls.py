@@ -42,6 +42,7 @@ urlpatterns = [
     path("", include("academy.studio.urls")),
     path("", include("academy.oncall.urls")),
     path("", include("academy.gradebook.urls")),
+    path("", include("academy.handouts.urls")),
     path("", include("lessons.urls")),
     path("", include("labs.urls")),
 ]

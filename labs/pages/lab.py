@@ -28,6 +28,7 @@ from labs.pages.figures import figure_of
 from labs.pages.gallery import arrange_cards, build_page_context, list_offered_figures
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
+from labs.pages.stills import fetch_still
 from labs.pages.subjects import find_subject
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
@@ -134,12 +135,16 @@ def source(request: HttpRequest, slug: str) -> JsonResponse:
 @gzip_page
 def beginning(request: HttpRequest, slug: str) -> HttpResponse:
     """What a player shows after its poster while nobody takes part, or with `?poster` the poster
-    itself. The same for everybody. Without chunks, the answer has a `code` and a `text`.
+    itself, or the run up to a figure's `?still=`. The same for everybody.
+
+    Without chunks, the answer has a `code` and a `text`.
     """
     try:
         parameters = json.loads(request.GET.get("parameters", "{}"))
         read = posters.fetch_poster if "poster" in request.GET else posters.fetch_beginning
-        chunks = read(slug, request.GET.get("scenario"), parameters)
+        start = slug, request.GET.get("scenario"), parameters
+        still = request.GET.get("still")
+        chunks = fetch_still(still, *start) if still else read(*start)
     except (runs.RunRequestRefused, LookupError, ValueError) as error:
         raise Http404("No page shows a lab that begins like this.") from error
     except workers.NotReady as error:

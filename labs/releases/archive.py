@@ -21,7 +21,7 @@ import msgspec
 
 PACKAGES = ("engine", "parts", "catalog", "sandbox", "exercises")
 PLUG_INS = ("catalog/", "exercises/track/", "exercises/bugs/")  # a folder in these is one lab
-LEFT_OUT = {"tests", "__pycache__", "maelstrom", "card.yaml", "card.svg"}
+LEFT_OUT = {"tests", "__pycache__", "maelstrom", "card.yaml", "card.svg", "stills.yaml"}
 MANIFEST = "manifest.json"
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.db.models import QuerySet
@@ -28,6 +28,7 @@ from labs.runs.spec import RunSpec
 BEGINNING_US = 12_000_000  # an untouched run is shown this far, and then starts over
 PAGE_WAIT_S = 1.0  # for all posters of a page; its players fetch those that take longer
 Parameters = Mapping[str, Any] | None
+Move = tuple[int, str, dict[str, Any]]  # its time, its action and the action's arguments
 
 
 def offer_poster(slug: str, scenario: str | None = None, parameters: Parameters = None) -> str:
@@ -64,31 +65,49 @@ def fetch_beginning(slug: str, scenario: str | None = None, parameters: Paramete
     return store_frames(key, slug, f"[{','.join(frames[1:])}]")
 
 
+def make_frames(
+    slug: str, scenario: str | None, parameters: Parameters, until_us: int, moves: Sequence[Move]
+) -> str:
+    """Returns a JSON list of the frames of a start with these moves. Raises like `make_poster`."""
+    key = f"{identify_start(slug, scenario, parameters, moves)[0][:48]}-{until_us}"
+    if stored := read_frames(key):
+        return stored
+    frames = compute_frames(slug, scenario, parameters, until_us, moves)
+    return store_frames(key, slug, f"[{','.join(frames)}]")
+
+
 @workers.on_live_worker
 def compute_frames(
-    slug: str, scenario: str | None, parameters: Parameters, until_us: int
+    slug: str,
+    scenario: str | None,
+    parameters: Parameters,
+    until_us: int,
+    moves: Sequence[Move] = (),
 ) -> list[str]:
-    key, spec = identify_start(slug, scenario, parameters)
+    key, spec = identify_start(slug, scenario, parameters, moves)
     subject = faults.identify(lab_of(spec), spec.parameters, "poster", key, until_us)
     faults.check(subject)  # also in `prepare`, which a known fault must not end
     with faults.watch(subject):
         return [chunk.frame(len(spec.commands)).decode() for chunk, _ in spec.play(until_us)]
 
 
-def identify_start(slug: str, scenario: str | None, parameters: Parameters) -> tuple[str, RunSpec]:
+def identify_start(
+    slug: str, scenario: str | None, parameters: Parameters, moves: Sequence[Move] = ()
+) -> tuple[str, RunSpec]:
     """Returns the key that its poster is stored under, and its run."""
     lab, chosen, settings = resolve(slug, scenario, parameters)
     if isinstance(lab, RealLab):
         raise RunRequestRefused("unavailable", "A run on real servers cannot be computed.")
     versions = [SCHEMA_VERSION, slug, lab.version, ENGINE_VERSION]
-    identity = json.dumps([*versions, chosen.name, settings, chosen.seed], sort_keys=True)
+    identity = json.dumps([*versions, chosen.name, settings, chosen.seed, *moves], sort_keys=True)
+    script = sorted([*chosen.script, *moves], key=lambda move: move[0])
     return hashlib.sha256(identity.encode()).hexdigest(), RunSpec(
         lab=slug,
         lab_version=lab.version,
         engine_version=ENGINE_VERSION,
         parameters=settings,
         seed=chosen.seed,
-        commands=[Command(seq, *line) for seq, line in enumerate(chosen.script, 1)],
+        commands=[Command(seq, *line) for seq, line in enumerate(script, 1)],
     )
 
 

@@ -93,12 +93,11 @@ def lay_out_pages(source: str, numbers: frozenset[str]) -> dict[str, tuple[Part,
     }
     if FIGURE_MENTION.search(source):  # its author relies on the numbers of the whole text
         return laid_out
-    return {id: tuple(renumber_figures(parts)) for id, parts in laid_out.items()}
+    # Each page counts from 1, because a route skips pages and the numbers would jump.
+    return {id: tuple(renumber_figures(parts, count(1))) for id, parts in laid_out.items()}
 
 
-def renumber_figures(parts: Iterable[Part]) -> Iterator[Part]:
-    """Each page counts from 1, because a route skips pages and the numbers would jump."""
-    numbers = count(1)
+def renumber_figures(parts: Iterable[Part], numbers: Iterator[int]) -> Iterator[Part]:
     for part in parts:
         if isinstance(part, LabBlock | FigureBlock | PictureBlock) and part.figure:
             part = replace(part, figure=next(numbers))

@@ -9,13 +9,14 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from labs import runs
 from labs.engine.errors import LabError
-from labs.pages import bundles
+from labs.pages import bundles, stills
 from labs.pages.player import player_context
 from labs.runs import posters
 from lessons.content.blocks import (
@@ -141,6 +142,30 @@ def render_player(
         described.add(part.lab)
     page = {"player": context, **context, "fallback": part.fallback}
     return render_to_string("labs/player.html", page, request) + guide
+
+
+def render_still(block: LabBlock, described: set[str]) -> SafeString | None:
+    """Like `render_player`, for paper. `static/js/handout.js` brings the player to its still."""
+    if (info := find_lab_info(block.lab)) is None:
+        return None
+    try:
+        context = player_context(
+            AnonymousUser(),
+            block.lab,
+            block.scenario,
+            values_of(block.parameters, info),
+            name_place("handout", block.name),
+            fresh=True,
+            figure=block.view.of(info) if block.view else None,
+        )
+        context |= stills.build_still_context(context)
+    except (LabError, LookupError):
+        logger.exception("lab block %s cannot be printed", block.name)
+        return None
+    if block.lab in described:
+        context["lab_json"] = ""
+    described.add(block.lab)
+    return render_to_string("labs/player.html", context)
 
 
 @cache

@@ -271,7 +271,8 @@ def check_result(reader, step):
     assert not set(terms[-1:]) & set(seen["untrue"]), f"{terms[-1]!r} is no longer true."
 
 
-def play_guide(reader, guide, block, pace=None):
+def play_steps(reader, guide, block, pace):
+    """Returns the status at the last step's result."""
     page, lab, figure = reader.page, find(block.lab), figure_in(block)
     page.set_viewport_size({"width": 390, "height": 800})
     reader.open(block.lab, figure, guide, name=block.name)
@@ -293,6 +294,11 @@ def play_guide(reader, guide, block, pace=None):
         status = page.locator(".figure-status").get_attribute("data-kind")
         reader.click(f"{STRIP} .strip-buttons button")
     assert page.locator(STRIP).is_hidden()
+    return status
+
+
+def play_guide(reader, guide, block, pace=None):
+    status = play_steps(reader, guide, block, pace)
     if block.lab in SERVICES and not guide.steps[-1].is_goal:
         assert status in ("ok", "recovered"), "The guide leaves the service broken."
 

@@ -7,7 +7,7 @@ A visitor becomes a guest with their first check, so visitors and guests begin w
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -103,9 +103,11 @@ def _list_newest_items(user: int, quizzes: list[int]) -> QuerySet[AttemptItem]:
     return items.select_related("attempt").order_by(*place, "-attempt__number").distinct(*place)
 
 
-def list_questions(user: Any, quizzes: Sequence[Quiz]) -> list[PageQuestion]:
+def list_questions(
+    user: Any, quizzes: Sequence[Quiz], asks_type: Callable[[str], bool] = registry.is_quick
+) -> list[PageQuestion]:
     """For blocks on pages that the user may read. The queries do not grow with the questions."""
-    readable = load_readable(user, {uid for quiz in quizzes for uid in quiz.uids})
+    readable = load_readable(user, {uid for quiz in quizzes for uid in quiz.uids}, asks_type)
     held = Viewer(user).find_hidden(Use.PAGE, readable)
     items = _list_newest_items(user.pk, [quiz.pk for quiz in quizzes]) if user.pk else []
     newest = {(item.attempt.quiz_id, item.attempt.page_slot): item for item in items}
@@ -132,8 +134,10 @@ def list_pools(quiz: Quiz) -> list[list[str]]:
     ]
 
 
-def load_readable(user: Any, uids: Collection[str]) -> dict[str, QuestionVersion]:
-    versions = [one for one in _list_public(sorted(uids)) if registry.is_quick(one.question.type)]
+def load_readable(
+    user: Any, uids: Collection[str], asks_type: Callable[[str], bool] = registry.is_quick
+) -> dict[str, QuestionVersion]:
+    versions = [one for one in _list_public(sorted(uids)) if asks_type(one.question.type)]
     if any(one.question.lesson and one.question.lesson.is_limited for one in versions):
         public = set(selection.select_public(user).values_list("pk", flat=True))
         versions = [version for version in versions if version.question_id in public]

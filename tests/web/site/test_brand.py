@@ -112,3 +112,8 @@ def test_mail_has_the_name_and_logo(settings):
     [(html, _)] = mail.alternatives
     assert 'src="https://learn.example.org/logo.png?v=abc"' in html
     assert "&lt;i&gt;Hello" in html
+
+
+def test_no_title_has_the_default_name_written_into_it(root):
+    templates = (root / "templates").rglob("*.html")
+    assert [file.name for file in templates if "| Academy" in file.read_text()] == []

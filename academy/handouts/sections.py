@@ -1,0 +1,82 @@
+"""Lays out a lesson's pages as the sections of a handout."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import count
+
+from django.http import HttpRequest
+from django.utils.safestring import SafeString
+
+from academy.classes.templatetags.class_address import draw_qr_code
+from academy.handouts.questions import deal_questions
+from academy.planning.class_reader import ClassReader
+from academy.web.public_address import build_public_url
+from lessons.content import layout
+from lessons.content.blocks import GuideBlock, LabBlock, QuizBlock
+from lessons.content.pages import Page
+from lessons.course import embeds
+from lessons.course.outlines import load_shape
+from lessons.models import Lesson
+from lessons.pages.views import get_source
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PrintedFigure:
+    template = "handouts/figure.html"
+    part: LabBlock
+    player: SafeString | None
+    url: str  # of the live figure
+
+    @property
+    def qr_code(self) -> str:
+        return draw_qr_code(self.url)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Section:
+    page: Page
+    parts: list[PrintedFigure | embeds.EmbeddedPart]
+
+
+class Handout:
+    def __init__(
+        self, request: HttpRequest, reader: ClassReader, pages: Sequence[tuple[Lesson, Page]]
+    ) -> None:
+        self.request = request
+        self.figure_numbers = count(1)
+        self.printed_labs: set[tuple[str, str]] = set()  # a page may repeat the figure of another
+        self.described_labs: set[str] = set()
+        self.keeps_numbers = any(
+            layout.FIGURE_MENTION.search(get_source(lesson)) for lesson in dict(pages)
+        )
+        self.sections = [self.lay_out(lesson, page) for lesson, page in pages]
+        parts = [shown.part for section in self.sections for shown in section.parts]
+        self.questions = deal_questions(
+            reader, [one for one in parts if isinstance(one, QuizBlock)]
+        )
+
+    def lay_out(self, lesson: Lesson, page: Page) -> Section:
+        parts = self.select_parts(lesson, page)
+        if not self.keeps_numbers:
+            parts = layout.renumber_figures(parts, self.figure_numbers)
+        url = build_public_url(self.request, load_shape(lesson).page_address(lesson.number, page))
+        return Section(page=page, parts=[self.embed(part, url) for part in parts])
+
+    def select_parts(self, lesson: Lesson, page: Page) -> Iterator[layout.Part]:
+        """Leaves out the guides, because their steps need the live figure."""
+        for part in layout.lay_out_pages(get_source(lesson), frozenset())[page.id]:
+            if isinstance(part, LabBlock):
+                if (lesson.number, part.name) in self.printed_labs:
+                    continue
+                self.printed_labs.add((lesson.number, part.name))
+            if not isinstance(part, GuideBlock):
+                yield part
+
+    def embed(self, part: layout.Part, page_url: str) -> PrintedFigure | embeds.EmbeddedPart:
+        if isinstance(part, LabBlock):
+            player = embeds.render_still(part, self.described_labs)
+            return PrintedFigure(part=part, player=player, url=f"{page_url}#lab-{part.name}")
+        [shown] = embeds.embed_parts([part], self.request, place="handout")
+        return replace(shown, template="handouts/quiz.html") if part.kind == "quiz" else shown

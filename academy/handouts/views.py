@@ -1,0 +1,62 @@
+from __future__ import annotations
+
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.gzip import gzip_page
+from django.views.decorators.http import require_safe
+
+from academy.classes.invitation_views import number as read_number
+from academy.classes.models import SchoolClass
+from academy.classes.views import seen
+from academy.handouts.sections import Handout
+from academy.planning.class_reader import ClassReader
+from academy.runtime.site_address import is_loopback, read_host
+from academy.web.public_address import build_public_url
+from lessons.access import readers
+from lessons.course.outlines import load_shape
+
+
+@gzip_page
+@login_required
+@require_safe
+@never_cache
+def show_handout(request: HttpRequest, number: str) -> HttpResponse:
+    """Shows the `?page=`, or the whole lesson, as the `?class=` may see it."""
+    reader = ClassReader(find_class(request))
+    lesson = readers.find_readable(request.user, number)
+    if lesson is None:
+        raise Http404(f"There is no lesson {number}.")
+    shape, page_id = load_shape(lesson), request.GET.get("page", "")
+    page = shape.page_of(page_id) if page_id else None
+    if page_id and page is None:
+        raise Http404(f"Lesson {number} has no such page.")
+    if page:
+        pages = [(lesson, one) for one in reader.list_open_pages(lesson) if one.id == page.id]
+    else:
+        pages = reader.list_planned_pages(lesson)
+    context = {
+        "lesson": lesson,
+        "page": page,
+        "school_class": reader.school_class,
+        "handout": Handout(request, reader, pages),
+        "has_answers": "answers" in request.GET,
+        "back": shape.address(number, page_id),
+        "is_local": is_loopback(read_host(build_public_url(request, "/"))),
+        "theme": "light",
+    }
+    return render(request, "handouts/handout.html", context)
+
+
+def find_class(request: HttpRequest) -> SchoolClass | None:
+    """Checks that the user teaches it. The site's staff can also print the public course."""
+    if not request.GET.get("class"):
+        school_class, is_allowed = None, request.user.is_staff
+    else:
+        school_class, may = seen(request, read_number(request.GET["class"]))
+        is_allowed = may.roster
+    if not is_allowed:
+        raise PermissionDenied
+    return school_class

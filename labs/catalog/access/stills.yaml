@@ -1,0 +1,67 @@
+cors:
+  step: 1
+  at_us: 2800001
+  moves:
+    - [1000001, "open_page", {"page": "fans", "does": "read"}]
+csrf:
+  step: 1
+  at_us: 5200001
+  moves:
+    - [1000001, "open_page", {"page": "fans", "does": "form"}]
+incident:
+  step: 1
+  at_us: 9300000
+injection:
+  step: 1
+  at_us: 4250001
+  moves:
+    - [1250001, "search", {"text": "' OR '1'='1"}]
+lateral:
+  step: 1
+  at_us: 2800000
+layers:
+  step: 1
+  at_us: 1800001
+  moves:
+    - [1000001, "launch", {"threat": "disclosure"}]
+oauth:
+  step: 1
+  at_us: 3600000
+orders:
+  step: 1
+  at_us: 4000001
+  moves:
+    - [1000001, "read_order", {"order": 1042, "route": "current"}]
+restart:
+  step: 1
+  at_us: 2200001
+  moves:
+    - [1000001, "reboot", {"node": "gateway"}]
+rules:
+  step: 1
+  at_us: 2800000
+sessions:
+  step: 1
+  at_us: 5250001
+  moves:
+    - [1000001, "steal", {}]
+ssrf:
+  step: 1
+  at_us: 4000001
+  moves:
+    - [1000001, "set_picture", {"url": "internal"}]
+stride:
+  step: 1
+  at_us: 6050001
+  moves:
+    - [1250001, "launch", {"threat": "repudiation"}]
+webhooks:
+  step: 1
+  at_us: 4000001
+  moves:
+    - [1000001, "webhook", {"kind": "forged"}]
+xss:
+  step: 1
+  at_us: 3700001
+  moves:
+    - [1000001, "post_review", {"payload": "handler"}]

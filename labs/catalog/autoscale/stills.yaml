@@ -1,0 +1,27 @@
+healing:
+  step: 2
+  at_us: 4100001
+  moves:
+    - [2500001, "crash", {"node": "a1"}]
+reconcile:
+  step: 2
+  at_us: 6600003
+  moves:
+    - [1000001, "apply_service", {"replicas": 5, "version": 1, "surge": 1, "unavailable": 0, "probes": "on"}]
+    - [1000002, "apply_service", {"replicas": 6, "version": 1, "surge": 1, "unavailable": 0, "probes": "on"}]
+    - [5000003, "crash", {"node": "a1"}]
+rollout:
+  step: 1
+  at_us: 6250001
+  moves:
+    - [1250001, "set_version", {"version": 2}]
+spike:
+  step: 1
+  at_us: 4300001
+  moves:
+    - [1250001, "traffic", {"percent": 300}]
+zone:
+  step: 1
+  at_us: 7250001
+  moves:
+    - [1250001, "zone_down", {"zone": "a"}]

@@ -1,0 +1,23 @@
+arrangements:
+  step: 1
+  at_us: 3300001
+  moves:
+    - [1000001, "crash", {"node": "s1"}]
+failover:
+  step: 1
+  at_us: 5750001
+  moves:
+    - [1250001, "crash", {"node": "primary"}]
+fencing:
+  step: 1
+  at_us: 9650001
+  moves:
+    - [1250001, "cut_monitor", {}]
+health-checks:
+  step: 1
+  at_us: 20000000
+spares:
+  step: 2
+  at_us: 12700001
+  moves:
+    - [11600001, "set_spares", {"value": 1}]

@@ -1,0 +1,17 @@
+anti-entropy:
+  step: 1
+  at_us: 2500000
+membership:
+  step: 1
+  at_us: 2200001
+  moves:
+    - [1000001, "pause", {"node": "n5"}]
+rumour:
+  step: 1
+  at_us: 7550000
+tagged-set:
+  step: 1
+  at_us: 2200002
+  moves:
+    - [1000001, "delete", {"node": "phone"}]
+    - [2000002, "add", {"node": "laptop"}]

@@ -1,0 +1,22 @@
+deadlock:
+  step: 1
+  at_us: 4550000
+fencing:
+  step: 2
+  at_us: 9200002
+  moves:
+    - [1000001, "turn_on", {"rule": "fencing"}]
+    - [2000002, "freeze", {"node": "Ana", "seconds": 6}]
+lease:
+  step: 2
+  at_us: 11500001
+  moves:
+    - [3950001, "freeze", {"node": "Ana", "seconds": 6}]
+majority:
+  step: 1
+  at_us: 9800001
+  moves:
+    - [1250001, "split", {}]
+race:
+  step: 1
+  at_us: 3750000

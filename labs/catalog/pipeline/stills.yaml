@@ -1,0 +1,36 @@
+backpressure:
+  step: 1
+  at_us: 9900000
+calls-or-events:
+  step: 2
+  at_us: 6600001
+  parameters: {"transport": "queue"}
+  moves:
+    - [1000001, "crash", {"node": "mail"}]
+consumer-group:
+  step: 1
+  at_us: 4000001
+  moves:
+    - [1250001, "crash", {"node": "pay1"}]
+dead-letters:
+  step: 2
+  at_us: 7850002
+  moves:
+    - [1250001, "poison", {}]
+    - [4600002, "set_switch", {"switch": "dead_letters", "state": "on"}]
+delivery:
+  step: 2
+  at_us: 4800001
+  parameters: {"ack_after_work": true}
+  moves:
+    - [1000001, "lose_ack", {}]
+ordering:
+  step: 1
+  at_us: 3300001
+  moves:
+    - [1000001, "sign_up", {}]
+tracing:
+  step: 1
+  at_us: 4100001
+  moves:
+    - [1000001, "sign_up", {}]

@@ -1,0 +1,13 @@
+lazy-loading:
+  step: 1
+  at_us: 3250001
+  moves:
+    - [1250001, "set_rule", {"rule": "lazy_loading", "state": "on"}]
+round-trips:
+  step: 1
+  at_us: 3475000
+single-point:
+  step: 1
+  at_us: 5500001
+  moves:
+    - [1250001, "crash", {"node": "gateway-na"}]

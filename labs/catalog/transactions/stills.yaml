@@ -1,0 +1,23 @@
+interleaving:
+  at_us: 7000000
+  moves:
+    - [1000000, "next_statement", {"who": "Ana"}]
+    - [2000000, "next_statement", {"who": "Ben"}]
+    - [3000000, "next_statement", {"who": "Ana"}]
+    - [4000000, "next_statement", {"who": "Ana"}]
+    - [5000000, "next_statement", {"who": "Ben"}]
+    - [6000000, "next_statement", {"who": "Ben"}]
+lost-update:
+  step: 1
+  at_us: 3750000
+saga:
+  step: 1
+  at_us: 5150000
+two-phase-commit:
+  step: 2
+  at_us: 8450001
+  moves:
+    - [2250001, "hang", {"point": "after the commit"}]
+write-skew:
+  step: 1
+  at_us: 3750000

@@ -1,0 +1,2 @@
+eviction: {at_us: 17500000}
+ttl: {at_us: 20000000}
