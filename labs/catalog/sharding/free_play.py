@@ -124,8 +124,8 @@ FIGURE = Figure(
     scenario=NAME,
     parameters={"experiment": NAME, "watched": True},
     controls=(
+        SCHEME.control("scheme", "Placement", {"ring": "Ring", "modulo": "Modulo"}),
         RATE.control("rate", "Traffic", {n: f"{n} requests/s" for n in (12, 24, 48, 72, 96)}),
         POPULARITY.control("fame", "Popularity", {"uniform": "Even", "hot": "One famous cat"}),
-        SCHEME.control("scheme", "Placement", {"ring": "Ring", "modulo": "Modulo"}),
     ),
 )

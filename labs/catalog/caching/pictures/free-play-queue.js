@@ -24,6 +24,7 @@ import { describeWaiting, listQueries } from "./free-play-queue-model.js";
 /** @typedef {{query: Query, first: number, seats: number}} Seating */
 
 const [HEAD, FOOT] = [48, 32];
+const SHOPPERS_IN_SEAT = 3; // who share a query
 
 /**
  * Returns the place of each product's latest query.
@@ -101,7 +102,7 @@ function drawSeats(scene, view, queries, area) {
 }
 
 /**
- * Every shopper gets a seat if all fit. Otherwise the largest groups are shortened.
+ * If the shoppers do not all fit, the largest groups get fewer seats and show their number.
  * @param {Query[]} queries
  * @param {number} columns
  * @param {number} rows
@@ -110,7 +111,7 @@ function drawSeats(scene, view, queries, area) {
 function seatQueries(queries, columns, rows, seatsMax = columns) {
   let next = 0;
   const seating = queries.map((query) => {
-    const seats = Math.min(query.shoppers || 1, seatsMax);
+    const seats = Math.min(Math.ceil(query.shoppers / SHOPPERS_IN_SEAT) || 1, seatsMax);
     const left = columns - (next % columns);
     const first = seats > left ? next + left : next;
     next = first + seats;
@@ -137,13 +138,20 @@ function drawQuery(scene, view, { key, shoppers, isWrite, isLost }, box, seats) 
     dashed: isLost,
     radius: 9,
   });
-  for (let seat = 0; seat < seats; seat++) {
-    const x = box.x + ((seat + 0.5) * box.width) / seats;
-    if (kind) drawProduct(scene, { x, y: top }, kind, size);
-    text(scene, x, top, kind ? number : "?", { ...SMALL, strong: true });
-    if (isWrite) text(scene, x, bottom, view.narrow ? "$" : "new $", SMALL);
-    else if (seat === seats - 1 && shoppers > seats)
-      text(scene, x, bottom, `×${shoppers - seat}`, { ...SMALL, strong: true });
-    else if (shoppers) drawIcon(scene, { x, y: bottom }, "person", size * 0.75);
+  const { x } = centre(box);
+  if (kind) drawProduct(scene, { x, y: top }, kind, size);
+  text(scene, x, top, kind ? number : "?", { ...SMALL, strong: true });
+  if (isWrite) return text(scene, x, bottom, view.narrow ? "$" : "new $", SMALL);
+  if (shoppers > seats * SHOPPERS_IN_SEAT) {
+    drawIcon(scene, { x: x - size / 2, y: bottom }, "person", size * 0.75);
+    return text(scene, x, bottom, shoppers, { ...HEADING, ...SMALL });
   }
+  const step = Math.min(size * 0.7, (box.width - size / 2) / shoppers);
+  for (let place = 0; place < shoppers; place++)
+    drawIcon(
+      scene,
+      { x: x + (place - (shoppers - 1) / 2) * step, y: bottom },
+      "person",
+      size * 0.75,
+    );
 }

@@ -35,7 +35,7 @@ function draw(scene, view) {
     height: isWide ? 220 : 194,
   };
   const queries = drawQueue(scene, view, area);
-  if (!view.reduced) scene.lift(() => drawLookups(scene, view, tiles, queries));
+  if (!view.reduced) drawLookups(scene, view, tiles, queries);
   return area.y + area.height + 1;
 }
 
@@ -57,6 +57,7 @@ function drawLookups(scene, view, tiles, queries) {
     else if (!product.cached && query)
       circle(scene, between(side(tile, "bottom"), query, age_us / FALL_US), 4, {
         tone: "accent",
+        layer: "marks",
         fill: "solid",
       });
   }
