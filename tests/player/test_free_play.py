@@ -112,13 +112,16 @@ def test_each_side_of_a_split_counts_and_the_fork_stays_in_view(stage):
     expect(picture).to_contain_text("3 of 5: a majority2 of 5: no majority")
     lab = find("raft")
     played = play(lab, 3 * S, SPLIT, lab.scenario("free-play").parameters, seed=7)
-    for note, tally in (("election_started", "1 of 5 votes"), ("became_leader", "3 of 5 votes")):
+    for note, votes in (("election_started", 1), ("became_leader", 3)):
         scrub(page, played.notes(note)[-1].t_us / S + 0.005)
-        expect(picture).to_contain_text(tally)
+        expect(picture).to_contain_text(re.compile(f"{votes} of 5 ?votes"))
     scrub(page, 7)
     expect(picture).to_contain_text("Logs diverge at #3")
     expect(picture).to_contain_text(re.compile(r"#3 · t(erm )?3no-op.*#3 · t(erm )?1"))
     expect(picture).to_contain_text(re.compile(r"#13 .*acked by.*3 of 5$"))
+    scrub(page, 30)
+    assert player(page, "p.playback.state.nodes.n1.state.log_first") > 3
+    expect(picture).to_contain_text("Logs diverge at #3")
 
 
 @pytest.mark.full

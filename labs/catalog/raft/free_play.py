@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
 from labs.catalog.raft.bank.customers import FIRST_EUROS
 from labs.catalog.raft.client import RaftClient
+from labs.catalog.raft.node import RaftNode
 from labs.engine.definition import Action, Objective, Scenario
 from labs.engine.figures import Figure
 from labs.engine.node import Context, Node
@@ -17,6 +19,23 @@ from labs.parts.access import act, find_nodes
 
 TOPIC = "free-play"
 ATTEMPTS_MAX = 12
+
+
+class TermStart(NamedTuple):
+    first: int  # the index of its first entry
+    term: int
+
+
+class OutlinedServer(RaftNode):
+    """Publishes where each term begins, so that logs can be compared beyond their shown ends."""
+
+    def snapshot(self) -> dict[str, Any]:
+        log, first = self.disk.log, self.disk.snapshot.last_included_index + 1
+        starts, offset = [], 0
+        while offset < len(log):
+            starts.append(TermStart(first + offset, log[offset].term))
+            offset = bisect_right(log, log[offset].term, offset + 1, key=lambda entry: entry.term)
+        return super().snapshot() | {"term_starts": tuple(starts)}
 
 
 class Receipt(NamedTuple):
@@ -147,7 +166,7 @@ SCENARIO = Scenario(
 FIGURE = Figure(
     name=TOPIC,
     title="Free play",
-    task="A payment needs a majority. Press a server or a link, or swipe across the cluster.",
+    task="A payment needs a majority. Stop a server, or drag a line to split the cluster.",
     alt="The servers form a ring, with a link between each two. Each has a log, and three "
     "customers show what they were told.",
     scenario=TOPIC,

@@ -60,6 +60,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     )
     nodes: dict[str, Node] = {id: RaftNode(config) for id in servers + spares}
     if parameters["topic"] == free_play.TOPIC:
+        nodes = {id: free_play.OutlinedServer(config) for id in nodes}
         nodes |= free_play.make_customers(asking, servers, parameters["latency_ms"] * 1000)
     else:
         nodes |= {f"c{i + 1}": RaftClient(asking) for i in range(parameters["clients"])}
@@ -167,7 +168,7 @@ ROLES = {
 
 LAB = Lab(
     title="Raft",
-    version=7,
+    version=8,
     summary="A key-value store on several servers that agree on one log, elect a leader and "
     "survive its loss.",
     lessons=("8.5", "8.3"),
@@ -254,6 +255,7 @@ LAB = Lab(
     rows={
         "log": list[m.Entry],
         "receipts": list[free_play.Receipt],
+        "term_starts": list[free_play.TermStart],
         "payments": list[Payment],
         "failovers": list[Failover],
         "ballot": Ballot,

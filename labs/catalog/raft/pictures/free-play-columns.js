@@ -6,12 +6,17 @@ import { lastIndex } from "/static/player/drawing.js";
 /** @typedef {{id: string, index: number, isConflict: boolean}} Fork Otherwise the log is behind. */
 
 /**
- * A server publishes only the end of a long log, so an old entry's term may be unknown.
+ * It is unknown behind a snapshot, and up to version 7 of the lab also before the log's shown end.
  * @param {Node} server
  * @param {number} index
  * @returns {number | undefined}
  */
-export const findTerm = ({ state }, index) => state.log[index - state.log_first]?.term;
+export function findTerm({ state }, index) {
+  if (index >= state.log_first) return state.log[index - state.log_first]?.term;
+  /** @type {{first: number, term: number}[]} */
+  const starts = "term_starts" in state ? state.term_starts : [];
+  return starts.findLast(({ first }) => first <= index)?.term;
+}
 
 /**
  * The first index at which each log differs from the most up-to-date one, with conflicts first.
@@ -42,7 +47,7 @@ function findFork(server, newest) {
     if (term && term !== findTerm(server, index)) return { id, index, isConflict: true };
   }
   if (last >= newest.state.commit_index) return undefined; // the rest may still be on its way
-  const isComparable = last >= newest.state.log_first;
+  const isComparable = findTerm(newest, last) !== undefined;
   return { id, index: (isComparable ? last : state.commit_index || last) + 1, isConflict: false };
 }
 

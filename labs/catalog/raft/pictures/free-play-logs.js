@@ -15,7 +15,7 @@ import {
 } from "/static/player/drawing.js";
 import { drawEntry } from "./bank.js";
 import { chooseColumns, describeForks, findTerm, listForks } from "./free-play-columns.js";
-import { countAcks, listEntries, readCluster } from "./free-play-model.js";
+import { countAcks, isCommitted, listEntries, readCluster } from "./free-play-model.js";
 
 /** @import { Area, DrawingView, Node, Scene } from "/static/player/figure/types.js" */
 /** @typedef {{index: number, x: number, width: number, followsGap: boolean}} Column */
@@ -112,11 +112,19 @@ function drawLog(scene, view, server, columns, row) {
   const entries = listEntries(view, server);
   for (const { index, x, width } of columns) {
     const cell = { ...row, x, width };
-    const entry = entries.find((other) => other.index === index);
+    const term = findTerm(server, index);
+    const older = term && {
+      index,
+      term,
+      label: "…",
+      isCommitted: isCommitted(view, server, index),
+    };
+    const entry = entries.find((other) => other.index === index) ?? older;
     if (entry)
       drawEntry(scene, cell, isTall ? entry : { ...entry, label: `${entry.label} t${entry.term}` });
     else rect(scene, cell, { tone: "track", fill: "tint" });
-    if (index < server.state.log_first) text(scene, centre(cell).x, y, `has #${index}`, CAPTION);
+    if (!entry && index < server.state.log_first)
+      text(scene, centre(cell).x, y, `has #${index}`, CAPTION);
   }
 }
 

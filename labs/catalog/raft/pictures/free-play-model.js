@@ -69,7 +69,7 @@ export function readTally(server) {
   const countsAcks = role === "leader" && !isNew;
   const count = countsAcks ? countAcks(server, lastIndex(server)) : votes.length;
   const unit = countsAcks ? "acks" : role === "pre-candidate" ? "pre-votes" : "votes";
-  return { words: `${count} of ${members.length} ${unit}`, isMajority: 2 * count > members.length };
+  return { share: `${count} of ${members.length}`, unit, isMajority: 2 * count > members.length };
 }
 
 /**
@@ -117,19 +117,31 @@ function nameEntry(command) {
  * A stopped server has forgotten its commit index, so the others' logs tell what is committed.
  * @param {View} view
  * @param {Node} server
+ * @param {number} index
+ */
+export function isCommitted(view, server, index) {
+  const witnesses = server.status === "down" ? listServers(view) : [server];
+  const term = findTerm(server, index);
+  return witnesses.some(
+    (other) => index <= other.state.commit_index && findTerm(other, index) === term,
+  );
+}
+
+/**
+ * @param {View} view
+ * @param {Node} server
  * @returns {{index: number, term: number, label: string, isCommitted: boolean}[]}
  */
 export function listEntries(view, server) {
   const { state } = server;
-  const witnesses = server.status === "down" ? listServers(view) : [server];
   return state.log.map((/** @type {Fields} */ { term, command }, /** @type {number} */ offset) => {
     const index = state.log_first + offset;
-    const isCommitted = witnesses.some(
-      (other) =>
-        index <= other.state.commit_index &&
-        findTerm(other, Math.max(index, other.state.log_first)) === term,
-    );
-    return { index, term, label: nameEntry(command), isCommitted };
+    return {
+      index,
+      term,
+      label: nameEntry(command),
+      isCommitted: isCommitted(view, server, index),
+    };
   });
 }
 
@@ -167,11 +179,12 @@ export function describe(view) {
       .slice(-5)
       .map(({ index, label, term }) => `${index}: ${label} (term ${term})`);
     const { term, commit_index } = server.state;
+    const tally = readTally(server);
     return [
       server.id,
       roleOf(server).word,
       term,
-      readTally(server)?.words ?? "",
+      tally ? `${tally.share} ${tally.unit}` : "",
       commit_index,
       entries.join(", "),
     ];

@@ -48,13 +48,13 @@ import {
 function layOut({ width }, count) {
   const isWide = width >= 720;
   const right = isWide ? Math.max(390, width * 0.53) : width;
-  const people = { x: 1, y: isWide ? 84 : 30, width: 102, height: isWide ? 300 : 228 };
-  const cluster = { x: 106, y: 22, width: right - 106, height: isWide ? 400 : 240 };
+  const people = { x: 1, y: isWide ? 84 : 30, width: 102, height: isWide ? 300 : 246 };
+  const cluster = { x: 106, y: 22, width: right - 106, height: isWide ? 400 : 252 };
   const size = isWide ? 26 : 19;
   const radius = Math.min(isWide ? 150 : 86, cluster.width / 2 - size - 8);
   const logs = isWide
     ? { x: right + 20, y: 60, width: width - right - 22, height: 330 }
-    : { x: 1, y: 284, width: width - 2, height: 43 + 21 * Math.max(5, count) };
+    : { x: 1, y: 304, width: width - 2, height: 43 + 22 * Math.max(5, count) };
   const ring = { centre: { x: centre(cluster).x, y: centre(cluster).y + 8 }, radius };
   return { people, cluster, ring, size, logs, height: isWide ? 440 : logs.y + logs.height };
 }
@@ -188,12 +188,27 @@ function drawMember(scene, view, server, point, radius, middle) {
   const y = point.y + (point.y > middle.y + 1 ? radius + 16 : -above);
   const tally = readTally(server);
   if (!tally) return text(scene, point.x, y, `term ${server.state.term}`, CAPTION);
-  const style = { ...SMALL, strong: true };
-  const width = widthOf(tally.words, style) + 12;
-  const x = Math.min(between(middle, point, 1.12).x, view.width - width / 2);
-  const tone = tally.isMajority ? "ok" : "warn";
-  rect(scene, around({ x, y }, width, 18), { tone, radius: 9 });
-  text(scene, x, y, tally.words, { ...style, tone });
+  const isAtSide = Math.abs(point.x - middle.x) > 2 * Math.abs(point.y - middle.y);
+  const lines = isAtSide ? [tally.share, tally.unit] : [`${tally.share} ${tally.unit}`];
+  const place = isAtSide
+    ? { x: point.x, y: y + 7 * Math.sign(y - point.y) }
+    : { x: between(middle, point, 1.12).x, y };
+  drawTally(scene, place, lines, tally.isMajority ? "ok" : "warn");
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Point} point
+ * @param {string[]} lines
+ * @param {"ok" | "warn"} tone
+ */
+function drawTally(scene, point, lines, tone) {
+  const style = { ...SMALL, strong: true, tone };
+  const width = Math.max(...lines.map((line) => widthOf(line, style))) + 12;
+  const pill = around(point, width, 5 + 13 * lines.length);
+  rect(scene, pill, { tone, radius: 9 });
+  for (const [row, line] of lines.entries())
+    text(scene, point.x, pill.y + 9 + 13 * row, line, style);
 }
 
 /**
