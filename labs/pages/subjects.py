@@ -61,6 +61,9 @@ def _describe_runs(lab: Lab, figure: Figure) -> dict[str, Any]:
         return {"scenarios": [figure.scenario, *alike], "needs": {}}
     options = [option for control in figure.controls for option in control.options]
     free = {name for option in options for name in option.parameters} | set(figure.adjustable)
+    for subject in getattr(lab, "subjects", ()):
+        if subject.figure == figure.name:
+            free |= set(subject.parameters)  # in which a run from the lesson differs
     needs = {name: value for name, value in figure.parameters.items() if name not in free}
     return {"scenarios": [figure.scenario], "needs": needs}
 

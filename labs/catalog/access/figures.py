@@ -320,6 +320,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "orders",
-        task="You are Mallory. Ask for Bob's order, and then make the shop check who owns it.",
+        task="You are Mallory. Click Bob's order to steal it. Which policy stops you?",
     ),
 )

@@ -41,6 +41,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "last-write-wins",
-        task="Ana's server has a fast clock. Let Ben correct her title: whose write wins?",
+        task="Ana wrote “Queen” on a server with a fast clock. Can Ben overwrite it?",
     ),
 )

@@ -142,7 +142,7 @@ FIGURES = (
 )
 SUBJECTS = (
     Subject(
-        "handshake",
-        task="You run the café's router. Turn TLS off or pose as the shop to read Alice's order.",
+        "cipher",
+        task="You are Mallory, at the café's router. Can you read or change Alice's order?",
     ),
 )

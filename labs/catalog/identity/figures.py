@@ -101,5 +101,6 @@ SUBJECTS = (
     Subject(
         "factors",
         task="Attack Alice's account as Mallory. Which kind of login stops all three attacks?",
+        controls=("attack", "copy", "method"),
     ),
 )

@@ -84,6 +84,11 @@ ERRORS = Number(
 BACKLOG = Number(name="backlog", label="Backlog")
 
 
+def make_load_slider(rates_per_minute: tuple[int, ...], start: int) -> Control:
+    stops = {rate: f"{rate / 60:g} orders/s" for rate in rates_per_minute}
+    return ORDERS.control("load", "Load", stops, restarts=False, start=start)
+
+
 topic = partial(
     Figure,
     picture="topic",
@@ -146,13 +151,7 @@ FIGURES = (
         parameters={"transport": QUEUE, "spares": 0, "work_ms": 590},
         controls=(
             BACKPRESSURE,
-            ORDERS.control(
-                "load",
-                "Load",
-                {rate: f"{rate / 60:g} orders/s" for rate in (30, 60, 120, 180)},
-                restarts=False,
-                start=180,
-            ),
+            make_load_slider((30, 60, 120, 180), 180),
         ),
         numbers=(BACKLOG, replace(AGE, most=6), replace(ERRORS, label="Refused")),
         show={"buffer": "Buffer"},
@@ -215,6 +214,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "consumer-group",
-        task="Each consumer reads orders from a partition. Stop one: who takes over its orders?",
+        task="Consumers share the orders. Click one to stop it: who takes over its partition?",
+        controls=("consumer", make_load_slider((30, 90, 180), 90), "commit"),
     ),
 )

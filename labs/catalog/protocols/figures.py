@@ -145,6 +145,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "versions",
-        task="A browser loads images. Drop a packet: which images wait for it in each HTTP version?",
+        task="A browser loads images. Drop a packet: which images wait in each HTTP version?",
     ),
 )

@@ -6,6 +6,7 @@ from labs.catalog.ratelimit.clients import FLOOD, GOOD, GREEDY
 from labs.catalog.ratelimit.settings import FLOOD_RATE, GOOD_RATE, GREEDY_RATE
 from labs.engine.figures import Control, Figure, Number, button
 from labs.engine.settings import Setting
+from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate
 from labs.parts.rate_limits.actions import ALGORITHM, BUCKET, LIMIT_KEY
 
@@ -91,5 +92,12 @@ FIGURES = (
         ),
         numbers=(CUSTOMERS_FAILED,),
         show={"client": FLOOD, "title": "Botnet"},
+    ),
+)
+SUBJECTS = (
+    Subject(
+        "token-bucket",
+        controls=("send", rate(GOOD_RATE, "Requests", range(9), 1), "capacity"),
+        parameters={"good_per_s": 1},
     ),
 )

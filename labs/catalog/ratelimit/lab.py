@@ -5,7 +5,7 @@ from __future__ import annotations
 from labs.catalog.ratelimit.actions import ACTIONS
 from labs.catalog.ratelimit.challenges import CHALLENGES
 from labs.catalog.ratelimit.clients import GOOD, KINDS
-from labs.catalog.ratelimit.figures import FIGURES
+from labs.catalog.ratelimit.figures import FIGURES, SUBJECTS
 from labs.catalog.ratelimit.graph import setup
 from labs.catalog.ratelimit.invariants import INVARIANTS
 from labs.catalog.ratelimit.measures import GIVENS, MEASURES
@@ -43,6 +43,7 @@ LAB = Lab(
             state="off",
         ),
     ),
+    subjects=SUBJECTS,
     figures=FIGURES,
     rows={**OCCUPANCY_ROWS, "buckets": list[Bucket]},
     constants={"buckets_shown": SHOWN},

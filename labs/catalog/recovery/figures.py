@@ -178,5 +178,6 @@ SUBJECTS = (
         "places",
         task="Cause a disaster, and restore the orders. Which backup plan always leaves a copy?",
         controls=("disaster", "before", "plan"),
+        parameters={"plan": "tape"},
     ),
 )

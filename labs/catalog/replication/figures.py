@@ -139,8 +139,8 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "partition",
-        task="Ana keeps changing her picture. Cut Washington off: what does Ben see there?",
-        controls=("link", "reads", "follower"),
+        task="Cut Washington off, and let Ana write a new picture. What does Ben see there?",
+        controls=(buttons("write", "", ANA_WRITES), "link", "reads"),
     ),
     Subject(
         "read-repair",

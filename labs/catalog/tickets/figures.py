@@ -39,6 +39,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "seats",
-        task="Two servers sell the same seats. Cut their link: is each seat still sold only once?",
+        task="Two servers sell the same seats. Click their link to cut it: what goes wrong?",
     ),
 )

@@ -93,6 +93,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "saga",
-        task="An order passes through several services. What is undone if one refuses or hangs?",
+        task="A failed step undoes the order's earlier ones. Fix the address, or pause Payment.",
     ),
 )

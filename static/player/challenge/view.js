@@ -38,9 +38,9 @@ export class ChallengeView extends Figure {
     this.element.classList.add("challenge-figure");
     this.element.replaceChildren(
       makeGoal(parts),
-      notices,
       panels.element,
       this.controls.element,
+      notices,
       outcome.element,
       el(
         "div",

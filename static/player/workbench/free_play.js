@@ -60,6 +60,11 @@ export class FreePlay {
     return Boolean(subject && !hasFailed && (prefersPicture ?? subject.dedicated));
   }
 
+  /** A lesson's figure, as opposed to a picture that is dedicated to free play. */
+  get showsFigure() {
+    return this.isShown && !this.subject.dedicated;
+  }
+
   /** Another run would leave the challenge or the recording. */
   get isFixed() {
     const { page, session } = this;
@@ -176,7 +181,7 @@ export class FreePlay {
     for (const element of [this.bar, this.element]) setAttribute(element, "hidden", !isShown && "");
     setAttribute(this.switcher, "hidden", !subject && "");
     setText(this.switcher, isShown ? "Show the network diagram" : "Show the picture");
-    this.commands.isStaged = isShown && !this.isFixed && !subject.dedicated;
+    this.commands.isStaged = this.showsFigure && !this.isFixed;
     if (isShown) this.loading ??= this.load(subject);
     if (!isShown || !this.isReadyFor(moment)) return false;
     if (this.isCatching) this.catchMessage(moment);
@@ -193,7 +198,7 @@ export class FreePlay {
   isReadyFor({ state, store, t_us }) {
     // Until a new run has arrived, the moment still has the state of the one before.
     if (!state || !store.at(t_us) || !this.isLoaded || !this.exhibit.width) return false;
-    // At time 0, the nodes have yet to publish their state, which a figure's picture expects.
+    // At time 0, the nodes have yet to publish their state, and only figures allow for that.
     const isBlank = (node) => !Object.keys(node.state).length;
     return !this.subject.dedicated || !Object.values(state.nodes).some(isBlank);
   }

@@ -9,7 +9,7 @@ import { find } from "../page/registry.js";
 /** @import { Fields, Moment } from "../figure/types.js" */
 
 const SCALE_MAX = 1.45;
-const SURROUNDINGS_PX = 440; // of the window, for everything above and below the picture
+const SURROUNDINGS_PX = 460; // of the window, for everything above and below the picture
 
 export class SubjectExhibit extends Exhibit {
   /**

@@ -224,7 +224,8 @@ export class Workbench {
     const { seq: selected, pointed, thing, request, proof } = this.selection;
     const waiting = shown.status?.line ?? "";
     const moment = { ...shown, selected, pointed, thing, request, proof, waiting };
-    this.timeline.update({ ...moment, ...this.watchedMarks.at(moment) });
+    const exhibit = this.freePlay?.showsFigure ? this.freePlay.exhibit : undefined;
+    this.timeline.update({ ...moment, ...this.watchedMarks.at(moment, exhibit) });
     this.narrator.update(moment);
     this.acting.withdrawRefusal();
     const isCovered = this.drawSubject(moment);
@@ -247,7 +248,7 @@ export class Workbench {
     const { freePlay } = this;
     const isDrawn = freePlay?.draw(moment, this.narrator.notice);
     this.head.update({ ...moment, alarm: isDrawn && freePlay.exhibit.alarm });
-    const kind = freePlay?.isShown && (freePlay.subject.dedicated ? "dedicated" : "figure");
+    const kind = freePlay?.isShown && (freePlay.showsFigure ? "figure" : "dedicated");
     setAttribute(this.element, "data-picture", kind ?? false);
     // A challenge needs its panels beside the picture, and so does whoever fills the window.
     const needsPanels = freePlay?.isFixed || this.host.classList.contains("whole");
