@@ -1,13 +1,14 @@
 // The legend of the cluster's marks: those that occur in this run. In a busy lab it says first what
 // a mark stands for.
 
-import { el, setTone, svg } from "../dom.js";
+import { el, setText, setTone, svg } from "../dom.js";
 import { CROSS, messageMark } from "../graphics/shapes.js";
 import { LOST, marksIn } from "../series.js";
 import { spellMessage } from "../text/labels.js";
 
 export class Legend {
   constructor(lab) {
+    this.lab = lab;
     this.entries = entriesOf(lab);
     this.sample = el(
       "li",
@@ -41,9 +42,12 @@ export class Legend {
     const before = this.visible;
     for (const mark of marksIn(store)) this.seen.add(mark);
     this.sample.hidden = !busy;
-    for (const { element, names } of this.entries)
-      element.hidden = !names.some((name) => this.seen.has(name));
-    this.visible = [busy, ...this.entries.map(({ element }) => !element.hidden)].join();
+    for (const { element, names, words } of this.entries) {
+      const seen = names.filter((name) => this.seen.has(name));
+      element.hidden = !seen.length;
+      setText(words, seen.map((name) => spellMessage(this.lab, name)).join(", "));
+    }
+    this.visible = [busy, ...this.seen].join();
     return this.visible !== before;
   }
 }
@@ -76,12 +80,13 @@ function entriesOf(lab) {
   const kinds = [...looks].map(([look, names]) => {
     const [tone, shape] = look.split(" ");
     const { d, filled } = messageMark(shape);
-    return entry(tone, d, filled, names, names.map((name) => spellMessage(lab, name)).join(", "));
+    return entry(tone, d, filled, names);
   });
   return [...kinds, entry("lost", CROSS, false, [LOST])];
 }
 
-function entry(tone, d, filled, names, words = names[0]) {
+function entry(tone, d, filled, names) {
+  const words = el("span", {});
   const mark = svg("path", { d, class: filled ? "filled" : "open" });
   const element = el(
     "li",
@@ -90,5 +95,5 @@ function entry(tone, d, filled, names, words = names[0]) {
     words,
   );
   setTone(element, "message", tone);
-  return { element, names };
+  return { element, names, words };
 }
