@@ -16,6 +16,7 @@ from django.db.models import Q, QuerySet
 from academy.learning import review_schedule
 from academy.learning.results import Results
 from academy.learning.review_schedule import QUESTIONS_MAX, Candidate, Due
+from academy.learning.seen_variants import list_seen_variants
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import Attempt, AttemptItem, State
@@ -136,9 +137,10 @@ def ask_questions(
     """Raises Refused."""
     rows = Question.objects.select_related("current__question").in_bulk(uids, field_name="uid")
     versions = [version for uid in uids if (version := rows[uid].current)]
+    seen = list_seen_variants(user, uids) if final_of else None
     for quiz in question_store.list_quizzes(user):
         if uids[0] in quiz.uids and not quiz.is_exam:
-            return lifecycle.begin_review(user, quiz, versions, is_retry, final_of)
+            return lifecycle.begin_review(user, quiz, versions, is_retry, final_of, seen)
     raise Refused("A lesson has just changed. Try again.")
 
 

@@ -16,6 +16,7 @@ from academy.classes.access import managed_by
 from academy.insight.statistics import N_MIN
 from academy.question_bank import access, results, tryouts, uses
 from academy.question_bank.filters import FilterForm
+from academy.quizzes.pages import steps
 from labs.engine.errors import LabError
 from lessons.access import rights
 from lessons.concepts import own_concepts
@@ -66,6 +67,8 @@ def show_question(request: HttpRequest, uid: str) -> HttpResponse:
     lookup = {"n": wanted} if wanted else {"pk": question.current_id}
     published = question.versions.filter(corrects=None)
     version = get_object_or_404(published, **lookup)
+    if steps.is_requested(request):
+        return play_steps(request, version)
     concepts = own_concepts.list_concepts()
     return render_page(
         request,
@@ -89,6 +92,14 @@ def show_question(request: HttpRequest, uid: str) -> HttpResponse:
 def read_number(request: HttpRequest, name: str) -> int:
     text = request.GET.get(name, "")[:9]
     return int(text) if text.isdecimal() else 0
+
+
+def play_steps(request: HttpRequest, version: QuestionVersion) -> HttpResponse:
+    try:
+        tryout = tryouts.deal_tryout(version, read_number(request, "variant"))
+    except LabError as error:
+        return steps.refuse(str(error))
+    return steps.play(request, version, tryout.dealt, f"q{tryouts.SLOT}")
 
 
 def try_variant(request: HttpRequest, version: QuestionVersion) -> dict[str, Any]:

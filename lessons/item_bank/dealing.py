@@ -64,25 +64,31 @@ def deal_paper(
     return paper
 
 
-def deal_final(seeds: Mapping[QuestionVersion, str]) -> dict[QuestionVersion, dict[str, Any]]:
-    """Deals variants for practice, because anybody can take a final, but prefers those that meet
-    their question's condition for marks. Raises what `deal_paper` does.
+def deal_final(
+    seeds: Mapping[QuestionVersion, str], seen: Used | None = None
+) -> dict[QuestionVersion, dict[str, Any]]:
+    """Deals variants for practice, because anybody can take a final. It prefers those that the
+    student has not `seen`, and then those that meet their question's condition for marks. Raises
+    what `deal_paper` does.
     """
-    paper = deal_paper(seeds, Purpose.PRACTICE)
+    paper = deal_paper(seeds, Purpose.PRACTICE, used=seen)
     for version, seed in seeds.items():
         question = question_store.load_question(version)
         if version.has_fixed_key or not trials.read_marks_condition(question):
             continue
+        avoided = (seen or {}).get(question.uid, ())
         if is_simulated(version):
-            paper[version] = variant_picks.pick_demanding(version, seed)
+            demanding = variant_picks.pick_demanding(version, seed, avoided)
         else:
-            wants = partial(is_for_practice, version)
-            paper[version] = deal_question(question, seed, wants, Purpose.MARKS)
+            wants = partial(is_new_practice, version, avoided)
+            demanding = deal_question(question, seed, wants, Purpose.MARKS)
+        if get_variant_id(demanding) not in avoided:
+            paper[version] = demanding
     return paper
 
 
-def is_for_practice(version: QuestionVersion, variant_id: str) -> bool:
-    return find_purpose(version.question, variant_id) == Purpose.PRACTICE
+def is_new_practice(version: QuestionVersion, seen: Collection[str], variant_id: str) -> bool:
+    return variant_id not in seen and find_purpose(version.question, variant_id) == Purpose.PRACTICE
 
 
 def deal_unused(
@@ -95,7 +101,8 @@ def deal_unused(
     template = registry.find_template(question_store.load_question(version)) if used else None
     if template and len(used) < 1.25 * len(distinct):
         dealt = deal(version, seed, purpose, distinct)
-        if get_variant_id(dealt) != template.sample.id:  # which is what a failed search gives
+        is_sample = get_variant_id(dealt) == template.sample.id  # as after a failed search
+        if not is_sample or (purpose == Purpose.PRACTICE and template.sample.id not in distinct):
             return dealt
     return deal(version, seed, purpose)
 

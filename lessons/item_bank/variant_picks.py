@@ -5,6 +5,9 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
+from hashlib import md5
+from itertools import accumulate
 from typing import Any
 
 from django.db.models import F, Func, JSONField, Value
@@ -64,11 +67,20 @@ def pick_ready(
     return {version: json.loads(dealt) for version, dealt in picked.items() if dealt}
 
 
-def pick_demanding(version: QuestionVersion, seed: str) -> dict[str, Any]:
-    """Picks a run for practice that meets the condition for marks, if the stock has one."""
+def pick_demanding(version: QuestionVersion, seed: str, seen: Sequence[str]) -> dict[str, Any]:
+    """Picks an unseen run for practice that meets the condition for marks, if the stock has one."""
     runs = PreparedVariant.objects.filter(stock__version=version, purpose=Purpose.PRACTICE)
     avoided = [run.digest for run in runs if not variant_stock.meets_condition(version, run.dealt)]
-    return pick_variants({version: seed}, Purpose.PRACTICE, avoided)[version]
+    return pick_variants({version: seed}, Purpose.PRACTICE, [*avoided, *seen])[version]
+
+
+def list_former_picks(digests: Sequence[str], seed: str) -> list[str]:
+    """Each variant that `PICK` has given for this seed while the stock grew in this order."""
+
+    def rank(digest: str) -> str:
+        return md5((digest + seed).encode(), usedforsecurity=False).hexdigest()
+
+    return list(dict.fromkeys(accumulate(digests, partial(min, key=rank))))
 
 
 def pick_pinned(version: QuestionVersion, seed: str, purpose: Purpose) -> dict[str, Any]:

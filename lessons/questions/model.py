@@ -349,6 +349,12 @@ class QuestionType(ABC):
         """What an answer that `read` gave is worth. The same arguments give the same mark."""
         raise NotImplementedError
 
+    def play_steps(
+        self, dealt: Mapping[str, Any], fields: Mapping[str, Sequence[str]]
+    ) -> dict[str, Any]:
+        """The state after an unfinished answer, for practice. Raises Unreadable and LabError."""
+        raise Unreadable("This question has no steps to play.")
+
     def list_mistakes(
         self, question: Question, dealt: Mapping[str, Any], answer: Any, mark: Mark
     ) -> list[Feedback]:

@@ -21,6 +21,7 @@ from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
 from tests.browser.test_first_term import ZONE, Person, walk
 from tests.browser.test_new_exam import press
+from tests.browser.test_puzzle_board import make_move
 from tests.browser.test_quizzes import LESSON
 from tests.lab_page import log_in, player, until
 from tests.player.figure_page import advance, settle
@@ -69,7 +70,7 @@ def test_photograph_a_puzzle(live_site, page):
     page.set_viewport_size({"width": 860, "height": 1800})
     page.goto(f"{live_site}/attempts/{attempt.pk}/")
     for move in list_solution(attempt.items.get().dealt)[:-1]:
-        page.locator(".puzzle-moves").get_by_role("button", name=move).click()
+        make_move(page, move)
     page.mouse.move(0, 0)
     page.wait_for_load_state("networkidle")
     question = page.locator(".question")

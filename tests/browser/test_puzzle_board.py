@@ -4,8 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
+from academy.learning import reviews
 from academy.quizzes.attempts import lifecycle
-from lessons.models import Quiz
+from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
 from tests.browser.test_axe import violations
@@ -15,34 +16,64 @@ from tests.quiz_source import quiz_of, write_inline, write_puzzle
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
+PHONE = {"width": 390, "height": 664}  # without the browser's bars
+WAIT_MS = 30_000
 
-def test_steps_are_arranged_saved_and_played(page, live_site):
-    revisions.take_file(LESSON + quiz_of(write_puzzle(name="lost-entry")))
-    alice = User.objects.create_user("alice")
-    attempt = lifecycle.begin(alice, Quiz.objects.get(name="check-9-1"))
-    *early, vote, last = list_solution(attempt.items.get().dealt)
-    log_in(page, live_site, alice)
-    page.set_viewport_size({"width": 390, "height": 900})
+
+def make_move(page, text):
+    button = page.locator(f'.puzzle-picture [data-text="{text}"]').first
+    if not button.is_visible():
+        owner = page.locator(f'.puzzle-picture [data-name="{button.get_attribute("data-owner")}"]')
+        owner.click(position={"x": 12, "y": 12})
+    button.click()
+    expect(page.locator(".puzzle-picture[aria-busy=true]")).to_have_count(0, timeout=WAIT_MS)
+
+
+def open_attempt(page, live_site, attempt):
+    page.set_viewport_size(PHONE)
     page.goto(f"{live_site}/attempts/{attempt.pk}/")
-    moves, steps = (
-        page.locator(".puzzle-moves"),
-        page.locator(".puzzle-steps li:has(button) > span"),
-    )
-    for text in (vote, *early, last, vote):
-        moves.get_by_role("button", name=text).click()
-    expect(page.get_by_text("Remove one first")).to_be_visible()
-    page.get_by_role("button", name="Remove step 1,").press("Enter")
-    expect(page.get_by_role("button", name="Remove step 1,")).to_be_focused()
-    moves.get_by_role("button", name=vote).press("Enter")
+    page.locator(".puzzle-status").wait_for()
+    return list_solution(attempt.items.get().dealt)
+
+
+@pytest.fixture
+def student(page, live_site):
+    alice = User.objects.create_user("alice")
+    log_in(page, live_site, alice)
+    return alice
+
+
+def test_steps_are_arranged_saved_and_played(page, live_site, student):
+    revisions.take_file(LESSON + quiz_of(write_puzzle(name="lost-entry")))
+    attempt = lifecycle.begin(student, Quiz.objects.get(name="check-9-1"))
+    *early, vote, last = open_attempt(page, live_site, attempt)
+    picture, steps = page.locator(".puzzle-picture"), page.locator(".puzzle-steps button")
+    make_move(page, vote)
+    expect(page.locator(".puzzle-status")).to_contain_text("only a candidate")
+    for text in (*early, vote):
+        make_move(page, text)
+    expect(picture).to_contain_text("leader")
+    page.get_by_role("button", name="Undo").click()
+    expect(picture).not_to_contain_text("leader")
+    for text in (vote, last):
+        picture.get_by_role("button", name=text).press("Enter")
+    expect(page.get_by_text("You have reached the goal")).to_be_visible(timeout=WAIT_MS)
+    expect(picture.get_by_role("button", name=last)).to_be_focused()
+    make_move(page, vote)
+    expect(page.get_by_text("Undo one first")).to_be_visible()
+
+    steps.last.click()
+    page.get_by_role("button", name="Move earlier").click()
     page.get_by_role("button", name="Check", exact=True).click()
-    expect(page.locator(".puzzle-impossible")).to_contain_text("only a leader", timeout=30_000)
+    expect(page.locator(".puzzle-verdict")).to_contain_text("only a leader", timeout=WAIT_MS)
+    expect(page.locator(".puzzle-replay .puzzle-missed")).to_contain_text(last)
     assert violations(page, "played") == []
     assert page.evaluate("document.documentElement.scrollWidth") == 390
 
     *first, a, b = page.get_by_label("Your answer as letters").input_value().split()
     letters = "+".join([*first, b, a])
     with page.expect_response(lambda response: letters in (response.request.post_data or "")):
-        page.get_by_role("button", name="Move up").last.press("Space")
+        page.get_by_role("button", name="Move later").press("Space")
     page.reload()
     expect(steps).to_have_text([*early, vote, last])
     page.get_by_role("button", name="Check", exact=True).click()
@@ -53,9 +84,51 @@ def test_a_set_is_chosen_in_a_page(page, live_site):
     revisions.take_file(LESSON + write_inline(write_puzzle("transactions", "atomic-commit")))
     page.goto(f"{live_site}/lessons/9.1/")
     page.evaluate("document.querySelector('.page-question').scrollIntoView()")
+    page.locator(".puzzle-status").wait_for(timeout=60_000)
     for name in ("shard-1 locks", "shard-2 locks", "shard-1 locks"):
-        page.get_by_role("button", name=name).click(timeout=60_000)
+        make_move(page, f"{name} its row")
     page.get_by_role("button", name="Check", exact=True).click()
     expect(page.locator(".puzzle-verdict")).to_contain_text("books the payment", timeout=30_000)
     expect(page.locator(".puzzle-moves [aria-pressed=true]")).to_contain_text("shard-2 locks")
     assert violations(page, "played") == []
+
+
+@pytest.mark.full
+def test_every_puzzle_is_solved_in_its_picture_on_one_screen(page, live_site, student):
+    uids = Question.objects.filter(type="puzzle").values_list("uid", flat=True)
+    assert len(uids) >= 12
+    for uid in uids:
+        attempt = reviews.ask_questions(student, [uid])
+        for text in open_attempt(page, live_site, attempt):
+            make_move(page, text)
+        expect(page.locator(".puzzle-status")).to_contain_text("reached the goal")
+        goal, steps = (page.locator(f".puzzle-{part}").bounding_box() for part in ("goal", "steps"))
+        assert steps["y"] + steps["height"] - goal["y"] <= PHONE["height"], uid
+        page.goto("about:blank")
+        lifecycle.abandon(attempt.pk, student)
+
+
+@pytest.mark.full
+def test_a_final_takes_moves_in_a_picture_that_stays_as_dealt(page, live_site, student):
+    attempt = reviews.ask_questions(student, ["q-8-5-puzzle-lost-entry"], final_of="essentials")
+    solution = open_attempt(page, live_site, attempt)
+    for text in (solution[-1], *solution[:-1]):
+        make_move(page, text)
+    page.locator(".puzzle-steps button").first.press("Enter")
+    page.get_by_role("button", name="Remove").press("Enter")
+    expect(page.get_by_role("button", name="Undo")).to_be_focused()
+    make_move(page, solution[-1])
+    expect(page.locator(".puzzle-steps button")).to_have_text(solution)
+    expect(page.locator(".puzzle-picture")).not_to_contain_text("leader")
+
+
+@pytest.mark.full
+def test_a_move_that_cannot_be_sent_is_kept(page, live_site, student):
+    attempt = reviews.ask_questions(student, ["q-8-4-puzzle-double-charge"])
+    first, *rest = open_attempt(page, live_site, attempt)
+    page.route("**/check/", lambda route: route.abort(), times=1)
+    make_move(page, first)
+    expect(page.locator(".puzzle-status")).to_contain_text("not responding")
+    for text in rest:
+        make_move(page, text)
+    expect(page.locator(".puzzle-status")).to_contain_text("reached the goal")

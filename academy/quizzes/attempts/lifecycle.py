@@ -115,9 +115,10 @@ def begin_review(
     versions: Sequence[QuestionVersion],
     is_retry: bool = False,
     final_of: str = "",
+    seen: Mapping[str, Sequence[str]] | None = None,
 ) -> Attempt:
     """A review that asks these questions, or the one that another tab began first. `quiz` is that
-    of the first question. Raises Refused.
+    of the first question, and `seen` has the variants to avoid. Raises Refused.
     """
     at = policy.now()
     _limit_practice(user, at)
@@ -137,7 +138,7 @@ def begin_review(
             },
         )
         if is_new:
-            AttemptItem.objects.bulk_create(question_selection.deal_items(attempt, versions))
+            AttemptItem.objects.bulk_create(question_selection.deal_items(attempt, versions, seen))
     return attempt
 
 

@@ -99,7 +99,7 @@ def fix_choices(item: AttemptItem) -> None:
 def deal_again(item: AttemptItem) -> bool:
     """Says whether it found a variant that this attempt has not shown yet. Not saved."""
     item.remember_deal()
-    seen = [dealing.get_variant_id(dealt) or dealt for _, dealt in item.earlier_deals if dealt]
+    seen = [dealing.get_variant_id(dealt) or dealt for _, dealt, *_ in item.earlier_deals if dealt]
     version, seen_ids = item.question_version, [id for id in seen if isinstance(id, str)]
     for _ in range(DEALS_MAX):
         item.seed = derive_seed(item.seed, "again")
@@ -112,13 +112,13 @@ def deal_again(item: AttemptItem) -> bool:
 def deal_items(
     attempt: Attempt, versions: Sequence[QuestionVersion], used: dealing.Used | None = None
 ) -> list[AttemptItem]:
-    """Not saved yet."""
+    """Not saved yet. It avoids the variants that classmates, or a final's student, have `used`."""
     seeds = {
         version: derive_seed(attempt.seed, "item", version.question.uid) for version in versions
     }
     purpose = Purpose.PRACTICE if attempt.practice else Purpose.MARKS
     if attempt.final_of:
-        dealt = dealing.deal_final(seeds)
+        dealt = dealing.deal_final(seeds, used)
     else:
         dealt = dealing.deal_paper(seeds, purpose, used=used)
     for version in versions if attempt.final_of else ():

@@ -17,7 +17,7 @@ from academy.quizzes.attempts import tries
 from academy.quizzes.inline import answers
 from academy.quizzes.inline.questions import PageQuestion, list_questions
 from academy.quizzes.models import AttemptItem
-from academy.quizzes.pages import feedback, presentation
+from academy.quizzes.pages import feedback, presentation, steps
 from academy.site.refusals import Refused
 from lessons.content.quiz_display import Display
 from lessons.course.outlines import may_read_quiz
@@ -37,6 +37,8 @@ def answer_question(request: HttpRequest, name: str, slot: int) -> HttpResponse:
     if request.method != "POST":
         return redirect(quiz_places.locate_question(quiz, slot))
     question = list_questions(request.user, [quiz])[slot - 1]
+    if steps.is_requested(request):
+        return play_steps(request, question)
     try:
         context = apply_form(request, question, question.item) if question.item else {}
     except Refused as refused:
@@ -51,6 +53,13 @@ def answer_question(request: HttpRequest, name: str, slot: int) -> HttpResponse:
     if "error" in context:
         return render(request, "quizzes/inline/alone.html", context | {"back": back})
     return redirect(back)
+
+
+def play_steps(request: HttpRequest, question: PageQuestion) -> HttpResponse:
+    item = question.item
+    if not (item and answers.restore_shown(item, request.POST.get("stamp", "")) and item.dealt):
+        return steps.refuse(question.notice or "This question has changed. Reload the page.")
+    return steps.play(request, item.question_version, item.dealt, question.name)
 
 
 def apply_form(request: HttpRequest, question: PageQuestion, item: AttemptItem) -> dict[str, Any]:

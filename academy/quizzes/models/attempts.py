@@ -16,6 +16,7 @@ from django.db import models
 from django.db.models import Q
 
 from academy.quizzes.models.regrades import RegradeRun
+from lessons.questions.model import VARIANT
 
 # The two ways in which `Attempt.grading_error` can begin; see `marking.lab_faults`.
 LAB_FAULT = "A lab had a fault."
@@ -54,6 +55,7 @@ class EndReason(models.TextChoices):
 
 
 DEALS_KEPT = 10
+VARIANT_IDS_KEPT = 200
 NO_DEVICE = "none"  # of a reopened attempt, until its student has entered a new code
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
 TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
@@ -213,6 +215,16 @@ class Attempt(models.Model):
         return max(timedelta(0), (self.submitted_at or now) - self.started_at - self.closed_for)
 
 
+def list_variant_ids(deals: list[list[Any]]) -> list[str]:
+    ids: list[str] = []
+    for _, dealt, *forgotten in deals:
+        if forgotten:
+            ids += forgotten[0]
+        elif dealt and VARIANT in dealt:
+            ids.append(dealt[VARIANT]["id"])
+    return ids
+
+
 class AttemptItem(models.Model):
     """One question of an attempt, at the version that was current when it began, and what was dealt
     to this student.
@@ -228,7 +240,8 @@ class AttemptItem(models.Model):
     # Of a variant that an earlier release dealt, once `regrades.stored_keys` has checked it.
     has_wrong_key = models.BooleanField(null=True, blank=True)
     # In practice, [the last `draft_rev`, what was dealt] of the variants before this one, because
-    # another tab may still show one. The oldest are forgotten, and stand as one entry with null.
+    # another tab may still show one. The oldest are forgotten, and stand as one entry with null
+    # and a list of their ids.
     earlier_deals = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     draft = models.JSONField(null=True, blank=True)
     # {"fields", "note"}: what was typed and what the student was told about it, if the question
@@ -256,9 +269,15 @@ class AttemptItem(models.Model):
         return f"{self.attempt_id} question {self.slot}"
 
     def remember_deal(self) -> None:
-        self.earlier_deals = [*self.earlier_deals[-DEALS_KEPT:], [self.draft_rev, self.dealt]]
-        if len(self.earlier_deals) > DEALS_KEPT:
-            self.earlier_deals[0][1] = None
+        deals = [*self.earlier_deals, [self.draft_rev, self.dealt]]
+        if oldest := deals[:-DEALS_KEPT]:
+            ids = list_variant_ids(oldest)[-VARIANT_IDS_KEPT:]
+            deals = [[oldest[-1][0], None, ids], *deals[-DEALS_KEPT:]]
+        self.earlier_deals = deals
+
+    def list_shown_variants(self) -> list[str]:
+        """Their ids, oldest first."""
+        return list_variant_ids([*self.earlier_deals, [self.draft_rev, self.dealt]])
 
     def was_dealt_since(self, rev: int) -> bool:
         return bool(self.earlier_deals) and 0 <= rev <= self.earlier_deals[-1][0]

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_POST
 from academy.quizzes.attempts import challenges, lifecycle, tries
 from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, State
-from academy.quizzes.pages import attempts, feedback, presentation
+from academy.quizzes.pages import attempts, feedback, presentation, steps
 from academy.quizzes.pages.drafts import OUTDATED, item_of, part
 from academy.quizzes.pages.labs import seen
 from academy.quizzes.schedules import policy, visibility
@@ -37,6 +37,10 @@ def check(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     saved.
     """
     item = item_of(request, pk, slot)
+    if steps.is_requested(request):
+        if why := why_no_check(item) or OUTDATED * item.was_dealt_since(read_rev(request, item)):
+            return steps.refuse(why)
+        return steps.play(request, item.question_version, item.dealt, f"q{slot}")
     piece = request.htmx  # type: ignore[attr-defined]
     is_help_alone = request.POST.get("check") in tries.HELP and "submit_key" not in request.POST
     if (
@@ -55,19 +59,25 @@ def check(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     )
 
 
+def why_no_check(item: AttemptItem) -> str:
+    attempt = item.attempt
+    if attempt.practice and (why := visibility.why_no_feedback(attempt, policy.now())):
+        return why
+    is_practising = attempt.practice and attempt.state == State.IN_PROGRESS
+    return "" if is_practising and presentation.asked(item).is_checked else NOT_NOW
+
+
+def read_rev(request: HttpRequest, item: AttemptItem) -> int:
+    return attempts.whole(request.POST.get(f"q{item.slot}-rev", str(item.draft_rev)))
+
+
 def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
     """`refused`, why nothing is said; `waits`, while a worker finds out; or `row`."""
-    if item.attempt.practice and (why := visibility.why_no_feedback(item.attempt, policy.now())):
+    if why := why_no_check(item):
         return {"refused": why}
-    if not (
-        item.attempt.practice
-        and item.attempt.state == State.IN_PROGRESS
-        and presentation.asked(item).is_checked
-    ):
-        return {"refused": NOT_NOW}
-    rev = attempts.whole(request.POST.get(f"q{item.slot}-rev", str(item.draft_rev)))
+    rev = read_rev(request, item)
     if is_outdated := item.was_dealt_since(rev):  # judged as it was shown, but not recorded
-        item.dealt = next(dealt for last_rev, dealt in item.earlier_deals if rev <= last_rev)
+        item.dealt = next(dealt for last_rev, dealt, *_ in item.earlier_deals if rev <= last_rev)
         if item.dealt is None:
             return {"refused": OUTDATED}
     elif (wanted := request.POST.get("check", "")) in tries.HELP and item.tries:

@@ -37,12 +37,14 @@ from labs.models import Run
 from labs.queries import compile_once
 from lessons.course.outlines import may_read_quiz
 from lessons.models import Question, Quiz
+from lessons.questions.model import VARIANT
 
 # Of a result. "score" is the points of each question, and "feedback" includes regrades' reasons.
 PARTS = ("total", "score", "feedback", "key")
 BEING_GRADED = (State.IN_PROGRESS, State.SUBMITTED, State.NEEDS_REVIEW)
 SHOWS_NOTHING = Policy(score_when=When.NEVER, feedback_when=When.NEVER, key_when=When.NEVER)
 HAND_IN_FIRST = "Practice shows the right answers. Submit your attempt in class first."
+BEING_ASKED = "You have this very puzzle in a final or a quiz. Submit that first."
 SEALED = "You can see this again when your instructor releases the solutions of the exam."
 
 
@@ -172,6 +174,16 @@ def why_no_practice(user: Any, quiz: Any, at: datetime) -> str:
     if found.uids & list_being_written(user):
         return HAND_IN_FIRST
     return explain(embargoes.of_quiz(found, user, at))
+
+
+def why_no_steps(user: Any, question_id: int, variant_id: str) -> str:
+    """Finals deal practice variants, so practice may show the very one that is being asked."""
+    attempts = Attempt.objects.filter(user=user.pk, state=State.IN_PROGRESS)
+    asking = attempts.exclude(final_of="", school_class=None).filter(
+        items__question_version__question=question_id,
+        items__dealt__contains={VARIANT: {"id": variant_id}},
+    )
+    return BEING_ASKED if user.pk and asking.exists() else ""
 
 
 def why_no_sharing(run: Run) -> str:

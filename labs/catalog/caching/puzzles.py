@@ -9,7 +9,20 @@ from itertools import permutations
 from labs.catalog.caching import messages as m
 from labs.catalog.caching.config import DATABASE
 from labs.engine.definition import Lab
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick, shuffle
+from labs.engine.measures import listed
+from labs.engine.puzzles import (
+    Brief,
+    Case,
+    Explanation,
+    Impossible,
+    Move,
+    Puzzle,
+    Stage,
+    Verdict,
+    pick,
+    shuffle,
+)
+from labs.engine.puzzles.scene import WIDTH, Rect, Scene
 from labs.engine.rng import Rng
 from labs.engine.workload import Operation
 
@@ -17,6 +30,13 @@ CACHE, KEY, FIRST_PRICE = "n1", "k0", 80
 CLIENTS = {"Ana": "c1", "Ben": "c2", "Eva": "c3", "Tom": "c4"}
 PRICES = {"Eva": 60, "Tom": 70}
 LAST_PRICE = PRICES["Tom"]
+READERS = ("Ana", "Ben")
+LABELS = {
+    "asks the cache": "Ask cache",
+    "reads the database": "Read DB",
+    "stores her value": "Store",
+    "reads": "Read",
+}
 LEASES = (
     "A miss gives the reader a lease. A delete or a store cancels all earlier leases, and the "
     "cache rejects a store whose lease is cancelled."
@@ -47,9 +67,12 @@ class StaleCache(Puzzle):
         self.writers = dict(zip(PRICES, self.case["deletes_first"], strict=True))
         self.prices = {0: FIRST_PRICE}  # by version
         self.seen: dict[str, int] = {}
+        self.sources: dict[str, tuple[int, str]] = {}  # the step and the server of each read
+        self.last_change = (0, "")  # the step and the client of the last store or delete
+        self.rejected_step = 0
         if self.case["is_warm"]:
             self.stage.act(CACHE, "store", KEY, 0, 0)
-        for reader in ("Ana", "Ben"):
+        for reader in READERS:
             self.stage.act(CLIENTS[reader], "begin", Operation("read", KEY, None))
         for writer, deletes_first in self.writers.items():
             self.stage.configure(CLIENTS[writer], invalidate_after_write=not deletes_first)
@@ -95,17 +118,23 @@ class StaleCache(Puzzle):
         if self.cached is None:
             return "The cache misses."
         self.seen[reader] = self.cached
+        self.sources[reader] = (self.step_number, "the cache")
         return f"The cache hits, so {reader} sees {self.cached} and has finished."
 
     def fetch(self, reader: str) -> str:
         self.call(reader, DATABASE, m.Read, "A reader goes to the database once, after a miss.")
         self.seen[reader] = self.stored
+        self.sources[reader] = (self.step_number, "the database")
         return f"{reader} gets {self.stored} from the database."
 
     def store(self, reader: str) -> str:
+        before = self.cached
         self.call(reader, CACHE, m.Set, "A reader stores once, after reading the database.")
+        if self.cached != before:
+            self.last_change = (self.step_number, reader)
         if self.cached == self.seen[reader]:
             return f"The cache now has {self.cached}."
+        self.rejected_step = self.step_number
         return "The cache rejects the value, because its lease was cancelled."
 
     def read(self, reader: str) -> str:
@@ -122,6 +151,7 @@ class StaleCache(Puzzle):
     def delete(self, writer: str) -> str:
         before = self.cached
         self.call(writer, CACHE, m.Invalidate, f"{self.describe_writer(writer)} Each happens once.")
+        self.last_change = (self.step_number, writer)
         return f"The cache forgets {before}." if before else "The cache has no entry to delete."
 
     @property
@@ -134,15 +164,82 @@ class StaleCache(Puzzle):
         return self.prices[self.stage[DATABASE].version(KEY)]
 
     def judge(self) -> Verdict:
-        for who, id in CLIENTS.items():
-            if any(held.src == id for held in self.stage.held):
-                return Verdict(False, f"{who} has not finished.")
+        if waiting := self.list_unfinished():
+            return Verdict(False, f"{waiting[0]} has not finished.")
         found = (self.seen["Ana"], self.seen["Ben"], self.stored, self.cached or "nothing")
         text = "Ana saw {} and Ben {}. The database has {}, and the cache has {}.".format(*found)
         return Verdict(found == (*self.case["seen"], LAST_PRICE, self.case["cached"]), text)
 
+    def list_unfinished(self) -> list[str]:
+        senders = [message.src for message in self.stage.held]
+        return [who for who, id in CLIENTS.items() if id in senders]
+
+    def explain_answer(self) -> Explanation:
+        for reader, price in zip(READERS, self.case["seen"], strict=True):
+            if self.seen.get(reader, price) != price:
+                step, source = self.sources[reader]
+                text = f"{reader} must see {price}, but {source} had {self.seen[reader]}"
+                return Explanation(f"{text} in step {step}.", step, [reader])
+        if waiting := self.list_unfinished():
+            return Explanation(f"Your answer lacks steps of {listed(waiting)}.", 0, waiting)
+        if self.stored != LAST_PRICE:
+            step = self.find_step("Eva writes")
+            return Explanation(f"Eva's write in step {step} replaced Tom's price.", step, ["DB"])
+        step, who = self.last_change
+        if self.cached:
+            text = (
+                f"{who} fetched {self.cached} in step {self.sources[who][0]} and stored it in "
+                f"step {step}, and no later step removed it."
+            )
+        elif self.rejected_step > step:
+            step = self.rejected_step
+            text = f"The store in step {step} was rejected, because its lease had been cancelled."
+        else:
+            text = f"{who}'s delete in step {step} came after the last store, so nothing is cached."
+        return Explanation(text, step, ["Cache"])
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(276)
+        self.draw_reader(scene, "Ana", Rect(0, 0, 236, 82))
+        self.draw_reader(scene, "Ben", Rect(244, 0, 116, 82))
+        cache, database = Rect(30, 110, 300, 56).split(2, 20)
+        is_stale = self.cached not in (None, self.stored)
+        title = f"Cache: {self.cached or 'empty'}{' (stale)' * is_stale}"
+        lease = (
+            "Ana has a lease"
+            if self.stage[CACHE].memory.leases.current(KEY)
+            else "no lease is valid"
+        )
+        notes = f"must end with {self.case['cached']}", lease * self.case["leases"]
+        scene.add_box(cache, title, *notes, name="Cache", tone="busy" if is_stale else "1")
+        lines = f"Database: {self.stored}", f"must end with {LAST_PRICE}"
+        scene.add_box(database, *lines, name="DB", tone="1")
+        for writer, card in zip(self.writers, Rect(0, 194, WIDTH, 82).split(2, 8), strict=True):
+            steps = [("writes", f"Write {PRICES[writer]}"), ("deletes", "Delete")]
+            steps = steps[::-1] if self.writers[writer] else steps
+            plan = ", then ".join(action for action, _ in steps)
+            note = plan if writer in self.list_unfinished() else "finished"
+            scene.add_box(card, writer, note, name=writer, align="top")
+            for (action, label), at in zip(steps, card.take_footer().split(2), strict=True):
+                scene.add_button(at, label, move=f"{writer} {action}")
+        for move in self.moves_made[-1:]:
+            scene.connect(move.actor, move.target)
+        return scene
+
+    def draw_reader(self, scene: Scene, reader: str, card: Rect) -> None:
+        goal, tone = self.case["seen"][READERS.index(reader)], ""
+        note = "missed the cache" if self.find_step(f"{reader} asks the cache") else "has not read"
+        if price := self.seen.get(reader):
+            state = "must store it" if reader in self.list_unfinished() else "finished"
+            note = f"saw {price}, {state}"
+            tone = "good" if price == goal else "bad"
+        scene.add_box(card, f"{reader} must see {goal}", note, name=reader, tone=tone, align="top")
+        moves = [move for move in self.moves.values() if move.actor == reader]
+        for move, at in zip(moves, card.take_footer().split(len(moves)), strict=True):
+            scene.add_button(at, LABELS[move.action], move=move.text)
+
     def show(self) -> dict[str, str]:
-        readers = {reader: str(self.seen.get(reader, "")) for reader in ("Ana", "Ben")}
+        readers = {reader: str(self.seen.get(reader, "")) for reader in READERS}
         servers = {"Cache": str(self.cached or "empty"), "DB": str(self.stored)}
         return readers | servers | dict.fromkeys(self.writers, "")
 

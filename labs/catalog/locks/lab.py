@@ -84,7 +84,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Locks, leases and deadlocks",
-    version=3,
+    version=4,
     summary="Two buyers race for the last jacket. See how a lease helps, how a pause breaks it, "
     "why it needs fencing tokens, and how two locks deadlock.",
     lessons=("8.2", "8.3"),

@@ -50,7 +50,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="An event-driven order pipeline",
-    version=5,
+    version=6,
     summary="A shop publishes each order to a broker for four services. See how events are lost, "
     "duplicated and reordered, and prevent it.",
     lessons=("8.0", "8.1", "8.2", "8.3", "8.4"),

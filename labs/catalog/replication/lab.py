@@ -17,7 +17,7 @@ from labs.engine.requirements import require
 
 LAB = Lab(
     title="Replication",
-    version=3,
+    version=4,
     summary="Compare single-leader, multi-leader and leaderless replication. Partition the "
     "network, and see which requests fail and which reads are stale.",
     lessons=("8.0", "8.3"),

@@ -184,7 +184,7 @@ PANELS = (
 
 LAB = Lab(
     title="Transactions",
-    version=3,
+    version=4,
     summary="Make several changes atomic, with isolation levels in one database, two-phase commit "
     "across two shards, and a saga across four services.",
     lessons=("8.3", "8.4"),

@@ -18,6 +18,7 @@ from labs.engine.rng import Rng, seed_of
 if TYPE_CHECKING:
     from labs.engine.definition import Lab
     from labs.engine.measures import Table
+    from labs.engine.puzzles.scene import Scene
 
 Case = dict[str, Any]
 Item = TypeVar("Item")
@@ -53,12 +54,23 @@ class Verdict(NamedTuple):
     text: str
 
 
+class Explanation(NamedTuple):
+    """The reason for a verdict. For a wrong answer, it also names the step that missed, counted
+    from 1, and the boxes of the scene that show the miss. It must not give a solution away.
+    """
+
+    text: str = ""
+    step: int = 0
+    boxes: Sequence[str] = ()
+
+
 class Puzzle(ABC):
     name: ClassVar[str]
     title: ClassVar[str]
     is_ordered: ClassVar[bool] = True  # otherwise an answer is a set of moves
     is_limited: ClassVar[bool] = True  # to the length of the solution that was found
     names: ClassVar[Sequence[str]] = ()  # those that can be swapped in a memorised answer
+    moves_made: Sequence[Move] = ()  # in a replay, up to and without the present one
 
     def __init__(self, lab: Lab, case: Case) -> None:
         self.lab, self.case = lab, case
@@ -87,6 +99,22 @@ class Puzzle(ABC):
     def show(self) -> dict[str, str]:
         """The lanes of a replay, each with its state in a few words."""
         return {}
+
+    def draw_scene(self) -> Scene | None:
+        """Exams show it before the first move, so then it must reveal no more than the brief."""
+        return None
+
+    def explain_answer(self) -> Explanation:
+        return Explanation()
+
+    @property
+    def step_number(self) -> int:
+        """Of the move that a replay is making."""
+        return len(self.moves_made) + 1
+
+    def find_step(self, text: str) -> int:
+        """The number of the last step that made this move, or 0."""
+        return max((n for n, move in enumerate(self.moves_made, 1) if move.text == text), default=0)
 
     def propose(self) -> Iterable[Sequence[str]] | None:
         """Answers to try, shortest first, for a family that a random search does not solve."""

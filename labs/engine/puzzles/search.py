@@ -13,7 +13,7 @@ from itertools import combinations, islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from labs.engine.errors import DefinitionError
-from labs.engine.puzzles.family import Case, Impossible, Puzzle, shuffle
+from labs.engine.puzzles.family import Case, Explanation, Impossible, Puzzle, Verdict, shuffle
 from labs.engine.rng import Rng
 
 if TYPE_CHECKING:
@@ -46,9 +46,26 @@ def play(puzzle: Puzzle, answer: Sequence[str]) -> dict[str, Any]:
         except Impossible as reason:
             steps.append({**step, "result": str(reason), "is_impossible": True})
             what = f"Step {number}" if puzzle.is_ordered else f"“{text}”"
-            return {**replay, "is_solved": False, "verdict": f"{what} cannot happen."}
-    is_solved, verdict = puzzle.judge()
-    return {**replay, "is_solved": is_solved, "verdict": verdict}
+            why = Explanation(str(reason), number, (move.actor,))
+            return replay | encode_ending(puzzle, Verdict(False, f"{what} cannot happen."), why)
+        puzzle.moves_made = (*puzzle.moves_made, move)
+    return replay | encode_ending(puzzle, puzzle.judge(), puzzle.explain_answer())
+
+
+def encode_ending(puzzle: Puzzle, verdict: Verdict, why: Explanation) -> dict[str, Any]:
+    is_solved, text = verdict
+    return {
+        "is_solved": is_solved,
+        "verdict": text,
+        "explanation": why.text,
+        "missed": {} if is_solved else {"step": why.step, "boxes": list(why.boxes)},
+        "scene": encode_scene(puzzle),
+    }
+
+
+def encode_scene(puzzle: Puzzle) -> dict[str, Any] | None:
+    scene = puzzle.draw_scene()
+    return scene.encode() if scene else None
 
 
 def solves(puzzle: Puzzle, answer: Sequence[str]) -> bool:

@@ -1,4 +1,4 @@
-"""Draws the replay of a puzzle as a space-time diagram, with a row and a sentence for each step."""
+"""Draws the outcome of a puzzle, and a space-time diagram with a row for each step."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -6,6 +6,7 @@ from typing import Any
 from django.template.loader import render_to_string
 
 from lessons.questions.pictures.rows import Layout
+from lessons.questions.pictures.scenes import draw_scene
 
 
 def draw_replay(replay: Mapping[str, Any]) -> str:
@@ -14,7 +15,10 @@ def draw_replay(replay: Mapping[str, Any]) -> str:
         rows.append({**step, "cells": lay_out_step(replay["lanes"], before, step)})
         before = step.get("states", before)
     heads = list(zip(replay["lanes"], replay["start"], strict=True))
-    context = {"heads": heads, "rows": rows, "verdict": replay["verdict"]}
+    context: Layout = {"heads": heads, "rows": rows, "replay": replay}
+    context["scene"] = draw_scene(
+        replay.get("scene"), missed=replay.get("missed", {}).get("boxes", ())
+    )
     return " ".join(render_to_string("quizzes/pictures/replay.html", context).split())
 
 

@@ -1,7 +1,8 @@
 """A puzzle of a lab: the student arranges a few moves, and any answer that works is right.
 
-What is dealt holds everything that a page shows, so only marking needs the lab. The form sends one
-letter for each move, which also works on paper. The stored answer has the moves' sentences.
+What is dealt holds everything that a page shows, so only marking and stepping need the lab. The
+form sends one letter for each move, which also works on paper. The stored answer has the moves'
+sentences. A case has no scene if an earlier release dealt it, or if its family draws none.
 """
 
 import json
@@ -40,6 +41,7 @@ from lessons.questions.model import (
 )
 from lessons.questions.pictures import drawing
 from lessons.questions.pictures.replays import draw_replay
+from lessons.questions.pictures.scenes import draw_scene
 
 FIELD = "moves"
 # More than the third that a family should keep to, because a stock is only a sample of it.
@@ -111,6 +113,7 @@ class LabPuzzle(QuestionType):
             "is_limited": family.is_limited,
             "steps_max": steps_max,
             "pattern": survey.strip_names(solution, family.names),
+            "scene": search.encode_scene(puzzle),
             "solution": search.play(puzzle, solution),
         }
 
@@ -125,11 +128,15 @@ class LabPuzzle(QuestionType):
         letters, groups = assign_letters(dealt), defaultdict(list)
         for (text, letter), (actor, action) in zip(letters.items(), dealt["moves"], strict=True):
             groups[actor].append({"letter": letter, "action": action, "text": text})
+        scene = dealt.get("scene")
+        drawn = [table for table in dealt["tables"] if "diagram" in table and not scene]
         return {
             **{name: dealt[name] for name in ("goal", "rules", "is_ordered", "steps_max")},
             "limit": describe_limit(dealt),
-            "tables": [table for table in dealt["tables"] if "diagram" not in table],
-            "pictures": [drawing.draw_table(one) for one in dealt["tables"] if "diagram" in one],
+            "scene": draw_scene(scene, letters),
+            "prompt": scene["prompt"] if scene else "Choose a move.",
+            "tables": [table for table in dealt["tables"] if table not in drawn],
+            "pictures": list(map(drawing.draw_table, drawn)),
             "groups": list(groups.items()),
             "steps": answer or [],
             "value": " ".join(letters.get(text, "?") for text in answer or ()),
@@ -163,14 +170,20 @@ class LabPuzzle(QuestionType):
     def read(
         self, question: Question, dealt: Dealt, fields: answer_fields.Fields
     ) -> list[str] | None:
-        moves = {letter: text for text, letter in assign_letters(dealt).items()}
-        typed = re.findall(r"[^\s,;.>→-]", answer_fields.line(fields, FIELD, TYPED_MAX).upper())
-        if unknown := [letter for letter in typed if letter not in moves]:
-            raise Unreadable(f"There is no move “{unknown[0]}”. Use the letters A to {max(moves)}.")
-        letters = typed if dealt["is_ordered"] else sorted(set(typed))
-        if len(letters) > dealt["steps_max"]:
-            raise Unreadable(f"Use at most {dealt['steps_max']} moves. You have {len(letters)}.")
-        return [moves[letter] for letter in letters] or None
+        moves = read_moves(dealt, fields)
+        return (
+            moves if dealt["is_ordered"] else sorted(moves, key=assign_letters(dealt).__getitem__)
+        ) or None
+
+    def play_steps(self, dealt: Dealt, fields: answer_fields.Fields) -> dict[str, Any]:
+        replay = puzzles.play_answer(dealt["puzzle"], read_moves(dealt, fields))
+        steps = replay["steps"]
+        return {
+            "scene": draw_scene(replay.get("scene"), assign_letters(dealt)),
+            "text": steps[-1]["result"] if steps else "",
+            "possible": sum("is_impossible" not in step for step in steps),
+            "is_solved": replay["is_solved"],
+        }
 
     def fits(self, question: Question, asked: Question, answer: Any) -> None:
         if question.spec != asked.spec:
@@ -199,6 +212,18 @@ class LabPuzzle(QuestionType):
 
 def assign_letters(dealt: Dealt) -> dict[str, str]:
     return dict(zip(map(" ".join, dealt["moves"]), ascii_uppercase, strict=False))
+
+
+def read_moves(dealt: Dealt, fields: answer_fields.Fields) -> list[str]:
+    """In the order of their letters in the field. Raises Unreadable."""
+    moves = {letter: text for text, letter in assign_letters(dealt).items()}
+    typed = re.findall(r"[^\s,;.>→-]", answer_fields.line(fields, FIELD, TYPED_MAX).upper())
+    if unknown := [letter for letter in typed if letter not in moves]:
+        raise Unreadable(f"There is no move “{unknown[0]}”. Use the letters A to {max(moves)}.")
+    letters = typed if dealt["is_ordered"] else list(dict.fromkeys(typed))
+    if len(letters) > dealt["steps_max"]:
+        raise Unreadable(f"Use at most {dealt['steps_max']} moves. You have {len(letters)}.")
+    return [moves[letter] for letter in letters]
 
 
 def list_solution(dealt: Dealt) -> list[str]:

@@ -139,6 +139,15 @@ def test_a_final_cannot_be_checked_redealt_or_discarded(hers):
     assert hers.get("/path/").context["review"].running is None
 
 
+def test_a_retake_is_offered_only_once_the_final_is_marked(hers):
+    attempt = begin(hers)
+    lifecycle.submit(attempt.pk, attempt.user, attempt.submit_key, {})
+    page = hers.get(END).text
+    assert "being marked" in page and "Retake" not in page and "final again" not in page
+    marks.grade_answers(attempt.pk, one_replay=False)
+    assert "Retake the final" in hers.get(END).text
+
+
 def test_an_embargo_hides_questions_and_their_marks(hers, taught):
     take_final(hers, route="own")
     running = begin(hers, "own")

@@ -95,6 +95,8 @@ def test_a_final_gets_demanding_variants_but_none_that_is_kept_for_marks(uid, is
         dealt = dealing.deal_final(seed)[version]
         assert is_demanding(question, dealt)
         assert dealing.find_purpose(version.question, dealt[VARIANT]["id"]) == Purpose.PRACTICE
+        again = dealing.deal_final(seed, {version.question.uid: [dealt[VARIANT]["id"]]})[version]
+        assert again[VARIANT]["id"] != dealt[VARIANT]["id"]
 
 
 def test_a_spare_that_practice_has_shown_never_moves_to_marks():

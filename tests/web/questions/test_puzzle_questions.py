@@ -4,15 +4,20 @@ from dataclasses import replace
 
 import pytest
 from django.core.cache import cache
+from django.urls import reverse
 
+from academy.learning import reviews
+from academy.learning.seen_variants import list_seen_variants
 from academy.privacy import export
 from academy.quizzes.attempts import lifecycle
+from academy.quizzes.inline.questions import list_questions
 from academy.quizzes.marking import marks
-from academy.quizzes.models import AttemptItem, QuizSchedule, State
+from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, State
 from academy.quizzes.regrades import modes
 from labs import catalog
 from labs.catalog.raft.node import RaftNode
 from labs.catalog.raft.puzzles import TwoLeaders
+from labs.engine.puzzles.scene import Rect, Scene
 from labs.releases import installed
 from labs.replay import puzzles
 from labs.runs.faults import LabFaulty
@@ -20,6 +25,7 @@ from lessons.item_bank import dealing, question_store, variant_stock
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.questions.model import Unreadable
+from lessons.questions.pictures.scenes import draw_scene
 from lessons.questions.types.lab_puzzle import TYPE, list_solution
 from tests.quiz_source import quiz_of, write_inline, write_puzzle
 from tests.web.attempts.test_page_questions import Form
@@ -99,6 +105,104 @@ def test_practice_explains_an_impossible_step_and_keeps_the_solution(quiz, alice
     assert "only a candidate asks for votes" in html and verdict not in html
     assert verdict in reveal(client, item, headers=HTMX)
     assert "3 of 3" in check(client, item, {"moves": letters}, headers=HTMX)
+
+
+def step(client, item, letters="A", **fields):
+    address = f"/attempts/{item.attempt_id}/1/check/"
+    return client.post(address, {"check": "step", "q1-moves": letters, **fields})
+
+
+def begin_final(user):
+    uids = [Question.objects.get().uid]
+    return reviews.ask_questions(user, uids, final_of="essentials").items.get()
+
+
+def test_a_step_shows_the_state_to_its_student_and_is_no_try(quiz, alice, bob, as_user):
+    item, client = lifecycle.begin(alice, quiz).items.get(), as_user(alice)
+    letters = get_letters(item)
+    first, impossible, last = (
+        step(client, item, one).json() for one in (letters[0], letters[-1], letters)
+    )
+    assert "candidate, term" in first["scene"] and not first["is_solved"]
+    assert impossible["possible"] == 0 and "candidate, term" not in impossible["scene"]
+    assert last["is_solved"] and step(client, item, f"{letters} A").status_code == 409
+    assert AttemptItem.objects.get().tries == {}
+    lifecycle.deal_again(item.attempt_id, alice, 1)
+    assert "Another tab" in step(client, item, **{"q1-rev": 0}).text
+    assert step(as_user(bob), item).status_code == 404
+
+
+def test_an_exam_and_a_final_get_only_the_starting_state(item, alice, bob, as_user):
+    for user, asked in ((alice, item), (bob, begin_final(bob))):
+        client = as_user(user)
+        page = client.get(f"/attempts/{asked.attempt_id}/").text
+        assert "follower, term" in page and "leader, term" not in page and "data-steps" not in page
+        assert list(step(client, asked).json()) == ["text"]
+        hand_in(asked, None)
+        assert list(step(client, asked).json()) == ["text"]
+
+
+def test_a_page_steps_only_through_its_own_variant(db, lesson_source, alice, bob, as_user):
+    revisions.take_file(lesson_source(extra=write_inline(write_puzzle())))
+    form = Form(as_user(alice))
+    form.press("show")
+    assert form.post("step", moves="A").json()["scene"] and not Attempt.objects.exists()
+    shown, final = list_questions(alice, Quiz.objects.all())[0].item, begin_final(alice)
+    assert form.post("step", moves="A").status_code == 200
+    final.attempt.items.update(dealt=shown.dealt)
+    assert "Submit that first" in form.post("step", moves="A").text
+    form.client = as_user(bob)
+    assert form.post("step", moves="A").status_code == 409
+
+
+def test_a_final_repeats_a_variant_only_when_none_is_left(db, lesson_source, alice):
+    puzzle = write_puzzle().replace(":lab:", ":for-marks: steps <= 6\n:lab:")
+    revisions.take_file(lesson_source(extra=write_inline(puzzle)))
+    stock, shown = variant_stock.open_stock(Question.objects.get().current), set()
+    practice = stock.variants.filter(purpose=dealing.Purpose.PRACTICE)
+    while practice.count() < 12:  # the page's variant changes as the stock grows
+        variant_stock.add_run(stock)
+        shown.add(dealing.get_variant_id(list_questions(alice, Quiz.objects.all())[0].item.dealt))
+    uid = Question.objects.get().uid
+    seen = list_seen_variants(alice, [uid])[uid]
+    assert shown - {""} <= set(seen)
+    dealt = []
+    for _ in range(13 - len(seen)):
+        dealt.append(dealing.get_variant_id(begin_final(alice).dealt))
+        Attempt.objects.update(state=State.ABANDONED)
+    assert len({*seen, *dealt[:-1]}) == 12 and dealt[-1] == seen[0]
+
+
+def test_an_item_remembers_the_ids_of_deals_that_it_has_dropped():
+    item = AttemptItem(earlier_deals=[[0, None]])
+    for number in range(30):
+        item.remember_deal()
+        item.dealt = {dealing.VARIANT: {"id": number}}
+    assert item.list_shown_variants() == list(range(30)) and len(item.earlier_deals) == 11
+
+
+def test_a_case_of_an_earlier_release_opens_steps_and_is_marked(quiz, alice, as_user):
+    item, client = lifecycle.begin(alice, quiz).items.get(), as_user(alice)
+    del item.dealt["scene"]
+    item.dealt["puzzle"]["code"][1] = 7
+    item.save()
+    assert "sketch-cells" in client.get(f"/attempts/{item.attempt_id}/").text
+    state = step(client, item, get_letters(item)).json()
+    assert state["is_solved"] and not state["scene"]
+    assert "3 of 3" in check(client, item, {"moves": get_letters(item)}, headers=HTMX)
+
+
+def test_only_authors_step_in_the_bank(quiz, instructor, alice, as_user):
+    address = reverse("bank:question", args=[Question.objects.get().uid])
+    fields = {"check": "step", "q1-moves": "A"}
+    assert as_user(instructor).post(address, fields).json()["scene"]
+    assert as_user(alice).post(address, fields).status_code == 403
+
+
+def test_the_words_of_a_scene_stay_text():
+    scene = Scene(50)
+    scene.add_box(Rect(0, 0, 50, 50), '"><b>', name='"><b>', tone='"><b>')
+    assert "<b>" not in (html := draw_scene(scene.encode())) and "&lt;b&gt;</text>" in html
 
 
 def test_a_page_needs_a_worker_only_for_a_new_answer(lesson_source, site, alice, as_user):  # noqa: F811

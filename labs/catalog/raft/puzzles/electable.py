@@ -9,8 +9,11 @@ from itertools import combinations
 from labs.catalog.raft.puzzles.elections import ElectionPuzzle, Server, draw_logs
 from labs.engine.definition import Lab
 from labs.engine.measures import listed
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Verdict, shuffle
+from labs.engine.puzzles import Brief, Case, Explanation, Impossible, Move, Verdict, shuffle
+from labs.engine.puzzles.scene import Rect, Scene
 from labs.engine.rng import Rng
+
+CORNERS = ((126, 0), (252, 96), (216, 220), (36, 220), (0, 96))  # of the servers' boxes
 
 
 class Electable(ElectionPuzzle):
@@ -82,6 +85,46 @@ class Electable(ElectionPuzzle):
         if backed != list(winners):
             return Verdict(False, "These votes are possible, but another server could also win.")
         return Verdict(True, f"{listed(backed)} could win, and no other server could.")
+
+    def explain_answer(self) -> Explanation:
+        winners, majority = self.find_winners(), len(self.servers) // 2 + 1
+        backed = {id: votes[1:] for id, votes in self.votes.items() if len(votes) > 1}
+        for id, voters in backed.items():
+            if sorted(voters) != winners.get(id):
+                rest = listed(self.list_others(id, *voters))
+                text = (
+                    f"With {listed(voters)}, {id} has {len(voters) + 1} votes, and a majority is "
+                    f"{majority}. Check the logs and links of {rest}."
+                )
+                return Explanation(text, self.find_step(f"{id} gets {voters[-1]}'s vote"), [id])
+        others = self.list_others(*backed)
+        if backed.keys() != winners.keys():
+            return Explanation(f"You chose no votes for {listed(others)}.", 0, others)
+        reach = (
+            f"{id} reaches {listed(ids)}, whose logs are behind its own."
+            for id, ids in winners.items()
+        )
+        return Explanation(f"{' '.join(reach)} No other server reaches {majority - 1} such voters.")
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(304, "Tap a candidate, and then Vote on each server that would vote for it.")
+        for id, corner in zip(self.servers, CORNERS, strict=True):
+            card, votes = Rect(*corner, 108, 84), self.votes[id]
+            tone = "leader" if self.stage[id].is_majority(votes) else "follower"
+            title = f"{id}: {len(votes)} votes" if len(votes) > 1 else id
+            scene.add_box(card, title, name=id, tone=tone, align="top")
+            self.draw_log(scene, id, Rect(card.x + 5, card.y + 24, 98, 20))
+        for one, other in combinations(self.servers, 2):
+            if [one, other] in self.cuts:
+                scene.connect(one, other, "cut", alt=f"The link {one}–{other} is cut")
+            else:
+                scene.connect(one, other, "line", tone="idle")
+        for move in self.moves_made:
+            scene.connect(move.target, move.actor, alt=move.text)
+        for move in self.moves.values():
+            at = scene.places[move.target].take_footer(32)
+            scene.add_button(at, f"Vote for {move.actor}", move=move.text, owner=move.actor)
+        return scene
 
     def show(self) -> dict[str, str]:
         return {id: f"{len(votes)} of {len(self.votes)}" for id, votes in self.votes.items()}

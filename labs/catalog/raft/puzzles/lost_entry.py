@@ -10,7 +10,7 @@ from labs.catalog.raft.messages import AppendEntries, AppendEntriesReply
 from labs.catalog.raft.puzzles.elections import CANDIDATES, START, TERMS, ElectionPuzzle, Server
 from labs.engine.definition import Lab
 from labs.engine.measures import listed
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Verdict, pick, shuffle
+from labs.engine.puzzles import Brief, Case, Explanation, Impossible, Move, Verdict, pick, shuffle
 from labs.engine.rng import Rng
 
 INDEX, TERM, COMMITTED_LOG = 3, 3, "113"
@@ -24,6 +24,8 @@ class LostEntry(ElectionPuzzle):
     name = "lost-entry"
     title = "Overwrite a committed entry"
     missing_rule = "log_check"
+    fault = "ignores logs"
+    overwrite = ""  # how the entry was lost
 
     @classmethod
     def draw(cls, lab: Lab, rng: Rng) -> Case:
@@ -53,7 +55,7 @@ class LostEntry(ElectionPuzzle):
                 "A new leader at once appends an entry of its own term to its log.",
                 *START,
             ),
-            [self.tabulate_logs("ignores logs")],
+            [self.tabulate_logs()],
         )
 
     def list_moves(self) -> Iterator[Move]:
@@ -68,8 +70,13 @@ class LostEntry(ElectionPuzzle):
         while stage.relay(id, victim, AppendEntries):
             stage.relay(victim, id, AppendEntriesReply)
         if id not in self.list_leaders():
-            return (
-                f"{victim} is in term {self.get_term(victim)}, so it refuses and {id} steps down."
+            refusal = f"{victim} is in term {self.get_term(victim)}, so it refuses"
+            return self.note_setback(victim, f"{refusal} and {id} steps down.")
+        if self.judge().is_solved and not self.overwrite:
+            careless = [one for one in self.voters[id] if self.servers[one].log == COMMITTED_LOG]
+            self.overwrite = (
+                f"{self.describe_election(id)} {listed(careless)} had the entry, and would have "
+                "refused after comparing logs."
             )
         terms = ", ".join(str(entry.term) for entry in stage[victim].disk.log)
         return f"{victim} takes the leader's log, whose entries have the terms {terms}."
@@ -79,6 +86,18 @@ class LostEntry(ElectionPuzzle):
         if term == TERM:
             return Verdict(False, f"{self.victim} still has the committed entry.")
         return Verdict(True, f"An entry of term {term} has replaced the committed one.")
+
+    def explain_answer(self) -> Explanation:
+        if self.overwrite:
+            return Explanation(self.overwrite)
+        for id in self.list_leaders():
+            story = self.describe_election(id)
+            if self.stage[id].term_at(INDEX) == TERM:
+                text = f"{story} But it has the committed entry itself, so it never replaces it."
+                return Explanation(text, self.find_step(f"{id} times out"), [id])
+            return Explanation(f"{story} Its log never reached {self.victim}.", 0, [self.victim])
+        miss = self.explain_setback()
+        return miss._replace(text=f"{miss.text} Nobody leads in the end.".strip())
 
     def propose(self) -> list[list[str]]:
         plans = []

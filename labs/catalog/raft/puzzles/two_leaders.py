@@ -10,7 +10,7 @@ from labs.catalog.raft.puzzles import elections
 from labs.catalog.raft.puzzles.elections import CANDIDATES, START, TERMS, ElectionPuzzle, Server
 from labs.engine.definition import Lab
 from labs.engine.measures import listed
-from labs.engine.puzzles import Brief, Case, Move, Verdict, pick, shuffle
+from labs.engine.puzzles import Brief, Case, Explanation, Move, Verdict, pick, shuffle
 from labs.engine.rng import Rng
 
 
@@ -18,6 +18,7 @@ class TwoLeaders(ElectionPuzzle):
     name = "two-leaders"
     title = "Elect two leaders in one term"
     missing_rule = "sync_before_vote"
+    fault = "does not save"
 
     @classmethod
     def draw(cls, lab: Lab, rng: Rng) -> Case:
@@ -33,7 +34,7 @@ class TwoLeaders(ElectionPuzzle):
         faulty = listed([id for id, server in self.servers.items() if server.is_faulty])
         fault = f"{faulty} keep any new term or vote only in memory. The others save them."
         goal = "End with two servers that both lead the same term."
-        return Brief(goal, (fault, *START), [self.tabulate_logs("does not save")])
+        return Brief(goal, (fault, *START), [self.tabulate_logs()])
 
     def list_moves(self) -> Iterator[Move]:
         for id in self.servers:
@@ -55,6 +56,19 @@ class TwoLeaders(ElectionPuzzle):
         if len(leaders) > 1:
             return Verdict(False, f"{listed(leaders)} lead different terms, which Raft allows.")
         return Verdict(False, f"Only {leaders[0]} leads." if leaders else "Nobody leads.")
+
+    def explain_answer(self) -> Explanation:
+        leaders = self.list_leaders()
+        story = " ".join(map(self.describe_election, leaders))
+        if self.judge().is_solved:
+            first, second = ({id, *self.voters[id]} for id in leaders[:2])
+            shared = listed(sorted(first & second))
+            return Explanation(f"{story} A restart let {shared} forget one vote and cast another.")
+        if len(leaders) > 1:
+            step = max(self.find_step(f"{id} times out") for id in leaders)
+            return Explanation(story, step, leaders)
+        miss = self.explain_setback()
+        return miss._replace(text=f"{story} {miss.text or 'No election is under way.'}".strip())
 
     def propose(self) -> list[list[str]]:
         plans = []

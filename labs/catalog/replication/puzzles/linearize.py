@@ -12,8 +12,19 @@ from msgspec.structs import replace
 from labs.engine.definition import Lab
 from labs.engine.diagrams import Timeline
 from labs.engine.histories import Operation, check_history
-from labs.engine.measures import Table
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Verdict, pick, shuffle
+from labs.engine.measures import Table, listed
+from labs.engine.puzzles import (
+    Brief,
+    Case,
+    Explanation,
+    Impossible,
+    Move,
+    Puzzle,
+    Verdict,
+    pick,
+    shuffle,
+)
+from labs.engine.puzzles.scene import WIDTH, Rect, Scene
 from labs.engine.rng import Rng
 
 PEOPLE = ("Ana", "Ben", "Cleo", "Dev", "Eva", "Finn")
@@ -37,6 +48,14 @@ def precedes(first: Operation, second: Operation) -> bool:
 
 def describe(operation: Operation) -> str:
     return f"{operation.process} {operation.f}s {operation.value}"
+
+
+def find_last_write(order: Sequence[Operation]) -> Operation | None:
+    return next((one for one in reversed(order) if one.f == "write"), None)
+
+
+def locate(time_s: float) -> float:
+    return 114 + 21.4 * time_s
 
 
 class Linearize(Puzzle):
@@ -93,8 +112,11 @@ class Linearize(Puzzle):
         if operation in self.order:
             raise Impossible("An operation takes effect only once.")
         self.order.append(operation)
-        written = [one.value for one in self.order if one.f == "write"]
-        return f"The register holds {written[-1] if written else 'nothing'}."
+        write = find_last_write(self.order)
+        text = f"The register holds {write.value if write else 'nothing'}."
+        if late := next((other for other in self.order if precedes(operation, other)), None):
+            return f"{text} But {operation.process} returned before {late.process} began."
+        return text
 
     @cached_property
     def is_whole(self) -> bool:
@@ -117,6 +139,61 @@ class Linearize(Puzzle):
         if self.is_whole:
             return Verdict(False, "These five fit, but there is also an order for all six.")
         return Verdict(True, f"The history is linearizable once “{describe(omitted[0])}” is gone.")
+
+    def explain_answer(self) -> Explanation:
+        order, reasons = self.order, []
+        for step, one in enumerate(order, 1):
+            if late := next((other for other in order[:step] if precedes(one, other)), None):
+                text = (
+                    f"{one.process} returned at {one.completed} s, and {late.process} began at "
+                    f"{late.invoked} s. They do not overlap, so step {step} comes too late."
+                )
+                return Explanation(text, step, [describe(one), describe(late)])
+        for step, one in enumerate(order, 1):
+            if one.f == "read":
+                write = find_last_write(order[:step])
+                source = f"{write.process}'s write of {write.value}" if write else "no write"
+                reasons.append(f"{one.process}'s read of {one.value} follows {source}.")
+                if not write or write.value != one.value:
+                    return Explanation(reasons[-1], step, [describe(one)])
+        if omitted := [describe(one) for one in self.history if one not in order]:
+            reasons.append(f"The order leaves out {listed([f'“{text}”' for text in omitted])}.")
+        return Explanation(" ".join(reasons), 0, omitted)
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(288, "Tap the operations in the order in which they take effect.")
+        for row, one in enumerate(self.history):
+            y, text = 40 * row, describe(one)
+            alt = f"{text}, from {one.invoked} s to {one.completed} s"
+            scene.add_box(Rect(0, y, WIDTH, 38), name=text, alt=alt)
+            scene.add_button(Rect(2, y + 2, 98, 34), text, move=text)
+        for second in range(2 * len(self.history)):
+            scene.add_line((locate(second), 0), (locate(second), 242), tone="faint")
+            scene.add_label(Rect.around((locate(second), 250), 20, 14), str(second))
+        scene.add_label(Rect(40, 243, 60, 14), "seconds")
+        for row, one in enumerate(self.history):
+            ends = ((locate(second or 0), 40 * row + 19) for second in (one.invoked, one.completed))
+            scene.add_line(*ends, kind="band", tone=str(one.value))
+        self.draw_instants(scene)
+        write = find_last_write(self.order)
+        text = f"The register holds {write.value if write else 'nothing'}"
+        scene.add_box(Rect(90, 262, 180, 26), text, tone=str(write.value) if write else "idle")
+        return scene
+
+    def draw_instants(self, scene: Scene) -> None:
+        """Each operation takes effect as early as the order allows, which may be past its bar."""
+        instant_s, points = 0.0, []
+        for one in self.order:
+            instant_s = max(instant_s, one.invoked) + 0.15
+            points.append((locate(instant_s), 40 * self.history.index(one) + 19))
+        if len(points) > 1:
+            scene.add_line(*points)
+        for step, (one, point) in enumerate(zip(self.order, points, strict=True), 1):
+            write = find_last_write(self.order[:step])
+            is_late = any(precedes(one, other) for other in self.order[:step])
+            fits = write and write.value == one.value and not is_late
+            mark, tone, words = ("✓", "good", "fits") if fits else ("✗", "bad", "does not fit")
+            scene.add_box(Rect.around(point, 18, 18), mark, tone=tone, alt=f"Step {step} {words}")
 
     def propose(self) -> Iterator[list[str]]:
         """Nothing if it would be enough to sort the operations by either of their ends."""

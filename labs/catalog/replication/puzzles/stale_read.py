@@ -2,14 +2,28 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
 from itertools import product
+from typing import NamedTuple
 
 from labs.catalog.replication.config import NO_LEADER
 from labs.catalog.replication.messages import Get, Has, Put, Reply, Request
 from labs.engine.definition import Lab
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick
+from labs.engine.measures import listed
+from labs.engine.puzzles import (
+    Brief,
+    Case,
+    Explanation,
+    Impossible,
+    Move,
+    Puzzle,
+    Stage,
+    Verdict,
+    pick,
+)
+from labs.engine.puzzles.scene import WIDTH, Rect, Scene
 from labs.engine.rng import Rng
 
 KEY, READERS = "title", ("Ben", "Eva")
@@ -23,6 +37,19 @@ GOALS = (
     (CONFIRMED, BEN_NEW, EVA_OLD),
     (CONFIRMED, BEN_OLD, EVA_NEW),
 )
+FAULT = "A fault"
+LABELS = {"Ana": "Write", FAULT: "Wipe"}
+TONES = {"old": "2", "new": "1"}
+
+
+class Contact(NamedTuple):
+    replica: str
+    value: str
+    step: int
+
+
+def find_person(event: str) -> str:
+    return "Ana" if event == CONFIRMED else event.split()[0]
 
 
 class StaleRead(Puzzle):
@@ -44,6 +71,7 @@ class StaleRead(Puzzle):
         self.replicas = self.stage.servers[:n]
         people = ("Ana", *READERS)[: len(self.case["goal"])]
         self.coordinators = dict(zip(people, self.stage.servers[n:], strict=False))
+        self.contacts: dict[str, list[Contact]] = {who: [] for who in people}
         self.results: dict[str, str] = {}  # in the order of completion
         self.began_after: dict[str, int] = {}  # so many results
         for who, id in self.coordinators.items():
@@ -66,7 +94,7 @@ class StaleRead(Puzzle):
             verb = "asks" if who in READERS else "writes to"
             yield Move(who, f"{verb} {id}", partial(self.contact, who, id), id)
         for id in self.replicas:
-            yield Move("A fault", f"wipes {id}", partial(self.wipe, id), id)
+            yield Move(FAULT, f"wipes {id}", partial(self.wipe, id), id)
 
     def contact(self, who: str, id: str) -> str:
         stage, coordinator = self.stage, self.coordinators[who]
@@ -76,6 +104,7 @@ class StaleRead(Puzzle):
             raise Impossible(f"{id} has already answered {who}.")
         self.began_after.setdefault(who, len(self.results))
         stage.relay(id, coordinator, Has)
+        self.contacts[who].append(Contact(id, self.get_value(id), self.step_number))
         said = f"{id} {'has' if who in READERS else 'stores'} the {self.get_value(id)} value."
         if (reply := stage.take(coordinator, who, Reply)) is None:
             return said
@@ -102,6 +131,89 @@ class StaleRead(Puzzle):
         )
         return Verdict(results == self.case["goal"], f"{story}.{''.join(waiting)}")
 
+    def explain_answer(self) -> Explanation:
+        miss = self.find_miss()
+        return miss._replace(text=f"{miss.text} {self.compare_quorums()}")
+
+    def find_miss(self) -> Explanation:
+        """Explains the first part of the goal that did not happen, or else the stale read."""
+        finished, stale = list(self.results), ""
+        for position, event in enumerate(self.case["goal"]):
+            who = find_person(event)
+            contacts, quorum = self.contacts[who], self.get_quorum(who)
+            if position == len(finished):
+                text = f"{who} has reached {len(contacts)} of the {quorum} needed for a quorum."
+                return Explanation(text, 0, [who])
+            if (other := finished[position]) != who:
+                step = self.contacts[other][self.get_quorum(other) - 1].step
+                text = f"{other} finished in step {step}, but {who} had to finish first."
+                return Explanation(text, step, [other])
+            if who in READERS and self.began_after[who] < position:
+                text = f"{who} began in step {contacts[0].step}, while {finished[position - 1]}"
+                return Explanation(f"{text} was still waiting.", contacts[0].step, [who])
+            if self.results[who] != event:
+                return self.explain_read(who)
+            if event in (BEN_OLD, EVA_OLD):
+                stale = who
+        return self.explain_read(stale)
+
+    def explain_read(self, who: str) -> Explanation:
+        contacts = self.contacts[who]
+        for id, value, step in contacts:
+            if value == "new":
+                text = f"In step {step}, {id} gave {who} the new value, and the newest answer wins."
+                return Explanation(text, step, [who, id])
+        writes = {contact.replica: contact.step for contact in self.contacts["Ana"]}
+        causes = defaultdict(list)
+        for id, _, step in contacts:
+            causes["lost" if writes.get(id, step) < step else "not received"].append(id)
+        text = ", and ".join(f"{listed(ids)} had {what} the write" for what, ids in causes.items())
+        return Explanation(f"When {who} asked, {text}.", contacts[-1].step, [who])
+
+    def compare_quorums(self) -> str:
+        n, r, w = (self.case[size] for size in "nrw")
+        if w + r <= n:
+            return f"Here W + R ≤ N ({w} + {r} ≤ {n}), so a read can miss even a confirmed write."
+        return (
+            f"Here W + R > N ({w} + {r} > {n}), so every read quorum shares a replica with the "
+            "write's quorum, once that is complete."
+        )
+
+    def get_quorum(self, who: str) -> int:
+        return int(self.case["r" if who in READERS else "w"])
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(262, "Tap a person or the fault, and then a replica.")
+        people = Rect(0, 0, WIDTH, 62).split(len(self.contacts), 8)
+        cards = Rect(0, 122, WIDTH, 84).split(len(self.replicas), 8)
+        replicas = dict(zip(self.replicas, cards, strict=True))
+        for who, card in zip(self.contacts, people, strict=True):
+            self.draw_person(scene, who, card)
+            for id, value, _ in self.contacts[who]:
+                x = replicas[id].centre[0] + (card.centre[0] - WIDTH / 2) / 8
+                ends = [(card.centre[0], card.height), (x, replicas[id].y)]
+                ends = ends[::-1] if who in READERS else ends
+                scene.add_line(*ends, kind="arrow", tone=TONES[value], alt=f"{id}: {value}")
+        scene.add_box(Rect(100, 218, 160, 44), FAULT, "wipes a disk", name=FAULT)
+        for id, card in replicas.items():
+            value = self.get_value(id)
+            note = value + ", wiped" * bool(
+                value == "old" and self.find_step(f"{FAULT} wipes {id}")
+            )
+            scene.add_box(card, id, note, name=id, tone=TONES[value], align="top")
+        for move in self.moves.values():
+            at, label = replicas[move.target].take_footer(), LABELS.get(move.actor, "Ask")
+            scene.add_button(at, label, move=move.text, owner=move.actor)
+        return scene
+
+    def draw_person(self, scene: Scene, who: str, card: Rect) -> None:
+        size, state, tone = ("R", "reads", "") if who in READERS else ("W", "writes", "")
+        if result := self.results.get(who):
+            state = f"got {result.split()[-2]} value" if who in READERS else "confirmed"
+            tone = "good" if result in self.case["goal"] else "bad"
+        count = f"{len(self.contacts[who])} of {size} = {self.get_quorum(who)}"
+        scene.add_box(card, who, state, count, name=who, tone=tone)
+
     def show(self) -> dict[str, str]:
         people = {who: "done" * (who in self.results) for who in self.coordinators}
         return people | {id: self.get_value(id) for id in self.replicas}
@@ -112,7 +224,7 @@ class StaleRead(Puzzle):
         for event in self.case["goal"]:
             needed = max(written, self.case["w"] if event == CONFIRMED else 1)
             plan += [f"Ana writes to {id}" for id in self.replicas[written:needed]]
-            written, who = needed, event.split()[0]
+            written, who = needed, find_person(event)
             if event in (BEN_OLD, EVA_OLD):
                 plan += [f"A fault wipes {id}" for id in self.replicas[-r:written]]
                 plan += [f"{who} asks {id}" for id in self.replicas[-r:]]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Iterator
 from functools import partial
@@ -10,13 +11,20 @@ from labs.engine import diagrams
 from labs.engine.definition import Lab
 from labs.engine.measures import Table, listed
 from labs.engine.placement import Ring
-from labs.engine.puzzles import Brief, Case, Move, Puzzle, Verdict, shuffle
+from labs.engine.puzzles import Brief, Case, Explanation, Move, Puzzle, Verdict, shuffle
+from labs.engine.puzzles.scene import WIDTH, Rect, Scene
 from labs.engine.rng import Rng
 
 SHARDS, NEW = ("s1", "s2", "s3"), "s3"
 KEY, SPARE = "k", "+"
 KEYS, SPARES, SIZE = 12, 6, 100
 SHARE = KEYS // len(SHARDS)
+RADIUS = 101
+
+
+def locate(place: int, radius: float) -> tuple[float, float]:
+    angle = math.tau * place / SIZE
+    return WIDTH / 2 + radius * math.sin(angle), 152 - radius * math.cos(angle)
 
 
 class EvenRing(Puzzle):
@@ -70,6 +78,52 @@ class EvenRing(Puzzle):
         counts = Counter(self.list_owners())
         shares = listed([f"{shard} owns {counts[shard]}" for shard in SHARDS])
         return Verdict(max(counts.values()) == SHARE, f"Of the {KEYS} keys, {shares}.")
+
+    def explain_answer(self) -> Explanation:
+        """Credits each key to the new point that owns it in the end."""
+        old = Ring([point for point in self.points if point[1] != NEW])
+        by_place = Ring([(place, str(place)) for place, _ in self.points])
+        taken, counts = Counter(map(by_place.owner_at, self.keys)), Counter(self.list_owners())
+        left = Counter(map(old.owner_at, self.keys))
+        lines, missed = [f"At first, s1 had {left['s1']} keys and s2 had {left['s2']}."], 0
+        for step, place in enumerate((place for place, shard in self.points if shard == NEW), 1):
+            donor = old.owner_at(place)
+            lines.append(f"The point at {place} takes {taken[str(place)]} from {donor}.")
+            left[donor] -= taken[str(place)]
+            if left[donor] < SHARE and not missed:
+                missed = step
+        return Explanation(" ".join(lines), missed, [s for s in SHARDS if counts[s] != SHARE])
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(304, f"Tap a + to give {NEW} a point there.")
+        points, owners = sorted(self.points), self.list_owners()
+        for (start, _), (end, shard) in zip([points[-1], *points], points, strict=False):
+            arc = (locate(start + n, RADIUS) for n in range((end - start) % SIZE + 1))
+            scene.add_line(*arc, kind="band", tone=shard[1])
+        for place in sorted({*self.keys, *self.spares, *dict(points)}):
+            self.draw_mark(scene, place)
+        for row, shard in enumerate(SHARDS):
+            text = f"{shard} owns {owners.count(shard)}"
+            scene.add_box(Rect(136, 94 + 28 * row, 88, 24), text, name=shard, tone=shard[1])
+        scene.add_label(Rect(116, 180, 128, 30), "A key goes to the", "next point clockwise.")
+        return scene
+
+    def draw_mark(self, scene: Scene, place: int) -> None:
+        shard = Ring(self.points).owner_at(place)
+        if place in self.keys:
+            key, at = f"k{self.keys.index(place) + 1}", Rect.around(locate(place, RADIUS), 23, 17)
+            scene.add_box(at, "", key, tone=shard[1], alt=f"{key} at {place}, owned by {shard}")
+            return
+        at, shard = (
+            Rect.around(locate(place, RADIUS + 34), 34, 34),
+            dict(self.points).get(place, ""),
+        )
+        scene.add_line(locate(place, RADIUS - 9), at.centre)
+        if place in self.spares:
+            scene.add_button(at, shard or "+", str(place), move=f"{NEW} joins at {place}")
+        else:
+            at = Rect.around(at.centre, 23, 21)
+            scene.add_box(at, shard, tone=shard[1], alt=f"A point of {shard} at {place}")
 
     def show(self) -> dict[str, str]:
         return {shard: f"owns {self.list_owners().count(shard)}" for shard in SHARDS}

@@ -12,7 +12,19 @@ from labs.catalog.sharding.state import WORKER
 from labs.engine.definition import Lab
 from labs.engine.diagrams import Tiles
 from labs.engine.measures import Table
-from labs.engine.puzzles import Brief, Case, Impossible, Move, Puzzle, Stage, Verdict, pick, shuffle
+from labs.engine.puzzles import (
+    Brief,
+    Case,
+    Explanation,
+    Impossible,
+    Move,
+    Puzzle,
+    Stage,
+    Verdict,
+    pick,
+    shuffle,
+)
+from labs.engine.puzzles.scene import Rect, Scene
 from labs.engine.rng import Rng
 
 ROUTER, CLIENT, KEYS = "r1", "c1", len(PAYERS)
@@ -45,6 +57,7 @@ class LostPayment(Puzzle):
         self.accounts = dict(zip(GOAL, list_accounts(KEYS), strict=False))
         self.gaps: dict[str, int] = {}  # how many steps came before each payment
         self.answers: dict[str, Answer] = {}
+        self.snapshot = "not taken"
 
     def pose(self) -> Brief:
         rows = tuple((str(number), step) for number, step in enumerate(self.left, 1))
@@ -91,7 +104,8 @@ class LostPayment(Puzzle):
             self.stage.act(ROUTER, "on_timer", timer)
         self.finish_work()
         if step == SNAPSHOT:
-            return f"The snapshot has {self.describe('s1')}."
+            self.snapshot = self.describe("s1")
+            return f"The snapshot has {self.snapshot}."
         return f"{'s1 deletes its rows, and ' * (step == SWITCH)}s2 has {self.describe('s2')}."
 
     def pay(self, payer: str) -> str:
@@ -150,6 +164,70 @@ class LostPayment(Puzzle):
                 trial.moves[step].make()
             gaps[trial.find_fate("Ana")].append(gap)
         return gaps
+
+    def explain_answer(self) -> Explanation:
+        if self.left:
+            return Explanation(f"The runbook's next step is “{self.left[0]}”.")
+        gaps = self.sort_gaps()
+        best = {"Ana": gaps["lost"][0], "Ben": gaps["kept"][-1]}
+        wrong = [payer for payer in GOAL if self.find_fate(payer) != GOAL[payer]]
+        wrong = wrong or [payer for payer in GOAL if self.gaps[payer] != best[payer]]
+        step = self.find_step(f"{wrong[0]} pays") if wrong else 0
+        return Explanation(" ".join(map(self.explain_payment, wrong or GOAL)), step, wrong)
+
+    def explain_payment(self, payer: str) -> str:
+        if not (step := self.find_step(f"{payer} pays")):
+            return f"{payer} never paid."
+        fate, paid = self.find_fate(payer), f"{payer} paid in step {step}"
+        if fate == "refused":
+            return f"{paid}, while the router was paused."
+        later = [move.text for move in self.moves_made[step:]]
+        if REPLAY not in later:
+            return f"{paid}, and s1 sent no changes after that."
+        text = f"{paid}, and step {step + later.index(REPLAY) + 1} carried the payment to s2."
+        if fate == "lost":
+            return f"{text} The older snapshot overwrote it in step {self.find_step(LOAD)}."
+        return text
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(280, "Tap the runbook's steps from the top, and pay in between.")
+        scene.add_label(Rect(0, 0, 160, 16), "Runbook")
+        for row, step in enumerate(self.case["runbook"]):
+            scene.add_button(Rect(0, 18 + 38 * row, 160, 34), step, move=step)
+        self.draw_cluster(scene)
+        self.draw_transfer(scene)
+        return scene
+
+    def draw_cluster(self, scene: Scene) -> None:
+        router = self.stage[ROUTER]
+        state, tone = ("paused", "busy") if router.memory.is_paused else ("accepts writes", "")
+        scene.add_box(Rect(212, 102, 108, 38), "Router", state, name="Router", tone=tone)
+        for payer, card in zip(GOAL, Rect(172, 0, 188, 82).split(2), strict=True):
+            fate = self.find_fate(payer)
+            tone = {"not made": "", "confirmed": "busy", GOAL[payer]: "good"}.get(fate, "bad")
+            note = fate if payer in self.answers else "has not paid"
+            scene.add_box(card, payer, note, name=payer, tone=tone, align="top")
+            scene.add_button(card.take_footer(), "Pay", move=f"{payer} pays")
+        for shard, card in zip(("s1", "s2"), Rect(172, 164, 188, 56).split(2, 28), strict=True):
+            scene.add_box(card, shard, *self.describe(shard).split(", "), name=shard, tone="1")
+        scene.connect("Router", router.disk.owner, alt=f"The router uses {router.disk.owner}")
+
+    def draw_transfer(self, scene: Scene) -> None:
+        unsent = [
+            payer
+            for payer in GOAL
+            if self.find_fate(payer) != "refused"
+            and self.find_step(f"{payer} pays") > self.find_step(REPLAY)
+        ]
+        notes = (
+            f"Snapshot: {self.snapshot}",
+            f"Unsent changes: {', '.join(unsent) or 'none'}",
+            f"s2 keeps the {'newer version' if self.case['newer_wins'] else 'last arrival'}",
+        )
+        scene.add_box(Rect(172, 226, 188, 54), "", *notes, tone="idle", align="left")
+        for move in self.moves_made[-1:]:
+            if move.target:
+                scene.connect(move.actor, move.target)
 
     def show(self) -> dict[str, str]:
         router = self.stage[ROUTER]

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache, partial
+from textwrap import wrap
 
 from labs.catalog.transactions import messages as m
 from labs.catalog.transactions.shard import OWNERS
 from labs.catalog.transactions.stories import TWO_SHARDS
 from labs.engine.definition import Lab
-from labs.engine.puzzles import Brief, Case, Move, Puzzle, Stage, Verdict, shuffle
+from labs.engine.puzzles import Brief, Case, Explanation, Move, Puzzle, Stage, Verdict, shuffle
+from labs.engine.puzzles.scene import WIDTH, Rect, Scene
 from labs.engine.rng import Rng
 
 COORDINATOR, SHARDS = "coordinator", tuple(OWNERS)
@@ -28,7 +30,13 @@ FAULTS = (
     *((after, victim, REBOOTS) for after in (1, 2, 3) for victim in (0, 1, 2)),
     *((after, victim, TIMES_OUT) for after, victim in ((1, 0), (1, 2), (2, 1), (3, 1))),
 )
+OUTCOMES = ("both abort", "only one books", "both book")
+TONES = dict(zip(NODES, "412", strict=True))
 Schedule = tuple[tuple[str, str], ...]
+
+
+def name_node(id: str) -> str:
+    return f"the {id}" if id == COORDINATOR else id
 
 
 def write_schedule(fault: int, first: int) -> Schedule:
@@ -113,9 +121,51 @@ class AtomicCommit(Puzzle):
                 return Verdict(False, f"In schedule {number}, only {bookers[0]} books the payment.")
         return Verdict(True, "The shards agree in all three schedules.")
 
+    def list_failures(self, rules: frozenset[tuple[str, str]]) -> list[int]:
+        numbered = enumerate(self.schedules, 1)
+        return [n for n, schedule in numbered if len(find_bookers(self.lab, schedule, rules)) == 1]
+
+    def explain_answer(self) -> Explanation:
+        if failures := self.list_failures(self.rules):
+            text = " ".join(map(self.explain_failure, failures))
+            return Explanation(text, 0, [f"Schedule {number}" for number in failures])
+        needs = (
+            f"Schedule {number} fails unless {name_node(id)} {CHANGES[rule][0]}."
+            for id, rule in sorted(self.rules)
+            for number in self.list_failures(self.rules - {(id, rule)})
+        )
+        return Explanation(" ".join(sorted(needs)))
+
+    def explain_failure(self, number: int) -> str:
+        victim, event = self.schedules[number - 1][-1]
+        if victim == COORDINATOR:
+            cause = "forgets a commit that one shard has heard, and tells the other “aborted”"
+        elif event == REBOOTS and (victim, "sync_vote") not in self.rules:
+            cause = "forgets the change for which it has voted yes"
+        else:
+            cause = "aborts alone, although it has voted yes"
+        return f"In schedule {number}, {name_node(victim)} {event} and {cause}."
+
+    def draw_scene(self) -> Scene:
+        scene = Scene(306, "Tap a change to switch it on or off.")
+        for id, card in zip(NODES, Rect(0, 0, WIDTH, 136).split(3), strict=True):
+            scene.add_box(card, id, name=id, tone=TONES[id], align="top")
+            for row, move in enumerate(move for move in self.moves.values() if move.actor == id):
+                at = Rect(card.x + 4, 24 + 37 * row, card.width - 8, 34)
+                scene.add_button(at, *wrap(move.action, 14), move=move.text)
+        for row, (name, outcome) in enumerate(self.show().items()):
+            y, tone = 142 + 56 * row, "bad" if outcome == OUTCOMES[1] else "good"
+            if not self.rules:  # finding the harmful schedules is part of the task
+                outcome = tone = ""
+            lines = name, *wrap(outcome, 10)
+            scene.add_box(Rect(0, y, WIDTH, 52), *lines, name=name, tone=tone, align="left")
+            cells = Rect(80, y + 3, 277, 46).split(4, 2)
+            for (id, event), at in zip(self.schedules[row], cells, strict=False):
+                scene.add_box(at, "", id, *wrap(event, 9), tone=TONES[id])
+        return scene
+
     def show(self) -> dict[str, str]:
-        outcomes = ("both abort", "only one books", "both book")
         return {
-            f"Schedule {number}": outcomes[len(find_bookers(self.lab, schedule, self.rules))]
+            f"Schedule {number}": OUTCOMES[len(find_bookers(self.lab, schedule, self.rules))]
             for number, schedule in enumerate(self.schedules, 1)
         }
