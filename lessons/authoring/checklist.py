@@ -222,6 +222,7 @@ def find_warnings(text: Text, source: str) -> Iterator[Problem]:
                 what=what,
                 expected="a lesson that readers can open.",
                 example="(lesson:8.3)",
+                advice=f"{what} Link to another one.",
             )
     for quiz in text.quizzes:
         yield from check_pool_points(quiz)
@@ -247,6 +248,7 @@ def find_warnings(text: Text, source: str) -> Iterator[Problem]:
                 expected="none, unless you need it.",
                 example="the word typed again",
                 remedy="invisible",
+                advice=what,
             )
 
 
@@ -279,6 +281,8 @@ def check_labs_on_other_pages(text: Text) -> Iterator[Problem]:
                     what=f"This {kind} drives a lab on another page, so readers see it on both.",
                     expected="a lab, its guides and its links on one page.",
                     example=blocks.KINDS["lab"],
+                    advice=f"This {kind} drives a figure on another page, so readers see the "
+                    "figure on both. Move them to one page.",
                 )
 
 
@@ -293,6 +297,8 @@ def check_outdated_guides(text: Text) -> Iterator[Problem]:
                     "see it without this guide.",
                     expected="steps that use the figure's present controls and numbers.",
                     example=blocks.KINDS["guide"],
+                    advice="The figure has been redrawn, so readers see it without this guide. "
+                    "Choose what its steps wait for again, or record a new guide.",
                 )
 
 
@@ -349,6 +355,8 @@ def check_drawing_titles(text: Text) -> Iterator[Problem]:
                 what=what,
                 expected="a <title> in its file that describes the whole drawing.",
                 example="<title>Two majorities of five share a server</title>",
+                advice="This drawing has no description for readers who cannot see it, "
+                "so describe it in the caption.",
             )
 
 

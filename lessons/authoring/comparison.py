@@ -6,12 +6,13 @@ from difflib import SequenceMatcher
 from itertools import zip_longest
 from typing import Any
 
-from lessons.authoring.page_editor import nodes
+from lessons.authoring.page_editor import nodes, pieces
 from lessons.content import line_ends
 from lessons.content.blocks import Block, LabBlock, PictureBlock, QuizBlock
 from lessons.content.sections import html_of, plain
 from lessons.content.text import Prose, parse
 from lessons.course import embeds
+from lessons.questions import rendering
 
 NOUNS = {
     "lab": "figure",
@@ -134,9 +135,12 @@ def divide(source: str) -> Pages:
         units = pages[WHOLE if kind == "footnote" else page_id][1]
         if isinstance(part, QuizBlock):
             units += split_quiz(part, text)
+            continue
+        if node:
+            words = collect_words(node, lesson["formulas"])
         else:
-            words = collect_words(node) if node else describe_part(part) if part else text
-            units.append(Unit(NOUNS.get(kind, kind), text, words))
+            words = describe_part(part) if part else plain(pieces.render_prose(text)) or text
+        units.append(Unit(NOUNS.get(kind, kind), text, words))
     return pages
 
 
@@ -161,8 +165,9 @@ def describe_part(part: Block) -> str:
     return f"{part.alt} {words}" if isinstance(part, PictureBlock) else words
 
 
-def collect_words(node: dict[str, Any]) -> str:
+def collect_words(node: dict[str, Any], formulas: dict[str, str]) -> str:
     if "text" in node:
         return str(node["text"])
-    inside = "".join(map(collect_words, node["content"]))
-    return node["attrs"].get("source", "").strip("$") or f"{inside} "
+    if source := node["attrs"].get("source", ""):
+        return rendering.words(formulas[source]) if source in formulas else str(source)
+    return "".join(collect_words(child, formulas) for child in node["content"]) + " "

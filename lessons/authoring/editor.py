@@ -2,6 +2,7 @@
 text is kept as the author's draft, and no action replaces a draft that its form has not seen.
 """
 
+from contextlib import suppress
 from typing import Any
 
 from csp.decorators import csp_replace
@@ -10,6 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
+from labs.engine.errors import LabError
 from lessons.access import rights
 from lessons.authoring import audience, checklist, drafts, presence
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
@@ -20,10 +22,12 @@ from lessons.authoring.page_editor.views import describe_lesson
 from lessons.content import line_ends, merge
 from lessons.content.text import parse
 from lessons.content.text_limits import SOURCE_BYTES_MAX
-from lessons.item_bank import quiz_changes
+from lessons.item_bank import dealing, quiz_changes, variant_stock
+from lessons.item_bank.purposes import Purpose
 from lessons.media import store
-from lessons.models import Draft, FileFault, Lesson
+from lessons.models import Draft, FileFault, Lesson, LessonRevision
 from lessons.publishing import page_uses, revisions
+from lessons.questions import workers
 
 REVISIONS_SHOWN = 8
 
@@ -212,6 +216,7 @@ def publish_draft(
     except revisions.Stale:
         return render_conflict(admin, request, lesson, form)
     drafts.discard_published(lesson, request.user, data)
+    prepare_new_questions(revision)
     message = f"Revision {revision.n} is published."
     if (lesson.is_limited or lesson.published is None) and not lesson.stores_added_pages:
         message += f" {audience.EFFECTS[lesson.audience]}"
@@ -220,6 +225,18 @@ def publish_draft(
         request, message, [*results["pages"].paragraphs, *results["affected"], *twins]
     )
     return redirect("admin:lessons_lesson_change", lesson.pk)
+
+
+def prepare_new_questions(revision: LessonRevision) -> None:
+    """Waits for the first variants of new puzzles and predictions, so that no reader has to."""
+    if workers.current.get() is None:
+        return
+    uids = [question.uid for question in parse(revision.source).questions]
+    versions = variant_stock.select_simulated().filter(
+        question__uid__in=uids, created_at__gte=revision.created_at
+    )
+    with suppress(LabError):  # the first reader's page then asks again
+        workers.wait_for(lambda: dealing.deal_paper(dict.fromkeys(versions, ""), Purpose.PRACTICE))
 
 
 def render_conflict(

@@ -65,4 +65,5 @@ def check_missing_pictures(source: str) -> Iterator[Problem]:
                 expected="a picture that you drop on these words.",
                 example=media.EXAMPLE,
                 remedy="picture",
+                advice="A picture is missing here. Choose it, or drop it on these words.",
             )

@@ -155,6 +155,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
         warnings.append("Students see {{ … }} as it is typed, because there are no variables.")
     return {
         "form": describe_form(question),
+        "written": {name: getattr(question, name) for name in ("prompt", "options", "rows")},
         "text": block,
         "problems": problems + describe_problems(fault for fault in faults if not fault.is_pending),
         "warnings": warnings,
@@ -178,6 +179,7 @@ def describe_form(question: Written) -> dict[str, Any]:
         "about": form.about,
         "fields": [asdict(field) for field in form.fields],
         "rows": rows,
+        "catalogue": [asdict(entry) for entry in form.catalogue],
         "variant_fields": [
             asdict(field) for field in variable_table.list_settings(question.options)
         ],

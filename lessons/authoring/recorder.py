@@ -2,9 +2,11 @@
 browser (static/js/editor/recorder) until it is inserted into the lesson as ordinary blocks.
 """
 
+import re
 import secrets
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
+from itertools import islice
 from typing import Annotated, Any
 
 import msgspec
@@ -33,6 +35,8 @@ from lessons.questions.workers import NotReady, on_worker
 SEEDS_MAX = 60  # as a prediction question tries, since most runs may give no clear answer
 EVENTS_MAX = 120_000  # of all runs together, after which no other is begun
 SCRIPT_MAX = 20  # lines that a prediction question may have
+MAIN_SETTINGS = 3  # up to which rates and times are added
+PACE = re.compile(r"_(us|ms|s|rps|per_minute)$")
 HEAD = '---\nid: "{number}"\ntitle: Recording\n---\n# Recording\n\n'
 Info = Mapping[str, Any]
 Moment = Annotated[int, msgspec.Meta(ge=0, le=measures.MOMENT_US_MAX)]
@@ -86,15 +90,15 @@ def set_up_figure(request: HttpRequest, info: Info, figure: Info, place: str) ->
         parameters={name: value for name, value in values.items() if value != defaults[name]},
         view=view,
     )
-    problems = [
-        f"{problem.what} Expected: {problem.expected}" for problem in wrong_lab(block, info)
-    ]
-    offered = list_offered_values(figure)
+    problems = [problem.describe_for_form() for problem in wrong_lab(block, info)]
+    offered = list_offered_values(info, figure)
     settings = {
         name: describe_setting(info, name, values[name], offered.get(name), defaults[name])
         for name in defaults
     }
-    problems = problems or check_parameter_combination(info, figure, block)
+    problems = problems or check_parameter_combination(
+        info, figure, values_of(block.parameters, info)
+    )
     lists = {"controls": view.controls, "numbers": view.numbers}
     options = {kind: ", ".join(names) for kind, names in lists.items() if names is not None}
     return {
@@ -116,9 +120,9 @@ def set_up_figure(request: HttpRequest, info: Info, figure: Info, place: str) ->
     }
 
 
-def list_offered_values(figure: Info) -> dict[str, list[Any]]:
+def list_offered_values(info: Info, figure: Info) -> dict[str, list[Any]]:
     """Returns the settings that matter in a figure, with the values that its picture can show:
-    those that it declares, and the positions of its controls.
+    the positions of its controls, and those that it declares or else its rates and times.
     """
     offered = {name: list(values) for name, values in figure["adjustable"].items()}
     for control in figure["controls"]:
@@ -126,7 +130,37 @@ def list_offered_values(figure: Info) -> dict[str, list[Any]]:
             if len(option["parameters"]) == 1:  # several may make sense only together
                 [(name, value)] = option["parameters"].items()
                 offered.setdefault(name, []).append(value)
-    return offered
+    if figure["adjustable"]:
+        return offered
+    paces = (pace for pace in suggest_paces(info, figure) if pace[0] not in offered)
+    return offered | dict(islice(paces, max(0, MAIN_SETTINGS - len(offered))))
+
+
+def suggest_paces(info: Info, figure: Info) -> Iterator[tuple[str, list[Any]]]:
+    """Yields the rates and times that a figure sets, or the lab's if it sets nothing, each halved
+    and doubled. Unlike a count, they change how a picture moves but not what it must hold.
+    """
+    own = get_own_values(info, figure)
+    known = {parameter["name"]: parameter for parameter in info["parameters"]}
+    controlled = {
+        name
+        for control in figure["controls"]
+        for option in control["options"]
+        for name in (*option["args"], *option["parameters"])
+    }
+    for name in reversed(own) if own else known:
+        parameter = known[name]
+        if name in controlled or parameter["type"] not in ("int", "float") or not PACE.search(name):
+            continue
+        value = own.get(name, parameter["default"])
+        half = value // 2 if parameter["type"] == "int" else value / 2
+        values = [
+            one
+            for one in (half, value, 2 * value)
+            if one and not check_parameter_combination(info, figure, {name: one})
+        ]
+        if len(values) > 1:
+            yield name, values
 
 
 def describe_setting(
@@ -144,9 +178,9 @@ def describe_setting(
     return {**parameter, "value": value, "options": options}
 
 
-def check_parameter_combination(info: Info, figure: Info, block: LabBlock) -> list[str]:
+def check_parameter_combination(info: Info, figure: Info, changed: Info) -> list[str]:
     """Reports parameters that are each allowed, but not together."""
-    parameters = figure["parameters"] | values_of(block.parameters, info)
+    parameters = figure["parameters"] | changed
     try:
         runs.resolve(info["slug"], figure["scenario"], parameters)
     except LabError as error:
@@ -154,13 +188,15 @@ def check_parameter_combination(info: Info, figure: Info, block: LabBlock) -> li
     return []
 
 
+def get_own_values(info: Info, figure: Info) -> dict[str, Any]:
+    scenario = next(one for one in info["scenarios"] if one["name"] == figure["scenario"])
+    return {**scenario["parameters"], **figure["parameters"]}
+
+
 def format_default_values(info: Info, figure: Info) -> dict[str, str]:
     """Returns the figure's parameters as a lesson writes them."""
-    scenario = next(
-        scenario for scenario in info["scenarios"] if scenario["name"] == figure["scenario"]
-    )
     defaults = {parameter["name"]: parameter["default"] for parameter in info["parameters"]}
-    values = defaults | scenario["parameters"] | figure["parameters"]
+    values = defaults | get_own_values(info, figure)
     return {name: format_value(value) for name, value in values.items()}
 
 
@@ -171,7 +207,9 @@ def format_value(value: Any) -> str:
 def read_selection(query: QueryDict, figure: Info, kind: str) -> tuple[str, ...] | None:
     """Returns the chosen controls or numbers, or None if they are the figure's own."""
     names = tuple(query.getlist(kind))
-    is_own = "set-up" not in query or names == tuple(item["name"] for item in figure[kind])
+    is_own = not (names or "set-up" in query) or names == tuple(
+        item["name"] for item in figure[kind]
+    )
     return None if is_own else names
 
 
@@ -198,9 +236,7 @@ def check_recording(request: HttpRequest, number: str) -> JsonResponse:
     rights.require_writer(request)
     text = parse(HEAD.format(number=number) + request.POST.get("source", ""))
     problems = text.problems or references.check(text, embeds.find_lab_info, {})
-    return JsonResponse(
-        {"problems": [f"{problem.what} Expected: {problem.expected}" for problem in problems]}
-    )
+    return JsonResponse({"problems": [problem.describe_for_form() for problem in problems]})
 
 
 @require_POST

@@ -85,8 +85,8 @@ def describe_lab(info: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def describe_figure(figure: Mapping[str, Any]) -> dict[str, Any]:
-    """Includes the names of the controls and numbers that a guide can compare."""
-    names = {kind: [item["name"] for item in figure[kind]] for kind in ("controls", "numbers")}
+    """Includes the controls and numbers that a guide can compare."""
+    names = {kind: list_titles(figure[kind]) for kind in ("controls", "numbers")}
     return list_titles([figure])[0] | names
 
 

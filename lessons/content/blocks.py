@@ -101,6 +101,7 @@ class PictureBlock:
     line: int
     name: str  # of the stored file
     alt: str
+    diagram: str = ""  # html that takes the place of a file
     caption: str = ""  # html
     figure: int = 0
 

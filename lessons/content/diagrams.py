@@ -13,6 +13,7 @@ from html import unescape
 from django.conf import settings
 from django.template.loader import render_to_string
 from django.utils.module_loading import import_string
+from markdown_it.common.utils import unescapeAll
 from markdown_it.token import Token
 
 SOURCE_MAX = 5000  # characters
@@ -22,6 +23,7 @@ FENCED = re.compile(
     r"^[ >]*+(?P<marks>`{3,}+|~{3,}+) *mermaid\b.*\n(?:.*\n)*?[ >]*+(?P=marks)",
     re.MULTILINE | re.IGNORECASE,
 )
+CAPTION = re.compile(r'mermaid +"(.+)"', re.IGNORECASE)
 LISTING = re.compile(r'<pre><code class="language-mermaid">([^<]*)</code></pre>', re.IGNORECASE)
 FIGURE = re.compile(r'<figure class="diagram">.*?</figure>', re.DOTALL)
 
@@ -39,6 +41,12 @@ class Drawing:
 
 def is_diagram(token: Token) -> bool:
     return token.type == "fence" and token.info.lower().split()[:1] == ["mermaid"]
+
+
+def read_caption(token: Token) -> str:
+    """The Markdown in quotation marks after `mermaid`, or an empty string."""
+    caption = CAPTION.fullmatch(token.info.strip()) if is_diagram(token) else None
+    return unescapeAll(caption[1]) if caption else ""
 
 
 @lru_cache(maxsize=2 * COUNT_MAX)

@@ -59,7 +59,11 @@ def wrong_view(block: blocks.LabBlock, info: Mapping[str, Any]) -> list[Problem]
             return []
         what = f"The figure {figure['name']} plays the scenario {figure['scenario']}."
         expected = "either `:figure:` or `:scenario:`."
-    return [Problem(line=block.line, what=what, expected=expected, example=":figure: election")]
+    return [
+        Problem(
+            line=block.line, what=what, expected=expected, example=":figure: election", advice=what
+        )
+    ]
 
 
 def unknown_in_view(
@@ -110,6 +114,8 @@ def wrong_parameters(
                     what=what,
                     expected=range_of(known[name], written),
                     example=f":{name}: {known[name]['default']}",
+                    advice=f"“{known[name]['label']}” cannot be “{written[:40]}”. "
+                    f"Use {range_of(known[name])}",
                 )
             )
     return found

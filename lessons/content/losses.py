@@ -16,6 +16,7 @@ LEFTOVERS = (
         "Readers see this comment.",
         "a closed comment outside questions and guides, with no heading or block in it.",
         "<!-- For next year -->",
+        "Delete it if it is not meant for them.",
     ),
     (
         re.compile(
@@ -25,6 +26,7 @@ LEFTOVERS = (
         "Readers see this formula as it is typed.",
         "dollar signs that touch the formula, or $$ as a paragraph with no empty line in it.",
         maths.EXAMPLE,
+        "Select it, and press Formula in the toolbar.",
     ),
 )
 
@@ -52,6 +54,7 @@ def report_diagram(line: int, fault: str) -> Problem:
         what=f"The diagram cannot be drawn, so readers see its source. {fault}",
         expected="a diagram in Mermaid's notation.",
         example="Shop->>Bank: prepare",
+        advice=f"The diagram cannot be drawn. {fault}",
     )
 
 
@@ -60,9 +63,15 @@ def find_leftovers(inline: Token, line: int) -> Iterator[Problem]:
         return
     shown = "".join(child.content for child in inline.children or () if child.type == "text")
     prose = VERBATIM.sub(lambda span: "\n" * span[0].count("\n"), inline.content)
-    for pattern, what, expected, example in LEFTOVERS:
+    for pattern, what, expected, example, advice in LEFTOVERS:
         for match in pattern.finditer(prose):
             if match[0] in shown:
                 below = prose.count("\n", 0, match.start())
-                yield Problem(line=line + below, what=what, expected=expected, example=example)
+                yield Problem(
+                    line=line + below,
+                    what=what,
+                    expected=expected,
+                    example=example,
+                    advice=f"{what} {advice}",
+                )
                 break

@@ -1,10 +1,13 @@
 """What is wrong with a text, said so that its author can put it right."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from difflib import get_close_matches
 
 LISTED_MAX = 24
+QUOTED = re.compile(r"(?<![\w”])'([^']*)'(?!\w)")
+MARKUP = re.compile(r"\\+(?=[^\w\s])|(?<![\w ])\*\*|\*\*(?![\w ])|`")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -15,6 +18,7 @@ class Problem:
     `is_pending` marks a check that a worker has not finished, which is not the author's mistake.
     `is_computed` marks one that comes from a formula's values, which a release may correct.
     `advice` replaces the other words for an author who filled in a form and never saw the source.
+    Without it, `expected` must also read well after “Use”.
     """
 
     line: int
@@ -34,9 +38,11 @@ class Problem:
         """Without lists of names, which a form offers by their titles."""
         if self.remedy == "rename" and not self.advice:
             return "This is a copy, so the site cannot tell it from its original."
-        if self.advice or self.is_pending or "one of " in self.expected:
+        if self.advice or self.is_pending:
             return self.advice or self.what
-        return self.describe().replace("`", "")
+        what = QUOTED.sub(lambda quoted: f"“{MARKUP.sub('', quoted[1])}”", self.what)
+        words = what if "one of " in self.expected else f"{what} Use {self.expected}"
+        return words.replace("`", "")
 
     def __str__(self) -> str:
         if self.is_pending:

@@ -114,8 +114,12 @@ def is_exam(raw: blocks.Raw, problems: list[Problem]) -> bool:
 
 
 def read_display(raw: blocks.Raw, questions: Iterable[Question], problems: list[Problem]) -> str:
-    def refuse(line: int, what: str, expected: str) -> None:
-        problems.append(Problem(line=line, what=what, expected=expected, example=":display: card"))
+    def refuse(line: int, what: str, expected: str, advice: str = "") -> None:
+        problems.append(
+            Problem(
+                line=line, what=what, expected=expected, example=":display: card", advice=advice
+            )
+        )
 
     display, line = raw.options.get("display", "card").lower(), raw.line_of("display")
     if display not in (known := list(map(str, Display))):
@@ -127,7 +131,13 @@ def read_display(raw: blocks.Raw, questions: Iterable[Question], problems: list[
     for question in questions if display == Display.INLINE else ():
         if not (question.problems or registry.is_quick(question.type)):
             what = f"A question of type {question.type} cannot be answered in the page."
-            refuse(question.line, what, "a type that is marked at once, or a quiz with a card.")
+            refuse(
+                question.line,
+                what,
+                "a type that is marked at once, or a quiz with a card.",
+                advice="This type cannot be answered in the page. In the quiz's settings, "
+                "set “Readers see” to “A link to the quiz”.",
+            )
     return display
 
 
@@ -142,6 +152,8 @@ def read_concept(raw: blocks.Raw, problems: list[Problem], html: str) -> blocks.
                 expected=f"a name of 1 to {NAME_MAX}, and below it a definition of 1 to "
                 f"{DEFINITION_MAX}.",
                 example=":name: Split vote",
+                advice=f"Give the concept a name of up to {NAME_MAX} characters, "
+                f"and a definition of up to {DEFINITION_MAX}.",
             )
         )
     return blocks.ConceptBlock(
@@ -168,7 +180,13 @@ def read_picks(
             what = f"The pick {written[:60]!r} cannot be used."
             expected = "each pool of the quiz once, and a number below that of its questions."
             problems.append(
-                Problem(line=raw.line, what=what, expected=expected, example=PICK_EXAMPLE)
+                Problem(
+                    line=raw.line,
+                    what=what,
+                    expected=expected,
+                    example=PICK_EXAMPLE,
+                    advice="In the quiz's settings, draw fewer questions than each pool has.",
+                )
             )
         else:
             picks[found["pool"]] = int(found["k"])
@@ -176,7 +194,11 @@ def read_picks(
         what = f"The quiz does not say how many questions of the pool {pool!r} it asks."
         problems.append(
             Problem(
-                line=raw.line, what=what, expected="a pick for each pool.", example=PICK_EXAMPLE
+                line=raw.line,
+                what=what,
+                expected="a pick for each pool.",
+                example=PICK_EXAMPLE,
+                advice=f"In the quiz's settings, say how many questions to draw from “{pool}”.",
             )
         )
     return picks
@@ -329,6 +351,7 @@ def wrong_definitions(
                     expected="a slug of its own for each concept of the site.",
                     example=f":::{{concept}} {block.slug}-2",
                     remedy="rename",
+                    advice=f"Lesson {taken[block.slug]} already defines this concept.",
                 )
             )
         taken[block.slug] = number
@@ -363,4 +386,5 @@ def check_needed_pages(
                     what=f"The question needs the page {page[:60]!r}, which does not exist.",
                     expected="a lesson's number, a slash and the id of the page's first heading.",
                     example=f":{registry.PAGES}: 8.5/election",
+                    advice="One of its “Needed pages” no longer exists. Remove that page.",
                 )

@@ -103,6 +103,7 @@ def wrong_guide(
                 what=what,
                 expected=one_of(block.name, labs),
                 example=blocks.KINDS["guide"],
+                advice="This guide's figure is gone. Choose another one, or delete the guide.",
             )
         ]
     lab, info = labs[block.name]
@@ -120,6 +121,8 @@ def wrong_guide(
             what=f"The lab {lab.lab} shows no {term!r}.",
             expected=one_of(term, sorted(known)) if known else "a lab block with a figure.",
             example=guides.EXAMPLE,
+            advice=f"Step {block.steps.index(step) + 1} needs “{term}”, "
+            "which this figure does not show. Choose something else.",
         )
         for step in block.steps
         for term, known in (
@@ -240,6 +243,7 @@ def wrong_lab_link(
                 what=what,
                 expected=one_of(link.name, labs),
                 example=links.EXAMPLE_LAB,
+                advice=f"The link drives the figure “{link.name}”, which is gone.",
             )
         ]
     info = labs[link.name][1]

@@ -47,6 +47,8 @@ def html_of(part: Prose | Block) -> Iterator[str]:
         yield part.html
     elif isinstance(part, LabBlock | FigureBlock | PictureBlock):
         yield part.caption
+        if isinstance(part, PictureBlock) and part.diagram:
+            yield part.diagram
     elif isinstance(part, GuideBlock):
         yield part.title
         for step in part.steps:

@@ -135,6 +135,9 @@ def parse(source: str) -> Text:
         if token.type == "colon_fence" and token.level == 0:
             close_prose(prose, text)
             read_block(token, text)
+        elif token.level == 0 and diagrams.read_caption(token):
+            close_prose(prose, text)
+            take_diagram(token, text)
         elif token.type != "front_matter":
             prose.append(token)
             if token.type == "paragraph_close" and token.level == 0:
@@ -193,6 +196,8 @@ def expect_named_sections(source: str, text: Text) -> None:
             expected="a heading of the second level. The lesson comes first, then the review, "
             "then the optional reading.",
             example=front.EXAMPLES[key],
+            advice=f"{subject} no longer begins in the right place. The lesson comes first, "
+            "then the review, then the optional reading. Correct that in the settings.",
         )
         for key, subject, ids, allowed in named
         for id in ids
@@ -226,6 +231,16 @@ def take_picture(prose: list[Token], text: Text) -> None:
     caption = render(MARKDOWN.parseInline(str(image.attrGet("title") or "")), line, text)
     text.parts.append(
         blocks.PictureBlock(line=line, name=link.name, alt=link.alt or "", caption=caption)
+    )
+
+
+def take_diagram(token: Token, text: Text) -> None:
+    """Makes a diagram with a caption a numbered picture."""
+    line = token.map[0] + 1 if token.map else 1
+    caption = render(MARKDOWN.parseInline(diagrams.read_caption(token)), line, text)
+    diagram, name = render([token], 1, text), f"diagram-{line}"
+    text.parts.append(
+        blocks.PictureBlock(line=line, name=name, alt="", diagram=diagram, caption=caption)
     )
 
 
@@ -361,6 +376,7 @@ def wrong_token(token: Token, line: int) -> Iterator[Problem]:
             what=f"The formula “{token.content.strip()[:60]}” cannot be read. {fault}",
             expected=f"LaTeX of at most {maths.SOURCE_MAX} characters.",
             example=maths.EXAMPLE,
+            advice=f"The formula “{token.content.strip()[:60]}” cannot be read. {fault}",
         )
     elif token.type == "image" and media.read_picture(token, line) is None:
         yield Problem(
@@ -372,7 +388,11 @@ def wrong_token(token: Token, line: int) -> Iterator[Problem]:
     for name, below in footnotes.without_text(token):
         what = f"The footnote {name!r} has no text here."
         yield Problem(
-            line=line + below, what=what, expected=footnotes.EXPECTED, example=footnotes.EXAMPLE
+            line=line + below,
+            what=what,
+            expected=footnotes.EXPECTED,
+            example=footnotes.EXAMPLE,
+            advice="This footnote has no text, or is inside a block. Delete its number.",
         )
 
 
@@ -393,7 +413,13 @@ def inner(source: str, line: int, text: Text, parser: MarkdownIt = MARKDOWN) -> 
     if any(token.type == "footnote_block_open" for token in tokens):
         what = "A block has a footnote of its own."
         text.problems.append(
-            Problem(line=line, what=what, expected=footnotes.EXPECTED, example=footnotes.EXAMPLE)
+            Problem(
+                line=line,
+                what=what,
+                expected=footnotes.EXPECTED,
+                example=footnotes.EXAMPLE,
+                advice="A block cannot have a footnote. Name the source in words.",
+            )
         )
     return render(tokens, line, text)
 

@@ -141,12 +141,16 @@ def describe_shortage(reference: Reference, block: QuizBlock) -> Problem:
             expected=f"enough public questions {source} that have equal points and that "
             "this quiz does not ask already.",
             example=DRAW_EXAMPLE,
+            advice="The bank has too few public questions with equal points for a draw of "
+            f"{reference.count}. Draw fewer, or widen the draw.",
         )
     return Problem(
         line=line,
         what=f"The quiz cannot ask {reference.text[:40]!r}.",
         expected=f"the id of a public question {marking}that this quiz does not ask already.",
         example=ASK_EXAMPLE,
+        advice=f"The question “{reference.text[:40]}” is gone, private or already in this quiz, "
+        "or cannot be answered here. Remove it in the quiz's settings.",
     )
 
 

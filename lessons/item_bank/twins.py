@@ -93,4 +93,5 @@ def check_twins(lesson: Lesson, text: Text, author: Any) -> Iterator[Problem]:
                 what=f"{what}, which gives its answer away.",
                 expected="a private question that differs from every public one.",
                 example="the same question with other numbers",
+                advice=f"{what}, which gives its answer away. Change one of them.",
             )

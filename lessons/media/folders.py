@@ -30,6 +30,7 @@ def problems(text: Text, folder: Path | None = None) -> Iterator[Problem]:
                 expected=f"one that was uploaded in the editor, or is in the folder {FOLDER} "
                 "beside the lesson's file.",
                 example=EXAMPLE,
+                advice=f"The file “{link.name}” is missing. Upload it again.",
             )
 
 

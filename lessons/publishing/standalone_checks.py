@@ -50,5 +50,5 @@ def check_block(block: str, anchors: references.Anchors, names: Names) -> Questi
         problems = references.check(text, embeds.find_lab_info, anchors, names)
         problems += folders.problems(text)
     if question is None or problems:
-        raise Refused(" ".join(found.describe() for found in problems))
+        raise Refused(" ".join(found.describe_for_form() for found in problems))
     return question

@@ -99,6 +99,7 @@ def read(raw: Raw) -> Answers:
                     what=f"The choice {text[:40]!r} cannot be read.",
                     expected="a mark, an id, words.",
                     example=EXAMPLE,
+                    advice="Write a text for each choice, or remove the choice.",
                 )
             )
             continue
@@ -147,6 +148,7 @@ def too_few(raw: Raw, answers: Answers) -> Iterator[Problem]:
             what=what,
             expected=f"{CHOICES_MIN} to {body_lines.ITEMS_MAX}.",
             example=EXAMPLE,
+            advice=f"Write at least {CHOICES_MIN} choices.",
         )
 
 
@@ -254,6 +256,7 @@ class Choices(QuestionType):
                     f"The choice {item.text[:40]!r} is about the other choices, but not pinned.",
                     "one that is pinned, or that can be judged alone.",
                     "- [ ] {c} A majority, counted twice | Why.",
+                    advice="Tick “Pinned” for a choice that is about the other choices.",
                 )
 
     def answer_in_words(self, question: Question, answer: Any) -> str:

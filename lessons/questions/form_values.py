@@ -1,4 +1,6 @@
-"""A question as its form holds it: with texts as they are typed, where the block has Markdown."""
+"""A question as its form holds it. The form sends Markdown, whereas the unfinished forms of earlier
+releases hold their texts as they were typed.
+"""
 
 from collections.abc import Callable
 
@@ -11,54 +13,33 @@ from lessons.questions.written import Written
 
 
 class FormValues(Written, kw_only=True):
-    is_markdown: bool = False  # whether the texts are Markdown after all
+    is_markdown: bool = False
     sources: dict[str, str] = {}  # by typed text, so that an untouched field keeps its Markdown
     variables: list[Row] | None = None  # the table, which replaces those among the options
 
 
-class NeedsMarkdown(Exception):
-    pass
-
-
 def from_written(question: Written) -> FormValues:
-    """A question whose formatting cannot be typed as plain text stays Markdown."""
-    sources: dict[str, str] = {}
-    is_template = variable_table.is_template(question.options)
-
-    def as_typed(source: str) -> str:
-        masked, unmask = typed_text.mask_formulas(source) if is_template else (source, str)
-        typed = None if is_too_long(source) else typed_text.from_markdown(masked)
-        if typed is None:
-            raise NeedsMarkdown
-        typed = unmask(typed)
-        if is_template or "{{" not in typed:  # or a later formula would keep its escapes
-            sources[typed] = source
-        return typed
-
-    try:
-        values = with_texts(question, as_typed)
-    except NeedsMarkdown:
-        values = with_texts(question, str)
-        values.is_markdown = True
-    else:
-        values.sources = sources
-    values.variables = variable_table.read_variables(question.options)
-    return values
+    variables = variable_table.read_variables(question.options)
+    return replace(with_texts(question, str), is_markdown=True, variables=variables)
 
 
 def to_written(values: FormValues) -> Written:
     options = {name: text for name, text in values.options.items() if text.strip()}
     if values.variables is not None:
         options = variable_table.write_variables(options, values.variables)
-    is_template = variable_table.is_template(options)
+    values, is_template = replace(values, options=options), variable_table.is_template(options)
+    if values.is_markdown:
+        return values
+    return with_texts(
+        values, lambda typed: values.sources.get(typed) or convert_typed(typed, is_template)
+    )
 
-    def as_markdown(typed: str) -> str:
-        if values.is_markdown or is_too_long(typed):
-            return typed
-        masked, unmask = typed_text.mask_formulas(typed) if is_template else (typed, str)
-        return values.sources.get(typed) or unmask(typed_text.to_markdown(masked))
 
-    return with_texts(replace(values, options=options), as_markdown)
+def convert_typed(typed: str, is_template: bool) -> str:
+    if is_too_long(typed):
+        return typed
+    masked, unmask = typed_text.mask_formulas(typed) if is_template else (typed, str)
+    return unmask(typed_text.to_markdown(masked))
 
 
 def is_too_long(text: str) -> bool:

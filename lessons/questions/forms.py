@@ -35,7 +35,7 @@ class Field:
     most: int = 1
     narrow: bool = False
     group: str = ""  # the heading under which it is folded away
-    is_markdown: bool = False  # then what is typed into it is escaped where necessary
+    is_markdown: bool = False  # then the form shows formatted text
 
 
 FOR_MARKS = Field(
@@ -67,6 +67,15 @@ class Rows:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CatalogueEntry:
+    """A ready-made question. Choosing it sets these options, and suggests its title as the text."""
+
+    title: str
+    topic: str
+    options: Options
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Form:
     """What a type asks for beside the prompt and the options that every question has."""
 
@@ -74,6 +83,7 @@ class Form:
     fields: tuple[Field, ...] = ()
     rows: Rows | None = None
     variant_fields: tuple[Field, ...] = ()  # below the variables, if the type takes any
+    catalogue: tuple[CatalogueEntry, ...] = ()
 
 
 FEEDBACK = Field(name="feedback", label="Feedback", is_markdown=True)

@@ -210,5 +210,13 @@ def tried(
     except NotReady:
         return [report_pending(question)]
     except LabError as error:
-        return [Problem(line=question.line, what=str(error), expected=expected, example=example)]
+        return [
+            Problem(
+                line=question.line,
+                what=str(error),
+                expected=expected,
+                example=example,
+                advice=str(error),
+            )
+        ]
     return []

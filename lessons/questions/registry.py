@@ -133,7 +133,7 @@ def read_template(raw: Raw, kind: QuestionType) -> Question:
         sample = template.sample
     except FormulaError as error:
         expected = "variables and formulas that give a question."
-        problem = at(raw, str(error), expected, ":let-rate: 100..900 by 50")
+        problem = at(raw, str(error), expected, ":let-rate: 100..900 by 50", advice=str(error))
         problems = [replace(problem, is_computed=template is not None)]
         return built(raw, kind, read_points(raw, problems), (), "", Answers(), problems)
     for answer in template.answers if template.shown else ():
@@ -210,6 +210,7 @@ def read_plain(raw: Raw) -> Question:
                 "The question has no text before its answers.",
                 "a sentence before the answers.",
                 "How many votes make a leader of five?",
+                advice="Write the question.",
             )
         )
     return built(raw, kind, points, concepts, prompt_html, answers, problems)
@@ -299,5 +300,5 @@ def unknown_options(raw: Raw, kind: QuestionType) -> list[Problem]:
     ]
 
 
-def at(raw: Raw, what: str, expected: str, example: str) -> Problem:
-    return Problem(line=raw.line, what=what, expected=expected, example=example)
+def at(raw: Raw, what: str, expected: str, example: str, advice: str = "") -> Problem:
+    return Problem(line=raw.line, what=what, expected=expected, example=example, advice=advice)

@@ -80,7 +80,11 @@ class MarkedByHand(QuestionType):
             if not found:
                 what = f"The criterion {text[:40]!r} cannot be read."
                 expected = "points above 0 with at most two decimals, an id, and its name."
-                answers.problems.append(self.problem(line, what, expected))
+                answers.problems.append(
+                    self.problem(
+                        line, what, expected, advice="Give each criterion a name and its points."
+                    )
+                )
                 continue
             name, guidance = body_lines.feedback(found["text"])
             if not POINTS.fullmatch(found["points"]) or not Decimal(found["points"]):

@@ -72,7 +72,7 @@ def survey_runs(encoded: Mapping[str, Any]) -> dict[str, str]:
         warnings[what] = f"at least {DISTINCT_MIN} combinations, or alternatives that are not told."
     if hits > DOMINANT_SHARE * len(variants):
         what = f"{guess[:40]!r} is right in {hits / len(variants):.0%} of the variants."
-        warnings[what] = "no answer that is right more than half of the time."
+        warnings[what] = "values for which no answer is right more than half of the time."
     if len(variants) < DISTINCT_MIN or (cases < DISTINCT_MIN and not is_given_away):
         what = (
             f"The number of distinct variants in {SURVEY_RUNS} runs is only {cases}, so "

@@ -1,4 +1,4 @@
-"""What an author types into a question's form, and the Markdown that shows it as typed.
+"""Converts between typed or pasted text and the Markdown that shows it as it is.
 
 Typed text is plain, apart from markup that nobody writes by accident: `code`, fenced code,
 $formulas$, *emphasis* around whole words, links, pictures, lists and tables. Everything else that

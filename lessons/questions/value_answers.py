@@ -90,6 +90,7 @@ def no_key(raw: Raw, answers: Answers, example: str) -> Iterator[Problem]:
             what="No answer is marked right.",
             expected="at least one.",
             example=example,
+            advice="Add a right answer.",
         )
 
 

@@ -97,7 +97,7 @@ class QuestionForm(LessonText):
         self.field(page).fill(self.shown(page) + words)
 
     def shown(self, page):
-        return self.field(page).input_value()
+        return self.field(page).evaluate("(field) => field.value")
 
     def status(self, page):
         return page.get_by_role("dialog").locator(".draft-status")
@@ -317,9 +317,7 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
     show(lesson.open(page), "Page")
     unfinished = page.get_by_role("group", name="Unfinished forms").locator("p")
     unfinished.filter(has_text="Edit the question").get_by_role("button").click()
-    expect(dialog.get_by_label("Criterion 1", exact=True)).to_have_value(
-        "Not this", timeout=WAIT_MS
-    )
+    expect(dialog.get_by_label("Criterion 1", exact=True)).to_have_text("Not this", timeout=WAIT_MS)
     confirm(dialog, "Discard")
     select(page, "Text.")
     unfinished.filter(has_text="How many?").get_by_role("button").click()
@@ -340,7 +338,7 @@ def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, e
     dialog.get_by_label("Question", exact=True).fill("Half")
     eventually("the draft", lambda: page.title() and FormDraft.objects.exists())
     lesson.open(page).get_by_role("button", name="Continue").click()
-    expect(dialog.get_by_label("Question", exact=True)).to_have_value("Half", timeout=WAIT_MS)
+    expect(dialog.get_by_label("Question", exact=True)).to_have_text("Half", timeout=WAIT_MS)
     expect(dialog.get_by_label("Use", exact=True)).to_have_value("")
 
 

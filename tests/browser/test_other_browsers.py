@@ -158,23 +158,45 @@ def write_first_page(driver, picture):
     confirm_dialog(driver, ".diagram img")
 
 
+def record_guide(driver):
+    driver.switch_to.frame(find(driver, ".editor-recorder iframe"))
+    find(driver, ".gallery-card[data-lab=raft][data-figure=islands] > a").click()
+    find(driver, "#start:enabled").click()
+    is_live = "return document.querySelector('lab-run').session.greeted"
+    wait_until(driver, lambda: driver.execute_script(is_live), "the run does not start")
+    find(driver, "[data-target='pay Ana']").click()
+    find(driver, "#doing", "Let Ana pay.")
+    find(driver, "#pause").click()
+    find(driver, "[data-phase=step] #result").send_keys("A majority has stored it.")
+    for button in ("#add", "#finish", "[data-phase=use] #insert:enabled"):
+        find(driver, button).click()
+    driver.switch_to.default_content()
+    find(driver, ".block-steps", "Let Ana pay.")
+
+
 def write_second_page(driver):
     find(driver, "[data-add-page]").click()
-    type_keys(driver, "Elections\nStop the leader.\n/figure\n")
-    driver.switch_to.frame(find(driver, ".editor-recorder iframe"))
-    insert = find(driver, ".gallery-insert:enabled", "The race to lead")
-    driver.execute_script(
-        "setTimeout(() => arguments[0].click(), 100)", insert
-    )  # it ends the frame
-    driver.switch_to.default_content()
+    type_keys(driver, "Elections\nPay the bank.\n/figure\n")
+    record_guide(driver)
     find(driver, ".sheet lab-run")
-    find(driver, ".sheet lab-run svg text", "leader")
+    find(driver, ".sheet lab-run svg text", "n1")
     type_keys(driver, "/question\n")
     for n, words in enumerate(("Two", "Three"), 1):
-        find(driver, f"[aria-label='Choice {n}']").send_keys(words)
-    find(driver, "dialog textarea").send_keys("How many of five?")
+        find(driver, f"[aria-label='Choice {n}']").click()
+        type_keys(driver, words)
+    find(driver, "dialog [autofocus]").click()
+    type_keys(driver, "How **many** of five?")
     find(driver, "[aria-label='Right 2']").click()
-    confirm_dialog(driver, ".block-question")
+    confirm_dialog(driver, ".block-prompt strong")
+    find(driver, ".block-tool", "Add a question").click()
+    find(driver, "dialog option[value=truefalse]").click()
+    find(driver, "[name=option-answer] [value=true]").click()
+    find(driver, "dialog [autofocus]").click()
+    type_keys(driver, "A term has at most one leader.")
+    confirm_dialog(driver, ".block-question + .block-question")
+    type_keys(driver, "/puzzle\n")
+    find(driver, ".question-catalogue label", "Elect two leaders").click()
+    confirm_dialog(driver, ":is([data-variant], .block-variant)")
 
 
 @pytest.mark.needs("firefox")
@@ -196,3 +218,5 @@ def test_an_author_writes_two_pages_in_firefox(firefox, live_site, client, tmp_p
     assert "A **majority** of $n$ decides.\n\n| Servers | Quorum | |\n" in lesson.published.source
     firefox.get(f"{live_site}/lessons/9.1/page/elections/")
     find(firefox, ".page-question", "How many of five?")
+    find(firefox, ".page-question .puzzle-goal")
+    find(firefox, "lab-run", "Let Ana pay.")

@@ -1,7 +1,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toLatex } from "../../static/js/editor/calculator.js";
+import { toCalculator, toLatex } from "../../static/js/editor/calculator.js";
 
 test("a calculator's notation becomes LaTeX", () => {
   assert.equal(toLatex("floor((n-1)/2) + 1"), "\\lfloor (n-1)/2 \\rfloor + 1");
@@ -12,4 +12,10 @@ test("a calculator's notation becomes LaTeX", () => {
 test("LaTeX stays as it is", () => {
   const latex = "\\min(t_{max}, x^*) \\text{log -> disk} \\left( 5\\% \\right) \\lfloor(a)";
   assert.equal(toLatex(latex), latex);
+});
+
+test("a formula reopens as it was typed, unless that would change it", () => {
+  for (const typed of ["floor(n/2) + 1", "2^(n - 1) <= sqrt(x)", "lambda * {{ 2*n**2 }}"])
+    assert.equal(toCalculator(toLatex(typed)), typed);
+  assert.equal(toCalculator("a * \\lfloor b \\rceil"), "a * \\lfloor b \\rceil");
 });

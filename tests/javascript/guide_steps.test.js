@@ -35,3 +35,12 @@ test("the editor's form keeps groups, comments and hints", () => {
   assert.deepEqual(readGuide(body)[0].terms, ["a > 0", "& crash", "3s"]);
   assert.equal(writeGuide(readGuide(body)), body);
 });
+
+test("options leave the texts of a step, and an untouched step keeps its source", () => {
+  const body = "1. Go {goal} on. {see: 3s}\n\n   {hint} Try.\n\n   Done.\n\n2. Stop. {see: 1s}";
+  const steps = readGuide(body);
+  const { words, options, hint, result } = steps[0];
+  assert.deepEqual([words, options, hint, result], ["Go on.", { goal: true }, "Try.", "Done."]);
+  steps[1].options.hold = true;
+  assert.equal(writeGuide(steps, body), body.replace("2. Stop.", "2. Stop. {hold}"));
+});

@@ -1,5 +1,7 @@
 """The words that the recorder finds for what an instructor does in a picture."""
 
+import re
+
 import pytest
 
 from tests.lab_page import player, until
@@ -27,3 +29,16 @@ def test_quick_clicks_become_the_words_of_their_controls(stage):
     )
     terms = player(page, "recording.acts.map(({ term }) => term)")
     assert terms == ["move_server", "move_server", "pay", "pay", "heal"]
+
+
+@pytest.mark.full
+def test_servers_are_named_by_role_once_chance_has_chosen_a_leader(stage):
+    page = open_raft(stage, "election")
+    page.evaluate(RECORD)
+    for count, role in enumerate(("leader", "follower", "follower"), 1):
+        until(page, "recording.moment && [...recording.roles().values()].includes('leader')")
+        nodes = player(page, "Object.values(recording.moment.state.nodes)")
+        node = next(n["id"] for n in nodes if (n["status"], n["state"].get("role")) == ("up", role))
+        page.get_by_role("button", name=re.compile(f"^Stop.* {node}")).click()
+        until(page, f"recording.acts.length === {count}")
+    assert player(page, "recording.instruction") == "Stop the leader. Stop 2 followers."

@@ -43,9 +43,10 @@ class NotInSchema(Exception):
     pass
 
 
-def make_parser() -> MarkdownIt:
+def make_parser(*, for_questions: bool = False) -> MarkdownIt:
     """The lessons' parser, without the steps that rewrite what the author typed."""
-    parser = markdown.reader().disable(["smartquotes", "footnote_tail", "text_join"])
+    parser = markdown.reader(for_questions=for_questions)
+    parser.disable(["smartquotes", "footnote_tail", "text_join"])
     parser.options["inline_definitions"] = True
     parser.normalizeLink = parser.normalizeLinkText = str  # type: ignore[method-assign,assignment]
     warm_up(parser)
@@ -77,15 +78,17 @@ def read_lesson(source: str) -> dict[str, Any]:
     }
 
 
-def read_fragment(fragment: str, source: str = "", is_inline: bool = False) -> dict[str, Any]:
+def read_fragment(
+    fragment: str, source: str = "", is_inline: bool = False, parser: MarkdownIt = PARSER
+) -> dict[str, Any]:
     """Reads a part of the lesson `source`. Raises Unreadable."""
-    reader = Reader(f"\n{fragment}")  # after an empty line, `---` begins no front matter
+    reader = Reader(f"\n{fragment}", parser)  # after an empty line, `---` begins no front matter
     if "[" in fragment and REFERENCE.search(source):
         whole = Reader(source)
         whole.tokenize()
         reader.env["references"] = whole.env.get("references", {})
     if is_inline:
-        [inline] = SyntaxTreeNode(mark_escapes(PARSER.parseInline(fragment, reader.env))).children
+        [inline] = SyntaxTreeNode(mark_escapes(parser.parseInline(fragment, reader.env))).children
         return {"words": list(reader.read_inline(inline)), "formulas": reader.formulas}
     read = [
         block | {"first": block["first"] - 1, "last": block["last"] - 1}
@@ -108,10 +111,10 @@ def make_node(kind: str, content: Sequence[Node] = (), **attributes: Any) -> Nod
 
 
 class Reader:
-    def __init__(self, source: str) -> None:
+    def __init__(self, source: str, parser: MarkdownIt = PARSER) -> None:
         for problem in text_limits.too_large(source):
-            raise Unreadable(f"Line {problem.line}: {problem.describe()}")
-        self.source = no_break_spaces.plain(source)
+            raise Unreadable(f"Line {problem.line}: {problem.describe_for_form()}")
+        self.source, self.parser = no_break_spaces.plain(source), parser
         self.lines = text_limits.lines_of(self.source)
         self.formulas: dict[str, str] = {}  # HTML, by the formula with its dollars
         # A call is a footnote even if its text is outside the fragment.
@@ -119,7 +122,7 @@ class Reader:
         self.env: dict[str, Any] = {"footnotes": {"refs": calls, "list": {}}}
 
     def tokenize(self) -> list[Token]:
-        return mark_escapes(PARSER.parse(self.source, self.env))
+        return mark_escapes(self.parser.parse(self.source, self.env))
 
     def read_blocks(self, tokens: Sequence[Token]) -> list[dict[str, Any]]:
         read = []

@@ -16,6 +16,7 @@ from lessons.item_bank.borrowing import select_borrowable
 from lessons.questions import registry
 
 logger = logging.getLogger(__name__)
+COUNT_MAX = 20  # that are rendered at once
 
 
 def render_pieces(

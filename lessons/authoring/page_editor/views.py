@@ -1,4 +1,7 @@
-"""The editor's requests. Each posts the lesson's `number` and its `source`, and stores nothing."""
+"""The editor's requests.
+
+Most post the lesson's `number` and its `source`. None stores anything.
+"""
 
 import logging
 from dataclasses import asdict
@@ -9,9 +12,9 @@ from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
 from lessons.access import readers
-from lessons.authoring import checklist, previews
-from lessons.authoring.page_editor import nodes, pieces, versions
-from lessons.authoring.question_forms import as_editor_view, render_student_preview
+from lessons.authoring import checklist, comparison, previews
+from lessons.authoring.page_editor import fields, nodes, pieces, versions
+from lessons.authoring.question_forms import as_dialog_view, as_editor_view, render_student_preview
 from lessons.content import layout, line_ends, text_limits
 from lessons.content.blocks import FigureBlock, LabBlock, PictureBlock
 from lessons.content.front_matter import NOTHING
@@ -24,7 +27,8 @@ from lessons.questions import labs, registry
 from lessons.questions.workers import NotReady
 
 logger = logging.getLogger(__name__)
-Rows = Annotated[list[tuple[int, int]], msgspec.Meta(max_length=20)]
+Rows = Annotated[list[tuple[int, int]], msgspec.Meta(max_length=pieces.COUNT_MAX)]
+Fields = Annotated[list[fields.Field], msgspec.Meta(max_length=200)]
 
 
 def get_text(request: HttpRequest, field: str = "source") -> str:
@@ -59,6 +63,22 @@ def read_fragment(request: HttpRequest) -> dict[str, Any]:
         return nodes.read_fragment(fragment, get_text(request), is_inline)
     except (nodes.Unreadable, nodes.NotInSchema) as error:
         raise Refused(str(error)) from error
+
+
+@as_dialog_view
+def read_fields(request: HttpRequest) -> dict[str, Any]:
+    wanted = msgspec.json.decode(request.POST.get("fields", ""), type=Fields)
+    if sum(len(field.text) for field in wanted) > text_limits.SOURCE_BYTES_MAX:
+        raise Refused("This text is longer than a whole lesson may be.")
+    return {"readings": [fields.read_field(field) for field in wanted]}
+
+
+@as_editor_view
+def compare_drafts(request: HttpRequest) -> dict[str, Any]:
+    """For `source` and for `other`, the changes that choosing it makes to the other one."""
+    ours, theirs = get_text(request), get_text(request, "other")
+    sides = comparison.list_changes(theirs, ours), comparison.list_changes(ours, theirs)
+    return {"sides": [[asdict(change) for change in changes] for changes in sides]}
 
 
 @as_editor_view

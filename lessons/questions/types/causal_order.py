@@ -49,7 +49,10 @@ class CausalOrder(Places):
             if not found:
                 answers.problems.append(
                     self.problem(
-                        line, f"The event {text[:40]!r} cannot be read.", "an id and words."
+                        line,
+                        f"The event {text[:40]!r} cannot be read.",
+                        "an id and words.",
+                        advice="Write a text for each event.",
                     )
                 )
                 continue
@@ -69,7 +72,12 @@ class CausalOrder(Places):
         answers.problems += body_lines.repeated(raw, ids, self.example)
         if len(ids) < EVENTS_MIN and not answers.problems:
             answers.problems.append(
-                self.problem(raw.line, f"There are {len(ids)} events.", f"{EVENTS_MIN} or more.")
+                self.problem(
+                    raw.line,
+                    f"There are {len(ids)} events.",
+                    f"{EVENTS_MIN} or more.",
+                    advice=f"Write at least {EVENTS_MIN} events.",
+                )
             )
         answers.spec = {
             "events": sorted(
@@ -107,6 +115,7 @@ class CausalOrder(Places):
                     "The question does not say what happened before what.",
                     "pairs or chains of ids.",
                     BEFORE,
+                    advice="Under “After”, tick the events that each event must follow.",
                 )
             )
             return []
@@ -135,6 +144,7 @@ class CausalOrder(Places):
                     f"The order goes in a circle: {circle}.",
                     "nothing before itself.",
                     BEFORE,
+                    advice="The order goes in a circle. Remove a tick under “After”.",
                 )
             )
         return [list(edge) for edge in edges]

@@ -58,7 +58,12 @@ class LabChallenge(QuestionType):
         challenge = raw.options.get("challenge", "")
         if not challenge:
             answers.problems.append(
-                self.problem(raw.line, "No challenge is named.", "one that the lab declares.")
+                self.problem(
+                    raw.line,
+                    "No challenge is named.",
+                    "one that the lab declares.",
+                    advice="Choose a lab and one of its challenges.",
+                )
             )
         answers.spec = labs.setting(raw, self.options)
         answers.key = {"challenge": challenge}

@@ -17,7 +17,7 @@ from typing import Any
 
 from django.utils.html import format_html
 
-from labs import runs
+from labs import catalog, runs
 from labs.engine.definition import ENGINE_VERSION
 from labs.engine.errors import LabError
 from labs.engine.puzzles import search, survey
@@ -25,7 +25,7 @@ from labs.replay import puzzles
 from lessons.content.problems import Problem
 from lessons.questions import answer_fields, labs, trials
 from lessons.questions.answer_statistics import Given, Way, by_mark
-from lessons.questions.forms import FOR_MARKS, Form, Options, select
+from lessons.questions.forms import FOR_MARKS, CatalogueEntry, Form, Options
 from lessons.questions.model import (
     TYPED_MAX,
     VARIANT,
@@ -68,22 +68,25 @@ class LabPuzzle(QuestionType):
         return Answers(prompt=raw.body, rule="verification_replay", spec=spec)
 
     def author_form(self, options: Options) -> Form:
-        info = labs.chosen(options)
-        family = [select("puzzle", "Puzzle", labs.titles(info, "puzzles"))] if info else []
         return Form(
             about="Students arrange a few moves to reach a goal. Each gets a different case, and "
             "any answer that works is right.",
-            fields=(
-                *labs.fields({}, "puzzles"),
-                *family,
-                replace(FOR_MARKS, placeholder="Optional, such as steps >= 4"),
+            fields=(replace(FOR_MARKS, placeholder="Optional, such as steps >= 4", group="Exams"),),
+            catalogue=tuple(
+                CatalogueEntry(
+                    title=family.title,
+                    topic=lab.title,
+                    options={"lab": lab.slug, "puzzle": family.name},
+                )
+                for lab in map(runs.lab, catalog.slugs())
+                for family in lab.puzzles
             ),
         )
 
     def problems(self, question: Question, lab_info: LabInfo) -> list[Problem]:
         found, info = labs.wrong_setting(question, lab_info)
         if found or info is None:
-            return found
+            return [replace(problem, advice="Choose a puzzle.") for problem in found]
         known = dict(labs.titles(info, "puzzles"))
         if question.spec["puzzle"] not in known:
             return [labs.unknown(question, "puzzle", question.spec["puzzle"], known, self.example)]

@@ -64,6 +64,7 @@ class Matching(QuestionType):
                         line,
                         f"The pair {text[:40]!r} cannot be read.",
                         "two ids with words, an arrow between them.",
+                        advice="Write a match for each item.",
                     )
                 )
         pairs = [item for item in answers.items if item.id]
@@ -72,7 +73,12 @@ class Matching(QuestionType):
         answers.problems += body_lines.repeated(raw, sides, self.example)
         if len(pairs) < PAIRS_MIN and not answers.problems:
             answers.problems.append(
-                self.problem(raw.line, f"There are {len(pairs)} pairs.", f"{PAIRS_MIN} or more.")
+                self.problem(
+                    raw.line,
+                    f"There are {len(pairs)} pairs.",
+                    f"{PAIRS_MIN} or more.",
+                    advice=f"Write at least {PAIRS_MIN} items with their matches.",
+                )
             )
         if len(sides) == 1 and not answers.problems:
             answers.problems.append(
@@ -136,7 +142,11 @@ class Matching(QuestionType):
                 what = f"The weight {name[:20]}={weight[:20]} cannot be used."
                 answers.problems.append(
                     self.problem(
-                        raw.line, what, "the id of a pair and a number above 0.", ":weights: raft=2"
+                        raw.line,
+                        what,
+                        "the id of a pair and a number above 0.",
+                        ":weights: raft=2",
+                        advice=f"The weight “{weight[:20]}” must be a number above 0.",
                     )
                 )
         return {one: given.get(one, "1") for one in sorted(ids)}

@@ -92,6 +92,7 @@ class Multiple(choices.Choices):
                     f"{right} of {of} choices are marked right.",
                     "at least one, and not all.",
                     "- [x] {b} 3",
+                    advice="Mark at least one choice as right, but not all of them.",
                 )
             )
         if answers.rule == "weights":
@@ -133,6 +134,7 @@ class Multiple(choices.Choices):
                     "The weights do not name each choice once, with a number.",
                     f"one for each of {', '.join(sorted(ids))}.",
                     WEIGHTS,
+                    advice="Give each choice a number as its weight.",
                 )
             )
         elif sum((w for w in given.values() if w is not None and w > 0), Decimal(0)) != 1:
@@ -142,6 +144,7 @@ class Multiple(choices.Choices):
                     "The weights above 0 do not add up to 1.",
                     "1 for all that is right.",
                     WEIGHTS,
+                    advice="Make the weights of the right choices add up to 1.",
                 )
             )
         else:

@@ -148,6 +148,7 @@ class Numeric(value_answers.Values):
                     f"`{name}` is {raw.options[name][:40]!r}.",
                     "a number, 0 or more.",
                     f":{name}: 0.05",
+                    advice="A tolerance must be a number, 0 or more.",
                 )
             )
         return str(value)

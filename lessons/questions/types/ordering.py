@@ -38,7 +38,10 @@ class Ordering(Places):
             if not found:
                 answers.problems.append(
                     self.problem(
-                        line, f"The step {text[:40]!r} cannot be read.", "a number, an id, words."
+                        line,
+                        f"The step {text[:40]!r} cannot be read.",
+                        "a number, an id, words.",
+                        advice="Write a text for each step.",
                     )
                 )
                 continue
@@ -63,6 +66,7 @@ class Ordering(Places):
                     raw.line,
                     f"There are {len(answers.items)} steps.",
                     f"{STEPS_MIN} or more, in the right order.",
+                    advice=f"Write at least {STEPS_MIN} steps, in the right order.",
                 )
             )
         answers.spec = {

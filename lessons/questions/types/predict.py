@@ -113,6 +113,7 @@ class Predict(QuestionType):
                     raw.line,
                     "The question does not say what it measures.",
                     "a quantity, and the moment if it has one.",
+                    advice="Choose a lab, and what students predict.",
                 )
             )
         answers.spec = labs.setting(raw, self.options) | {
@@ -184,7 +185,11 @@ class Predict(QuestionType):
         if None in found or len(found) > most:
             answers.problems.append(
                 self.problem(
-                    raw.line, f"The {name} cannot be read.", f"at most {most} {expected}", example
+                    raw.line,
+                    f"The {name} cannot be read.",
+                    f"at most {most} {expected}",
+                    example,
+                    advice="Enter each time as a number of seconds, such as 2.5.",
                 )
             )
             return []
@@ -195,7 +200,13 @@ class Predict(QuestionType):
         if value is None or value < 0:
             what = f"`{name}` is {raw.options[name][:40]!r}."
             answers.problems.append(
-                self.problem(raw.line, what, "a number, 0 or more.", f":{name}: 0.05")
+                self.problem(
+                    raw.line,
+                    what,
+                    "a number, 0 or more.",
+                    f":{name}: 0.05",
+                    advice="A tolerance must be a number, 0 or more.",
+                )
             )
         return str(value)
 
@@ -261,6 +272,8 @@ class Predict(QuestionType):
                 question.line,
                 f"The {what} {look['name']} {said}.",
                 "a moment if the value changes, otherwise none.",
+                advice=f"{'Enter a' if declared['at'] else 'Remove the'} time "
+                f"for “{declared['title']}”.",
             )
         ]
 

@@ -81,7 +81,16 @@ class ShortText(value_answers.Values):
         if raw.options[CHOOSE_ROW] != "yes" or len(names) < len(table) - 1 or not names & right:
             what = "Students cannot choose the right answer from the question's table."
             expected = "yes, and a table whose rows begin with different names, one of them right."
-            answers.problems.append(self.problem(raw.line, what, expected, f":{CHOOSE_ROW}: yes"))
+            answers.problems.append(
+                self.problem(
+                    raw.line,
+                    what,
+                    expected,
+                    f":{CHOOSE_ROW}: yes",
+                    advice="To let students choose, the question needs a table whose rows "
+                    "begin with different names. One name must be the right answer.",
+                )
+            )
 
     def list_nodes(self, question: Question) -> list[dict[str, Any]]:
         return nodes.lay_out_nodes(question.spec.get("table", ()))

@@ -41,7 +41,11 @@ class Single(choices.Choices):
         if right != 1 and not answers.problems:
             answers.problems.append(
                 self.problem(
-                    raw.line, f"{right} choices are marked right.", "exactly one.", "- [x] {b} 3"
+                    raw.line,
+                    f"{right} choices are marked right.",
+                    "exactly one.",
+                    "- [x] {b} 3",
+                    advice="Mark exactly one choice as right.",
                 )
             )
         return answers

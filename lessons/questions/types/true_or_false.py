@@ -48,7 +48,14 @@ class TrueOrFalse(choices.Choices):
             )
         if right not in WORDS:
             what = "The question does not say whether the statement is true."
-            answers.problems.append(self.problem(raw.line, what, "true or false."))
+            answers.problems.append(
+                self.problem(
+                    raw.line,
+                    what,
+                    "true or false.",
+                    advice="Choose whether the statement is true or false.",
+                )
+            )
         return answers
 
     def author_form(self, options: Options) -> Form:

@@ -150,7 +150,7 @@ def find_guessable_keys(question: Question) -> list[Problem]:
         return []
     if survey.best_share > 0.5:
         what = f"{survey.best_guess[:40]!r} is right in {survey.best_share:.0%} of the variants."
-        warnings[what] = "no answer that is right more than half of the time."
+        warnings[what] = "values for which no answer is right more than half of the time."
     if template.has_fixed_key:
         what = (
             f"The number of distinct variants is only {len(template.known_good)}, so the question "

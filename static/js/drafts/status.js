@@ -15,9 +15,10 @@ const BLOCKED = {
 
 /**
  * Returns the elements {status, notice}. `savedWords()` is the status while nothing is unsaved, and
- * `textOf(content)` is a version as plain text. They follow the draft until `signal` aborts.
+ * `textOf(content)` is a version as plain text. `compare(mine, other)` may resolve to an element for
+ * each version that is easier to read. The elements follow the draft until `signal` aborts.
  */
-export function draftStatus(draft, { savedWords, textOf, signal }) {
+export function draftStatus(draft, { savedWords, textOf, compare, signal }) {
   const status = el("span", { class: "draft-status" });
   const message = el("p", { role: "alert" });
   const versions = el("div", { class: "draft-versions" });
@@ -34,7 +35,7 @@ export function draftStatus(draft, { savedWords, textOf, signal }) {
     // Redrawing takes the focus from the buttons, so it waits for a change.
     const now = [draft.content, draft.theirs, draft.offers[0]];
     if (now.some((one, n) => one !== compared[n]))
-      versions.replaceChildren(...sides(draft, textOf));
+      versions.replaceChildren(...sides(draft, textOf, compare));
     compared = now;
   }
 
@@ -66,7 +67,7 @@ function explain({ failure, refusal, offers: [held], isCopied, isRestored }) {
 }
 
 /** The two versions to choose from, if there are two. Each shows the lines that the other lacks. */
-function sides(draft, textOf) {
+function sides(draft, textOf, compare) {
   const other = draft.theirs?.content ?? draft.offers[0]?.fields;
   if (other === undefined) return [];
   const choose = (keepMine) => () =>
@@ -74,16 +75,22 @@ function sides(draft, textOf) {
   const [heading, action] = draft.theirs
     ? ["Only in the saved draft", "Use the saved draft"]
     : ["Only in that text", "Restore that text"];
-  const side = (title, [text, without], words, act) => {
-    const shared = new Set(["", ...textOf(without).split("\n")]);
-    const own = textOf(text)
-      .split("\n")
-      .filter((line) => !shared.has(line));
-    const lines = el("pre", { tabindex: 0 }, own.join("\n") || "(nothing)");
-    return el("div", {}, el("b", {}, title), lines, button(words, act, "draft-choice"));
+  const contents = [draft.content, other];
+  const comparison = compare?.(...contents);
+  const side = (n, title, words, act) => {
+    const lines = listOwnLines(textOf(contents[n]), textOf(contents[1 - n]));
+    const shown = comparison ? el("p", {}, "Comparing…") : lines;
+    comparison?.then((elements) => shown.replaceWith(elements?.[n] ?? lines));
+    return el("div", {}, el("b", {}, title), shown, button(words, act, "draft-choice"));
   };
   return [
-    side("Only on this page", [draft.content, other], "Keep this version", choose(true)),
-    side(heading, [other, draft.content], action, choose(false)),
+    side(0, "Only on this page", "Keep this version", choose(true)),
+    side(1, heading, action, choose(false)),
   ];
+}
+
+function listOwnLines(text, without) {
+  const shared = new Set(["", ...without.split("\n")]);
+  const own = text.split("\n").filter((line) => !shared.has(line));
+  return el("pre", { tabindex: 0 }, own.join("\n") || "(nothing)");
 }

@@ -25,7 +25,7 @@ const NAME = /^(min|max|log|ln|exp|sin|cos|tan|gcd|pi|alpha|beta|delta|lambda|mu
 const TOKEN =
   /(floor|ceil|abs|sqrt|\^)?\(|\)|[<>!]=|->|\^(-?\d+(\.\d+)?|-[a-z]|\*)|[*%]|log(2|10)\b|[a-z]+/;
 const LATEX =
-  /\\(text\w*|math\w+|operatorname|begin|end)\*?\{[^}]*\}|\\[a-z]+\*?|\\.|[_^]\{[\w*]*\}/;
+  /\{\{[^{}\\]+\}\}|\\(text\w*|math\w+|operatorname|begin|end)\*?\{[^}]*\}|\\[a-z]+\*?|\\.|[_^]\{[\w*]*\}/;
 
 /** @param {string} typed */
 export function toLatex(typed) {
@@ -44,8 +44,23 @@ export function toLatex(typed) {
   };
   return typed
     .replace(/^[\s$]+|[\s$]+$/g, "")
-    .replaceAll("**", "^")
+    .replace(/(\{\{[^{}\\]+\}\})|\*\*/g, (_, variable) => variable ?? "^")
     .replace(new RegExp(`${LATEX.source}|${TOKEN.source}`, "gi"), translate)
     .replace(/ +/g, " ")
     .trim();
+}
+
+/** The reverse, or else the LaTeX itself if no typed formula gives it. @param {string} latex */
+export function toCalculator(latex) {
+  const translate = (/** @type {string} */ command) =>
+    Object.keys(SIGNS).find((sign) => SIGNS[sign].trim() === command) ??
+    (NAME.test(command.slice(1)) ? command.slice(1) : command);
+  const typed = latex
+    .replace(/\\l(floor|ceil|vert)\b */g, (_, name) => `${name === "vert" ? "abs" : name}(`)
+    .replace(/ *\\r(floor|ceil|vert)\b/g, ")")
+    .replace(/\^\{(-?\d{2,}|-\w)\}/g, "^$1")
+    .replace(/\^\{([^{}]*)\}/g, "^($1)")
+    .replace(/\\sqrt\{([^{}]*)\}/g, "sqrt($1)")
+    .replace(/\\log_(2|\{10\})|\\[a-z]+|\\%/g, translate);
+  return toLatex(typed).replaceAll(" ", "") === latex.replaceAll(" ", "") ? typed : latex;
 }

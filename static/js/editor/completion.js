@@ -2,7 +2,7 @@
 // and what a guide can wait for. Ordinary words get no suggestions.
 import { OPTIONS } from "./help.js";
 import { KINDS } from "./kinds.js";
-import { linkTargets } from "./text_tools.js";
+import { linkTargets } from "./link_dialog.js";
 
 const LAB_LISTS = {
   figure: "figures",

@@ -2,11 +2,16 @@
 import { button, el } from "../../player/dom.js";
 import { readArrows, writeArrows } from "./diagram_arrows.js";
 import { field, openDialog, select, textInput } from "./dialog.js";
+import { makeFormattedField } from "./fields/formatted_field.js";
+import { quoteCaption, unescaped } from "./markup.js";
+import { chooseFence } from "./page/write_words.js";
 import { ask } from "./questions/site.js";
 
 const ENTRY = "Diagram…";
 const TYPING_PAUSE_MS = 400;
 const FENCED = /^\s*(`{3,}|~{3,}).*\n|\n\s*(`{3,}|~{3,})\s*$/g;
+const CAPTION = /^.*?mermaid +"(.*)" *\n/i;
+const NUMBERED = "Optional. With a caption, the diagram is a numbered figure.";
 const COLUMNS = ["From", "To", "Label"];
 const EXAMPLES = {
   "Sequence diagram": [
@@ -46,6 +51,7 @@ export function diagramDialog(editor, block = null) {
   const source = el("textarea", { rows: 12, required: true, spellcheck: "false", wrap: "off" });
   const picture = el("div", {}, el("p", { class: "editor-hint" }, "Drawing…"));
   const help = "In Mermaid's notation. A line “accDescr: …” adds a summary for screen readers.";
+  const caption = makeFormattedField(unescaped(CAPTION.exec(block?.text)?.[1] ?? ""));
   source.value = block ? block.text.replace(FENCED, "") : texts[kind.value];
 
   const draw = async () => {
@@ -106,14 +112,15 @@ export function diagramDialog(editor, block = null) {
         el("div", { class: "editor-fields" }, rows, notation),
         picture,
       ),
+      !editor.isQuestion && field("Caption", caption, NUMBERED),
     ],
     async submit() {
       clearTimeout(timer);
       source.value = source.value.replace(FENCED, "");
       const { fault, line } = await draw();
       if (fault) selectLine(source, line);
-      else if (block) editor.replace(block, addFences(source.value));
-      else editor.insertBlock(addFences(source.value));
+      else if (block) editor.replace(block, addFences(source.value, caption.value));
+      else editor.insertBlock(addFences(source.value, caption.value));
       return !fault;
     },
   });
@@ -123,9 +130,9 @@ export function diagramDialog(editor, block = null) {
       dialog,
       { entry: ENTRY },
       {
-        read: () => [kind.value, source.value],
+        read: () => [kind.value, source.value, caption.value],
         write(values) {
-          [kind.value, source.value] = values;
+          [kind.value, source.value, caption.value = ""] = values;
           source.oninput();
         },
         describe: () => `${kind.value}\n${source.value}`,
@@ -163,11 +170,9 @@ function drawArrows(rows, arrows, changed) {
   );
 }
 
-function addFences(source) {
-  const fence = "`".repeat(
-    Math.max(2, ...(source.match(/`+/g) ?? []).map((run) => run.length)) + 1,
-  );
-  return `${fence}mermaid\n${source.trimEnd()}\n${fence}`;
+function addFences(source, caption) {
+  const fence = chooseFence(source, caption.includes("`") ? "~" : "`", 3);
+  return `${fence}mermaid${quoteCaption(caption)}\n${source.trimEnd()}\n${fence}`;
 }
 
 function selectLine(input, line) {

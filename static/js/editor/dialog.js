@@ -1,6 +1,5 @@
 // The editor's modal forms.
 import { button, el } from "../../player/dom.js";
-import { escapeProducts, maskLinks, unescapeProducts } from "./markup.js";
 
 let ids = 0;
 
@@ -72,22 +71,13 @@ export function field(label, input, help = "") {
   input.id ||= `editor-${++ids}`;
   const hint = help ? el("p", { class: "editor-hint", id: `${input.id}-help` }, help) : null;
   if (hint) input.setAttribute("aria-describedby", hint.id);
-  return el("div", { class: "editor-field" }, el("label", { for: input.id }, label), input, hint);
+  const name = el("label", { for: input.id, id: `${input.id}-label` }, label);
+  if (input.matches("formatted-field")) input.setAttribute("aria-labelledby", name.id);
+  return el("div", { class: "editor-field" }, name, input, hint);
 }
 
 export function textInput(attributes = {}) {
   return el("input", { type: "text", autocomplete: "off", ...attributes });
-}
-
-/** An input, or with `rows` a text area, whose property `markdown` has what was typed. */
-export function markdownInput(markdown = "", attributes = {}) {
-  const { shown, restore } = maskLinks(markdown);
-  const input = attributes.rows ? el("textarea", attributes) : textInput(attributes);
-  const plain = unescapeProducts(shown);
-  const hasProducts = plain !== shown && escapeProducts(plain) === shown;
-  input.value = hasProducts ? plain : shown;
-  const get = () => restore(hasProducts ? escapeProducts(input.value) : input.value).trim();
-  return Object.defineProperty(input, "markdown", { get });
 }
 
 /** `choices`: [{name, title}]. */

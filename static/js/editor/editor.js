@@ -46,7 +46,7 @@ const addSourceTools = () => {
 };
 source.addEventListener("switched", addSourceTools, { once: true });
 for (const add of [...TOOLS, addPage, addRemedies]) add(editor);
-editor.draft = new LessonDraft(form, source);
+editor.draft = new LessonDraft(editor);
 editor.unfinished = new UnfinishedForms(editor);
 
 // Saving and checking load the page anew: one goes on where one was.

@@ -1,29 +1,47 @@
 // The form for a formula, which shows it as it is typed.
 import { el } from "../../player/dom.js";
-import { toLatex } from "./calculator.js";
+import { toCalculator, toLatex } from "./calculator.js";
 import { field, openDialog, select, textInput } from "./dialog.js";
+import { readField } from "./fields/readings.js";
 
 const PAUSE_MS = 250;
 const SYMBOLS = {
   "a/b": "\\frac{a}{b}",
-  "x²": "x^{2}",
-  xᵢ: "x_{i}",
-  "√x": "\\sqrt{x}",
-  "⌊x⌋": "\\lfloor x \\rfloor",
+  "x²": "^2",
+  xᵢ: "_i",
+  "√x": "sqrt(x)",
+  "⌊x⌋": "floor(x)",
   Σ: "\\sum_{i=1}^{n}",
   "×": "\\times",
-  "≤": "\\le",
-  "≥": "\\ge",
+  "≤": "<=",
+  "≥": ">=",
   "≈": "\\approx",
-  λ: "\\lambda",
-  ρ: "\\rho",
+  λ: " lambda",
+  ρ: " rho",
 };
 
 const stripDollars = (text) => text.replace(/^[\s$]+|(?<!\\)[\s$]+$/g, "");
 
 /** `old`: a formula on the page (page/parts.js). */
 export function formulaDialog(editor, old = null) {
-  const written = stripDollars(old?.source ?? "");
+  const isLineEmpty = editor.surface && !editor.lines[editor.row].trim();
+  openFormulaForm({
+    source: old?.source,
+    selected: editor.selected,
+    isBlock: Boolean(old ? old.isBlock : isLineEmpty || editor.isOutsideText),
+    save(source, isBlock) {
+      if (old) old.replace(source, isBlock);
+      else if (isBlock || editor.isOutsideText) editor.insertBlock(source);
+      else editor.write(source);
+      editor.focus();
+    },
+  });
+}
+
+/** Without a `source`, it makes a new formula. `save(source, isBlock)` hears only of a change. */
+export function openFormulaForm({ source = "", selected, isBlock, hasPlaces = true, save }) {
+  const written = stripDollars(source);
+  const shown = toCalculator(written);
   const attributes = {
     required: true,
     maxlength: 2000,
@@ -33,13 +51,12 @@ export function formulaDialog(editor, old = null) {
   const formula = written.includes("\n")
     ? el("textarea", { ...attributes, rows: 6 })
     : textInput(attributes);
-  formula.value = old ? written : editor.selected;
+  formula.value = shown || selected;
   const place = select([{ name: "Within the sentence" }, { name: "On its own line" }]);
-  const isLineEmpty = editor.surface && !editor.lines[editor.row].trim();
-  place.selectedIndex = Number(Boolean(old ? old.isBlock : isLineEmpty || editor.isOutsideText));
+  place.selectedIndex = Number(isBlock);
   const sample = el("div", { class: "formula-sample", role: "status" });
   const write = () => {
-    const latex = formula.value === written ? written : toLatex(stripDollars(formula.value));
+    const latex = formula.value === shown ? written : toLatex(stripDollars(formula.value));
     return place.selectedIndex
       ? `$$${latex.replace(/\n\s*\n/g, "\n")}$$`
       : `$${latex.replace(/\s*\n/g, " ")}$`;
@@ -47,9 +64,9 @@ export function formulaDialog(editor, old = null) {
   let timer;
   const draw = async () => {
     const fragment = write();
-    const answer = await editor.ask("fragment", { fragment, source: "" }).catch(() => null);
+    const answer = await readField({ text: fragment }).catch(() => null);
     if (fragment !== write()) return;
-    sample.innerHTML = (formula.value.trim() && answer?.formulas[fragment]) || "";
+    sample.innerHTML = (formula.value.trim() && answer?.html[fragment]) || "";
     if (sample.querySelector("code")) sample.textContent = "This cannot be read as a formula yet.";
   };
   formula.oninput = place.onchange = () => {
@@ -66,23 +83,18 @@ export function formulaDialog(editor, old = null) {
   });
   if (formula.value) draw();
   openDialog({
-    title: old ? "Edit the formula" : "Insert a formula",
-    action: old ? "Save" : "Insert",
+    title: source ? "Edit the formula" : "Insert a formula",
+    action: source ? "Save" : "Insert",
     body: [
       field("Formula", formula, "Type it as you would on a calculator, or in LaTeX."),
       el("div", { class: "academy-inline" }, ...symbols),
       sample,
-      field("Place", place),
+      hasPlaces && field("Place", place),
     ],
     submit() {
-      const isBlock = place.selectedIndex === 1;
+      const isApart = place.selectedIndex === 1;
       if (!stripDollars(formula.value)) throw new Error("Enter a formula.");
-      if (!old)
-        return isBlock || editor.isOutsideText
-          ? editor.insertBlock(write())
-          : editor.write(write());
-      if (formula.value !== written || isBlock !== old.isBlock) old.replace(write(), isBlock);
-      return editor.focus();
+      if (formula.value !== shown || isApart !== isBlock) save(write(), isApart);
     },
   });
 }

@@ -1,8 +1,10 @@
 // The form for a guide: its title, its lab and its steps.
 import { button, el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
-import { field, markdownInput, openDialog } from "./dialog.js";
-import { ANY_ORDER, readGuide, writeGuide } from "./guide_steps.js";
+import { field, openDialog } from "./dialog.js";
+import { makeFormattedField } from "./fields/formatted_field.js";
+import { drawExtras } from "./guide_extras.js";
+import { ANY_ORDER, extractOptions, readGuide, writeGuide } from "./guide_steps.js";
 import { plainWords } from "./markup.js";
 import { select, text } from "./questions/controls.js";
 
@@ -23,8 +25,10 @@ const RELATIONS = [
   ["=", "is"],
 ];
 
-const newStep = () => ({ question: "", choices: [], words: "", terms: ["3s"], result: "" });
+const newStep = () =>
+  extractOptions({ question: "", choices: [], words: "", terms: ["3s"], result: "" });
 const spaced = (name) => name.replace(/[-_]/g, " ");
+const titled = ({ name, title }) => (title && !title.includes("{") ? title : spaced(name));
 
 export async function editGuide(editor, block) {
   const steps = block.body.trim() ? readGuide(block.body) : [newStep()];
@@ -38,7 +42,7 @@ export async function editGuide(editor, block) {
 
 class GuideDialog {
   constructor(editor, block, steps, names) {
-    Object.assign(this, { editor, block, names });
+    Object.assign(this, { editor, block, names, unfolded: new WeakSet() });
     this.labs = editor.blocks().filter(({ kind, options }) => kind === "lab" && options.name);
     this.guide = { lab: block.argument, title: block.options.title ?? "", steps };
     this.before = JSON.stringify(this.guide);
@@ -56,16 +60,33 @@ class GuideDialog {
       { form: "guide", block },
       {
         read: () => this.guide,
-        write: (guide) => this.change(() => Object.assign(this, { guide })),
-        describe: () => `${this.guide.title}\n${writeGuide(this.guide.steps)}`,
+        write: (guide) => this.restore(guide),
+        describe: () => this.describe(),
       },
     );
   }
 
+  /** In the draft of an earlier release, the options of a step are still within its texts. */
+  restore(guide) {
+    const steps = guide.steps.map((step) => (step.options ? step : extractOptions(step)));
+    this.change(() => Object.assign(this, { guide: { ...guide, steps } }));
+  }
+
+  describe() {
+    const listTexts = ({ question, choices, words, terms, result, hint, comments }) =>
+      [question, ...choices, words, ...terms, result, hint, ...comments].map(
+        (one) => one.text ?? one,
+      );
+    return [this.guide.title, ...this.guide.steps.flatMap(listTexts)].filter(Boolean).join("\n");
+  }
+
   /** Draws the form again after a change of its shape, with the focus at the same place. */
   change(apply, focus = document.activeElement.dataset.place) {
+    const dialog = this.fields.closest("dialog");
+    const { scrollTop } = dialog;
     apply();
     this.draw();
+    dialog.scrollTop = scrollTop;
     const at = (place) => this.fields.querySelector(`[data-place="${place}"]:enabled`);
     (at(focus) ?? at("add-step"))?.focus();
   }
@@ -76,11 +97,12 @@ class GuideDialog {
     return Object.assign(made, { disabled, ariaLabel: label });
   }
 
-  /** An input for the Markdown in `object[key]`. */
-  words(object, key, attributes = {}) {
-    const input = markdownInput(object[key], attributes);
-    input.oninput = () => Object.assign(object, { [key]: input.markdown });
-    return input;
+  /** A field for the Markdown in `object[key]`. */
+  words(object, key, { place = "", label = null, ...settings } = {}) {
+    const change = (markdown) => Object.assign(object, { [key]: markdown });
+    const input = makeFormattedField(object[key], { inQuestion: true, change, ...settings });
+    input.dataset.place = place;
+    return Object.assign(input, { ariaLabel: label });
   }
 
   draw() {
@@ -100,7 +122,7 @@ class GuideDialog {
         { class: "guide-pair" },
         field(
           "Title",
-          this.words(guide, "title", { "data-place": "title" }),
+          this.words(guide, "title", { place: "title" }),
           "With a new title, readers start the guide afresh.",
         ),
         field("Figure", lab),
@@ -124,6 +146,7 @@ class GuideDialog {
         focus: `${words}-${n + by}`,
         disabled: !steps[n + by],
       });
+    const numbers = this.listShown("numbers").map((one) => [one.name, titled(one)]);
     const ask = () => step.choices.push({ text: "", right: true }, { text: "", right: false });
     return el(
       "fieldset",
@@ -135,16 +158,16 @@ class GuideDialog {
         { class: "guide-pair" },
         field(
           "What the reader does",
-          this.words(step, "words", { rows: 3, required: true, "data-place": `words-${n}` }),
+          this.words(step, "words", { shape: "paragraphs", required: true, place: `words-${n}` }),
         ),
         field(
           "What happened, and why",
-          this.words(step, "result", { rows: 3 }),
-          "A paragraph that begins with {hint} is shown only to a reader who is stuck.",
+          this.words(step, "result", { shape: "paragraphs", numbers }),
         ),
       ),
       el("b", {}, "The guide pauses when"),
       ...step.terms.map((_, at) => this.termFields(step, n, at)),
+      drawExtras(this, step, n),
       el(
         "div",
         { class: "academy-inline" },
@@ -169,8 +192,8 @@ class GuideDialog {
         "div",
         { class: "guide-row" },
         this.words(one, "text", {
-          "aria-label": `Choice ${at + 1}`,
-          "data-place": `choice-${n}-${at}`,
+          label: `Choice ${at + 1}`,
+          place: `choice-${n}-${at}`,
         }),
         el(
           "label",
@@ -192,7 +215,11 @@ class GuideDialog {
       { class: "guide-prediction" },
       field(
         "Prediction",
-        this.words(step, "question", { rows: 1, required: true, "data-place": `question-${n}` }),
+        this.words(step, "question", {
+          shape: "paragraphs",
+          required: true,
+          place: `question-${n}`,
+        }),
       ),
       ...step.choices.map(choice),
       el(
@@ -211,16 +238,32 @@ class GuideDialog {
     );
   }
 
+  get labBlock() {
+    return this.labs.find(({ options }) => options.name === this.guide.lab);
+  }
+
+  /** The names that the guide's lab declares. */
+  get lab() {
+    return this.names.labs.find(({ name }) => name === this.labBlock?.argument);
+  }
+
+  /** The "controls" or the "numbers" of the guide's figure. */
+  listShown(kind) {
+    const { lab, labBlock: block } = this;
+    const own = lab?.figures.find(({ name }) => name === block.options.figure)?.[kind] ?? [];
+    const known = [...own, ...(lab?.[kind] ?? [])];
+    const names = block?.options[kind]?.split(/[\s,]+/);
+    return names?.flatMap((name) => known.find((one) => one.name === name) ?? []) ?? own;
+  }
+
+  listComparisons() {
+    return this.awaitable().filter(([term]) => COMPARISON.test(term));
+  }
+
   /** [term, title] for what this lab can wait for. A comparison or a time has a first value. */
   awaitable() {
-    const block = this.labs.find(({ options }) => options.name === this.guide.lab);
-    const lab = this.names.labs.find(({ name }) => name === block?.argument);
-    const figure = lab?.figures.find(({ name }) => name === block.options.figure);
-    const shown = (kind) => {
-      const names = block?.options[kind]?.split(/[\s,]+/) ?? figure?.[kind] ?? [];
-      return lab?.[kind].filter(({ name }) => names.includes(name)) ?? [];
-    };
-    const titled = ({ name, title }) => (title && !title.includes("{") ? title : spaced(name));
+    const { lab } = this;
+    const shown = (kind) => this.listShown(kind);
     return [
       ["3s", "Time has passed"],
       ["status = green", "The status is green"],
@@ -233,7 +276,8 @@ class GuideDialog {
     ];
   }
 
-  termFields({ terms }, n, at) {
+  /** The terms of a comment are comparisons, which have no order. */
+  termFields({ terms }, n, at, isComment = false) {
     const readTerm = () => terms[at].replace(ANY_ORDER, "");
     const term = readTerm();
     const set = (value) => terms.splice(at, 1, order.value + value);
@@ -242,7 +286,7 @@ class GuideDialog {
     const [, seconds] = SECONDS.exec(term) ?? [];
     const [, name, relation, value] = (term !== "status = green" && COMPARISON.exec(term)) || [];
     const chosen = name ? `${name} >= 1` : seconds === undefined ? term : "3s";
-    const choices = this.awaitable();
+    const choices = isComment ? this.listComparisons() : this.awaitable();
     const kind = CHANGE.test(term) ? "Number" : "Event";
     if (!choices.some(([one]) => one === chosen))
       choices.push([chosen, name ? spaced(name) : `${kind}: ${spaced(term)}`]);
@@ -262,7 +306,7 @@ class GuideDialog {
     return el(
       "div",
       { class: "guide-row" },
-      at ? order : null,
+      at > 0 && (isComment ? "and" : order),
       what,
       ...(name ? [how, amount] : seconds === undefined ? [] : [time, "seconds"]),
       terms.length > 1 &&
@@ -286,6 +330,6 @@ class GuideDialog {
         throw new Error(`Mark the right choice of the prediction in step ${n + 1}.`);
     }
     const options = { ...block.options, title: guide.title || undefined };
-    editor.replace(block, blockText("guide", guide.lab, options, writeGuide(steps)));
+    editor.replace(block, blockText("guide", guide.lab, options, writeGuide(steps, block.body)));
   }
 }

@@ -1,7 +1,8 @@
 // Labs in the text: the recorder, the workbench, and the forms for a lab and a guide.
 import { button, el } from "../../player/dom.js";
 import { blocksOf, blockText } from "./blocks.js";
-import { field, fillSelect, markdownInput, openDialog, select, textInput } from "./dialog.js";
+import { field, fillSelect, openDialog, select, textInput } from "./dialog.js";
+import { makeFormattedField } from "./fields/formatted_field.js";
 import { editGuide } from "./guide_dialog.js";
 import { escaped } from "./markup.js";
 
@@ -21,10 +22,28 @@ export function addLabTools(editor) {
   });
   editor.addForm("lab", (block) => labDialog(editor, block));
   editor.addForm("gallery", (block) => recorder.open(block));
-  editor.addForm("recorder", (block) =>
-    recorder.open(block, { lab: block.argument, figure: block.options.figure }),
-  );
+  editor.addForm("recorder", (block) => recorder.open(block, listSetUp(block)));
   editor.addForm("guide", (block) => editGuide(editor, block));
+}
+
+/** The recorder's query for the figure as this block sets it up. */
+function listSetUp({ argument, options }) {
+  const listNames = (kind) => options[kind]?.match(/[^\s,]+/g)?.map((name) => [kind, name]) ?? [];
+  const parameters = Object.entries(options).filter(([name]) => !OWN_OPTIONS.includes(name));
+  return [
+    ["lab", argument],
+    ["figure", options.figure],
+    ...["controls", "numbers"].flatMap(listNames),
+    ...parameters.map(([name, value]) => [`set-${name}`, value]),
+  ];
+}
+
+/** The old block with the set-up of the recorded one. Its own words stay. */
+function applySetUp(old, recorded) {
+  const [before, after] = [old, recorded].map((block) => String(listSetUp(block).sort()));
+  if (before === after) return old.text;
+  const { caption, task } = old.options;
+  return blockText("lab", old.argument, { ...recorded.options, caption, task }, old.body);
 }
 
 /** The gallery and the recorder need the site's styles, so they run in a frame. */
@@ -34,16 +53,23 @@ class RecorderDialog {
   }
 
   /** The result takes the place of the block `old`. A recording that was not inserted is kept. */
-  open(old = null, chosen = {}) {
-    const query = new URLSearchParams({ theme: document.documentElement.dataset.theme, ...chosen });
+  open(old = null, setUp = []) {
+    const query = new URLSearchParams([
+      ["theme", document.documentElement.dataset.theme],
+      ...setUp,
+    ]);
     const src = `${this.editor.page.recordUrl}?${query}`;
     this.editor.tell();
     if (this.isUsed || src !== this.src) this.element?.remove();
     Object.assign(this, { old, src });
     if (!this.element?.isConnected) this.create();
-    const title = chosen.lab ? "Record a guide" : old ? "Swap the figure" : "Insert a figure";
+    const title = setUp.length ? "Record a guide" : old ? "Swap the figure" : "Insert a figure";
     this.element.ariaLabel = this.element.querySelector("h2").textContent = title;
     this.element.showModal();
+  }
+
+  isOldFigure(lab, figure) {
+    return this.old?.argument === lab && this.old.options.figure === figure;
   }
 
   /** The guides of the old figure would not fit the new one, so they go with it. */
@@ -51,11 +77,14 @@ class RecorderDialog {
     const { editor, old } = this;
     if (!old) return editor.insertBlock(text);
     const { name } = old.options;
-    const [{ options }] = blocksOf(text.split("\n"));
-    const named = new RegExp(`(?<=:name: |\\{guide\\} |\\(lab:)${options.name}\\b`, "g");
+    const [lab, guide] = blocksOf(text.split("\n"));
+    const isKept = guide && this.isOldFigure(lab.argument, lab.options.figure);
+    const blocks = isKept ? `${applySetUp(old, lab)}\n\n${guide.text}` : text;
+    const named = new RegExp(`(?<=:name: |\\{guide\\} |\\(lab:)${lab.options.name}\\b`, "g");
     const guides = editor.blocks().filter((one) => one.kind === "guide" && one.argument === name);
     for (const block of [old, ...guides].sort((a, b) => b.first - a.first))
-      editor.replace(block, block === old ? text.replace(named, name) : "");
+      editor.replace(block, block === old ? blocks.replace(named, name) : "");
+    if (isKept) return editor.offerUndo(`The guide is ${guides.length ? "replaced" : "added"}.`);
     return editor.offerUndo(
       `The figure is replaced${guides.length ? ", and its old guide is removed" : ""}.`,
     );
@@ -64,6 +93,7 @@ class RecorderDialog {
   create() {
     const editor = Object.create(this.editor, {
       insertBlock: { value: (text) => this.place(text) },
+      isOldFigure: { value: (...names) => this.isOldFigure(...names) },
     });
     editor.insertQuestions = (text) => this.editor.insertQuestions(text);
     const frame = el("iframe", { src: this.src, title: "Figures" });
@@ -93,18 +123,20 @@ class RecorderDialog {
   }
 
   inserted() {
+    const news = this.old ? [...this.editor.notice.querySelectorAll("[data-passing]"), " "] : [];
     this.old = null;
     this.isUsed = true;
     this.element.close();
     const words = "Also make a question or a challenge of it";
     const again = button(words, () => this.element.showModal());
-    this.editor.tell("The recording is in the lesson. ", again);
+    this.editor.tell("The recording is in the lesson. ", ...news, again);
   }
 }
 
 async function workbenchDialog(editor) {
   const { labs } = await editor.names();
-  const [lab, scenario, caption] = [select(labs), el("select"), textInput({ required: true })];
+  const [lab, scenario] = [select(labs), el("select")];
+  const caption = makeFormattedField("", { required: true });
   lab.onchange = () => fillSelect(scenario, labs[lab.selectedIndex].scenarios);
   lab.onchange();
   openDialog({
@@ -112,7 +144,7 @@ async function workbenchDialog(editor) {
     body: [field("Lab", lab), field("Scenario", scenario), field("Caption", caption)],
     submit() {
       const name = editor.freeName(lab.value);
-      const options = { name, scenario: scenario.value, caption: escaped(caption.value) };
+      const options = { name, scenario: scenario.value, caption: caption.value };
       editor.insertBlock(blockText("lab", lab.value, options, options.caption));
     },
   });
@@ -129,7 +161,6 @@ const OWN_OPTIONS = [
   "numbers",
 ];
 
-/** The fields for words hold Markdown, so that links and emphasis survive. */
 async function labDialog(editor, block) {
   const { labs: listed } = await editor.names();
   const labs = listed.some(({ name }) => name === block.argument)
@@ -138,9 +169,9 @@ async function labDialog(editor, block) {
   const { options } = block;
   const lab = select(labs);
   const shown = el("select", { required: true });
-  const caption = markdownInput(options.caption);
-  const task = markdownInput(options.task);
-  const body = markdownInput(block.body, { rows: 4 });
+  const caption = makeFormattedField(options.caption);
+  const task = textInput({ value: options.task });
+  const body = makeFormattedField(block.body, { shape: "blocks" });
   const usual = "Optional. It replaces the figure's own task, and a guide replaces both.";
   const taskField = field("Task", task, usual);
   const parameters = el("div", { class: "editor-fields" });
@@ -186,14 +217,14 @@ async function labDialog(editor, block) {
         [kind]: name,
         controls: kept("controls"),
         numbers: kept("numbers"),
-        caption: caption.markdown,
-        task: taskField.hidden ? "" : task.markdown,
+        caption: caption.value,
+        task: taskField.hidden ? "" : task.value.trim(),
         ...Object.fromEntries(
           [...parameters.querySelectorAll("[name]")].map((one) => [one.name, one.value.trim()]),
         ),
       };
       const given = Object.fromEntries(Object.entries(values).filter(([, value]) => value));
-      editor.replace(block, blockText("lab", lab.value, given, body.markdown));
+      editor.replace(block, blockText("lab", lab.value, given, body.value));
     },
   });
   editor.unfinished.keep(dialog, { form: "lab", block });

@@ -2,6 +2,7 @@
 import { Draft } from "../drafts/draft.js";
 import { page } from "../drafts/session.js";
 import { draftStatus } from "../drafts/status.js";
+import { compareDrafts } from "./draft_comparison.js";
 
 /** With the same order of fields as the site writes, so that equal drafts are equal strings. */
 const serialize = ({ source, note, base, settles }) =>
@@ -13,7 +14,8 @@ function textOf(content) {
 }
 
 export class LessonDraft extends Draft {
-  constructor(form, source) {
+  constructor(editor) {
+    const { form, source } = editor;
     const { draft_id, saves, note, base, settles } = form.elements;
     const served = {
       source: form.elements.source.defaultValue.replace(/\r\n?/g, "\n"),
@@ -31,7 +33,8 @@ export class LessonDraft extends Draft {
     });
     Object.assign(this, { form, source, isFilling: false });
     const savedWords = () => (this.version.draft_id ? "Draft saved" : "");
-    const { status, notice } = draftStatus(this, { savedWords, textOf });
+    const compare = (...contents) => compareDrafts(editor, contents);
+    const { status, notice } = draftStatus(this, { savedWords, textOf, compare });
     form.querySelector("[data-draft-status]").append(status);
     form.querySelector(".editor-notice").before(notice);
     this.addEventListener("replaced", () => this.fill());

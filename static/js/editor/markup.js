@@ -18,10 +18,13 @@ export function link(words, address) {
   return `[${escaped(words)}](${safe})`;
 }
 
-/** A caption is Markdown inside a title, so its escapes need escaping. */
+/** A caption is Markdown inside quotation marks, so its escapes need escaping. */
+export function quoteCaption(caption) {
+  return caption && ` "${caption.replace(/[\\"]|&(?=#?\w+;)/g, "\\$&")}"`;
+}
+
 export function picture({ name, alt, caption }) {
-  const title = escaped(caption).replace(/[\\"]/g, "\\$&");
-  return `![${escaped(alt)}](media:${name}${title ? ` "${title}"` : ""})`;
+  return `![${escaped(alt)}](media:${name}${quoteCaption(caption)})`;
 }
 
 const PICTURE = /^\s*!\[((?:\\.|[^\\\]])*)\]\(media:([^\s)]+)(?: "((?:\\.|[^\\"])*)")?\)\s*$/;
@@ -29,7 +32,7 @@ const PICTURE = /^\s*!\[((?:\\.|[^\\\]])*)\]\(media:([^\s)]+)(?: "((?:\\.|[^\\"]
 /** Of a line that is only a picture; else null. */
 export function readPicture(line) {
   const [, alt, name, title = ""] = PICTURE.exec(line) ?? [];
-  return name ? { name, alt: unescaped(alt), caption: unescaped(unescaped(title)) } : null;
+  return name ? { name, alt: unescaped(alt), caption: unescaped(title) } : null;
 }
 
 /** The table around this row as {kind, first, last, text}, or null. */
@@ -54,25 +57,15 @@ export function linksIn(text) {
     });
 }
 
-/**
- * For a field that holds Markdown: `shown` has a link within the site as "[words]↗",
- * and `restore(typed)` gives the links their addresses back, by their words or else in order.
- */
-export function maskLinks(markdown) {
-  const links = linksIn(markdown).filter(isInternal);
-  let shown = markdown;
-  for (const { wordsEnd, to } of links.toReversed())
-    shown = `${shown.slice(0, wordsEnd)}↗${shown.slice(to)}`;
-  const restore = (typed) => {
-    const unused = [...links];
-    return typed.replace(/\[((?:\\.|[^\\[\]])*)\]↗/g, (_, words) => {
-      const isGone = (one) => !typed.includes(`[${one.words}]↗`);
-      const found = unused.find((one) => one.words === words) ?? unused.find(isGone);
-      if (found) unused.splice(unused.indexOf(found), 1);
-      return found ? `[${words}](${found.address})` : words;
-    });
-  };
-  return { shown, restore };
+/** An earlier release kept a link of an unfinished form as "[words]↗". `original` has its address. */
+export function unmaskLinks(typed, original) {
+  const links = linksIn(original).filter(isInternal);
+  return typed.replace(/\[((?:\\.|[^\\[\]])*)\]↗/g, (_, words) => {
+    const isReworded = (one) => !typed.includes(`[${one.words}]↗`);
+    const match = links.find((one) => one.words === words) ?? links.find(isReworded);
+    if (match) links.splice(links.indexOf(match), 1);
+    return match ? `[${words}](${match.address})` : words;
+  });
 }
 
 export function isInternal({ address }) {
@@ -93,6 +86,5 @@ const encoded = (sign) => `%${sign.charCodeAt(0).toString(16)}`;
 /** What an import leaves in place of a picture that it lacks, with the words for it. */
 export const MISSING_PICTURE = /\(Missing picture(?:: ([^()\n]*))?\)/g;
 
-/** For titles and definitions, which go into the lesson's Markdown as they are: `2*3*4` is a product. */
+/** For typed words that may have Markdown in them: `2*3*4` is a product. */
 export const escapeProducts = (typed) => typed.replace(/(?<=[\w)])\*(?=[\w(])/g, "\\*");
-export const unescapeProducts = (source) => source.replace(/(?<=[\w)])\\\*(?=[\w(])/g, "*");

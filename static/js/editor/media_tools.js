@@ -1,9 +1,12 @@
 // Pictures, attachments, links to videos, and the course's drawings.
 import { el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
-import { field, markdownInput, openDialog, select, textInput } from "./dialog.js";
-import { escaped, link, picture, unescaped } from "./markup.js";
-import { insertWords, webAddress } from "./text_tools.js";
+import { field, openDialog, select, textInput } from "./dialog.js";
+import { makeFormattedField } from "./fields/formatted_field.js";
+import { webAddress } from "./link_dialog.js";
+import { link, picture, unescaped } from "./markup.js";
+import { locateMedia } from "./post.js";
+import { insertWords } from "./text_tools.js";
 
 // Without HEIC in this list, an iPhone converts its photos to JPEG.
 const PICTURES = ".png,.jpg,.jpeg,.gif,.webp,.avif,.bmp,.tif,.tiff,.svg";
@@ -43,13 +46,13 @@ export function pictureDialog(editor, file = null, old = findMissing(editor)) {
   const input = fileInput(file, { accept: PICTURES, required: !old?.name });
   const shown = el("img", { class: "editor-thumbnail", alt: "", hidden: true });
   const alt = textInput({ required: true, value: old?.alt, autofocus: Boolean(file || old?.name) });
-  const caption = textInput({ value: old?.caption });
+  const caption = makeFormattedField(old?.caption);
   shown.onload = shown.onerror = ({ type }) => shown.toggleAttribute("hidden", type === "error");
   input.onchange = () => {
     const reader = new FileReader(); // outside the admin, the CSP allows no blob: pictures
     reader.onload = () => shown.setAttribute("src", reader.result);
     if (input.files[0]) reader.readAsDataURL(input.files[0]);
-    else if (old?.name && editor.page) shown.src = editor.page.mediaFolder + old.name;
+    else if (old?.name) shown.src = locateMedia(old.name);
   };
   input.onchange();
   return openDialog({
@@ -59,7 +62,8 @@ export function pictureDialog(editor, file = null, old = findMissing(editor)) {
       field(old?.name ? "Another file" : "File", input),
       shown,
       field("Alternative text", alt, "What the picture shows, for readers who cannot see it."),
-      field("Caption", caption, "Optional. With a caption, the picture is a numbered figure."),
+      !editor.isQuestion &&
+        field("Caption", caption, "Optional. With a caption, the picture is a numbered figure."),
     ],
     async submit(_, signal, onProgress) {
       const [chosen] = input.files;
@@ -115,15 +119,15 @@ async function drawingDialog(editor, block = null) {
   const { drawings } = await editor.names();
   const drawing = select(drawings.map(({ name }) => ({ name, title: name.replaceAll("-", " ") })));
   if (block) Object.assign(drawing, { value: block.argument, required: true });
-  const caption = markdownInput(block?.body, { rows: 3, required: true });
+  const caption = makeFormattedField(block?.body, { shape: "blocks", required: true });
   openDialog({
     title: block ? "Edit the drawing" : "Insert a drawing",
     action: block ? "Save" : "Insert",
     body: [field("Drawing", drawing), field("Caption", caption)],
     submit() {
-      const text = (words) => blockText("figure", drawing.value, {}, words);
-      if (block) editor.replace(block, text(caption.markdown));
-      else editor.insertBlock(text(escaped(caption.value)));
+      const text = blockText("figure", drawing.value, {}, caption.value);
+      if (block) editor.replace(block, text);
+      else editor.insertBlock(text);
     },
   });
 }

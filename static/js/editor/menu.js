@@ -35,7 +35,7 @@ export function openMenu(opener, items) {
   menu.addEventListener("keydown", walkByArrows);
   menu.addEventListener("keydown", ({ key }) => key === "Tab" && menu.hidePopover());
   menu.addEventListener("toggle", ({ newState }) => newState === "closed" && menu.remove());
-  document.querySelector("main").append(menu);
+  (opener.closest("dialog") ?? document.querySelector("main")).append(menu);
   menu.showPopover();
   placeBeside(menu, opener.getBoundingClientRect());
   menu.firstChild.focus();

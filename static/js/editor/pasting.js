@@ -51,7 +51,7 @@ function pasteOnPage(editor, clipboard) {
   const plain = clipboard.getData("text/plain").replace(/\r\n?/g, "\n");
   if (surface.tiptap.isActive("codeBlock")) return false;
   if (surface.tiptap.isActive("table") && /[\t\n]/.test(plain)) return pasteCells(surface, plain);
-  if (editor.selected && /^https?:\/\/\S+$/.test(plain)) writeLink(surface, "", plain);
+  if (editor.selected && /^https?:\/\/\S+$/.test(plain)) writeLink(surface.view, "", plain);
   else if (pasted(editor, clipboard)) return true;
   else if (MARKUP.test(plain) || /\n|`.+`|\$.+\$/.test(plain.trim()))
     insertMarkdown(editor, plain.replace(LESSON_HEAD, "").trimEnd(), plain);

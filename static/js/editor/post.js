@@ -27,6 +27,10 @@ export async function post(url, fields, csrf, signal, onProgress) {
   throw Object.assign(error, { status });
 }
 
+export function locateMedia(name) {
+  return document.querySelector("[data-media-folder]").dataset.mediaFolder + name;
+}
+
 export function limitUpload(file, megabytesMax) {
   if (file.size > megabytesMax * 1024 * 1024)
     throw new Error(`A file may have up to ${megabytesMax} MB. Save a smaller copy.`);

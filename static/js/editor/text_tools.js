@@ -1,14 +1,14 @@
 // The insert menu's entries for text, and the forms that edit what they insert.
 import { el } from "../../player/dom.js";
 import { blockText } from "./blocks.js";
-import { field, fillSelect, markdownInput, openDialog, select, textInput } from "./dialog.js";
+import { field, fillSelect, openDialog, select, textInput } from "./dialog.js";
+import { makeFormattedField } from "./fields/formatted_field.js";
 import { formulaDialog } from "./formula_dialog.js";
-import { escaped, isInternal, link, linksIn, unescaped } from "./markup.js";
+import { linkTargets, openLinkForm } from "./link_dialog.js";
+import { escaped, link, linksIn, unescaped } from "./markup.js";
 import { insertCode, insertFootnote, insertNote, insertTable } from "./page/insertions.js";
 import { writeLink } from "./page/parts.js";
 import { settingsDialog } from "./settings_dialog.js";
-
-const NO_LINK = "Nothing: remove the link";
 
 export function addTextTools(editor) {
   const entries = [
@@ -45,86 +45,20 @@ export function insertWords(editor, text) {
 /** With the cursor in a link, or given one as `old`, the dialog changes that link. */
 async function linkDialog(editor, old = editor.partAt()?.kind === "link" ? editor.partAt() : null) {
   const targets = linkTargets(editor, await editor.names());
-  const kindOf = () =>
-    Object.keys(targets).find((name) => targets[name].some((one) => one.name === old?.address));
-  if (old && isInternal(old) && !kindOf())
-    targets["Its present target"] = [{ name: old.address, title: "Unchanged" }];
-  const words = textInput({ value: unescaped(old?.words ?? editor.selected) });
-  const value = old && !isInternal(old) ? old.address : "";
-  const address = textInput({ value, placeholder: "https://raft.github.io/", inputmode: "url" });
-  const kinds = Object.keys(targets).filter((name) => targets[name].length);
-  const kind = select(["A web page", ...kinds].map((name) => ({ name })));
-  const target = el("select");
-  const [addressField, targetField] = [field("Address", address), field("Target", target)];
-  kind.onchange = () => {
-    addressField.hidden = kind.selectedIndex > 0;
-    targetField.hidden = !(kind.value in targets);
-    fillSelect(target, targets[kind.value] ?? []);
-  };
-  if (old) kind.append(el("option", { value: NO_LINK }, NO_LINK));
-  kind.value = kindOf() ?? kind.value;
-  kind.onchange();
-  if (kindOf()) target.value = old.address;
-  address.autofocus = Boolean(words.value) && !addressField.hidden;
-  openDialog({
-    title: old ? "Edit the link" : "Insert a link",
-    action: old ? "Save" : "Insert",
-    body: [field("Words", words), field("Leads to", kind), addressField, targetField],
-    submit() {
-      const to = addressField.hidden ? target.value : webAddress(address.value);
-      const usual = addressField.hidden ? target.selectedOptions[0]?.text : address.value;
-      if (editor.surface) {
-        writeLink(editor.surface, words.value.trim() || usual, to, old);
-        return editor.focus();
-      }
-      const made = link(words.value.trim() || usual || "", to);
-      if (!old) return insertWords(editor, made);
-      // words that were not touched keep their emphasis
-      const kept = words.value === unescaped(old.words) ? old.words : linksIn(made)[0].words;
-      const start = editor.offsetOf(old.first);
-      const text = to ? `[${kept}]${made.slice(made.lastIndexOf("("))}` : kept;
-      return editor.write(text, { from: start + old.from, to: start + old.to });
-    },
+  openLinkForm(targets, old, editor.selected, (words, to) => {
+    if (editor.surface) {
+      editor.surface.makeWayForText();
+      writeLink(editor.surface.view, words, to, old);
+      return editor.focus();
+    }
+    const made = link(words, to);
+    if (!old) return insertWords(editor, made);
+    // words that were not touched keep their emphasis
+    const kept = words === unescaped(old.words) ? old.words : linksIn(made)[0].words;
+    const start = editor.offsetOf(old.first);
+    const text = to ? `[${kept}]${made.slice(made.lastIndexOf("("))}` : kept;
+    return editor.write(text, { from: start + old.from, to: start + old.to });
   });
-}
-
-/** People leave out the scheme. */
-export function webAddress(typed) {
-  const address = typed.trim();
-  if (/^[^\s@/:]+@[^\s@/]+$/.test(address)) return `mailto:${address}`;
-  const whole = /^(https?|mailto):/i.test(address) ? address : `https://${address}`;
-  if (URL.canParse(whole) && address.includes(".")) return new URL(whole).href;
-  throw new Error("Enter an address such as https://raft.github.io/.");
-}
-
-/** By kind, [{name, title}] in which the name is the link's address. */
-export function linkTargets(editor, { lessons, concepts, labs }) {
-  const onPages = editor.surface?.spans
-    .filter(({ id }) => id)
-    .map(({ id, node }) => ({ id, text: node.textContent }));
-  const sections = onPages ?? editor.review.outline?.headings ?? [];
-  const stepsOf = ({ argument, options }) =>
-    (labs.find(({ name }) => name === argument)?.steps ?? []).map((step) => ({
-      name: `lab:${options.name}#${step.name}`,
-      title: `${step.title} (${options.name})`,
-    }));
-  return {
-    "A section of this lesson": sections.map((one) => ({
-      name: `#${one.id}`,
-      title: one.text,
-    })),
-    "Another lesson": lessons.flatMap(({ name, title, sections: own }) => [
-      { name: `lesson:${name}`, title: `${name} ${title}` },
-      ...own.map((one) => ({ name: `lesson:${name}#${one.name}`, title: `${name}: ${one.title}` })),
-    ]),
-    "A concept": concepts
-      .map(({ name, title }) => ({ name: `concept:${name}`, title }))
-      .sort((a, b) => a.title.localeCompare(b.title)),
-    "A step in a lab of this lesson": editor
-      .blocks()
-      .filter(({ kind }) => kind === "lab")
-      .flatMap(stepsOf),
-  };
 }
 
 /** The cells hold Markdown, so that editing a table keeps its links and emphasis. */
@@ -204,12 +138,12 @@ function noteDialog(editor) {
 }
 
 function editNote(editor, block) {
-  const note = markdownInput(block.body, { rows: 5, required: true });
+  const note = makeFormattedField(block.body, { shape: "blocks", required: true });
   const dialog = openDialog({
     title: "Edit the side note",
     action: "Save",
     body: [field("Note", note, "It appears beside the paragraph that follows it.")],
-    submit: () => editor.replace(block, blockText("note", "", {}, note.markdown)),
+    submit: () => editor.replace(block, blockText("note", "", {}, note.value)),
   });
   editor.unfinished.keep(dialog, { form: "note", block });
 }
@@ -221,7 +155,7 @@ async function cardDialog(editor, block = null) {
     { name: "brief", title: "A design brief" },
   ]);
   const target = el("select");
-  const sentence = markdownInput(block?.body.replace(/\s+/g, " "));
+  const sentence = makeFormattedField(block?.body);
   kind.onchange = () => fillSelect(target, names[`${kind.value}s`]);
   kind.value = block?.kind ?? kind.value;
   kind.onchange();
@@ -236,9 +170,9 @@ async function cardDialog(editor, block = null) {
       field("Sentence", sentence, "Optional. It replaces the card's own summary."),
     ],
     submit() {
-      const text = (words) => blockText(kind.value, target.value, {}, words);
-      if (block) editor.replace(block, text(sentence.markdown));
-      else editor.insertBlock(text(escaped(sentence.value)));
+      const text = blockText(kind.value, target.value, {}, sentence.value);
+      if (block) editor.replace(block, text);
+      else editor.insertBlock(text);
     },
   });
 }

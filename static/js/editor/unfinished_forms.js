@@ -9,6 +9,7 @@ import { Draft, heldCopies } from "../drafts/draft.js";
 import { page } from "../drafts/session.js";
 import { draftStatus } from "../drafts/status.js";
 import { field, openDialog } from "./dialog.js";
+import { plainWords, unmaskLinks } from "./markup.js";
 
 const EXCERPT_MAX = 60;
 const OUTDATED =
@@ -22,16 +23,17 @@ const nameOf = ({ kind, options, argument, body }) =>
   (kind === "guide" && `${argument}-${slug(options.title ?? "")}`) ||
   argument ||
   slug(body);
-const textOf = (content) => (content ? JSON.parse(content).text : "");
+const textOf = (content) => (content ? JSON.parse(content).text.replace(/.+/g, plainWords) : "");
 
 /** The state of a dialog that has nothing but its fields. */
 function fieldsOf({ form }) {
-  const fields = () => [...form.querySelectorAll("input, select, textarea")]; // a choice may add some
+  // A choice may add fields.
+  const fields = () => [...form.querySelectorAll("input, select, textarea, formatted-field")];
   const read = () => fields().map(({ value }) => value);
   const write = (values) => {
     for (let n = 0; n < fields().length; n++) {
       const one = fields()[n];
-      one.value = values[n] ?? one.value;
+      one.value = unmaskLinks(values[n] ?? one.value, one.value);
       one.dispatchEvent(new Event(one.matches("select") ? "change" : "input"));
     }
   };
@@ -134,7 +136,7 @@ export class UnfinishedForms {
     const line = (draft) => {
       const content = draft.content || draft.offers[0].fields;
       const { title, text } = JSON.parse(content);
-      const words = text.trim().split("\n")[0];
+      const words = plainWords(text.trim().split("\n")[0]);
       const excerpt = words.length > EXCERPT_MAX ? `${words.slice(0, EXCERPT_MAX)}…` : words;
       return el(
         "p",

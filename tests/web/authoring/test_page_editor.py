@@ -1,6 +1,8 @@
 """The requests of the page on which an author writes."""
 
 import json
+import re
+from itertools import product
 
 import pytest
 
@@ -9,6 +11,7 @@ from academy.quizzes.attempts import lifecycle
 from lessons.content import merge
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from lessons.questions import registry
 from tests.quiz_source import VOTES, quiz_of
 
 pytestmark = pytest.mark.django_db
@@ -30,9 +33,9 @@ def render_all(ask, source):
 
 
 def test_only_authors_get_an_answer(as_user, instructor, lesson):
-    fields = {"number": "9.1", "source": HEAD, "rows": "[]"}
+    fields = {"number": "9.1", "source": HEAD, "rows": "[]", "fields": "[]"}
     for user, status in ((instructor, 200), (User.objects.create_user("mallory"), 403)):
-        for what in ("read", "fragment", "blocks", "variant", "review"):
+        for what in ("read", "fragment", "blocks", "variant", "review", "fields", "compare"):
             assert as_user(user).post(f"/editor/{what}/", fields).status_code == status
 
 
@@ -81,3 +84,40 @@ def test_a_borrowed_question_is_shown_unless_it_belongs_to_an_exam(ask):
     assert "Three" in render_all(ask, source)
     revisions.take_file(other.replace("check-9-1\n", "check-9-1\n:exam: true\n"))
     assert "Three" not in render_all(ask, source)
+
+
+def test_a_field_of_a_question_keeps_its_variables_and_comments_as_text(ask):
+    text = "{{ 2*n*3 }} <!-- a -->"
+    fields = [{"text": text, "in_question": True}, {"text": text}, {"text": "*a" * 9000}]
+    question, caption, overlong = (
+        reading["blocks"][0]["node"]["content"]
+        for reading in ask("fields", "", fields=json.dumps(fields))["readings"]
+    )
+    assert [node["text"] for node in question + overlong] == [text, "*a" * 9000]
+    assert caption[1]["marks"] == [{"type": "italic"}] and caption[-1]["type"] == "comment"
+    assert "longer than" in ask("fields", "", fields=json.dumps(fields * 60))["text"]
+
+
+def test_two_drafts_are_compared_in_words(ask):
+    ours, theirs = (rf"{HEAD}We need **{count}** of $\lambda$" for count in ("three", "four"))
+    [[mine], [other]] = ask("compare", ours, other=theirs)["sides"]
+    assert mine["words"][1:] == [["gone", "four"], ["new", "three"], ["same", "of λ"]]
+    assert ["new", "four"] in other["words"]
+
+
+def test_a_diagram_with_a_caption_is_a_numbered_figure(ask):
+    diagram = "```mermaid {}\nflowchart LR\n  a --> b\n```\n\n"
+    html = render_all(ask, HEAD + diagram.format("wide") + diagram.format(f'"A *vote* {EVIL}"'))
+    assert html.count('<figure class="diagram">') == 2 and html.count("<figcaption") == 1
+    assert "<b>Figure 1.</b> <div>A <em>vote</em> &lt;img" in html
+
+
+def test_the_findings_of_a_half_filled_form_show_no_syntax(as_user, instructor):
+    client = as_user(instructor)
+    twins = [{"text": r"**2\*3**", "mark": "x"}] * 2
+    for kind, rows in product(registry.types(), ([], [{"feedback": "No."}], twins)):
+        question = {"uid": "q", "options": {"type": kind}, "rows": rows, "is_markdown": True}
+        checked = client.post("/lessons/questions/check/", {"question": json.dumps(question)})
+        words = " ".join(checked.json()["problems"])
+        assert "Write the question." in words
+        assert not re.search(r"Expected|[`{\[|\\]|\*\*| '|“”|\bids?\b", words), kind

@@ -37,7 +37,7 @@ def test_the_set_up_keeps_only_what_differs_from_the_figure(ines):
 @pytest.mark.parametrize(
     ("chosen", "said"),
     [
-        ({"set-nodes": "4"}, "nodes cannot be"),
+        ({"set-nodes": "4"}, "“Servers” cannot be “4”. Use one of 3, 5, 7."),
         ({"set-up": "", "controls": ["power"] * 4}, "at most 3 controls"),
         ({"figure": "none"}, "Choose a figure"),
     ],
@@ -60,6 +60,12 @@ def test_the_settings_that_matter_come_first_with_what_the_picture_can_show(ines
     assert "Servers" in first and "checkbox" not in first
     assert re.findall("<option[^>]*>(.*?)</option>", first) == offered
     assert page.count('name="set-nodes"') == 1
+
+
+def test_a_figure_that_declares_no_settings_offers_its_own_rates_and_times(ines):
+    page = ines.get(PAGE, {"lab": "transactions", "figure": "two-phase-commit"})
+    offered = {one["name"]: list(dict(one["options"])) for one in page.context["main_settings"]}
+    assert offered["pause_ms"] == ["500", "1000", "2000"] and "story" not in offered
 
 
 def test_a_thumbnail_is_the_figures_own_player(ines):
@@ -99,7 +105,7 @@ def test_blocks_are_checked_before_they_are_inserted(ines):
             "problems"
         ]
 
-    assert problems("crash") == [] and "shows no 'melt'" in problems("melt")[0]
+    assert problems("crash") == [] and "Step 1 needs “melt”" in problems("melt")[0]
 
 
 def test_the_recorder_is_for_those_who_write_lessons(client, as_user, alice):

@@ -11,7 +11,6 @@ from hypothesis import strategies as st
 from lessons.content.markdown import QUESTION_MARKDOWN
 from lessons.item_bank import question_store
 from lessons.questions import form_values, typed_text, written
-from lessons.questions.variants.substitution import PLACEHOLDER
 from tests.web.course.course_text import LESSONS
 
 PLAIN = [
@@ -71,7 +70,7 @@ def test_every_field_shows_what_was_typed_and_opens_that_way_again(ask, kind):
         assert kind != "matching" or shown(item.pair_html) == text
     assert kind != "short" or question.key["accepted"][0]["text"] == texts[0].lower()
     opened = ask("open", uid="q", content=content_of(checked["text"]))["question"]
-    assert (opened["prompt"], opened["is_markdown"]) == (texts[0], False)
+    assert opened["is_markdown"] and opened["prompt"] == checked["written"]["prompt"]
     assert ask("check", question=json.dumps(opened))["text"] == checked["text"]
 
 
@@ -107,7 +106,7 @@ def test_no_text_without_deliberate_markup_changes(signs):
     assert shown(QUESTION_MARKDOWN.render(typed_text.to_markdown(typed))) == typed
 
 
-def test_a_question_with_other_markdown_opens_as_markdown(ask):
+def test_a_question_opens_as_markdown(ask):
     content = ":type: essay\n:points: 1\n> Is it un*believ*able?\n"
     opened = ask("open", uid="q", content=content)["question"]
     assert opened["is_markdown"]
@@ -121,8 +120,3 @@ def test_every_question_of_the_course_keeps_its_text_in_the_form():
     forms = [form_values.from_written(one) for one in parts]
     for before, form in zip(parts, forms, strict=True):
         assert written.block(form_values.to_written(form)) == written.block(before)
-        if form.variables:
-            form.sources = {}  # as if every text was typed again
-            retyped = written.block(form_values.to_written(form))
-            assert PLACEHOLDER.findall(retyped) == PLACEHOLDER.findall(written.block(before))
-    assert sum(one.is_markdown for one in forms) < len(forms) / 20

@@ -69,8 +69,8 @@ def test_no_variable_or_setting_is_dropped_silently(ask):
 
 def test_formulas_and_conditions_survive_retyping():
     values = form_values.from_written(written.read("q", QUORUM))
-    assert not values.is_markdown and values.rows[1]["condition"] == "n >= sizes[0] + sizes[1]"
-    values.sources = {}
+    assert values.rows[1]["condition"] == "n >= sizes[0] + sizes[1]"
+    values.is_markdown = False
     assert written.block(form_values.to_written(values)) == f":::{{question}} q\n{QUORUM}:::"
     values.variables.reverse()
     assert ":let-n: 9..12\n:let-sizes:" in written.block(form_values.to_written(values))

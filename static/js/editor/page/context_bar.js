@@ -61,7 +61,7 @@ function listPartTools(editor, part) {
     ? el("span", {}, TARGETS[address.split(":")[0]] ?? "A section")
     : el("a", { href: address, target: "_blank", rel: "noopener noreferrer" }, address);
   const remove = () => {
-    writeLink(editor.surface, "", "", editor.partAt());
+    writeLink(editor.surface.view, "", "", editor.partAt());
     editor.source.focus();
   };
   return [target, edit("Edit the link"), button("Remove the link", remove)];

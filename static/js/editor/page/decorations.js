@@ -1,14 +1,54 @@
-// What the page shows of its text without storing it: the numbers of footnotes, the alignment of
-// columns, bare addresses, missing pictures, and the hint in an empty paragraph.
+// Decorations, which are shown but not stored: the numbers of footnotes, the alignment of columns,
+// the hint in an empty paragraph, bare addresses, missing pictures and curly quotation marks.
 import { MISSING_PICTURE } from "../markup.js";
 import { Decoration, DecorationSet, Plugin } from "./library.js";
 
+const MASK = "\ufffc";
 const PATTERNS = {
   "missing-picture": MISSING_PICTURE,
   "bare-address": /\b(https?:\/\/|www\.)\S*[\w/]/g,
 };
 
-export function decorateText() {
+export const decorateText = () => decorateWords(PATTERNS);
+
+/** Curls quotation marks, and gives the matches of each pattern its name as their class. */
+export function decorateWords(patterns) {
+  const decorations = ({ doc }) => {
+    const list = [];
+    doc.descendants((block, at) => {
+      if (!block.isTextblock || block.type.spec.code) return;
+      const mark = (from, length, attributes) =>
+        list.push(Decoration.inline(at + 1 + from, at + 1 + from + length, attributes));
+      let text = block.children.map(maskVerbatim).join("");
+      for (const [name, pattern] of Object.entries(patterns)) {
+        for (const match of text.matchAll(pattern))
+          mark(match.index, match[0].length, { class: name });
+        text = text.replace(pattern, ({ length }) => MASK.repeat(length));
+      }
+      for (const { 0: sign, index } of curlQuotes(text).matchAll(/[“”‘’]/g))
+        if (text[index] !== sign) mark(index, 1, { "data-curly": sign });
+    });
+    return DecorationSet.create(doc, list);
+  };
+  return new Plugin({ props: { decorations } });
+}
+
+function maskVerbatim({ type, text, marks, nodeSize }) {
+  if (type.name === "hardBreak") return "\n";
+  const isVerbatim = !text || marks.some((mark) => ["code", "straight"].includes(mark.type.name));
+  return isVerbatim ? MASK.repeat(nodeSize) : text;
+}
+
+/** As the site does it, which leaves a mark without a partner straight. */
+function curlQuotes(text) {
+  return text
+    .replace(/(?<=[\p{L}\p{N}\ufffc])'(?=[\p{L}\p{N}])/gu, "’")
+    .replace(/(?<![\p{L}\p{N}])"(?=\S)([^"]*)(?<=\S)"/gu, "“$1”")
+    .replace(/(?<![\p{L}\p{N}])'(?=\S)([^']*)(?<=\S)'/gu, "‘$1’")
+    .replace(/(?<=\S)'/g, "’");
+}
+
+export function decorateBlocks() {
   return new Plugin({ props: { decorations: listDecorations } });
 }
 
@@ -32,9 +72,6 @@ function listDecorations({ doc, selection }) {
     const isEmpty = parent === doc && node.type.name === "paragraph" && !node.childCount;
     if (isEmpty && (selection.from === at + 1 || index === doc.childCount - 1))
       mark(node, at, { "data-hint": "Write, or type / to insert a figure, a question or more" });
-    for (const [name, pattern] of node.isText ? Object.entries(PATTERNS) : [])
-      for (const { 0: words, index: from } of node.text.matchAll(pattern))
-        found.push(Decoration.inline(at + from, at + from + words.length, { class: name }));
     return !node.type.spec.code;
   });
   return DecorationSet.create(doc, found);

@@ -1,6 +1,7 @@
 // A figure, a quiz or another block that a form edits: the block itself under a line of tools.
 import { button, el } from "../../../player/dom.js";
 import { blocksOf } from "../blocks.js";
+import { nameQuotedNumber } from "../fields/placeholders.js";
 import { nounOf } from "../kinds.js";
 import { menuButton } from "../menu.js";
 import { makeGrip } from "./dragging.js";
@@ -145,6 +146,12 @@ export class EmbedView {
       this.addQuestionTools(question);
     for (const place of this.body.querySelectorAll("[data-variant]"))
       showVariantWhenSeen(this.editor, place);
+    for (const quote of this.body.querySelectorAll(".block-result [data-quote]")) {
+      quote.closest(".guide-quote").hidden = false;
+      quote.replaceWith(
+        el("span", { class: "placeholder" }, nameQuotedNumber(quote.textContent, [])),
+      );
+    }
     this.setNumber(this.number);
     this.surface.announce("filled");
     if (this.isAwaited) this.revealQuestion();

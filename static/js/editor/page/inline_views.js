@@ -1,8 +1,9 @@
 // The views of formulas, of pictures within a line, and of other small atoms.
 import { el } from "../../../player/dom.js";
 import { plainWords } from "../markup.js";
+import { locateMedia } from "../post.js";
 
-export function makeInlineViews(editor, reader) {
+export function makeInlineViews(reader) {
   const show = (dom, more) => ({ dom, ignoreMutation: () => true, ...more });
   const formula = ({ node }) => {
     const { source } = node.attrs;
@@ -25,9 +26,7 @@ export function makeInlineViews(editor, reader) {
     image({ node }) {
       const { src, alt } = node.attrs;
       const [, name] = /^media:([\w.-]+)$/.exec(src) ?? [];
-      return show(
-        name ? el("img", { src: editor.page.mediaFolder + name, alt }) : el("span", {}, alt),
-      );
+      return show(name ? el("img", { src: locateMedia(name), alt }) : el("span", {}, alt));
     },
   };
 }

@@ -1,5 +1,6 @@
 // The keys and the typed Markdown that Tiptap does not know, or would handle at a loss.
 import { applyFormat } from "../toolbar.js";
+import { listInlineRules } from "./input_rules.js";
 import { showFootnote } from "./insertions.js";
 import { keydownHandler, NodeSelection, Plugin, Tiptap } from "./library.js";
 import { deleteBlock, stepBlock } from "./moving.js";
@@ -109,15 +110,7 @@ function enterNextRow({ view, schema, tiptap }) {
     .run();
 }
 
-/** The site parses a typed formula or link, like one from a form. */
 export function listInputRules(surface) {
-  const inline = (find) =>
-    new Tiptap.InputRule({
-      find,
-      handler({ state, range: { from, to }, match: [source] }) {
-        state.tr.replaceWith(from, to, state.schema.node("unread", { source }));
-      },
-    });
   const display = new Tiptap.InputRule({
     find: /^\$\$[^$]+\$\$$/,
     handler({ state, range: { from, to }, match: [source] }) {
@@ -125,11 +118,7 @@ export function listInputRules(surface) {
       return void state.tr.delete(from, to).insert(from - 1, surface.makeUnread(source));
     },
   });
-  return [
-    display,
-    inline(/(?<![\w$\\`])\$(?![\d.,]+[-–/]\$)[^\s$](?:[^$]*[^\s$(])?\$$/), // but not "$5-$8"
-    inline(/(?<![!`])\[[^[\]]+\]\((?:[a-z]+:|#)[^\s()]+\)$/),
-  ];
+  return [display, ...listInlineRules()];
 }
 
 /** They also work from the title, the list of pages and the toolbar. */

@@ -2,7 +2,7 @@
 import { addClipboard } from "./clipboard.js";
 import { showConflicts } from "./conflicts.js";
 import { addContextBar } from "./context_bar.js";
-import { decorateText } from "./decorations.js";
+import { decorateBlocks, decorateText } from "./decorations.js";
 import { Embeds } from "./embeds.js";
 import { makeInlineViews } from "./inline_views.js";
 import { addUndoKeys, handleKeys, listInputRules } from "./keys.js";
@@ -16,14 +16,14 @@ import { addTitle } from "./title.js";
 export function addPage(editor) {
   const { surface, review, source } = editor;
   const [reader, embeds] = [new Reader(editor, surface), new Embeds(editor, surface)];
-  const plugins = [offerInsertions, handleKeys, decorateText, showFindings];
+  const plugins = [offerInsertions, handleKeys, decorateBlocks, decorateText, showFindings];
   const behaviour = Tiptap.Extension.create({
     name: "lesson",
     priority: 2000,
     addProseMirrorPlugins: () => plugins.map((make) => make(editor, surface)),
     addInputRules: () => listInputRules(surface),
   });
-  const views = { ...makeInlineViews(editor, reader), embed: (given) => embeds.makeView(given) };
+  const views = { ...makeInlineViews(reader), embed: (given) => embeds.makeView(given) };
   surface.mount(views, [behaviour]);
   for (const add of [addTitle, addPageList, addContextBar, addClipboard, addUndoKeys])
     add(editor, surface);

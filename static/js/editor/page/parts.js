@@ -18,9 +18,15 @@ export function findPart(editor, surface) {
   if (node?.type.name === "image") {
     const { src, alt, title } = node.attrs;
     const replace = (text) => surface.insertWords(text);
-    return { kind: "picture", name: /^media:(.*)/.exec(src)?.[1], alt, caption: title, replace };
+    return {
+      kind: "picture",
+      name: /^media:(.*)/.exec(src)?.[1],
+      alt,
+      caption: title ?? "",
+      replace,
+    };
   }
-  return findMissingPicture(surface) ?? findLink(surface);
+  return findMissingPicture(surface) ?? findLink(surface.view);
 }
 
 function replaceFormula(surface, source, isBlock) {
@@ -54,7 +60,8 @@ function findMissingPicture(surface) {
   return { kind: "picture", isMissing: true, alt: found[1], replace };
 }
 
-function findLink({ view, schema, doc }) {
+export function findLink(view) {
+  const { schema, doc } = view.state;
   const { $from, to } = view.state.selection;
   const range = $from.parent.isTextblock && Tiptap.getMarkRange($from, schema.marks.link);
   if (!range || to > range.to) return null;
@@ -69,10 +76,8 @@ function findLink({ view, schema, doc }) {
 }
 
 /** Words that stay the same keep their emphasis. Without an `href`, the link is removed. */
-export function writeLink(surface, words, href, old) {
-  surface.makeWayForText();
-  const { view, schema, doc } = surface;
-  const { tr, selection } = view.state;
+export function writeLink(view, words, href, old) {
+  const { tr, selection, schema, doc } = view.state;
   const { from, to } = old?.range ?? selection;
   if (words && doc.textBetween(from, to, " ").trim() !== words) tr.insertText(words, from, to);
   const end = tr.mapping.map(to);

@@ -1,4 +1,5 @@
 // What a page can contain, which is exactly what write_blocks.js can write as Markdown.
+import { withDelimiter } from "./input_rules.js";
 import { Tiptap } from "./library.js";
 
 const { Mark, Node, wrappingInputRule } = Tiptap;
@@ -73,7 +74,7 @@ const OrderedList = Tiptap.OrderedList.extend({
 });
 
 /** `views` has the node views, by the names of their nodes. */
-export function listExtensions(views) {
+export function listExtensions(views, content = "(block | top | footnote)+") {
   const atom = (name, group, defaults) =>
     defineNode(name, group === "inline" ? "span" : "div", defaults, {
       group,
@@ -84,7 +85,7 @@ export function listExtensions(views) {
     });
   const container = { content: "block+", defining: true };
   return [
-    Tiptap.Document.extend({ content: "(block | top | footnote)+" }),
+    Tiptap.Document.extend({ content }),
     Tiptap.Paragraph,
     Tiptap.Text,
     Heading,
@@ -108,12 +109,13 @@ export function listExtensions(views) {
     atom("formulaBlock", "block", { source: "" }),
     atom("formula", "inline", { source: "" }),
     atom("comment", "inline", { source: "" }),
-    atom("unread", "inline", { source: "" }),
+    atom("unread", "inline", { source: "", pasted: false }),
+    atom("placeholder", "inline", { source: "" }),
     atom("footnoteCall", "inline", { label: "" }),
     atom("image", "inline", { src: "", alt: "", title: null }),
     Link,
-    Tiptap.Bold,
-    Tiptap.Italic,
+    withDelimiter(Tiptap.Bold, "\\*\\*"),
+    withDelimiter(Tiptap.Italic, "[*_]"),
     Tiptap.Strike,
     Tiptap.Code.extend({ excludes: "code" }),
     defineSpelling("wrapped"),

@@ -223,6 +223,7 @@ function isMarkup(sign, before, after) {
   if (sign === "_") return !(/[\p{L}\p{N}]$/u.test(before) && /^[\p{L}\p{N}]/u.test(after));
   if (sign === "~") return before.endsWith("~") || after.startsWith("~");
   if (sign === "<") return /^(!--|[^\s<>]+>)/.test(after);
+  if (sign === "{") return before.endsWith("=> "); // or it is the id of a question's match
   if (sign === "&") return /^#?\w+;/.test(after);
   return (sign === "!" && after.startsWith("[")) || (sign === "^" && before.endsWith("["));
 }

@@ -1,9 +1,11 @@
 // The concepts of a question, and the form for a concept of the instructor's own.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { escapeProducts } from "../markup.js";
+import { makeFormattedField } from "../fields/formatted_field.js";
 import { chipPicker } from "./chips.js";
 import { ask } from "./site.js";
+
+const DEFINITION_MAX = 600;
 
 /** `[slug, name, lesson]` of the site's concepts and of those that the text defines. */
 export function knownConcepts(editor, ofSite) {
@@ -27,9 +29,8 @@ function slugOf(name, known) {
 /** Calls `done({slug, name, text})`. With a `block`, it edits that one. */
 function conceptDialog(known, done, block) {
   const name = el("input", { type: "text", required: true, maxlength: 100 });
-  const definition = el("textarea", { rows: 3, required: true, maxlength: 600 });
+  const definition = makeFormattedField(block?.body.trim(), { required: true });
   name.value = block?.options.name ?? "";
-  definition.value = block?.body.trim() ?? "";
   return openDialog({
     title: block ? "Edit the concept" : "New concept",
     action: block ? "Save" : "Add the concept",
@@ -38,12 +39,13 @@ function conceptDialog(known, done, block) {
       field("Definition", definition, "Readers see it in the lesson and in the glossary."),
     ],
     submit() {
+      if (definition.textContent.length > DEFINITION_MAX)
+        throw new Error(`Shorten the definition to ${DEFINITION_MAX} characters.`);
       const slug = block?.argument ?? slugOf(name.value, known);
-      const body = definition.value.replace(/\s+/g, " ").trim().replace(/^:/, "\\:");
       done({
         slug,
         name: name.value,
-        text: `:::{concept} ${slug}\n:name: ${name.value}\n${escapeProducts(body)}\n:::`,
+        text: `:::{concept} ${slug}\n:name: ${name.value}\n${definition.value}\n:::`,
       });
     },
   });

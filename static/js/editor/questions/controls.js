@@ -1,7 +1,7 @@
 // The controls for the fields that a question type describes (lessons/questions/forms.py).
 // Every value is the text that stands in the block, and `change(text)` reports a new one.
 import { button, el } from "../../../player/dom.js";
-import { field as labelled } from "../dialog.js";
+import { makeFormattedField } from "../fields/formatted_field.js";
 
 const listed = (text) => text.split(/[\s,]+/).filter(Boolean);
 
@@ -29,23 +29,6 @@ export function checks(choices, value, change, joiner = ", ") {
     "div",
     { class: "question-checks", role: "group", onchange: () => change(ticked().join(joiner)) },
     ...boxes.map((box, n) => el("label", {}, box, choices[n][1])),
-  );
-}
-
-/** Whether the texts of a question are read as they are typed, or as Markdown. */
-export function markupChoice(question, changed) {
-  const ways = [
-    ["", "as typed, with simple formatting"],
-    ["markdown", "as Markdown"],
-  ];
-  const choice = select(ways, question.is_markdown ? "markdown" : "", (value) => {
-    question.is_markdown = Boolean(value);
-    changed();
-  });
-  return labelled(
-    "Texts are shown",
-    choice,
-    "Both ways have **bold**, *italics*, `code` and $n^2$.",
   );
 }
 
@@ -91,5 +74,6 @@ const CONTROLS = {
 };
 
 export function control(field, value, change) {
+  if (field.is_markdown) return makeFormattedField(value, { inQuestion: true, change });
   return CONTROLS[field.control](field, value, change);
 }

@@ -2,17 +2,19 @@
 // fields of each type and writes the block, so nothing here knows a type or its markup.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
+import { escaped } from "../markup.js";
+import { drawCatalogue } from "./catalogue.js";
 import { chipPicker } from "./chips.js";
 import { conceptPicker, knownConcepts } from "./concepts.js";
-import { control, markupChoice, select, text } from "./controls.js";
+import { control, select, text } from "./controls.js";
 import { promptFields } from "./prompt.js";
 import { addSourceSwitch, INLINE, optionLines, quizFields } from "./quiz_dialog.js";
-import { newRow, rowsEditor } from "./rows.js";
+import { convertRows, newRow, rowsEditor } from "./rows.js";
 import { ask } from "./site.js";
 import { variablesEditor } from "./variants.js";
 
 const NEEDS_PAGE = "This type cannot be answered in the page, so readers get a link to its quiz.";
-const NOT_BEGUN = "Write the question to see it here.";
+const NOT_BEGUN = "The preview appears here.";
 const PAUSE_MS = 400;
 const AGAIN_MS = 4000;
 const [PAGES, DIFFICULTY, SKILL] = ["needs-pages", "difficulty-level", "asks-for"];
@@ -27,7 +29,7 @@ export class QuestionDialog {
     this.question.options = { type, ...this.question.options };
     this.before = JSON.stringify(this.read());
     this.first = { uid: this.question.uid, type: this.question.options.type };
-    this.about = el("p", { class: "question-help" });
+    this.about = el("div", { class: "editor-fields" });
     this.own = el("div", { class: "question-own" });
     this.findings = el("div", { class: "question-findings", role: "status" });
     this.frame = el("iframe", { title: "The question as students see it", hidden: true });
@@ -69,7 +71,7 @@ export class QuestionDialog {
   }
 
   write({ question, quiz, defined }) {
-    Object.assign(this, { question, quiz, defined, form: undefined });
+    Object.assign(this, { question, quiz, defined, form: undefined, layout: undefined });
     question.uid = this.uidFor(question.options.type);
     question.variables ??= []; // a draft of an earlier release
     this.own.replaceChildren();
@@ -88,24 +90,33 @@ export class QuestionDialog {
   setter(name, pause_ms) {
     return (value) => {
       this.question.options[name] = value;
-      if (name === "puzzle" && value) this.suggestPrompt();
       this.changed(pause_ms);
     };
   }
 
-  /** A puzzle's title is a first question, so choosing one shows it at once. */
-  suggestPrompt() {
-    const prompt = this.dialog.form.querySelector("[autofocus]");
-    if (prompt.value && prompt.value !== this.suggested) return;
-    const [{ text: title }] = this.dialog.form.elements["option-puzzle"].selectedOptions;
-    prompt.value = this.suggested = `${title}.`;
-    prompt.dispatchEvent(new Event("input"));
+  /** The entry's title is a first text for the question, so that its preview appears at once. */
+  chooseEntry({ title, options }) {
+    const { question, form } = this;
+    const suggest = (words) => `${escaped(words)}.`;
+    if (["", ...form.catalogue.map((entry) => suggest(entry.title))].includes(question.prompt))
+      this.dialog.form.querySelector("[autofocus]").value = question.prompt = suggest(title);
+    Object.assign(question.options, options);
+    this.changed(0);
+  }
+
+  /** Double braces are text unless there are variables, so the edited texts are written again. */
+  followVariables() {
+    const fields = this.dialog.form.querySelector(".question-fields");
+    fields.toggleAttribute("data-variables", this.question.variables.length > 0);
+    for (const one of fields.querySelectorAll("formatted-field")) if (one.value) one.report();
+    this.changed();
   }
 
   fields() {
     const { question, editor, opened, defined } = this;
     const { options } = question;
     const option = (name, more) => text(options[name] ?? "", this.setter(name), more);
+    const words = (name) => control({ is_markdown: true }, options[name], this.setter(name));
     const type = select(opened.types, options.type, (name) => this.changeType(name));
     type.disabled = Boolean(this.block && !editor.number); // in the bank, it keeps its id
     this.points = option("points", { inputmode: "decimal" });
@@ -114,22 +125,25 @@ export class QuestionDialog {
     this.variantSettings = el("div", { class: "question-grid" });
     this.variants = folded(
       "Variants",
-      [variablesEditor(question.variables, () => this.changed()), this.variantSettings],
+      [variablesEditor(question.variables, () => this.followVariables()), this.variantSettings],
       question.variables.length,
     );
     return el(
       "div",
-      { class: "question-fields" },
+      {
+        class: "question-fields",
+        inert: !question.is_markdown,
+        "data-variables": question.variables.length > 0,
+      },
       this.quiz && el("div", { class: "question-grid question-quiz" }, ...quizFields(this.quiz)),
       el("div", { class: "question-grid" }, field("Type", type), field("Points", this.points)),
       this.about,
       ...promptFields(editor, question, () => this.changed()),
       this.variants,
       this.own,
-      field("Hint", option("hint-text"), "Optional. Practice offers it before the solution."),
-      field("Explanation", option("why"), "Optional. Students read it with the right answer."),
+      field("Hint", words("hint-text"), "Optional. Practice offers it before the solution."),
+      field("Explanation", words("why"), "Optional. Students read it with the right answer."),
       conceptPicker({ known, number: editor.number, options, defined }),
-      folded("Formatting", [markupChoice(question, () => this.changed(0))], question.is_markdown),
       this.selectionFields(),
       editor.number &&
         folded("Pool", [field("Name of the pool", option("pool"), pool)], options.pool),
@@ -192,10 +206,18 @@ export class QuestionDialog {
       this.findings.textContent = "Preparing the preview…";
     const sent = JSON.stringify(this.question);
     const checked = await ask(this.editor, "check", { question: sent, variant: this.variant });
-    if (sent === JSON.stringify(this.question)) this.draw(checked.form);
+    if (sent !== JSON.stringify(this.question)) return this.check();
+    if (this.question.is_markdown) this.draw(checked.form);
+    else this.upgradeDraft(checked.written);
     if (sent !== JSON.stringify(this.question)) return this.check();
     this.show(checked);
     return checked;
+  }
+
+  /** The draft of an earlier release has its texts as they were typed. */
+  upgradeDraft(written) {
+    const question = { ...this.question, ...written, is_markdown: true, sources: {} };
+    this.write({ ...this.read(), question });
   }
 
   /** Draws the type's own fields, if they are others than before. */
@@ -220,7 +242,11 @@ export class QuestionDialog {
         ...form.fields.filter((one) => one.group === group).map(made),
       );
     const groups = [...new Set(form.fields.map(({ group }) => group))].filter(Boolean);
-    this.about.textContent = form.about;
+    const choose = (entry) => this.chooseEntry(entry);
+    this.about.replaceChildren(
+      el("p", { class: "question-help" }, form.about),
+      form.catalogue.length ? drawCatalogue(form.catalogue, options, choose) : "",
+    );
     this.own.replaceChildren(
       ...(form.rows ? [rowsEditor(form.rows, rows, () => this.changed())] : []),
       grid(""),
@@ -241,6 +267,9 @@ export class QuestionDialog {
       const now = listFields(form).find((one) => one.name === name);
       if (!now || String(now.choices) !== String(choices)) delete options[name];
     }
+    for (const name of Object.keys(previous?.catalogue[0]?.options ?? {})) delete options[name];
+    if (form.rows && this.layout) convertRows(rows, this.layout, form.rows);
+    this.layout = form.rows ?? this.layout;
     if (previous) for (const name of ["weights", "before", "pinned"]) delete options[name];
     if (!form.rows || (!previous && (this.block || rows.length))) return;
     const typed = rows.filter((row) => row.text || row.answer);
@@ -314,8 +343,9 @@ function describeAnswers({ answerers }) {
 /** Moves the focus to the control that has replaced `former`, so that typing goes on. */
 function restoreFocus(container, former) {
   const nameOf = (control) => control.ariaLabel || control.name;
-  const controls = [...container.querySelectorAll("input, select")];
-  controls.find((control) => nameOf(control) === nameOf(former))?.focus();
+  const controls = [...container.querySelectorAll("input, select, formatted-field")];
+  const successor = controls.find((control) => nameOf(control) === nameOf(former));
+  (successor?.tiptap?.view ?? successor)?.focus();
 }
 
 function folded(summary, children, open = false) {

@@ -2,7 +2,8 @@
 // what it takes from the bank.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { escapeProducts, unescapeProducts } from "../markup.js";
+import { makeFormattedField } from "../fields/formatted_field.js";
+import { escapeProducts } from "../markup.js";
 import { drawsEditor, NO_CRITERIA } from "./bank_draws.js";
 import { countBorrowed, hasCriteria, readDraws } from "./bank_references.js";
 import { questionPicker } from "./bank_search.js";
@@ -39,10 +40,7 @@ export function quizFields(options) {
     if (value && display.value === "inline") display.value = options.display = "";
   };
   return [
-    field(
-      "Title of the quiz",
-      text(unescapeProducts(options.title ?? ""), (typed) => set("title")(escapeProducts(typed))),
-    ),
+    field("Title of the quiz", makeFormattedField(options.title, { change: set("title") })),
     field("Use", select(USES, options.exam ?? "", changeUse)),
     field("Readers see", display),
   ];
@@ -137,7 +135,7 @@ export async function openQuizForm(editor, block, initial = block?.options ?? {}
       questionPicker(bank, options),
       drawsEditor(editor, bank, options),
     );
-    body.querySelector("input").focus();
+    body.querySelector("formatted-field").focus();
   };
   write({ title: "", ...initial });
   const dialog = openDialog({

@@ -1,5 +1,7 @@
 // The answers or the variables of a question, as a list that can grow, shrink and be reordered.
 import { button, el } from "../../../player/dom.js";
+import { VARIABLE } from "../fields/placeholders.js";
+import { escaped, plainWords } from "../markup.js";
 import { checks, control } from "./controls.js";
 
 const ROWS_MAX = 30;
@@ -16,6 +18,16 @@ export function newRow(layout, isFurther = false) {
     isFurther ? (further ?? initial) : initial,
   ]);
   return { id: newId(), pair: newId(), ...Object.fromEntries(values) };
+}
+
+/** Keeps the look of texts whose column changes between plain and formatted with the type. */
+export function convertRows(rows, from, to) {
+  const escapeWords = (words, n) => (n % 2 ? words : words.replace(/\S(.*\S)?/, escaped));
+  const format = (text) => text.split(VARIABLE).map(escapeWords).join("");
+  for (const { name, is_markdown } of to.columns) {
+    if (!from.columns.some((old) => old.name === name && old.is_markdown !== is_markdown)) continue;
+    for (const row of rows) row[name] &&= (is_markdown ? format : plainWords)(row[name]);
+  }
 }
 
 function cell(column, row, rows, changed) {
@@ -45,7 +57,7 @@ export function rowsEditor(layout, rows, changed) {
     list.replaceChildren(...rows.map(item));
     add.disabled = rows.length >= (layout.most ?? ROWS_MAX);
     if (focused === undefined) return;
-    (list.children[focused]?.querySelector("input[type=text]") ?? add).focus();
+    (list.children[focused]?.querySelector("input[type=text], formatted-field") ?? add).focus();
     changed();
   };
   const action = (sign, label, n, to) => {

@@ -88,6 +88,8 @@ class Sentence {
     const parts = this.parts.map((part, at) =>
       at === slot ? LIST.format([part, ...others]) : part,
     );
-    return `${parts.join(" ")}${TIMES[count] ?? ` ${count} times`}.`;
+    const [words, anyNode] = [parts.join(" "), /^(Stop|Start|Restart|Move) a ((?:stopped )?\w+)/];
+    if (count > 1 && anyNode.test(words)) return `${words.replace(anyNode, `$1 ${count} $2s`)}.`;
+    return `${words}${TIMES[count] ?? ` ${count} times`}.`;
   }
 }

@@ -28,7 +28,7 @@ export class Recording {
       this.moment = moment;
     });
     viewer.on("move", (move) => {
-      if (move.action) this.moves.push({ ...move, numbers: this.numbers(), roles: this.roles() });
+      if (move.action) this.moves.push({ ...move, ...this.observe() });
     });
     viewer.on("acted", (event) => this.acted(event));
     viewer.on("passed", (events) => this.passed(...events));
@@ -78,6 +78,28 @@ export class Recording {
     return Object.fromEntries(
       figure.numbers.map((one) => [one.name, numberAt(one, moment, figure)]),
     );
+  }
+
+  observe() {
+    const roles = this.roles();
+    return { numbers: this.numbers(), roles, names: this.nameNodes(roles) };
+  }
+
+  /**
+   * By node, the words for it that fit every reader's run. All runs are the same up to the first
+   * move, but who takes over a role afterwards depends on its exact moment.
+   */
+  nameNodes(roles) {
+    const holders = [...roles].map(String);
+    if (!this.log.length) this.firstHolders = holders;
+    const hasDiverged = holders.some((holder) => !this.firstHolders.includes(holder));
+    const { role, roles: known = {} } = this.lab.topology;
+    const name = ({ id, status, kind, state }) => {
+      if (roles.has(id)) return `the ${roles.get(id)}`;
+      if (!hasDiverged || !(state[role] in known)) return null;
+      return status === "up" ? `a ${state[role]}` : `a stopped ${kind}`;
+    };
+    return new Map(Object.values(this.moment.state.nodes).map((node) => [node.id, name(node)]));
   }
 
   /** By node. Another run has another leader, so a step names a role that only one node has. */
@@ -140,7 +162,7 @@ export class Recording {
   /** The moves before it were refused, or had no effect. */
   takeMove(event) {
     const at = this.moves.findIndex((move) => this.sends(move, event));
-    return this.moves.splice(0, at + 1).at(-1) ?? { numbers: this.numbers(), roles: this.roles() };
+    return this.moves.splice(0, at + 1).at(-1) ?? this.observe();
   }
 
   /** [control, index of its option] that sends this command; a picture may also send its own. */
@@ -162,12 +184,12 @@ export class Recording {
   }
 
   /** "Stop the leader", from the label of what was pressed or dragged in the picture. */
-  phraseMove({ name }, { operated, roles }) {
+  phraseMove({ name }, { operated, names }) {
     if (!operated) return this.lab.actions.find((action) => action.name === name).title;
     const { label, thing } = operated;
     const words = thing ? phraseDrag(thing, label) : phraseLabel(label);
-    const nameRole = (whole, id) => (roles.has(id) ? `the ${roles.get(id)}` : whole);
-    return words.replace(/“.*?”|([\w-]+)(?:, the \w+$)?/g, nameRole);
+    const nameRole = (whole, id) => names.get(id) ?? whole;
+    return words.replace(/“.*?”|([\w-]+)(?:, (?:the|a) \w+$)?/g, nameRole);
   }
 
   /** A drag passes several stops, of which the last counts. Gives the act in words. */

@@ -32,7 +32,9 @@ function guide({ recording, editor, page }) {
       steps.length
         ? field("Title of the guide", title)
         : help("Without steps, it is the figure alone."),
-      field("Caption", caption),
+      steps.length && editor.isOldFigure(lab.slug, figure.name)
+        ? help("The figure keeps its caption. This guide replaces any that it had.")
+        : field("Caption", caption),
     ],
     make() {
       const words = { name: editor.freeName(lab.slug), title: title.value, caption: caption.value };
