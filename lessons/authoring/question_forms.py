@@ -129,7 +129,16 @@ def read_form(request: HttpRequest) -> tuple[Written, list[str]]:
     question = form_values.to_written(values)
     if question.type not in registry.types():
         raise Refused("Choose a type of question.")
-    return question, list(variable_table.find_problems(question.options, values.variables or []))
+    problems = variable_table.find_problems(question.options, values.variables or [])
+    return question, [*problems, *find_blank_rows(question)]
+
+
+def find_blank_rows(question: Written) -> Iterator[str]:
+    """In the block, the feedback of a row without a text would be read as its text."""
+    layout = written.layout_of(question)
+    for n, row in enumerate(question.rows, 1):
+        if layout and row.get("feedback", "").strip() and not row.get(layout.last, "").strip():
+            yield f"Complete {layout.noun} {n}, or remove it."
 
 
 @as_dialog_view
@@ -147,7 +156,7 @@ def check_question(request: HttpRequest) -> dict[str, Any]:
     if parsed is not None and not faults:
         preview = render_student_preview(request, parsed)
         flaws = (*kind.warnings(parsed), *item_flaws.tells(parsed), *trials.find_warnings(parsed))
-        warnings = [flaw.advice or flaw.what for flaw in flaws]
+        warnings = describe_problems(flaws)
     warnings += dict.fromkeys(describe_problems(text.warnings))
     warnings += [fault.advice or fault.what for fault in faults if fault.is_pending]
     is_template = variable_table.is_template(question.options)

@@ -2,8 +2,9 @@
 
     python3 manage.py test -- tests/browser/bench_editor.py -q -s
 
-The file also runs in a checkout of 0.5.0, whose editor is Ace with cards. `ready_ms` is the median
-time from the request until the toolbar appears. `key_ms` runs from a key until it is drawn.
+To compare it with 0.5.0, whose editor is Ace with cards, copy this file into a checkout of that
+release and run both in turn. `ready_ms` is the median time from the request until one can type,
+with warm caches. `key_ms` runs from a key until it is drawn.
 """
 
 import json
@@ -39,6 +40,7 @@ def test_the_editor(page, live_site):
     loads_ms = []
     for _ in range(1 + ROUNDS):  # the first one fills the caches
         page.goto("about:blank")
+        # The old editor asks for a preview, and the new one for a review.
         with page.expect_response(lambda response: response.url.endswith("review/")):
             page.goto(address)
         loads_ms.append(page.wait_for_function("() => window.ready_ms").json_value())

@@ -167,7 +167,6 @@ class GuideDialog {
       ),
       el("b", {}, "The guide pauses when"),
       ...step.terms.map((_, at) => this.termFields(step, n, at)),
-      drawExtras(this, step, n),
       el(
         "div",
         { class: "academy-inline" },
@@ -183,6 +182,7 @@ class GuideDialog {
           disabled: steps.length === 1,
         }),
       ),
+      drawExtras(this, step, n),
     );
   }
 

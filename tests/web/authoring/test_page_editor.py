@@ -119,5 +119,5 @@ def test_the_findings_of_a_half_filled_form_show_no_syntax(as_user, instructor):
         question = {"uid": "q", "options": {"type": kind}, "rows": rows, "is_markdown": True}
         checked = client.post("/lessons/questions/check/", {"question": json.dumps(question)})
         words = " ".join(checked.json()["problems"])
-        assert "Write the question." in words
+        assert "Write the question." in words or " 1, or remove it." in words
         assert not re.search(r"Expected|[`{\[|\\]|\*\*| '|“”|\bids?\b", words), kind

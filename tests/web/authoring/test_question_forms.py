@@ -78,7 +78,7 @@ def test_a_form_takes_numbers_as_people_type_them(ask):
     number = checked([{"mark": "x", "text": "4"}], type="numeric", points="1,5", atol="0,05")
     assert number["problems"] == [] and ":points: 1.5\n:atol: 0.05\n" in number["text"]
     unclear = checked([{"points": "1,500", "text": "Cause"}], type="essay")
-    assert "The points of the criterion 'Cause' cannot be read." in " ".join(unclear["problems"])
+    assert "The points of the criterion “Cause” cannot be read." in " ".join(unclear["problems"])
 
 
 def test_items_can_share_a_match():

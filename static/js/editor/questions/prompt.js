@@ -7,6 +7,7 @@ import { readPicture } from "../markup.js";
 import { pictureDialog } from "../media_tools.js";
 
 const SMALL = "academy-button academy-small";
+const VARIES = "In place of each highlighted formula, students see a value of their own.";
 
 /** Edits `question.prompt` in place. */
 export function promptFields(editor, question, changed) {
@@ -36,5 +37,6 @@ export function promptFields(editor, question, changed) {
     button("Add a picture…", () => pictureDialog(target), SMALL),
     button("Add a diagram…", () => diagramDialog(target), SMALL),
   ];
-  return [field("Question", input), el("div", { class: "academy-inline" }, ...tools)];
+  const help = question.variables.length ? VARIES : "";
+  return [field("Question", input, help), el("div", { class: "academy-inline" }, ...tools)];
 }
