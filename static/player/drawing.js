@@ -16,6 +16,17 @@ export {
 export { drawButton, drawSwitch, offerTap } from "./figure/input/taps.js";
 export { dragOnto } from "./figure/input/zones.js";
 export { definePicture } from "./figure/picture.js";
+export {
+  describeScores,
+  drawScores,
+  drawStart,
+  findLimits,
+  formatDollars,
+  formatSeconds,
+  layOutBoard,
+  makeNumbers,
+  readRound,
+} from "./figure/pieces/board.js";
 export { commandsSoFar, lastArgs } from "./figure/pieces/commands.js";
 export { drawCrown } from "./figure/pieces/crown.js";
 export { chooseFont, drawIcon, drawTag } from "./figure/pieces/icons.js";

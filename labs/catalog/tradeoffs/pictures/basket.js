@@ -8,31 +8,28 @@ import {
   centre,
   chooseFont,
   definePicture,
+  describeScores,
   dragOnto,
   drawCrown,
   drawDatabase,
   drawIcon,
   drawProduct,
+  drawScores,
+  drawStart,
   drawSwitch,
+  formatSeconds,
+  layOutBoard,
+  makeNumbers,
   path,
+  readRound,
   rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawGrip,
-  drawScores,
-  drawStart,
-  formatSeconds,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { drawGrip, listFlights } from "./board.js";
 
 /** @import { DrawingView, Scene, Tone, View } from "/static/player/figure/types.js" */
-/** @import { Score } from "./board.js" */
+/** @import { Score } from "/static/player/figure/pieces/board.js" */
 
 /** @typedef {ReturnType<typeof layOut>} Layout */
 

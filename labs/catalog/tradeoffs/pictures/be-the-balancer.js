@@ -7,29 +7,27 @@ import {
   centre,
   chooseFont,
   definePicture,
+  describeScores,
   drawIcon,
+  drawStart,
   drawSwitch,
+  findLimits,
+  formatSeconds,
   HEADING,
+  makeNumbers,
   measureProgress,
   NAMES,
   offerTap,
   path,
+  readRound,
   rect,
   SMALL,
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawStart,
-  findLimits,
-  formatSeconds,
-  makeNumbers,
-  readRound,
-} from "./board.js";
 
 /** @import { Area, DrawingView, Scene, View } from "/static/player/figure/types.js" */
-/** @import { Score } from "./board.js" */
+/** @import { Score } from "/static/player/figure/pieces/board.js" */
 
 /** @type {Score[]} In the order of the pools. */
 const SCORES = [

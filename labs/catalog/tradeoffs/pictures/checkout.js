@@ -8,28 +8,24 @@ import {
   circle,
   cross,
   definePicture,
+  describeScores,
   drawIcon,
   drawPowerButton,
+  drawScores,
+  drawStart,
+  formatSeconds,
   HEADING,
+  layOutBoard,
+  makeNumbers,
   NAMES,
   offerTap,
   path,
+  readRound,
   rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import {
-  capitalise,
-  describeScores,
-  drawScores,
-  drawStart,
-  formatSeconds,
-  hasStoppedNode,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { capitalise, hasStoppedNode, listFlights } from "./board.js";
 
 /** @import { Area, DrawingView, Fields, Point, Scene, Tone, View } from "/static/player/figure/types.js" */
 

@@ -9,28 +9,25 @@ import {
   circle,
   clamp,
   definePicture,
+  describeScores,
   dragOnto,
   drawIcon,
+  drawScores,
+  drawStart,
+  findLimits,
   HEADING,
+  layOutBoard,
+  makeNumbers,
   NAMES,
   NOTE,
   path,
+  readRound,
   rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
 import { LAND } from "/static/player/geography.js";
-import {
-  capitalise,
-  describeScores,
-  drawScores,
-  drawStart,
-  findLimits,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { capitalise, listFlights } from "./board.js";
 
 /** @import { DrawingView, Fields, Scene, Tone, View } from "/static/player/figure/types.js" */
 

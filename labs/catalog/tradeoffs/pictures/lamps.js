@@ -7,30 +7,27 @@ import {
   chooseFont,
   cross,
   definePicture,
+  describeScores,
   dragAlong,
   drawHandle,
   drawIcon,
   drawProduct,
+  drawScores,
+  drawStart,
   drawSwitch,
+  findLimits,
   HEADING,
+  layOutBoard,
+  makeNumbers,
   NAMES,
   offerTap,
   path,
+  readRound,
   rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import {
-  capitalise,
-  describeScores,
-  drawScores,
-  drawStart,
-  findLimits,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { capitalise, listFlights } from "./board.js";
 
 /** @import { DrawingView, Scene, View } from "/static/player/figure/types.js" */
 

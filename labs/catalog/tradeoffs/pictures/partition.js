@@ -7,28 +7,26 @@ import {
   chooseFont,
   circle,
   definePicture,
+  describeScores,
   drawIcon,
   drawProduct,
+  drawScores,
+  drawStart,
   drawSwitch,
+  layOutBoard,
+  makeNumbers,
   offerTap,
   path,
+  readRound,
   rect,
   SMALL,
   side,
   text,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawScores,
-  drawStart,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { listFlights } from "./board.js";
 
 /** @import { Area, DrawingView, Scene, Tone, View } from "/static/player/figure/types.js" */
-/** @import { Score } from "./board.js" */
+/** @import { Score } from "/static/player/figure/pieces/board.js" */
 
 /** @typedef {{id: string, name: string, tone: Tone, x: number, width: number}} City */
 

@@ -6,28 +6,26 @@ import {
   centre,
   circle,
   definePicture,
+  describeScores,
   dragAlong,
   drawDatabase,
   drawHandle,
   drawPerson,
+  drawScores,
+  drawStart,
   drawSwitch,
   drawTag,
+  layOutBoard,
+  makeNumbers,
   path,
+  readRound,
   rect,
   text,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawScores,
-  drawStart,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { listFlights } from "./board.js";
 
 /** @import { Area, DrawingView, Scene, Tone, View } from "/static/player/figure/types.js" */
-/** @import { Score } from "./board.js" */
+/** @import { Score } from "/static/player/figure/pieces/board.js" */
 
 /** @typedef {{name: string, node: string, verb: string, tone: Tone, sign: number}} Quorum */
 

@@ -6,28 +6,25 @@ import {
   centre,
   cross,
   definePicture,
+  describeScores,
   dragAlong,
   drawHandle,
   drawIcon,
   drawProduct,
+  drawScores,
+  formatDollars,
   HEADING,
+  layOutBoard,
+  makeNumbers,
   NOTE,
   offerTap,
   path,
+  readRound,
   rect,
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawScores,
-  formatDollars,
-  hasStoppedNode,
-  layOutBoard,
-  listFlights,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { hasStoppedNode, listFlights } from "./board.js";
 
 /** @import { Area, DrawingView, Node, Scene, View } from "/static/player/figure/types.js" */
 

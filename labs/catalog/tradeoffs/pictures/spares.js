@@ -7,28 +7,26 @@ import {
   clamp,
   cross,
   definePicture,
+  describeScores,
   drawIcon,
   drawPowerButton,
   drawProduct,
+  drawScores,
+  drawStart,
   drawSwitch,
+  findLimits,
+  formatDollars,
   HEADING,
+  layOutBoard,
+  makeNumbers,
   NOTE,
   offerTap,
   path,
+  readRound,
   rect,
   text,
 } from "/static/player/drawing.js";
-import {
-  capitalise,
-  describeScores,
-  drawScores,
-  drawStart,
-  findLimits,
-  formatDollars,
-  layOutBoard,
-  makeNumbers,
-  readRound,
-} from "./board.js";
+import { capitalise } from "./board.js";
 
 /** @import { DrawingView, Fields, Scene, View } from "/static/player/figure/types.js" */
 

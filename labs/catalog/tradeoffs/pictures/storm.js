@@ -8,34 +8,32 @@ import {
   circle,
   clamp,
   definePicture,
+  describeScores,
   dragAlong,
   drawDatabase,
   drawHandle,
   drawIcon,
+  drawScores,
+  drawStart,
+  formatSeconds,
   HEADING,
   keepTries,
   LABEL,
+  layOutBoard,
+  makeNumbers,
   measureProgress,
   NOTE,
   paragraph,
   path,
+  readRound,
   rect,
   SMALL,
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import {
-  describeScores,
-  drawScores,
-  drawStart,
-  formatSeconds,
-  layOutBoard,
-  makeNumbers,
-  readRound,
-} from "./board.js";
 
 /** @import { Area, DrawingView, Scene, Style, Tone, View } from "/static/player/figure/types.js" */
-/** @import { Score } from "./board.js" */
+/** @import { Score } from "/static/player/figure/pieces/board.js" */
 
 /** @type {Score[]} */
 const SCORES = [
