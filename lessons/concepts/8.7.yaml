@@ -64,8 +64,8 @@
   terms: [availability zone, static stability]
   search: [availability zone, AZ, us-east-1, what is a region, data center fails, fault isolation, multi-AZ, cross-zone, headroom]
   section: zones
-  labs: [geo]
-  needs: [cloud, geo-redundancy]
+  labs: [geo, autoscale]
+  needs: [cloud, redundancy]
   definition: >-
     A region is a geographic location, and its availability zones are data centres with their own power and network, a millisecond or two
     apart. To survive the loss of one of $z$ zones, a service runs $z/(z-1)$ times the servers that it needs at 60 % utilisation.

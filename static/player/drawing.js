@@ -54,6 +54,7 @@ export {
   drawStop,
   slideTag,
 } from "./figure/pieces/road.js";
+export { divideArea, dragUnderCells, drawOutcomes, OUTCOME_TONES } from "./figure/pieces/rounds.js";
 export { lifelines, progressOf, sequenceArrow } from "./figure/pieces/sequence.js";
 export { settingsOf } from "./figure/pieces/settings.js";
 export {

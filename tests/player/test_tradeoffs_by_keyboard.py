@@ -1,15 +1,16 @@
-"""The guides of the lab of trade-offs can be finished with the keyboard alone."""
+"""The guides that are played in rounds can be finished with the keyboard alone."""
 
 import pytest
 
 from tests.lab_page import until
 from tests.player.figure_page import settle
 from tests.player.readers import BrowserReader
-from tests.player.test_lesson_guides import GUIDES, play_guide
+from tests.player.test_lesson_guides import WITH_GOALS, play_guide
 
 pytestmark = pytest.mark.full
 
 TABS_MAX = 60
+LABS = ("autoscale", "capacity", "tradeoffs")
 
 
 class KeyboardReader(BrowserReader):
@@ -45,7 +46,7 @@ class KeyboardReader(BrowserReader):
 
 
 @pytest.mark.parametrize(
-    ("guide", "block"), [case for case in GUIDES if case.values[1].lab == "tradeoffs"]
+    ("guide", "block"), [case for case in WITH_GOALS if case.values[1].lab in LABS]
 )
 def test_a_guide_is_finished_by_keyboard(stage, guide, block):
     play_guide(KeyboardReader(stage), guide, block)

@@ -115,6 +115,8 @@ FIGURES = (
     ),
 )
 SUBJECTS = (
+    Subject("advert"),
+    Subject("placement"),
     Subject(
         "spike",
         task="Triple the load, or stop a replica. Do the new replicas arrive in time?",

@@ -11,6 +11,8 @@ from labs.catalog.autoscale.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOL
 from labs.catalog.autoscale.scenarios import SCENARIOS
 from labs.catalog.autoscale.service import WORKERS, ZONES, PlaceRow, setup
 from labs.catalog.autoscale.settings import SETTINGS
+from labs.catalog.autoscale.shop import advert, placement
+from labs.catalog.autoscale.shop.figures import SHOP_FIGURES
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS, zone_faults
 from labs.engine.requirements import require
@@ -19,22 +21,27 @@ from labs.parts.autoscaling import replica
 from labs.parts.autoscaling.actions import DOCUMENTS, SELECTORS
 from labs.parts.clients.load_tests import RAMP
 from labs.parts.servers.actions import FAIL, SLOW, TRAFFIC
+from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
 FAULTS = (*zone_faults(ZONES), *PROCESS_FAULTS, *SAMPLED_LINK_FAULTS, SLOW, FAIL)
+SETUPS = {"service": setup, advert.TOPIC: advert.setup, placement.TOPIC: placement.setup}
 LAB = Lab(
     title="Autoscaling",
-    version=6,
+    version=7,
     summary="A controller starts, replaces and scales the replicas of a service, and somebody pays "
     "for them.",
     lessons=("8.6", "8.7"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=(*DOCUMENTS, TRAFFIC, RAMP, *FAULTS),
+    actions=(*DOCUMENTS, TRAFFIC, RAMP, *FAULTS, *advert.MOVES, *placement.MOVES),
     retired_actions=DUPLICATION,
     requirements=(
         require(
-            "slow fail", "Only a replica serves requests.", target_not={"id": ("control", "front")}
+            "slow fail",
+            "Only a replica serves requests.",
+            target_not={"role": ("controller", "balancer")},
         ),
+        require("traffic ramp", "This experiment has fixed customers.", topic="service"),
     ),
     steps=(
         step("crowd", "Triple the load", "traffic", percent=300),
@@ -46,23 +53,36 @@ LAB = Lab(
         step("six", "Scale to six replicas", "apply_service", **service(replicas=6)),
         step("prepare", "Set a minimum of eight replicas", "apply_scaler", **scaler(least=8)),
         step("stabilise", "Set a stabilisation window of 10 s", "apply_scaler", **scaler()),
+        step("advert", "Start the evening", "start_evening"),
+        step("placement", "Test a power cut in zone a", "cut_power", zone="a"),
     ),
     invariants=INVARIANTS,
     transient=("enough-ready", "budget", "safe-update", "steady"),
     subjects=SUBJECTS,
-    figures=FIGURES,
-    rows={"places": list[PlaceRow]},
-    constants={"zones": ZONES, "workers": WORKERS},
+    figures=(*FIGURES, *SHOP_FIGURES),
+    rows={
+        "places": list[PlaceRow],
+        "usage": list[advert.UsageRow],
+        "rival_usage": list[advert.UsageRow],
+        **OCCUPANCY_ROWS,
+    },
+    constants={
+        "zones": ZONES,
+        "workers": WORKERS,
+        advert.TOPIC: advert.CONSTANTS,
+        placement.TOPIC: placement.CONSTANTS,
+        "limits": {advert.TOPIC: advert.Viewers.limits, placement.TOPIC: placement.Buyers.limits},
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
-    messages=messages.MESSAGES | replica.MESSAGES,
+    messages=messages.MESSAGES | replica.MESSAGES | advert.MESSAGES,
     notes=NOTES,
     labels=LABELS,
     outcomes=OUTCOMES,
     topology=TOPOLOGY,
     panels=PANELS,
     selectors=SELECTORS,
-    setup=setup,
+    setup=lambda parameters: SETUPS[parameters["topic"]](parameters),
     objective=Objective(p99_ms=500, failures_percent=1),
 )

@@ -7,6 +7,7 @@ from typing import Any
 from labs.engine.appearance import style_notes
 from labs.parts import panels
 from labs.parts.autoscaling.replica import OFF, PHASES, RUNNING, STARTING, STOPPING
+from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES
 from labs.parts.switches import RULES_OFF
 
 MARKS = ["scaled", "applied", "lost"]
@@ -65,7 +66,8 @@ OUTCOMES: tuple[dict[str, Any], ...] = (
     {"metric": "ok.page_us.p99", "label": "p99 latency", "per": 1000, "unit": "ms"},
     {"note": "scaled", "label": "Changes by the autoscaler"},
 )
-NOTES = panels.NOTES | style_notes(
+NOTES = panels.NOTES | ROUND_NOTES
+NOTES |= style_notes(
     ("applied", "applied", "Applied: {changes}"),
     (
         "scaled",
@@ -78,8 +80,13 @@ NOTES = panels.NOTES | style_notes(
     ("started", "", "{node} runs version {version}"),
     ("lost", "fault", "{place} does not answer: its replica counts as lost"),
     ("unhealthy", "fault", "{place} fails its probes and is replaced"),
+    ("autoscaler_kept_up", "", "The autoscaler's servers turned nobody away"),
+    ("first_zone_survived", "", "The shop no longer depends on the zone in which it began"),
+    ("zone_missed", "", "Without zone {zone}, the shop lost orders"),
+    ("zone_survived", "", "Without zone {zone}, the shop served every order"),
 )
 LABELS = panels.LABELS | {
+    **ROUND_LABELS,
     "replicas": "Desired replicas",
     "ready": "Replicas ready",
     "running": "Replicas running",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.autoscale.shop import advert, placement
 from labs.engine.actions import at
 from labs.engine.definition import Scenario
 
@@ -77,5 +78,19 @@ SCENARIOS = (
         title="Two replicas in each zone",
         parameters={"rate_per_s": 120, "replicas": 6, **FIXED},
         why="Any two zones can carry the load.",
+    ),
+    Scenario(
+        name=advert.TOPIC,
+        title="A TV advert",
+        parameters={"topic": advert.TOPIC, **advert.PRESET},
+        why="You and the autoscaler get the same customers, but only you know when they come.",
+        steps=("advert",),
+    ),
+    Scenario(
+        name=placement.TOPIC,
+        title="Containers in three zones",
+        parameters={"topic": placement.TOPIC, **placement.PRESET},
+        why="Three services have just enough containers, and all of them are in one zone.",
+        steps=("placement",),
     ),
 )

@@ -52,8 +52,12 @@ class ListingController(Controller):
         return super().snapshot() | {"places": known}
 
 
-def graph_of(p: Mapping[str, Any]) -> Graph:
-    zones = {zone: tuple(f"{zone}{number}" for number in range(1, p["room"] + 1)) for zone in ZONES}
+def list_components(p: Mapping[str, Any], prefix: str = "") -> tuple[Component, ...]:
+    """Return the replicas, the balancer and the controller, whose ids begin with `prefix`."""
+    zones = {
+        zone: tuple(f"{prefix}{zone}{number}" for number in range(1, p["room"] + 1))
+        for zone in ZONES
+    }
     # one place of each zone after the other, or all of the first zone first
     ids = [ids[number] for number in range(p["room"]) for ids in zones.values()]
     every = {id: zone for zone, ids in zones.items() for id in ids}
@@ -65,7 +69,7 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
         window_s=p["window_s"] if p["stabilisation"] else 0,
         cooldown_s=p["cooldown_s"],
     )
-    timeout_us, work_us, curve = 1000 * p["timeout_ms"], 1000 * p["work_ms"], LOADS[p["load"]]
+    timeout_us, work_us = 1000 * p["timeout_ms"], 1000 * p["work_ms"]
     starting = {"broken": p["broken_version"], "start_us": 1000 * p["start_ms"]}
     replicas = [
         Component(
@@ -82,7 +86,7 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
     ]
     timeout = Policy(timeout_us=timeout_us)
     front = Component(
-        name=FRONT,
+        name=prefix + FRONT,
         role="balancer",
         node=FleetBalancer,
         service_us=work_us,
@@ -95,11 +99,11 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
         },
     )
     control = Component(
-        name=CONTROLLER,
+        name=prefix + CONTROLLER,
         role="controller",
         node=ListingController,
         settings={
-            "front": FRONT,
+            "front": prefix + FRONT,
             "zones": zones,
             "wanted": Wanted(replicas=p["replicas"], probes=p["probes"]),
             "scaler": scaler,
@@ -107,12 +111,17 @@ def graph_of(p: Mapping[str, Any]) -> Graph:
             "counts_starting": p["counts_starting"],
         },
     )
+    return (*replicas, front, control)  # forms offer the first node
+
+
+def graph_of(p: Mapping[str, Any]) -> Graph:
+    timeout_us, curve = 1000 * p["timeout_ms"], LOADS[p["load"]]
     period_us = curve[-1][0] if p["load"] in (WAVES, "day") else 0
     people = UsersConfig(
         rate_per_s=p["rate_per_s"], curve=curve, period_us=period_us, rate_max_per_s=RATE_MAX_PER_S
     )
     return Graph(
-        parts=(*replicas, front, control),  # forms offer the first node
+        parts=list_components(p),
         people={PEOPLE: (people, Arrow(to=FRONT, policy=Policy(timeout_us=timeout_us + 10_000)))},
     )
 

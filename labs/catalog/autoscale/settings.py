@@ -6,6 +6,7 @@ from msgspec.structs import asdict
 
 from labs.catalog.autoscale.documents import service
 from labs.catalog.autoscale.service import LOADS, controller
+from labs.catalog.autoscale.shop import advert, placement
 from labs.engine.actions import at
 from labs.engine.settings import Change, Counterexample, Setting, Shared
 from labs.engine.simulation import Simulation
@@ -171,5 +172,16 @@ SETTINGS = (
                 "most": 12,
             },
         ),
+    ),
+    Setting(
+        "topic",
+        "Experiment",
+        "service",
+        choices={
+            "service": "The service",
+            advert.TOPIC: "A TV advert",
+            placement.TOPIC: "Containers in three zones",
+        },
+        help="The shop's experiments bring their own servers and customers.",
     ),
 )

@@ -116,6 +116,8 @@ FIGURES = (
     ),
 )
 SUBJECTS = (
+    Subject("budget"),
+    Subject("slow-customers"),
     Subject(
         "bottleneck",
         task="Raise the load until a queue grows, and then enlarge the part that is full.",

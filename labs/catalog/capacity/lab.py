@@ -10,8 +10,11 @@ from labs.catalog.capacity.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOLO
 from labs.catalog.capacity.scenarios import SCENARIOS
 from labs.catalog.capacity.service import setup
 from labs.catalog.capacity.settings import SETTINGS
+from labs.catalog.capacity.shop import sale, tail
+from labs.catalog.capacity.shop.figures import SHOP_FIGURES
 from labs.engine.definition import Lab, Objective, Step, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS
+from labs.engine.requirements import require
 from labs.parts.clients.load_tests import LOAD_TESTS
 from labs.parts.messages import MESSAGES
 from labs.parts.objectives.invariants import Accounted
@@ -24,16 +27,29 @@ def resize(name: str, title: str, node: str, workers: int) -> Step:
     return step(name, title, "resize", node=node, workers=workers)
 
 
+SETUPS = {"service": setup, tail.TOPIC: tail.setup, sale.TOPIC: sale.setup}
 LAB = Lab(
     title="Capacity",
-    version=5,
+    version=6,
     summary="A service, its connections, a database and a payment company: how much they can "
     "serve, and what saturates first.",
     lessons=("8.1", "8.2", "8.3", "8.9"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=(*PROCESS_FAULTS, *SAMPLED_LINK_FAULTS, *ACTIONS, *LOAD_TESTS, *OWN_ACTIONS),
+    actions=(
+        *PROCESS_FAULTS,
+        *SAMPLED_LINK_FAULTS,
+        *ACTIONS,
+        *LOAD_TESTS,
+        *OWN_ACTIONS,
+        *tail.MOVES,
+        *sale.MOVES,
+    ),
     retired_actions=DUPLICATION,
+    requirements=(
+        require("traffic ramp load_test", "This experiment has fixed customers.", topic="service"),
+        require("resize slow-database", "This experiment has its own servers.", topic="service"),
+    ),
     steps=(
         step("slow-database", "Slow the database down", "slow", node="database", times=3),
         step("double", "Double the traffic", "traffic", percent=200),
@@ -46,12 +62,19 @@ LAB = Lab(
             resize(f"workers-{size}", f"Give the service {size} workers", "service", size)
             for size in (2, 4, 8, 32)
         ),
+        step("tail", "Open the shop", "open_shop"),
+        step("sale", "Start the sale", "start_sale"),
     ),
     invariants=(Accounted, SlowBudget),
     transient=(SlowBudget.name,),
     subjects=SUBJECTS,
-    figures=FIGURES,
+    figures=(*FIGURES, *SHOP_FIGURES),
     rows=OCCUPANCY_ROWS,
+    constants={
+        tail.TOPIC: tail.CONSTANTS,
+        sale.TOPIC: sale.CONSTANTS,
+        "limits": {tail.TOPIC: tail.Shoppers.limits, sale.TOPIC: sale.Buyers.limits},
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
@@ -61,6 +84,6 @@ LAB = Lab(
     notes=NOTES,
     topology=TOPOLOGY,
     panels=PANELS,
-    setup=setup,
+    setup=lambda parameters: SETUPS[parameters["topic"]](parameters),
     objective=Objective(p99_ms=1_000, failures_percent=1),
 )

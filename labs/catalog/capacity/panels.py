@@ -7,12 +7,14 @@ from typing import Any
 from labs.catalog.capacity.service import IMAGE, KINDS, ORDER, PAGE
 from labs.engine.appearance import style_notes
 from labs.parts import panels
+from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES
 from labs.parts.objectives.slo import GOOD, LEFT
 
 ROLES = ("service", "pool", "database", "outside")
 MARKS = ["resized", "full"]
 WORDS = {IMAGE: "Images", PAGE: "Pages", ORDER: "Orders"}
-NOTES = panels.NOTES | style_notes(
+NOTES = panels.NOTES | ROUND_NOTES
+NOTES |= style_notes(
     ("resized", "", "{node} has {workers} workers now instead of {before}"),
     (
         "predicted",
@@ -106,6 +108,7 @@ PANELS = (
     panels.CHECKS,
 )
 LABELS = panels.LABELS | {
+    **ROUND_LABELS,
     "workers": "Workers",
     "inside": "Requests inside, in tenths",
     "by_law": "Requests inside by Little's law, in tenths",

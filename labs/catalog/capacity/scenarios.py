@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from labs.catalog.capacity.shop import sale, tail
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario
 from labs.parts.clients.load_tests import DAY, LOAD, SPIKE, STRESS
@@ -176,5 +177,19 @@ SCENARIOS = (
         },
         objective=Objective(p99_ms=60_000),
         why="A request takes one second, of which 5 % can be done by only one worker at a time.",
+    ),
+    Scenario(
+        name=tail.TOPIC,
+        title="A few slow customers",
+        parameters={"topic": tail.TOPIC, "slo_ms": 1_000},
+        why="Six big baskets queue for one worker, and the mean latency hardly shows it.",
+        steps=("tail",),
+    ),
+    Scenario(
+        name=sale.TOPIC,
+        title="A sale on a budget",
+        parameters={"topic": sale.TOPIC, **sale.PRESET},
+        why="Ten orders arrive each second, and the payment connections can take four.",
+        steps=("sale",),
     ),
 )  # fmt: skip

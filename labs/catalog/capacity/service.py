@@ -34,8 +34,7 @@ class WatchedElastic(Occupancy, Elastic):
     """For runs that show every request."""
 
 
-def setup(parameters: Mapping[str, Any]) -> Setup:
-    p = parameters
+def build_graph(p: Mapping[str, Any]) -> Graph:
     kinds = tuple((kind, p[f"{kind}s_percent"]) for kind in KINDS if p[f"{kind}s_percent"]) or (
         (PAGE, 1),
     )
@@ -61,7 +60,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
             **options,
         )
 
-    graph = Graph(
+    return Graph(
         parts=(
             part(
                 SERVICE,
@@ -93,11 +92,14 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         },
     )
 
+
+def setup(parameters: Mapping[str, Any]) -> Setup:
+    p = parameters
     usual = p["rate_per_s"]
     if p["load"] == "closed":
         usual = min(1_000, p["people"] * 1_000 // p["think_ms"])
     return build_setup(
-        graph,
+        build_graph(p),
         local=LinkSpec(latency_us=p["latency_us"]),
         metrics_us=METRICS_US,
         sample_every=1 if p["watched"] else max(1, usual // SAMPLES_PER_S),

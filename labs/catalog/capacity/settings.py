@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.capacity.service import DATABASE, PAYMENT, POOL, SERVICE
+from labs.catalog.capacity.shop import sale, tail
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting, Shared
 from labs.parts.clients.load_tests import CURVES
@@ -139,5 +140,16 @@ SETTINGS = (
         "Show every request",
         False,
         help="The load is then at most 50 requests per second.",
+    ),
+    Setting(
+        "topic",
+        "Experiment",
+        "service",
+        choices={
+            "service": "The service",
+            tail.TOPIC: "A few slow customers",
+            sale.TOPIC: "A sale on a budget",
+        },
+        help="The shop's experiments bring their own servers and customers.",
     ),
 )

@@ -1,5 +1,5 @@
 """The two documents that a student applies, as in Kubernetes: one says what runs, the other how the
-number of replicas follows the load. For a graph with one `Controller`.
+number of replicas follows the load. They go to the graph's first `Controller`.
 """
 
 from __future__ import annotations
@@ -38,8 +38,7 @@ WORDS = {
 
 
 def get_controller(simulation: Simulation) -> Controller:
-    (node,) = find_nodes(simulation, Controller).values()
-    return node
+    return next(iter(find_nodes(simulation, Controller).values()))
 
 
 def format_value(value: Any) -> str:
@@ -87,7 +86,7 @@ def change_service(simulation: Simulation, **fields: Any) -> str:
 def _apply(
     simulation: Simulation, before: msgspec.Struct, after: msgspec.Struct, **values: Any
 ) -> str:
-    (id,) = find_nodes(simulation, Controller)
+    id = next(iter(find_nodes(simulation, Controller)))
     if simulation.processes[id].status != UP:
         return DOWN
     difference = describe_changes(before, after)

@@ -58,7 +58,7 @@ class FleetBalancer(Balancer):
 
     def on_request(self, src: str, request: Request, ctx: Context) -> None:
         """Give the replicas and the serverless functions the same work."""
-        work = max(1, service_time.draw_exponential_permille(ctx))
+        work = request.work_permille or max(1, service_time.draw_exponential_permille(ctx))
         functions = self.memory.functions
         assert functions is not None
         took_us = functions.serve(self.config.service_us * work // 1000, ctx.monotonic_us)

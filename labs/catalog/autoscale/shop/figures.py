@@ -1,0 +1,64 @@
+"""The figures of the shop's experiments."""
+
+from __future__ import annotations
+
+from labs.catalog.autoscale.shop import advert, placement
+from labs.engine.figures import Figure, readout, slider
+
+UNMARKED = dict.fromkeys(("enough-ready", "steady"), "")
+SHOP_FIGURES = (
+    Figure(
+        name="advert",
+        title="Scale through a TV advert",
+        task="Start the evening, and drag your servers. Can you serve everybody within the budget?",
+        alt="You and an autoscaler each have a row of servers, and a chart of their capacity "
+        "against the same customers. An advert brings four times as many.",
+        scenario=advert.TOPIC,
+        controls=(
+            slider(
+                "servers",
+                "Your servers",
+                {count: str(count) for count in range(1, len(advert.PLACES) + 1)},
+                advert.Viewers.defaults["servers"],
+                action="scale_by_hand",
+                arg="servers",
+            ).put_in_picture(),
+            slider(
+                "target",
+                "Target",
+                {percent: f"{percent} %" for percent in (25, 40, 60, 80)},
+                advert.Viewers.defaults["target"],
+                action="tune_autoscaler",
+                arg="target",
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("lost", "Customers that you turned away", drawn=True),
+            readout("bill", "Your bill", "cents", drawn=True),
+            readout("rival_bill", "The autoscaler's bill", "cents", drawn=True),
+        ),
+        moments={"start_evening": "evening begins", "round_ended": "{lost} lost", **UNMARKED},
+        status="none",
+    ),
+    Figure(
+        name="placement",
+        picture="zone-containers",
+        title="Place containers in zones",
+        task="Tap to add or remove containers. Can the shop survive the loss of each zone?",
+        alt="Orders pass through three services, whose containers stand in three zones.",
+        scenario=placement.TOPIC,
+        numbers=(
+            readout("lost", "Orders lost", drawn=True),
+            readout("containers", "Containers", drawn=True),
+            readout("unproven", "Tests to pass", drawn=True),
+        ),
+        moments={
+            "toggle_container": "",
+            "cut_power": "power cut",
+            "restore_power": "power back",
+            "round_ended": "{lost} lost",
+            **UNMARKED,
+        },
+        status="none",
+    ),
+)

@@ -1,0 +1,1 @@
+"""Two experiments in a shop, on servers so slow that the eye can follow each customer."""

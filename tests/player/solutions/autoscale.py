@@ -1,0 +1,41 @@
+"""The moves that solve the guides of the autoscaling lab. See tests/player/solver.py."""
+
+
+def start_the_evening(solver):
+    solver.tap("start")
+
+
+def scale_ahead_of_the_advert(solver):
+    solver.tap("start")
+    for seconds, servers in ((5, 6), (12, 2)):
+        solver.wait(seconds)
+        solver.reader.operate(solver.controls["servers"], servers - 1)
+
+
+def lower_the_target(solver):
+    solver.choose("target", 25)
+
+
+def cut_the_only_zone(solver):
+    solver.tap("power a")
+
+
+def copy_the_shop(solver):
+    for place in ("b1", "b2", "b3", "b4", "basket-b1", "basket-b2", "pay-b1"):
+        solver.tap(f"place {place}")
+    solver.tap("power a")
+
+
+def spread_over_three_zones(solver):
+    for place in ("a3", "a4", "b3", "b4", "c1", "c2", "basket-a2", "basket-b2", "basket-c1"):
+        solver.tap(f"place {place}")
+    for zone in "ab":
+        solver.tap(f"power {zone}")
+        solver.expect_unsolved(7)
+    solver.tap("power c")
+
+
+SOLUTIONS = {
+    "advert": {1: start_the_evening, 2: scale_ahead_of_the_advert, 3: lower_the_target},
+    "placement": {1: cut_the_only_zone, 2: copy_the_shop, 3: spread_over_three_zones},
+}

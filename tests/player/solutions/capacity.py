@@ -1,0 +1,35 @@
+"""The moves that solve the guides of the capacity lab. See tests/player/solver.py."""
+
+
+def start_round(solver):
+    solver.tap("start")
+
+
+def find_the_tail(solver):
+    solver.choose("percentile", 90)
+    solver.expect_unsolved(2)
+    solver.choose("percentile", 99)
+
+
+def favour_big_baskets(solver):
+    solver.choose("small", 6)
+    solver.expect_unsolved(7)
+    solver.choose("small", 5)
+
+
+def widen_the_bottleneck(solver):
+    solver.choose("service", 12)
+    solver.expect_unsolved(11)
+    solver.choose("payment", 5)
+
+
+def balance_the_resources(solver):
+    solver.choose("database", 4)
+    solver.expect_unsolved(8)
+    solver.choose("service", 10)
+
+
+SOLUTIONS = {
+    "slow-customers": {1: start_round, 2: find_the_tail, 3: favour_big_baskets},
+    "budget": {1: start_round, 2: widen_the_bottleneck, 3: balance_the_resources},
+}
