@@ -1,8 +1,21 @@
+advert:
+  step: 2
+  at_us: 67300004
+  moves:
+    - [1000001, "start_evening", {}]
+    - [38650002, "start_evening", {}]
+    - [43650003, "scale_by_hand", {"servers": 6}]
+    - [55650004, "scale_by_hand", {"servers": 2}]
 healing:
   step: 2
   at_us: 4100001
   moves:
     - [2500001, "crash", {"node": "a1"}]
+placement:
+  step: 1
+  at_us: 15100001
+  moves:
+    - [9000001, "cut_power", {"zone": "a"}]
 reconcile:
   step: 2
   at_us: 6600003

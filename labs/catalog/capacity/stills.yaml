@@ -15,6 +15,11 @@ bottleneck:
     - [1000001, "traffic", {"percent": 200}]
     - [1000002, "traffic", {"percent": 300}]
     - [1000003, "traffic", {"percent": 400}]
+budget:
+  step: 1
+  at_us: 9500001
+  moves:
+    - [1000001, "start_sale", {}]
 knee:
   step: 2
   at_us: 34500002
@@ -27,3 +32,10 @@ pool:
   moves:
     - [1000001, "traffic", {"percent": 200}]
     - [1000002, "traffic", {"percent": 300}]
+slow-customers:
+  step: 2
+  at_us: 18750003
+  moves:
+    - [1000001, "open_shop", {}]
+    - [15750002, "read_percentile", {"percentile": 90}]
+    - [18750003, "read_percentile", {"percentile": 99}]
