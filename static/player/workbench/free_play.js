@@ -34,8 +34,12 @@ export class FreePlay {
   }
 
   makeElements() {
-    this.select = el("select", { onchange: () => this.choose(this.select.value) });
-    this.menu = el("label", { class: "subjects" }, el("span", {}, "Subject"), this.select);
+    this.select = el("select", {
+      "aria-label": "Subject",
+      onchange: () => this.choose(this.select.value),
+    });
+    const label = el("span", { "aria-hidden": "true" }, "Subject");
+    this.menu = el("div", { class: "subjects" }, label, this.select);
     this.switcher = button("", () => this.switchPicture(), "link switch-picture");
     this.task = el("p", {});
     this.answer = el("p", { class: "answering", "aria-hidden": "true" }); // the narrator says it

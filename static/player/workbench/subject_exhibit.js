@@ -56,7 +56,7 @@ export class SubjectExhibit extends Exhibit {
     });
   }
 
-  /** @param {Moment} moment */
+  /** @param {Moment & {settled: boolean}} moment */
   update(moment) {
     super.update(moment);
     if (moment.settled) this.updateStatus(moment);
