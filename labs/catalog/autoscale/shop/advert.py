@@ -127,7 +127,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         own = {**parameters, **PRESET, "replicas": count, "busy_percent": target}
         *fleet, control = fleets.list_fleet(own, prefix, queue_max=1)
         parts += [*fleet, replace(control, node=MeteredController)]
-    people = (UsersConfig(), *map(fleets.call_fleet, PREFIXES))
+    people = (UsersConfig(), fleets.call_fleet(YOURS), fleets.call_fleet(RIVAL))
     graph = Graph(parts=tuple(parts), people={PEOPLE: people}, users=Viewers)
     return rounds.build_round_setup(graph)
 
