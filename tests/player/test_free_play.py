@@ -63,6 +63,7 @@ def test_raft_keeps_a_payment_when_it_loses_its_leader(stage, width):
 def test_a_new_shard_takes_keys_and_their_load(stage, width):
     page, picture = open_free_play(stage, "sharding", width)
     expect(picture).to_contain_text("108 % load")
+    expect(page.locator(".chip.status")).to_have_text("Shard 2 overloaded")
     press(page, "Add a shard", then_s=1)
     expect(picture).to_contain_text("Moving keys under load")
     expect(page.get_by_role("button", name="Add a shard")).to_be_disabled()
@@ -109,6 +110,7 @@ SPLIT = (at(1, "partition", nodes=["minority"]), at(1.01, "write_payment"))
 def test_each_side_of_a_split_counts_and_the_fork_stays_in_view(stage):
     page, picture = open_run_at(stage, "raft", 1_250_000, *SPLIT)
     expect(picture).to_contain_text("2 of 5 acks")
+    expect(page.locator(".chip.status")).to_have_text("Leader cut off")
     expect(picture).to_contain_text("3 of 5: a majority2 of 5: no majority")
     lab = find("raft")
     played = play(lab, 3 * S, SPLIT, lab.scenario("free-play").parameters, seed=7)
@@ -145,6 +147,8 @@ def test_a_swipe_divides_the_cluster(stage, start):
     player(page, "p.clock.pause()")
     scrub(page, 1.2)
     expect(picture).to_contain_text("2 of 5: no majority")
+    press(page, "Stop n1", then_s=0.1)
+    expect(picture).to_contain_text("no side can elect or commit")
 
 
 def read_model(page, module, function):
@@ -155,7 +159,7 @@ def read_model(page, module, function):
           const { viewOf } = await import("/static/player/figure/view.js");
           const model = await import(`/static/labs/catalog/${p.lab.slug}/pictures/${module}.js`);
           const moment = { ...p.viewer.now, lab: p.lab, store: p.session.store };
-          const view = viewOf({ ...moment, settings: p.runs.settings }, p.lab.free_play);
+          const view = viewOf({ ...moment, settings: p.runs.settings }, p.view.freePlay.subject);
           return structuredClone(model[name](view));
         }""",
         [module, function],
@@ -186,7 +190,7 @@ def test_the_stage_sets_ttl_and_capacity_and_a_tile_follows_its_node(stage):
     expect(picture).to_contain_text("n2: 6 of 6")
     expect(picture.get_by_text("n1", exact=True)).to_have_count(4)
     press(page, "Stop cache node n1", then_s=1)
-    expect(picture.get_by_text("n2", exact=True)).to_have_count(12)
+    expect(picture.get_by_text("→n2", exact=True)).to_have_count(4)
 
 
 @pytest.mark.full

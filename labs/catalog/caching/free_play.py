@@ -45,13 +45,13 @@ SCENARIO = Scenario(
         "overload_ms": 3_000,
     },
     objective=Objective(p99_ms=2500, failures_percent=1),
-    panel="Wait for the database",
+    panel="Latency of reads",
     steps=("flush", "change-price"),
 )
 FIGURE = Figure(
     name=TOPIC,
     title="Free play",
-    task="Empty the caches, without and with single flight. Press a product to change its price.",
+    task="Empty the caches. Then try it with single flight, where misses of one key share a query.",
     alt="Shoppers read prices from a cache. After a miss, they wait in the database's queue.",
     scenario=TOPIC,
     parameters={"topic": TOPIC, "watched": True},

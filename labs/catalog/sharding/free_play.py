@@ -54,7 +54,7 @@ class FreeCoordinator(WatchedCoordinator):
 class Score(NamedTuple):
     """The keys that each placement moves for the last shard that joined or left, and for all."""
 
-    shard: str = ""
+    shard: str = ""  # empty after any other change
     ring: int = 0
     modulo: int = 0
     ring_total: int = 0
@@ -71,6 +71,7 @@ class ScoringCoordinator(FreeCoordinator):
     def begin(self, layout: Layout, ctx: Context) -> None:
         disk, before = self.disk, self.disk.map.layout
         disk.moved = self.list_moved(before, layout)
+        disk.score = disk.score._replace(shard="")
         for shard in sorted(set(servers(before)) ^ set(servers(layout))):
             ring, modulo = (
                 len(self.list_moved(replace(before, scheme=scheme), replace(layout, scheme=scheme)))
@@ -114,7 +115,7 @@ SCENARIO = Scenario(
     },
     objective=Objective(p99_ms=2000, failures_percent=1),
     panel="Load by shard",
-    steps=("add-shard", "spread-famous"),
+    steps=("add-shard", "make-famous", "spread-famous"),
 )
 FIGURE = Figure(
     name=NAME,

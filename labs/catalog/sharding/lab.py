@@ -236,7 +236,7 @@ LAB = Lab(
         ),
         require(
             "spread-famous",
-            "Choose “One famous cat” below the picture first.",
+            "Make a cat famous first.",
             node={"popularity": ("hot", "zipf")},
         ),
         require("shrink", "The cluster cannot have fewer shards.", node={"can_shrink": True}),
@@ -269,7 +269,8 @@ LAB = Lab(
         step("split-busiest", "Split the busiest shard", "split", node="busiest", to="spare"),
         step("spread-hot", "Replicate the hot key", "spread", key="hot", holders=4),
         step("shrink", "Remove a shard", "remove_shard", node="fullest"),
-        step("spread-famous", "Replicate the famous cat", "spread", key="hot", holders=3),
+        step("make-famous", "Make a cat famous", "popularity", kind="hot"),
+        step("spread-famous", "Replicate it", "spread", key="hot", holders=3),
         step("to-ring", "Place keys on a ring", "rescheme", scheme="ring"),
         step("to-jump", "Place keys by jump hash", "rescheme", scheme="jump"),
         step("throttle", "Move 50 keys per second", "throttle", keys_per_s=50, batch_keys=5),

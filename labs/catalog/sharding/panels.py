@@ -29,7 +29,7 @@ MESSAGES = style_messages(
 NOTES = style_notes(
     ("shard_moved", "moved", "The shard has moved. Payments lost: {lost}, refused: {refused}"),
     ("migration_began", "migration", "{node} begins epoch {epoch}: {scheme} over {shards} shards"),
-    ("fenced", "", "Every shard goes by epoch {epoch}, so {keys} keys can move"),
+    ("fenced", "", "Every shard has the new map (epoch {epoch}), so {keys} keys can move"),
     ("cut_over", "cut-over", "Cut-over to epoch {epoch}: {keys} keys transferred in {ms} ms"),
     (
         "change_refused",

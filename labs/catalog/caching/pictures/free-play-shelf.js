@@ -34,13 +34,18 @@ const chooseNodeTone = (id) => NODE_TONES[Number(id.slice(1)) - 1];
  */
 export function drawShelf(scene, view, top) {
   const products = listProducts(view);
-  const limitWidth = Math.min(210, view.width / 2);
+  const limitWidth = Math.min(200, view.width / 2 - 14);
   for (const [index, limit] of listLimits(view).entries())
     drawStepper(scene, view, limit, {
-      x: view.width / 2 + (index - 1) * limitWidth + 4,
+      x: 1 + index * (limitWidth + 26),
       y: top,
-      width: limitWidth - 8,
+      width: limitWidth,
       height: 32,
+    });
+  if (view.width > 680)
+    text(scene, view.width - 2, top + 16, "Press a product to change its price.", {
+      ...CAPTION,
+      anchor: "end",
     });
   const groups = listCaches(view).map((node) => ({
     node,
@@ -154,7 +159,11 @@ function drawTile(scene, view, tile, product) {
   });
   drawProduct(scene, icon, kind, isTall ? 34 : 19);
   text(scene, icon.x, icon.y, number, { ...SMALL, strong: true });
-  text(scene, tile.x + tile.width - 4, tile.y + 10, node, { ...SMALL, anchor: "end", tone });
+  text(scene, tile.x + tile.width - 4, tile.y + 10, node === product.home ? node : `→${node}`, {
+    ...SMALL,
+    anchor: "end",
+    tone,
+  });
   if (!cached) return text(scene, x, bottom - 20, "empty", CAPTION);
   if (isStale) {
     const served = `$${cached} ${tile.width > 64 ? "stale" : "old"}`;

@@ -67,7 +67,7 @@ export function chooseColumns(forks, last, count) {
 
 /** @param {Fork[]} forks */
 export function describeForks(forks) {
-  if (!forks.length) return "Logs";
+  if (!forks.length) return "Logs (t = term)";
   const [{ index, isConflict }] = forks;
   if (isConflict) return `Logs diverge at #${index}`;
   const ids = forks.filter((fork) => fork.index === index).map(({ id }) => id);

@@ -13,7 +13,7 @@ import {
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import { drawEntry } from "./bank.js";
+import { chooseTermTone, drawEntry } from "./bank.js";
 import { chooseColumns, describeForks, findTerm, listForks } from "./free-play-columns.js";
 import { countAcks, isCommitted, listEntries, readCluster } from "./free-play-model.js";
 
@@ -30,7 +30,7 @@ const TWO_LINES = 28; // the least height of an entry that shows its own index
  * @param {Area} area
  */
 export function drawLogs(scene, view, area) {
-  const { active, members } = readCluster(view);
+  const { active, members, leader } = readCluster(view);
   const body = { ...area, y: area.y + HEAD, height: area.height - HEAD - FOOT };
   const step = body.height / active.length;
   const height = Math.min(42, step - 3);
@@ -44,12 +44,13 @@ export function drawLogs(scene, view, area) {
     area.x + indent,
     area.width - indent,
   );
+  const termTone = chooseTermTone(leader?.state.term);
   const [fork] = forks;
   const tone = fork && (fork.isConflict ? "bad" : "warn");
   text(scene, area.x, area.y + 8, describeForks(forks), { ...HEADING, tone });
   legend(scene, area.x + area.width - 168, area.y + 8, [
-    { text: "committed", tone: "plain", square: true },
-    { text: "not yet", tone: "plain", square: true, fill: "none", dashed: true },
+    { text: "committed", tone: termTone, square: true },
+    { text: "not yet", tone: termTone, square: true, fill: "none", dashed: true },
   ]);
   for (const { index, x, width, followsGap } of columns) {
     if (index === fork?.index)

@@ -28,6 +28,10 @@ export function summarise(view) {
   const running = servers.filter(({ id, status }) => members.includes(id) && status === "up");
   if (2 * running.length <= members.length)
     return `No majority: ${running.length} of ${members.length} servers are running`;
+  const majority = listPartitions(view).find((ids) => judgeSide(view, ids).tone === "ok");
+  if (!majority) return "No majority: no side can elect or commit";
+  if (leader && !majority.includes(leader.id))
+    return `Leader cut off: ${leader.id} cannot reach a majority`;
   if (leader) {
     const rival = servers.find((server) => server !== leader && isLeader(server));
     const detail = rival

@@ -10,7 +10,6 @@ import {
   clamp,
   cross,
   definePicture,
-  drawIcon,
   drawPerson,
   legend,
   locateOnRing,
@@ -41,12 +40,15 @@ import {
 /** @import { Area, DrawingView, Message, Node, Point, Scene } from "/static/player/figure/types.js" */
 /** @typedef {Record<string, Point>} Places */
 
+const WIDE_FROM = 720;
+const SCISSORS = "m6 -4l-9 6a2 2 0 1 0 .1 .1m8.9 1.9l-9 -6a2 2 0 1 1 .1 -.1";
+
 /**
  * @param {DrawingView} view
  * @param {number} count Of the servers that take part.
  */
 function layOut({ width }, count) {
-  const isWide = width >= 720;
+  const isWide = width >= WIDE_FROM;
   const right = isWide ? Math.max(390, width * 0.53) : width;
   const people = { x: 1, y: isWide ? 84 : 30, width: 102, height: isWide ? 300 : 246 };
   const cluster = { x: 106, y: 22, width: right - 106, height: isWide ? 400 : 252 };
@@ -98,10 +100,7 @@ function draw(scene, view) {
   });
   const ends = { ...places, ...drawCustomers(scene, view, people) };
   for (const message of view.state.flight) drawMessage(scene, view, message, ends);
-  drawLegend(scene, view, sides, {
-    x: view.narrow ? 2 : ring.centre.x - 170,
-    y: cluster.y + cluster.height + 9,
-  });
+  drawLegend(scene, view, sides, cluster);
   drawLogs(scene, view, logs);
   return height;
 }
@@ -120,27 +119,40 @@ function traceIsland(points, margin) {
 }
 
 /**
- * During a partition, it explains the two largest sides instead of the messages.
+ * A phone has one line, which explains the sides of a partition if there is one.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {string[][]} sides
- * @param {Point} point
+ * @param {Area} cluster
  */
-function drawLegend(scene, view, sides, { x, y }) {
-  const largest = [...sides].sort((a, b) => b.length - a.length).slice(0, 2);
-  if (sides.length > 1)
-    return legend(
+function drawLegend(scene, view, sides, cluster) {
+  const isWide = view.width >= WIDE_FROM;
+  const y = cluster.y + cluster.height + 9;
+  if (sides.length > 1) {
+    const verdicts = [...sides]
+      .sort((a, b) => b.length - a.length)
+      .map((ids) => judgeSide(view, ids));
+    const distinct = verdicts.slice(0, verdicts[0].text === verdicts[1].text ? 1 : 2);
+    const x = Math.min(centre(cluster).x - 66 * distinct.length, view.width - 270);
+    legend(
       scene,
-      x + 36,
-      y,
-      largest.map((ids) => ({ ...judgeSide(view, ids), fill: "soft", square: true })),
+      x,
+      isWide ? y - 20 : y,
+      distinct.map((verdict) => ({ ...verdict, fill: "soft", square: true })),
     );
-  legend(scene, x, y, [
-    { text: "heartbeat", tone: "plain" },
-    { text: "entry", tone: "plain", square: true },
-    { text: "vote", tone: "ok" },
+    if (!isWide) return;
+  }
+  const { leader } = readCluster(view);
+  const tone = chooseTermTone(leader?.state.term);
+  /** @type {Parameters<typeof legend>[3]} */
+  const marks = [
+    { text: "heartbeat", tone },
+    { text: "entry", tone, square: true },
     { text: "election timer", tone: "plain", line: true, thick: true },
-  ]);
+    { text: "vote request", tone: "ok", fill: "soft" },
+    { text: "vote", tone: "ok" },
+  ];
+  legend(scene, 36, y, isWide ? marks : leader ? marks.slice(0, 3) : marks.slice(2));
 }
 
 /**
@@ -231,7 +243,10 @@ function drawLinks(scene, view, places) {
       const shift = isLong ? (2 * (gap + 1) > ids.length ? 0.15 : -0.15) : 0;
       const point = between(places[a], places[b], 0.5 + shift);
       if (isCut) cross(scene, point, { r: 5 });
-      else circle(scene, point, 4, { tone: "ink" });
+      else {
+        circle(scene, point, 9, { fill: "tint" });
+        path(scene, `M${point.x} ${point.y}${SCISSORS}`, { tone: "muted", layer: "shapes" });
+      }
       offerTap(scene, view, `wire ${a} ${b}`, {
         area: around(point, 0, 0),
         label: `${faults.length ? "Repair" : "Cut"} the link between ${a} and ${b}`,
@@ -265,7 +280,7 @@ function drawMessage(scene, view, message, places) {
       args: { message: seq },
     });
   }
-  if (type.endsWith("Vote")) drawIcon(scene, point, "envelope", 18, tone);
+  if (type.endsWith("Vote")) circle(scene, point, 6, { tone: "ok" });
   else if (type.endsWith("VoteReply") && !fields.vote_granted) cross(scene, point, { r: 4 });
   else if (type.endsWith("VoteReply")) circle(scene, point, 7, { tone: "ok", fill: "solid" });
   else if (type === "ClientRequest" || (type === "AppendEntries" && fields.entries.length))

@@ -189,7 +189,9 @@ export function findAlarm(view) {
   }
   const failures = listFailures(view);
   const areOld = failures.every((failure) => failure.t_us - failure.invoke.t_us > HANGING_US);
-  return failures.length && areOld ? "Earlier requests are timing out" : hanging;
+  if (failures.length && areOld) return "Earlier requests are timing out";
+  const overloaded = shardsOf(state).find(({ id }) => measureLoad(view, id) > 100);
+  return hanging || (overloaded ? `${nameOf(overloaded)} overloaded` : "");
 }
 
 /**

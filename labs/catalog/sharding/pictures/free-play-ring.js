@@ -19,6 +19,7 @@ import { chooseShardTone, explainPlacement, listArcs, readScore } from "./free-p
 /** @typedef {{centre: Point, inner: number, outer: number}} Band */
 
 const BADGE = 9;
+const NUDGES = [0, 5, -5, 10, -10, 15, -15]; // in degrees
 export const CATS_MAX = 60;
 
 /**
@@ -36,7 +37,12 @@ export function drawRing(scene, view, { centre, radius }, cats) {
   for (const from of arcs.length ? [] : [0, 180])
     path(scene, traceSector(band, from, from + 180), { tone: "track", fill: "tint" });
   drawVirtualNodes(scene, band, arcs);
-  drawCats(scene, band, cats.slice(0, CATS_MAX), arcs.length === 0);
+  drawCats(
+    scene,
+    band,
+    cats.slice(0, CATS_MAX),
+    arcs.map(({ to }) => to),
+  );
   drawScore(scene, view, band);
 }
 
@@ -109,29 +115,38 @@ function drawBadge(scene, point, shard) {
 }
 
 /**
- * Cats with similar hashes take turns in three lanes, so that each keeps its true angle.
+ * Cats with similar hashes make room for each other, but never cross a virtual node.
  * @param {Scene} scene
  * @param {Band} band
  * @param {Cat[]} cats
- * @param {boolean} needsBadges Without arcs, only a badge names a cat's shard.
+ * @param {number[]} borders In degrees. Without any, a number names each cat's shard.
  */
-function drawCats(scene, band, cats, needsBadges) {
+function drawCats(scene, band, cats, borders) {
   const depth = band.outer - band.inner;
   const size = Math.max(17, depth * 0.36);
   /** @type {Point[]} */
   const taken = [];
   const measureRoom = (/** @type {Point} */ { x, y }) =>
-    Math.min(size * 1.1, ...taken.map((other) => Math.hypot(other.x - x, other.y - y)));
+    Math.min(
+      size * (borders.length ? 1.2 : 1.5),
+      ...taken.map((other) => Math.hypot(other.x - x, other.y - y)),
+    );
   for (const cat of cats) {
     const isCrowded = cats.some(
       (other) => other !== cat && Math.abs(other.degrees - cat.degrees) < 11,
     );
-    const [point] = (isCrowded ? [0.82, 0.18, 0.5] : [0.5])
-      .map((lane) => locate(band, band.inner + lane * depth, cat.degrees))
+    const lanes = isCrowded ? [0.78, 0.25] : [0.5];
+    const [point] = NUDGES.map((nudge) => cat.degrees + nudge)
+      .filter(
+        (degrees) =>
+          degrees === cat.degrees ||
+          !borders.some((border) => (border - cat.degrees) * (border - degrees) <= 0),
+      )
+      .flatMap((degrees) => lanes.map((lane) => locate(band, band.inner + lane * depth, degrees)))
       .sort((a, b) => measureRoom(b) - measureRoom(a));
     taken.push(point);
     drawKey(scene, point, size, cat);
-    if (needsBadges)
+    if (!borders.length)
       text(scene, point.x + size * 0.62, point.y + size * 0.45, cat.shard.slice(1), {
         ...SMALL,
         strong: true,

@@ -29,6 +29,12 @@ def test_the_score_foretells_what_the_other_placement_moves(scheme):
     )
 
 
+def test_a_new_placement_is_not_shown_with_the_score_of_an_earlier_change():
+    played = play(LAB, 9_000_000, (CHANGES[0], at(8, "rescheme", scheme="modulo")), PARAMETERS)
+    score = played.simulation.processes["m1"].node.snapshot()["score"]
+    assert (score.shard, score.ring_total) == ("", 3)
+
+
 def test_a_stored_run_without_the_setting_publishes_no_score():
     stored = {name: value for name, value in PARAMETERS.items() if name != "scored"}
     snapshot = play(LAB, 2_000_000, CHANGES[:1], stored).simulation.processes["m1"].node.snapshot()
