@@ -15,6 +15,7 @@ from academy.tables.limits import PROBLEMS_MAX, TITLES_MAX
 from academy.tables.notes import listed
 from academy.tables.reader import clean, shortened
 
+ENTRIES_MAX = 3 * UPLOAD.rows  # lines or addresses, allowing for blank lines and repeats
 COLUMNS = ColumnPositions(email=0, name=1, is_sortable=True)
 WORD = re.compile(r"""[^\s,;:|<>()\[\]"“”，；、]+""")
 PREFIX = re.compile(r"^(?:(?:to|b?cc|from|an|à|para) ?:|[-*•] |\d{1,4}[.)] )", re.IGNORECASE)
@@ -27,10 +28,13 @@ PUNCTUATION = " \t\xa0,;:|<>()[]\"'“”‘’，；、-–"
 
 def read(text: str) -> roster.Roster:
     """Text with headings is read like a file."""
-    lines = [NOISE.sub("", line) for line in text.splitlines()]
+    lines = NOISE.sub("", text).splitlines()
     if len(text) > roster.BYTES_MAX or has_headings(lines):
         return roster.read(text)
     reader = AddressReader()
+    if max(len(lines), text.count("@")) > ENTRIES_MAX:
+        reader.add_problem(1, "The text is too long.", f"at most {UPLOAD.rows} addresses.")
+        return reader.finish()
     for number, line in enumerate(lines, 1):
         reader.read_line(number, PREFIX.sub("", clean(line)))
         if len(reader.people.problems) >= PROBLEMS_MAX:

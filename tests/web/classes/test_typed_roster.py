@@ -72,6 +72,7 @@ def test_no_address_and_too_many_are_refused():
     assert read(" , ") == ["There is no email address."]
     many = " ".join(f"s{n}@example.org" for n in range(2001))
     assert read(many) == ["There are too many addresses."]
+    assert read(many * 3) == ["The text is too long."]
 
 
 def test_an_instructor_corrects_previews_and_invites(as_user, instructor, alice, taught):
