@@ -1,5 +1,5 @@
 one:
-  at_us: 10000000
+  at_us: 10350000
   parameters: {"servers": 2, "more_than_half": false}
   moves:
     - [2000000, "partition", {"nodes": ["s1"]}]
