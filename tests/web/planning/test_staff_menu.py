@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from academy.classes import holds, members
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass, Section
+from academy.lectures.models import Lecture
 from academy.planning import copies, editing, terms
 from academy.planning.class_reader import ClassReader
 from academy.planning.models import Item, Plan, Week
@@ -215,6 +216,19 @@ def test_an_added_page_is_part_of_the_lesson_for_its_class_alone(
         for address in ("/", A, "/search/?q=river"):
             assert "9.99" not in stranger.get(address).text
     assert modules.find_free_number() == "9.2"
+
+
+def test_lectures_and_handouts_have_the_added_pages_of_their_class(
+    school, taught, add, staff, as_user, alice
+):
+    other = plan(taught(name="Other"), *PAGES)
+    add(school, "9.1/a")
+    for school_class in (school, other):
+        handout = staff.get(f"/lessons/9.1/handout/?class={school_class.pk}")
+        assert (PROSE in handout.text) == (school_class == school)
+        staff.post(f"/classes/{school_class.pk}/lecture/page/", {"page": "9.99/added-1"})
+    assert Lecture.objects.get().school_class == school
+    assert "Zebras" in as_user(alice).get(f"/classes/{school.pk}/lecture/").text
 
 
 def test_adding_again_loses_no_draft_and_leaves_no_empty_page(school, staff, instructor):
