@@ -21,7 +21,7 @@ WORD = re.compile(r"""[^\s,;:|<>()\[\]"“”，；、]+""")
 PREFIX = re.compile(r"^(?:(?:to|b?cc|from|an|à|para) ?:|[-*•] |\d{1,4}[.)] )", re.IGNORECASE)
 NOISE = re.compile(r"mailto:|[\u200b\u200e\u200f\u202a-\u202e\ufeff]", re.IGNORECASE)
 NAME_AFTER = re.compile(r"(?<![^\s,;])([^\s,;<@]++@[^\s,;>]++) \(([^()@]++)\)")
-CONJUNCTION = re.compile(r"^(?:and|&)(?: |$)")
+CONJUNCTION = re.compile(r"^(?:and also|also|and|&)(?: |$)")
 DOMAIN = re.compile(r"\w\.[a-z]{2}")
 PUNCTUATION = " \t\xa0,;:|<>()[]\"'“”‘’，；、-–"
 

@@ -38,7 +38,7 @@ def show_handout(request: HttpRequest, number: str) -> HttpResponse:
     else:
         pages = reader.list_planned_pages(lesson)
     context = {
-        "lesson": lesson,
+        "lesson": readers.find_listing_lesson(reader, lesson, page),
         "page": page,
         "school_class": reader.school_class,
         "handout": Handout(request, reader, pages),

@@ -1,4 +1,4 @@
-"""The staff's menu on a lesson. It acts for one of their classes, which the session remembers.
+"""The staff's menu on a lesson. It acts for one of their classes, which a cookie remembers.
 
 The menu only hides entries, and each entry's view checks access itself. It finds the staff in the
 enrolments that a page loads for its route anyway, so it costs a student no query.
@@ -25,8 +25,8 @@ from lessons.content.pages import Page
 from lessons.course.outlines import load_shape
 from lessons.models import Lesson
 
-SESSION_KEY = "taught_class"  # the id of a class, or NO_CLASS
-NO_CLASS = 0
+COOKIE = "taught_class"  # the id of a class, or NO_CLASS; static/js/taught_class.js sets it too
+NO_CLASS = "0"
 
 
 def list_taught_classes(request: HttpRequest) -> list[SchoolClass]:
@@ -37,11 +37,11 @@ def list_taught_classes(request: HttpRequest) -> list[SchoolClass]:
 
 
 def find_taught_class(request: HttpRequest) -> SchoolClass | None:
-    """The class that the user has chosen in the menu, or else their first."""
+    """The class that the user last opened or chose in the menu, or else their first."""
     classes = list_taught_classes(request)
-    if not classes or (chosen := request.session.get(SESSION_KEY)) == NO_CLASS:
+    if not classes or (chosen := request.COOKIES.get(COOKIE)) == NO_CLASS:
         return None
-    return next((taught for taught in classes if taught.pk == chosen), classes[0])
+    return next((taught for taught in classes if str(taught.pk) == chosen), classes[0])
 
 
 def load_taught_term(school_class: SchoolClass | None) -> Term | None:

@@ -108,8 +108,9 @@ def choose_class(request: HttpRequest) -> HttpResponse:
     ids = [staff_menu.NO_CLASS, *(taught.pk for taught in staff_menu.list_taught_classes(request))]
     if request.POST.get("class") not in map(str, ids):
         raise Http404("You are not on the staff of this class.")
-    request.session[staff_menu.SESSION_KEY] = int(request.POST["class"])
-    return redirect(keep_local(request.POST.get("next", "")) or "home")
+    response = redirect(keep_local(request.POST.get("next", "")) or "home")
+    response.set_cookie(staff_menu.COOKIE, request.POST["class"], site.YEAR_SECONDS, samesite="Lax")
+    return response
 
 
 @get_or_post

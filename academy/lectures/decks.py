@@ -58,6 +58,10 @@ class Deck:
         return f"{self.lesson.number}/{self.page.id}"
 
     @property
+    def listed_in(self) -> Lesson:
+        return readers.find_listing_lesson(self.reader, self.lesson, self.page)
+
+    @property
     def url(self) -> str:
         return load_shape(self.lesson).page_address(self.lesson.number, self.page)
 

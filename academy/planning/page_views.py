@@ -72,7 +72,7 @@ def find_target(request: HttpRequest, school_class: SchoolClass) -> Target:
 
 
 def offer_plan(request: HttpRequest, target: Target) -> HttpResponse:
-    query = {"next": request.get_full_path(), "back": target.url}
+    query = {"next": request.get_full_path(), "back": target.url, "page": target.page.name}
     return redirect(reverse("planning:start", args=[target.school_class.pk], query=query))
 
 

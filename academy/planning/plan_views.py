@@ -6,6 +6,7 @@ answered with the new weeks.
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from django.contrib import messages
@@ -30,9 +31,10 @@ from academy.planning.balance import count_required_minutes
 from academy.planning.catalogue import load_course, load_public_course
 from academy.planning.models import TITLE_MAX
 from academy.planning.offers import list_offers
+from academy.planning.page_items import find_neighbour
 from academy.planning.plan_forms import NO_ROUTE, AddForm, DatesForm, ItemForm, StartForm
 from academy.planning.prerequisites import list_prerequisites
-from academy.planning.terms import Entry, load_term
+from academy.planning.terms import WEEK, Entry, load_term
 from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.site.refusals import Refused
 from academy.web.local_addresses import keep_local
@@ -111,18 +113,16 @@ def show_form(request: HttpRequest, name: str, page: dict[str, Any]) -> HttpResp
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 def start(request: HttpRequest, pk: int) -> HttpResponse:
-    """An action that needs a plan passes its own address as `?next=`, and its page as `?back=`."""
+    """An action that needs a plan passes its own address as `?next=`, and the name and address of
+    its page as `?page=` and `?back=`.
+    """
     onward, back = (keep_local(request.GET.get(name, "")) for name in ("next", "back"))
     found, course = managed(request, pk), load_course()
     term, routes = load_term(found, course), list_routes()
     form = StartForm(found, term, request.POST or None)
     if form.is_valid():
-        data = form.cleaned_data
         try:
-            with keep_added_pages(found):
-                editing.start(
-                    found, routes.get(data["route"]), data["first_day"], data["week_count"]
-                )
+            start_plan(found, form.cleaned_data, request.GET.get("page", ""))
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
@@ -135,6 +135,18 @@ def start(request: HttpRequest, pk: int) -> HttpResponse:
     page = {"class": found, "term": term, "form": form, "routes": offered, "no_route": NO_ROUTE}
     page |= {"back": back}
     return render(request, "planning/start.html", page, status=422 if form.errors else 200)
+
+
+def start_plan(school_class: SchoolClass, data: dict[str, Any], page_name: str) -> None:
+    """If the class has reached the page, the plan begins so that this week has it."""
+    route, first_day = list_routes().get(data["route"]), data["first_day"]
+    with keep_added_pages(school_class):
+        term = editing.start(school_class, route, first_day, data["week_count"])
+        if data["has_reached"] and (entry := find_neighbour(term, page_name, load_course())[0]):
+            week = editing.get_week(term, entry.item.week_id)
+            tomorrow = timezone.localdate(timezone=school_class.zone) + timedelta(days=1)
+            first_day += (tomorrow - week.first_day) // WEEK * WEEK  # so that it is not due today
+            editing.start(school_class, route, first_day, data["week_count"])
 
 
 @login_required

@@ -54,7 +54,8 @@ def list_added_pages(author: Any, lesson: Lesson) -> AddedPages:
     for plan in lesson.plans.select_related("school_class"):
         for id, after in plan.drafted_pages.items():
             if id in ids and (before := find_material("page", after, course)):
-                pages.drafted.append((name_readers([plan.school_class], taught), before.title))
+                title = f"{before.host or before.lesson} {before.title}"
+                pages.drafted.append((name_readers([plan.school_class], taught), title))
     return pages
 
 

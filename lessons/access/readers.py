@@ -166,6 +166,12 @@ def list_numbers(user: Any) -> frozenset[str]:
     return frozenset(lesson.number for lesson in list_readable(user))
 
 
+def find_listing_lesson(user: Any, lesson: Lesson, page: Page | None) -> Lesson:
+    """The host of an added page if the user may read it, or else the lesson itself."""
+    host = lesson.hosts.get(page.id) if page else None
+    return (find_readable(user, host) if host else None) or lesson
+
+
 def find_readable(user: Any, number: str) -> Lesson | None:
     lesson = next((lesson for lesson in list_published() if lesson.number == number), None)
     return lesson if lesson and may_read(user, lesson) else None

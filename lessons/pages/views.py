@@ -100,10 +100,9 @@ def build_context(
         if request.method == "GET":
             tracking.record_visit(request.user, lesson)
     shown = [page] if page else shape.pages if parts else []
-    host = shape.hosts.get(page.id) if page else None
     return {
         "lesson": lesson,
-        "listed_in": (host and readers.find_readable(request.user, host)) or lesson,
+        "listed_in": readers.find_listing_lesson(request.user, lesson, page),
         "text": parse(get_source(lesson)),
         "shape": shape,
         "next_opening": readers.find_earliest(shape.held.values()) if shape.held else None,

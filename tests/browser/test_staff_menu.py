@@ -13,14 +13,15 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def choose(page, entry):
-    page.get_by_role("button", name="Teach").click()
+    page.get_by_role("button", name="Teach: Systems").click()
     page.get_by_role("button", name=entry).click()
 
 
 def test_a_page_is_added_skipped_and_put_back(page, live_site):
     ines = User.objects.create_user("ines", is_staff=True, is_superuser=True)
-    members.open_class(ines, SchoolClass(name="Systems"))
+    school, _ = (members.open_class(ines, SchoolClass(name=name)) for name in ("Systems", "Newer"))
     log_in(page, live_site, ines)
+    page.goto(f"{live_site}/classes/{school.pk}/people/")
     page.goto(f"{live_site}/lessons/8.5/page/hard/")
     choose(page, "Add a page here")
     page.get_by_role("button", name="Create the plan").click()
@@ -38,3 +39,7 @@ def test_a_page_is_added_skipped_and_put_back(page, live_site):
     expect(second).to_have_text("Leader election in Raft")
     page.get_by_role("button", name="Undo").click()
     expect(second).to_have_text("Our outage")
+    page.get_by_role("button", name="Teach").click()
+    page.get_by_text("Switch", exact=True).click()
+    page.get_by_role("button", name="Newer").click()
+    expect(page.get_by_text("This class has no plan yet.")).to_be_visible()

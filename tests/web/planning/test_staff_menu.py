@@ -192,6 +192,16 @@ def test_a_class_without_a_plan_is_offered_one_first(taught, staff, action, butt
     assert label.startswith(button) and "page:9.1/a" in list_keys(school)
 
 
+def test_a_new_plan_can_have_the_page_in_this_week(taught, staff):
+    revisions.take_file(write_lesson("9.2"))
+    school = taught()
+    start = {"route": "essentials", "first_day": ahead(4).date(), "week_count": 2}
+    staff.post(act(staff, school, "skip", "9.2/c").url, start | {"has_reached": "on"})
+    term = terms.load_term(school)
+    week = term.find_week(ahead(0))
+    assert week.number == 2 and term.find_page("9.2/c") in week.entries
+
+
 def test_an_added_page_is_part_of_the_lesson_for_its_class_alone(
     school, taught, add, client, as_user, alice, bob
 ):
@@ -228,7 +238,8 @@ def test_lectures_and_handouts_have_the_added_pages_of_their_class(
         assert (PROSE in handout.text) == (school_class == school)
         staff.post(f"/classes/{school_class.pk}/lecture/page/", {"page": "9.99/added-1"})
     assert Lecture.objects.get().school_class == school
-    assert "Zebras" in as_user(alice).get(f"/classes/{school.pk}/lecture/").text
+    slide = as_user(alice).get(f"/classes/{school.pk}/lecture/").text
+    assert "Zebras" in slide and "9.1 Lesson 9.1" in slide
 
 
 def test_adding_again_loses_no_draft_and_leaves_no_empty_page(school, staff, instructor):
@@ -237,7 +248,7 @@ def test_adding_again_loses_no_draft_and_leaves_no_empty_page(school, staff, ins
     Draft.objects.update(source=Draft.objects.get().source + PROSE)
     assert act(staff, school, "add", "9.1/b").url.endswith("?at=added-1")
     editor = act(staff, school, "add", "9.1/c").url
-    assert "follows “Page c”, only for Systems" in select(staff, editor, "#reach")[0]
+    assert "follows “9.1 Page c”, only for Systems" in select(staff, editor, "#reach")[0]
     assert PROSE in Draft.objects.get().source and list_keys(school) == PAGES
     publish(instructor, lambda source: append_page(source, "more", "Made in the editor"))
     ids = [key.partition("/")[2] for key in list_keys(school)]

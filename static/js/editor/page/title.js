@@ -17,11 +17,13 @@ export function addTitle(editor, surface) {
     if (field.value !== title) field.value = title;
     field.parentElement.dataset.title = title; // which gives the field its height
     field.placeholder = field.ariaLabel = isDivided ? "Title of the page" : "Title of the lesson";
-    setText(kicker, isDivided ? `Page ${at + 1} of ${pages.length}` : `Lesson ${editor.number}`);
+    const place = isDivided ? `Page ${at + 1} of ${pages.length}` : `Lesson ${editor.number}`;
+    setText(kicker, original.keepsPages ? "Added page" : place);
     setText(lead, isDivided ? "" : original.matter.lead);
     const name =
       original.title === original.matter.title ? manuscript.title : original.matter.title;
-    setText(editor.form.querySelector(".editor-bar h1"), `${editor.number} ${name}`);
+    const heading = original.keepsPages ? name : `${editor.number} ${name}`;
+    setText(editor.form.querySelector(".editor-bar h1"), heading);
   };
   field.oninput = () => {
     const manuscript = renamePage(surface.manuscript, surface.at, field.value.replace(/\s/g, " "));
