@@ -106,7 +106,7 @@ def routes(request: HttpRequest) -> HttpResponse:
 def choose_class(request: HttpRequest) -> HttpResponse:
     """Stores the class for which the staff's menu acts."""
     ids = [staff_menu.NO_CLASS, *(taught.pk for taught in staff_menu.list_taught_classes(request))]
-    if request.POST.get("class") not in map(str, ids):
+    if request.POST.get("class", "") not in map(str, ids):
         raise Http404("You are not on the staff of this class.")
     response = redirect(keep_local(request.POST.get("next", "")) or "home")
     response.set_cookie(staff_menu.COOKIE, request.POST["class"], site.YEAR_SECONDS, samesite="Lax")
