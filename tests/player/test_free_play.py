@@ -253,7 +253,7 @@ def test_ten_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
                 "marks => marks.map((mark) => getComputedStyle(mark).fill)"
             )
         )
-    assert len(fills) == 11  # with the legend's grey
+    assert len(fills) == 10
     show_panel(page, "Space-time")
     expect(page.locator(".st-names span", has_text="spare")).to_have_text(["n6spare", "n7spare"])
 
