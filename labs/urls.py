@@ -12,6 +12,7 @@ urlpatterns = [
     path("labs/<slug:slug>/compare/", compare.start_pair, name="start_pair"),
     path("labs/<slug:slug>/beginning/", lab.beginning, name="beginning"),
     path("labs/<slug:slug>/source/", lab.source, name="source"),
+    path("labs/<slug:slug>/subjects/", lab.subjects, name="subjects"),
     path("labs/<slug:slug>/pictures/<slug:name>.js", pictures.serve_picture, name="picture"),
     path("labs/<slug:slug>/hosts/", hosts.offer, name="hosts"),
     path("labs/<slug:slug>/recordings/<slug:figure>/", real.demonstration, name="demonstration"),

@@ -107,7 +107,7 @@ def has_file(attempt: uuid.UUID, name: str) -> bool:
 
 NEEDS: dict[str, Callable[[uuid.UUID, str], bool]] = {
     r"/media/([^/]+)": has_file,
-    r"/labs/([^/]+)/source/": has_lab,
+    r"/labs/([^/]+)/(?:source|subjects)/": has_lab,
     rf"(?:/ws)?/runs/{ID}/(?:(?:family|requests|end)/)?": has_run,
     rf"/studio/designs/{ID}/(?:(?:run|player|save|estimate|judge|judgement|watch)/)?": has_design,
 }

@@ -29,7 +29,7 @@ from labs.pages.gallery import arrange_cards, build_page_context, list_offered_f
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.pages.stills import fetch_still
-from labs.pages.subjects import find_subject
+from labs.pages.subjects import encode_subjects, find_subject
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
 
@@ -129,6 +129,13 @@ def source(request: HttpRequest, slug: str) -> JsonResponse:
     """The code that runs in a lab's nodes. Public, as the lab is."""
     told = sources.source_of(_lab_to_read(request, slug))
     return JsonResponse(told, json_dumps_params={"separators": (",", ":")})
+
+
+@require_GET
+@gzip_page
+def subjects(request: HttpRequest, slug: str) -> HttpResponse:
+    """The subjects of free play, for a figure that opens its workbench. Public, as the lab is."""
+    return HttpResponse(encode_subjects(_lab_to_read(request, slug)), "application/json")
 
 
 @require_GET

@@ -58,10 +58,8 @@ def module_of(panel: str) -> str:
 
 
 def addresses_of(lab: Lab) -> dict[str, str]:
-    """The modules that the workbench imports by name: its panels, and its subjects' pictures."""
-    panels = {panel["panel"]: module_of(panel["panel"]) for panel in panels_of(lab)}
-    figures = describe_subjects(lab)["figures"]
-    return panels | {figure["module"]: figure["module"] for figure in figures}
+    """The modules of the lab's panels, which the workbench imports by name."""
+    return {panel["panel"]: module_of(panel["panel"]) for panel in panels_of(lab)}
 
 
 @cache
@@ -69,7 +67,7 @@ def panel_modules(lab: Lab) -> list[str]:
     """The modules of the lab's panels and all that they import, without those of the player.
     Free play adds the picture that it opens with.
     """
-    entries = [module_of(panel["panel"]) for panel in panels_of(lab)]
+    entries = list(addresses_of(lab).values())
     entries += [figure["module"] for figure in describe_subjects(lab)["figures"][:1]]
     entries += filter(None, [lab.topology.get("picture")])
     needed = dict.fromkeys(module for entry in entries for module in with_imports(entry))

@@ -28,7 +28,7 @@ from labs.pages.panels import (
     panels_of,
 )
 from labs.pages.pictures import describe_figure, is_static
-from labs.pages.subjects import describe_subjects
+from labs.pages.subjects import encode_subjects
 from labs.real import demonstrations
 from labs.real.definition import RealLab
 from labs.runs import posters
@@ -94,7 +94,8 @@ def player_context(
         "name": name or slug,
         "create_url": reverse("labs:create_run", args=[slug]),
         "beginning_url": _beginning_url(slug, chosen.name, parameters),
-        "source_url": _source_url(lab, older),
+        "source_url": _build_versioned_url("labs:source", lab, older),
+        "subjects_url": _build_versioned_url("labs:subjects", lab, older),
         "hosts_url": reverse("labs:hosts", args=[slug]) if listed else "",
         "listed": listed,
         "older": older,
@@ -114,7 +115,7 @@ def player_context(
 
 
 def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:
-    """What the page loads for the view. A figure leaves the workbench's modules for later."""
+    """What the page loads for the view. A figure leaves the workbench's share for later."""
     modules = {} if isinstance(lab, RealLab) else addresses_of(lab)
     challenge = figure.get("challenge") if figure else None
     entry, preloaded = (FIGURE, []) if figure else (PLAYER, panel_modules(lab))
@@ -130,6 +131,7 @@ def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:
     return {
         "figure": figure,
         "figure_json": _for_script(json.dumps(figure)),
+        "subjects_json": "" if figure else _for_script(encode_subjects(lab)),
         "takes_on": challenge,
         "entry": entry,
         "cluster_picture": lab.topology.get("picture"),
@@ -140,9 +142,9 @@ def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:
     }
 
 
-def _source_url(lab: Lab, older: bool) -> str:
+def _build_versioned_url(route: str, lab: Lab, older: bool) -> str:
     version = f"?version={lab.version}&engine={releases.engine_version_of(lab)}"
-    return reverse("labs:source", args=[lab.slug]) + (version if older else "")
+    return reverse(route, args=[lab.slug]) + (version if older else "")
 
 
 def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | None) -> str:
@@ -153,7 +155,6 @@ def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | Non
 @cache
 def _lab_json(lab: Lab) -> str:
     info = {**LATER_FIELDS, **lab.info(), "panels": panels_of(lab)}
-    info["subjects"] = describe_subjects(lab)
     used = {name: info[name] for name in info if name not in UNUSED}
     return _for_script(json.dumps(used, separators=(",", ":")))
 

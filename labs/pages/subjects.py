@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import asdict
 from functools import cache
 from typing import Any
+
+from django.templatetags.static import static
 
 from labs.engine.definition import Lab
 from labs.engine.errors import ParameterError
 from labs.engine.figures import Figure
 from labs.pages.gallery import list_offered_figures
-from labs.pages.pictures import describe_names, find_picture
+from labs.pages.pictures import describe_names, find_picture, is_static
 from labs.real.definition import RealLab
 
 
@@ -49,6 +52,14 @@ def describe_subjects(lab: Lab) -> dict[str, Any]:
             | _describe_runs(lab, figure)
         )
     return {"figures": figures, "names": names}
+
+
+def encode_subjects(lab: Lab) -> str:
+    """Returns the subjects as JSON, with the addresses of their pictures."""
+    subjects = describe_subjects(lab)
+    modules = (figure["module"] for figure in subjects["figures"])
+    addresses = {module: static(module) if is_static(module) else module for module in modules}
+    return json.dumps(subjects | {"addresses": addresses}, separators=(",", ":"))
 
 
 def _describe_runs(lab: Lab, figure: Figure) -> dict[str, Any]:

@@ -6,6 +6,7 @@
 // has `picture` (an element), `isDrawn`, `draw(moment)`, `key(event)` and `cameFrom(link)`.
 import { declareNodeNames, el } from "./dom.js";
 import { explainFailure, loadPicture } from "./figure/picture.js";
+import { ask } from "./page/api.js";
 import { Frames } from "./page/frames.js";
 import { parseMoment, parseParameters } from "./page/lesson_links.js";
 import { jsonPart } from "./page/page_data.js";
@@ -29,6 +30,7 @@ export class LabRun extends HTMLElement {
     this.lab ??=
       jsonPart(this, "lab") ??
       document.querySelector(`lab-run[data-lab="${this.dataset.lab}"]`).lab;
+    this.lab.subjects ??= jsonPart(this, "subjects");
     this.poster ??= jsonPart(this, "poster");
     this.figure ??= jsonPart(this, "figure");
     this.panelAddresses ??= jsonPart(this, "panels");
@@ -124,7 +126,11 @@ export class LabRun extends HTMLElement {
 
   /** The same run at the same moment. In a text, the workbench fills the window. */
   async openWorkbench() {
-    await import("./workbench/workbench.js");
+    // A figure's page leaves both out. Without its subjects, the workbench shows the diagram.
+    [this.lab.subjects] = await Promise.all([
+      this.lab.subjects ?? ask(this.dataset.subjectsUrl),
+      import("./workbench/workbench.js"),
+    ]);
     this.setUp = JSON.stringify(this.session.place.request.parameters);
     delete this.dataset.figure;
     this.viewer.present_us = null; // the workbench may also go beyond it

@@ -36,7 +36,7 @@ from labs.pages.panels import panels_of
 from labs.pages.pictures import serve_picture
 from labs.pages.player import view_context
 from labs.pages.source import source
-from labs.pages.subjects import describe_subjects
+from labs.pages.subjects import encode_subjects
 
 ROOT = Path(__file__).resolve().parents[2]
 HOST = "player.test"  # tests/conftest.py sends the browser to this machine for it
@@ -336,9 +336,9 @@ class Stage:
         frame = replay(lab, settings, chosen.seed, log).chunk(1).frame(len(log)).decode()
         context = {
             "lab": lab,
-            "lab_json": json.dumps(
-                {**lab.info(), "panels": panels_of(lab), "subjects": describe_subjects(lab)}
-            ).replace("<", "\\u003c"),
+            "lab_json": json.dumps({**lab.info(), "panels": panels_of(lab)}).replace(
+                "<", "\\u003c"
+            ),
             **view_context(lab, figure),
             "poster_json": "" if run else frame.replace("<", "\\u003c"),
             "scenario": chosen,
@@ -350,6 +350,7 @@ class Stage:
             "ws_path": "/ws/runs/",
             "run_url": "/runs/",
             "csrf_token": "token",
+            "subjects_url": f"/labs/{self.lab}/subjects/",
             "source_url": f"/labs/{self.lab}/source/",
             **given,
         }
@@ -398,6 +399,8 @@ class Stage:
                 return NOT_FOUND
         if path == f"/labs/{self.lab}/runs/":
             return as_json(self._create(json.loads(sent), headers["X-CSRFToken"]), 201)
+        if path == f"/labs/{self.lab}/subjects/":
+            return 200, "application/json", encode_subjects(find(self.lab)).encode()
         if path == f"/labs/{self.lab}/source/":
             return as_json(source(self.lab))
         if found := re.fullmatch(r"/runs/([0-9a-f-]{36})/family/", path):

@@ -12,7 +12,7 @@ const CAUGHT_FROM = 0.3; // of a message's way, where it is clear of its sender
 const UNFIT = "The picture cannot draw a run with these parameters, so this is its diagram.";
 
 export class FreePlay {
-  /** `parts`: those of the run, with `acting`, `addresses` of modules and `onSubject()`. */
+  /** `parts`: those of the run, with `acting` and `onSubject()`. */
   constructor(parts, signal) {
     Object.assign(this, parts);
     const { lab, page, figure } = parts;
@@ -141,7 +141,7 @@ export class FreePlay {
 
   async load(subject) {
     try {
-      await loadPicture(subject, this.addresses);
+      await loadPicture(subject, this.lab.subjects.addresses);
     } catch (error) {
       if (subject === this.subject) this.fail(explainFailure(subject, error));
     }

@@ -104,8 +104,7 @@ export class Workbench {
       tabs.showNamed("events"); // it suits every subject, unlike the lab's first panel
       tabs.showTitled(run.runs.scenario.panel);
     };
-    const addresses = this.host.panelAddresses;
-    this.freePlay = new FreePlay({ ...run, acting, addresses, onSubject }, signal);
+    this.freePlay = new FreePlay({ ...run, acting, onSubject }, signal);
     cluster.element.before(this.freePlay.bar);
     cluster.element.after(this.freePlay.element);
   }
