@@ -179,6 +179,7 @@ def test_single_flight_merges_the_shoppers_of_a_product(stage, single_flight):
     assert len(queries) == len(set(drawn) if single_flight else drawn)
     assert len(drawn) > len(set(drawn))
     expect(picture).to_contain_text(f"{len(drawn)} shoppers wait for {len(queries)} queries")
+    expect(picture).to_contain_text("is still waiting")
 
 
 @pytest.mark.full
@@ -208,6 +209,16 @@ def test_every_key_sits_on_an_arc_of_its_shard_and_queues_are_drawn(stage):
     waiting = sum(shard["node"]["state"]["waiting"] for shard in shards)
     assert waiting > 0
     expect(picture.locator("circle.tone-empty")).to_have_count(4 * 4 - waiting)
+
+
+@pytest.mark.full
+def test_a_phone_shows_each_copy_of_the_famous_cat(stage):
+    stage.page.set_viewport_size({"width": 390, "height": 900})
+    spread = at(0.1, "spread", key="hot", holders=3)
+    _, picture = open_run_at(stage, "sharding", 5 * S, spread, popularity="hot")
+    expect(picture).to_contain_text("copied: 3 shards")
+    sunglasses = picture.locator("path.tone-ink.fill-solid")
+    expect(sunglasses).to_have_count(4)  # with the pair on the ring
 
 
 def test_a_run_from_before_the_score_still_draws(stage):

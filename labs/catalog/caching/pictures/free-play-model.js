@@ -9,6 +9,7 @@ import { describeWaiting, listQueries } from "./free-play-queue-model.js";
 
 const TTL_STOPS_MS = [1000, 2000, 5000, 10_000, 30_000, 60_000];
 const CAPACITY_STOPS_KB = [2, 4, 6, 12];
+const LONG_WAIT_US = 500_000;
 const WINDOW_US = 2_000_000;
 const STEP_US = 250_000; // so that a number stands long enough to be read
 
@@ -174,6 +175,10 @@ export function findUnluckiest(view) {
     return { number, outcome: "got an error page", tone: "bad" };
   const wait_s = Math.max(...reads.map(({ t_us, invoke }) => t_us - invoke.t_us)) / 1e6;
   if (wait_s >= 1) return { number, outcome: `waited ${wait_s.toFixed(1)} s`, tone: "bad" };
+  const isWaiting = Object.values(view.state.operations).some(
+    ({ f, t_us }) => f === "read" && view.t_us - t_us > LONG_WAIT_US,
+  );
+  if (isWaiting) return { number, outcome: "is still waiting", tone: "warn" };
   for (const { value, invoke } of reads) {
     const [seen, right] = [value, Math.max(value, invoke.t_us)].map((version) =>
       findPrice(view, invoke.key, version),

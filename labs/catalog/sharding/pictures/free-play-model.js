@@ -224,6 +224,10 @@ export function summarise(view) {
   const { phase, members, keys_to_move, virtual_nodes } = state.nodes.m1.state;
   if (phase === "moving")
     return `Moving keys under load: ${keys_to_move} of ${settings.keys} change shard`;
+  const copies = shardsOf(state).filter((node) =>
+    node.state.held.includes(findFamous(view)),
+  ).length;
+  if (copies > 1) return `The famous cat is copied: ${copies} shards share its reads`;
   const points = virtual_nodes > 1 ? `, ${virtual_nodes} virtual nodes each` : "";
   if (!keys_to_move) return `${settings.keys} keys on ${members.length} shards${points}`;
   return `${members.length} shards, after moving ${keys_to_move} of ${settings.keys} keys`;

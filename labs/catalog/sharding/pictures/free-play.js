@@ -168,6 +168,8 @@ function drawShard(scene, view, box, shard) {
   if (isUp && bar.width > 24) gauge(scene, bar, load / 100, { tone });
   drawPowerButton(scene, view, node, { x: right - 16, y }, name);
   offerRemoval(scene, view, around({ x: right - 63, y }, 60, 20), shard);
+  const famous = !isRoomy && cats.find(({ isFamous }) => isFamous);
+  if (famous) drawKey(scene, { x: right - 107, y }, 15, { ...famous, isMoved: false });
   const step = Math.min(CAT_STEP, box.height * 0.42, (box.width - 16) / cats.length);
   for (const [index, cat] of (isRoomy ? cats.slice(0, CATS_MAX) : []).entries()) {
     const x = box.x + 8 + (index + 0.5) * step;
