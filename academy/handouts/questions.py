@@ -32,7 +32,7 @@ class PrintedQuestions:
         if any(item.version == version for item in self.items):  # a quiz repeats a page's question
             return
         try:
-            if question.needs_run:
+            if dealing.is_simulated(version):  # this pins its run, so later prints have the same
                 dealt = dealing.deal(version, question.item.seed, Purpose.PRACTICE)
         except LabError:
             self.unprepared += 1
