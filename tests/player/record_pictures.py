@@ -33,7 +33,7 @@ RECORD = """() => {
 
 def shorten(svg: str) -> str:
     """Rounds the coordinates, and leaves out what the style sheet says."""
-    rounded = re.sub(r"<[^>]+>", lambda tag: re.sub(r"(\.\d)\d+", r"\1", tag[0]), svg)
+    rounded = re.sub(r"<[^>]+>", lambda tag: re.sub(r"(\d\.\d)\d+", r"\1", tag[0]), svg)
     return re.sub(r"></(rect|circle|path)>", "/>", rounded).replace(' text-anchor="middle"', "")
 
 
