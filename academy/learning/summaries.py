@@ -158,7 +158,8 @@ class Summary:
     def other_lessons(self) -> list[Lesson]:
         """The published lessons that have no step here."""
         numbers = {step.lesson for step in self.steps}
-        return [lesson for lesson in self.path.lessons if lesson.number not in numbers]
+        others = (lesson for lesson in self.path.lessons if lesson.number not in numbers)
+        return [lesson for lesson in others if not lesson.stores_added_pages]
 
     @property
     def deeper(self) -> int:

@@ -1,9 +1,10 @@
-"""Turns a lesson's page into slides: a title, its figures, diagrams and questions, and an end.
+"""Turns a lesson's page into slides: a title, its figures, diagrams, tables and questions, an end.
 
 No deck is stored. Each request builds it from what the class may read at that moment, so a page
 that is withdrawn, or a question that comes under embargo, also leaves a lecture that has begun.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -25,6 +26,7 @@ from lessons.models import Lesson, QuestionVersion
 from lessons.pages.views import get_source
 
 Pool = tuple[QuestionVersion, ...]
+DIAGRAM_OR_TABLE = re.compile(rf"{diagrams.FIGURE.pattern}|<table\b.*?</table>", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,8 +35,9 @@ class Slide:
     key: str  # unique in its deck. Unlike a position, it survives the loss of another slide.
     title: str = ""
     part: LabBlock | FigureBlock | PictureBlock | None = None
-    html: str = ""  # of a diagram
+    html: str = ""  # of a diagram or a table
     pool: Pool = ()  # the questions of which it asks one
+    place: tuple[str, int] = ("", 0)  # of that question: its quiz and its slot
 
     @property
     def template(self) -> str:
@@ -117,12 +120,14 @@ def make_slides(part: layout.Part, pools: Mapping[str, list[Pool]]) -> Iterator[
             key = f"{part.kind}-{part.name}"
             yield Slide(kind="figure", key=key, title=plain(part.caption), part=part)
         case Prose() | NoteBlock():
-            for html in diagrams.FIGURE.findall(part.html):
-                yield Slide(kind="diagram", key="diagram", html=html)
+            for html in DIAGRAM_OR_TABLE.findall(part.html):
+                kind = "table" if html.startswith("<table") else "diagram"
+                yield Slide(kind=kind, key=kind, html=html)
         case QuizBlock():
             for slot, pool in enumerate(pools.get(part.name, ()), 1):
                 if pool:
-                    yield Slide(kind="question", key=f"quiz-{part.name}-{slot}", pool=pool)
+                    key = f"quiz-{part.name}-{slot}"
+                    yield Slide(kind="question", key=key, pool=pool, place=(part.name, slot))
 
 
 def number_slides(slides: Sequence[Slide]) -> Iterator[Slide]:

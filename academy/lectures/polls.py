@@ -18,7 +18,7 @@ from lessons.item_bank import dealing, selection
 from lessons.models import QuestionVersion
 
 Stage = Literal["preview", "open", "revealed"]
-OTHER_ANSWERS = "Other answers"
+OTHER_ANSWERS = "Other answers (rare ones stay private)"
 QUOTED_MAX = 8
 
 
@@ -72,9 +72,9 @@ def store_poll(class_id: int, poll: Poll) -> None:
     stream.connection().set(name_key(class_id), msgspec.json.encode(poll), ex=KEEP_SECONDS)
 
 
-def deal_poll(version: QuestionVersion, stage: Stage) -> Poll:
+def deal_poll(version: QuestionVersion, stage: Stage, dealt: dict[str, Any] | None = None) -> Poll:
     """Deals one practice variant for everybody, so they can discuss it. Raises LabError."""
-    dealt = dealing.deal(version, selection.generate_seed(), dealing.Purpose.PRACTICE)
+    dealt = dealt or dealing.deal(version, selection.generate_seed(), dealing.Purpose.PRACTICE)
     return Poll(id=secrets.token_hex(8), version_id=version.pk, dealt=dealt, stage=stage)
 
 

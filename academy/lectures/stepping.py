@@ -14,6 +14,7 @@ from academy.classes.models import SchoolClass
 from academy.lectures import decks, polls, presenting
 from academy.lectures.decks import Deck, Slide
 from academy.lectures.models import Lecture
+from academy.quizzes.inline.questions import list_questions, list_quizzes
 from labs import runs
 from labs.engine.errors import LabError
 from lessons.content.blocks import LabBlock
@@ -75,7 +76,7 @@ def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
     school_class = last.school_class
     lecture = build_lecture(last.presenter, school_class, last.presentation, deck, slide)
     # Dealing can wait for a worker, so it comes before the lock.
-    poll = polls.load_parked(school_class.pk, lecture.pk) or deal_poll(slide)
+    poll = polls.load_parked(school_class.pk, lecture.pk) or deal_first_poll(deck, slide)
     with transaction.atomic():
         presenting.lock_class(school_class)
         if not Lecture.objects.filter(pk=last.pk).exists():
@@ -89,6 +90,17 @@ def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
         polls.park_poll(school_class.pk, last.pk)
         if poll:
             polls.store_poll(school_class.pk, poll)
+
+
+def deal_first_poll(deck: Deck, slide: Slide) -> polls.Poll | None:
+    """Asks the variant that the class's handout has, so that the answer fits the paper."""
+    name, slot = slide.place
+    asked = list_questions(deck.reader, list_quizzes([name])) if slide.pool else []
+    for question in asked:
+        item = None if question.needs_run else question.item
+        if question.slot == slot and item and item.question_version in slide.pool:
+            return polls.deal_poll(item.question_version, "open", item.dealt)
+    return deal_poll(slide)
 
 
 def deal_poll(slide: Slide) -> polls.Poll | None:

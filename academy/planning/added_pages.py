@@ -103,8 +103,8 @@ def append_page(lesson: Lesson, author: Any) -> str:
 
 def plan_published(lesson: Lesson) -> None:
     """For LESSONS_PLAN_ADDED_PAGES: gives each new page its host and its items."""
-    for plan in lesson.plans.order_by("school_class"):
-        members.lock(plan.school_class_id)
+    for class_id in lesson.plans.order_by("school_class").values_list("school_class", flat=True):
+        members.lock(class_id)
     pages = [CoursePage(lesson.number, page) for page in load_shape(lesson).pages]
     places = lesson.added_after or {}
     for former, place in lesson.forwards.items():  # a page whose id has changed keeps its host

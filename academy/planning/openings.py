@@ -71,7 +71,8 @@ def list_class_openings(school_class: SchoolClass) -> dict[str, Opening]:
     """Like `list_openings`, for all students of a class: an item opens with its last section."""
     students = school_class.memberships.agreed().filter(role=Role.STUDENT)
     by_item = defaultdict(list)
-    for section in set(students.values_list("section", flat=True)) or {None}:
+    sections: set[int | None] = set(students.values_list("section", flat=True))
+    for section in sections or {None}:
         for item in select_limited([school_class.pk], [section]).annotate(is_staff=Value(False)):
             by_item[item].append(find_opening(item))
     return group_openings(

@@ -61,7 +61,11 @@ def lesson_route(context: Any) -> dict[str, Any]:
     """The route's `title`, and the class if its staff follow its plan."""
     path = find_lesson_path(context.request)
     is_taught = path.plan and path is not find_path(context.request)
-    return {"title": path.route.title, "taught": path.terms[0].school_class if is_taught else None}
+    return {
+        "title": path.route.title,
+        "is_plan": bool(path.plan),
+        "taught": path.terms[0].school_class if is_taught else None,
+    }
 
 
 @register.simple_tag(takes_context=True)

@@ -59,7 +59,7 @@ def test_the_class_votes_and_learns_nothing_until_the_answer_is_shown(hall, alic
     assert "And back." in shown.text
     assert shown.context["bars"] == [
         polls.Bar(str(2 * one_way), True, 1),
-        polls.Bar("Other answers", False, 1),
+        polls.Bar("Other answers (rare ones stay private)", False, 1),
     ]
     assert alice.get(hall.path, {"state": shown.context["state"]}).status_code == 204
     closed = hall.poll

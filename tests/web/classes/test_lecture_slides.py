@@ -1,5 +1,6 @@
 """Ines presents a page as slides, and Alice follows."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -80,6 +81,31 @@ def test_going_back_finds_the_same_run_and_votes_until_the_lecture_ends(hall, al
     hall.step("next")
     hall.ines.post(f"{hall.path}end/")
     assert polls.load_votes(poll) == {}
+
+
+def test_a_slide_first_asks_the_variant_of_the_handout(hall):
+    paper = hall.ines.get(f"/lessons/9.1/handout/?class={hall.school.pk}&page=elections").text
+    hall.present()
+    hall.step(QUESTION)
+    assert re.search(r"One way takes \d+", paper)[0] in hall.watch()
+
+
+def test_a_slide_has_the_choices_in_the_order_of_the_handout(hall):
+    choices = "".join(f"- [ ] {{c{n}}} Choice{n} | No.\n" for n in range(5)) + "- [x] {z} Choice9\n"
+    question = f":::{{question}} q-pick\n:type: single\n:points: 1\nWhich?\n\n{choices}:::"
+    quiz = f"::::{{quiz}} pick\n:display: inline\n{question}\n::::\n"
+    revisions.take_file(LESSON.replace("{#logs}\n", f"{{#logs}}\n\n{quiz}"))
+    paper = hall.ines.get(f"/lessons/9.1/handout/?class={hall.school.pk}&page=logs").text
+    hall.present("9.1/logs")
+    hall.step("next")
+    printed, projected = (re.findall(r"Choice\d", html) for html in (paper, hall.watch()))
+    assert len(printed) == 6 and printed == projected
+
+
+def test_a_table_is_a_slide(hall):
+    revisions.take_file(LESSON.replace("{#logs}\n", "{#logs}\n\n| Index |\n|-|\n| x=7 |\n"))
+    hall.present("9.1/logs")
+    assert hall.step("next").slide == "table:1" and "x=7" in hall.watch()
 
 
 def test_asking_again_deals_other_practice_variants(hall):

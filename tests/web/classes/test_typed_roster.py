@@ -23,6 +23,7 @@ def read(text):
         "ADA\tPAT",
         "\r\nADA,\r\n\r\nPAT\xa0\r\nADA",
         "ADA, and PAT.",
+        "ADA and also PAT.",
         "- mailto:ADA\n2. \u200bPAT",
         "To: 'ADA' <ADA>; PAT<mailto:PAT>",
         "E-mail\nADA\nPAT",

@@ -216,6 +216,8 @@ def test_an_added_page_is_part_of_the_lesson_for_its_class_alone(
             "Page b",
             "Page c",
         ]
+    assert select(student, "/lessons/9.1/all/", "#class-pages a")[1] == "Zebras"
+    assert "Added pages" not in student.get("/").text
     assert select(student, ADDED, ".kicker")[0].startswith("Page 2 of 4")
     assert select(student, "/search/?q=zebras", ".found-kind") == ["Lesson 9.1"]
     tracking.record_reading(alice, Lesson.objects.get(number="9.99"), ["added-1"])
@@ -238,6 +240,8 @@ def test_lectures_and_handouts_have_the_added_pages_of_their_class(
         assert (PROSE in handout.text) == (school_class == school)
         staff.post(f"/classes/{school_class.pk}/lecture/page/", {"page": "9.99/added-1"})
     assert Lecture.objects.get().school_class == school
+    staff.post("/path/class/", {"class": school.pk})
+    assert select(staff, ADDED, "a[href^='/lessons/9.1/handout/']") == ["Print the lesson"]
     slide = as_user(alice).get(f"/classes/{school.pk}/lecture/").text
     assert "Zebras" in slide and "9.1 Lesson 9.1" in slide
 
