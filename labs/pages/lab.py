@@ -57,7 +57,7 @@ def _card(lab: Lab, tried: bool, passed: set[tuple[str, str]]) -> Card:
         lessons=lab.lessons,
         state=f"{count} of {total} challenges" if count else "Tried" if tried else "",
         done=count == total if total else tried,
-        has_free_play=not known_labs.is_real(lab.slug),
+        has_free_play=not (known_labs.is_real(lab.slug) or lab.topology.get("picture")),
     )
 
 

@@ -1,6 +1,7 @@
 """The workbench's stage: its subjects, their controls, and a picture that stays where it is."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -52,6 +53,8 @@ def test_a_reader_breaks_a_lock_repairs_it_and_changes_the_subject(stage):
     page.get_by_role("combobox", name="Subject").select_option(label="Deadlock")
     wait_for_picture(page, find_subject(catalog.find("locks"), "deadlock"))
     assert stage.created[-1]["parameters"] == {"round_s": 6}
+    page.get_by_role("switch").first.check()
+    expect(page.locator(".figure-number")).to_contain_text(re.compile(r"before: \d"))
     page.get_by_role("button", name="Show the network diagram").click()
     expect(page.locator(".cluster .node").first).to_be_visible()
 

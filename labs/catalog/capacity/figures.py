@@ -120,6 +120,7 @@ SUBJECTS = (
     Subject("slow-customers"),
     Subject(
         "bottleneck",
-        task="Raise the load until a queue grows, and then enlarge the part that is full.",
+        task="Raise the load. The lowest part that turns amber is the bottleneck: enlarge it.",
+        controls=("load", "pool", "database"),
     ),
 )

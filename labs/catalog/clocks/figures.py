@@ -41,6 +41,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "last-write-wins",
+        title="Clock skew",
         task="Ana wrote “Queen” on a server with a fast clock. Can Ben overwrite it?",
     ),
 )

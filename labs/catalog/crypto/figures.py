@@ -144,5 +144,12 @@ SUBJECTS = (
     Subject(
         "cipher",
         task="You are Mallory, at the café's router. Can you read or change Alice's order?",
+        # Each setting sends one order in a new run, so its outcome stays in the picture.
+        controls=(
+            shop.ATTACK.control("router", options=("listen", "tamper"), restarts=True),
+            shop.TLS.control(restarts=True),
+            button("connect", "Send another order", "connect"),
+        ),
+        parameters={"traffic": "once"},
     ),
 )

@@ -225,6 +225,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "routing",
+        title="Losing a region",
         task="DNS sends users to a region. Lose Frankfurt: can the other two take its requests?",
     ),
 )

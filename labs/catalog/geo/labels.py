@@ -41,6 +41,9 @@ ROLES = {role: look | {"load": {}} for role, look in RAFT.topology["roles"].item
     },
 }
 LABELS = RAFT.labels | {
+    **{
+        f"users-{city.lower()}": f"{city}'s users" for city in ("Dallas", "Frankfurt", "Washington")
+    },
     "says": "state",
     "page_us": "time for the last page",
     "slot": "number in the placement",

@@ -97,6 +97,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "rumour",
+        title="Spreading a rumour",
         task="Send a new update, and watch nodes pass it to random peers. Can it go faster?",
         controls=("update", "fan-out", "stop"),
     ),

@@ -100,6 +100,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "factors",
+        title="Attacks on a login",
         task="Attack Alice's account as Mallory. Which kind of login stops all three attacks?",
         controls=("attack", "copy", "method"),
     ),

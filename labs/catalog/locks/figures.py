@@ -92,8 +92,8 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "fencing",
-        title="Leases and fencing tokens",
-        task="Freeze Ana while she holds the lock. Can you keep the jacket from being sold twice?",
+        title="Leases and fencing",
+        task="Freeze Ana before her next write, until her lease expires. Who gets the jacket?",
         controls=("freeze", "lease", "fencing"),
     ),
 )

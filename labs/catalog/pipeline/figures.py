@@ -214,6 +214,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "consumer-group",
+        title="A consumer group",
         task="Consumers share the orders. Click one to stop it: who takes over its partition?",
         controls=("consumer", make_load_slider((30, 90, 180), 90), "commit"),
     ),

@@ -86,6 +86,7 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "round-trips",
+        title="Loading one page",
         task="Each bar is a step in loading one page. Make the page faster for a distant visitor.",
     ),
 )

@@ -95,6 +95,6 @@ FIGURES = (
 SUBJECTS = (
     Subject(
         "replay",
-        task="A bug made the balances wrong. Fix the code, and replay the log to repair them.",
+        task="A bug subtracts refunds. Fix the code, and replay the log to repair the balances.",
     ),
 )

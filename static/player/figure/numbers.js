@@ -112,11 +112,12 @@ export class Readout {
     const value = numberAt(this.number, moment, this.figure);
     const digits = formatNumber(this.number, value);
     setText(this.value, digits);
+    this.reading = value === null ? "" : `${digits} ${this.unit}`.trim();
     this.hasValue = value !== null;
     this.isAbove = most !== null && value > most;
     const bad = isOutside(this.number, value);
     this.element.classList.toggle("bad", bad);
-    this.alarm = bad ? `${label}: ${digits} ${this.unit}`.trim() : "";
+    this.alarm = bad ? `${label}: ${this.reading}` : "";
     this.trend = this.trend.filter(([at]) => at < step && at > step - TREND_STEPS);
     if (value !== null) this.trend.push([step, value]);
     const top = Math.max(most ?? 0, ...this.trend.map(([, one]) => one)) || 1;

@@ -144,6 +144,8 @@ export function isNotable(event) {
 
 /** An act in few words: "stop n3", "cut off n1 and n2". */
 export function commandLabel(lab, name, args) {
+  const feature = args?.state && lab.switches?.find((one) => one.name === args.rule);
+  if (feature) return `${feature.title}: ${args.state}`;
   const action = lab.actions.find((one) => one.name === name);
   const nodes = (action?.args ?? [])
     .filter((arg) => arg.type === "node" || arg.type === "nodes")

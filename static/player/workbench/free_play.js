@@ -128,7 +128,7 @@ export class FreePlay {
   }
 
   startAgain() {
-    this.exhibit.controls.waiting = [];
+    this.exhibit.reset();
     this.start(this.subject);
   }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // One subject on the workbench's stage: its picture, controls and numbers.
 
-import { setAttribute } from "../dom.js";
+import { el, setAttribute, setText } from "../dom.js";
 import { Exhibit } from "../figure/exhibit.js";
 import { viewOf } from "../figure/view.js";
 import { find } from "../page/registry.js";
@@ -9,7 +9,7 @@ import { find } from "../page/registry.js";
 /** @import { Fields, Moment } from "../figure/types.js" */
 
 const SCALE_MAX = 1.45;
-const SURROUNDINGS_PX = 460; // of the window, for everything above and below the picture
+const SURROUNDINGS_PX = 480; // of the window, for everything above and below the picture
 
 export class SubjectExhibit extends Exhibit {
   /**
@@ -33,6 +33,22 @@ export class SubjectExhibit extends Exhibit {
     this.scale = 1;
     // Controls come before numbers, so that a phone shows them together with the picture.
     this.stage.firstElementChild.after(this.controls.element);
+    /** @type {Map<Fields, HTMLElement>} */
+    this.baselines = new Map();
+    for (const readout of this.readouts)
+      if (!readout.number.trend)
+        this.baselines.set(readout, readout.element.appendChild(el("dd", { class: "hint" })));
+  }
+
+  /** A number without a trend line keeps its value from before the last change of a setting. */
+  keepBaselines() {
+    for (const [{ reading }, element] of this.baselines)
+      setText(element, reading ? `before: ${reading}` : "");
+  }
+
+  reset() {
+    this.controls.waiting = [];
+    for (const element of this.baselines.values()) setText(element, "");
   }
 
   /** A picture keeps the width that it has in a lesson, and is enlarged to fill a larger stage. */
@@ -47,6 +63,7 @@ export class SubjectExhibit extends Exhibit {
 
   /** @param {Fields} option */
   async send(option) {
+    if ((option.value ?? null) !== null) this.keepBaselines();
     if (this.isFixed || !this.needsNewRun(option)) return this.acting.makeMove(option);
     const { runs, controls } = this;
     return this.acting.restartWith({

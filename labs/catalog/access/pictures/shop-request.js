@@ -148,7 +148,7 @@ function draw(scene, view) {
       ? drawRecords(scene, view, road)
       : drawOrders(scene, view, road, who, trace);
   if (topic === "orders") {
-    drawTag(scene, view, road.pointAt(1, true), { text: "old route", tone: "info" });
+    drawTag(scene, view, road.pointAt(1, true), { text: "old route", tone: "accent" });
     offerOrder(scene, view, around(road.pointAt(1, true), 84, 36), BOBS_ORDER, "old");
     const alice = aliceLine(view.state);
     const tag = { icon: "person", text: `Alice: ${alice.text}`, tone: alice.tone };

@@ -91,7 +91,9 @@ function draw(scene, view) {
       title: "Mallory",
       icon: isPhishing ? "page" : "attacker",
       tone: known.Mallory ? "accent" : "muted",
-      lines: isPhishing ? [view.narrow ? "fake page" : origins.Mallory] : [],
+      lines: isPhishing
+        ? [{ text: view.narrow ? "fake page" : `fake: ${origins.Mallory}`, tone: "bad" }]
+        : [],
     },
     {
       title: "Password",

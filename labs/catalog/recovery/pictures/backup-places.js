@@ -63,7 +63,10 @@ function draw(scene, view) {
     text(scene, x, FLOOR + 20, `Rule: ${words}`, { ...SMALL, strong: true });
     text(scene, x, FLOOR + 37, `${mark} plan has ${count}`, { ...SMALL, tone });
   }
-  return FLOOR + 48;
+  const alarm = { tone: "bad", strong: true };
+  if (!NUMBERS.copies(view))
+    text(scene, left + span / 2, FLOOR + 59, "No copy is left, so the orders are lost.", alarm);
+  return FLOOR + 70;
 }
 
 function building(scene, x, width, name, isBurned) {

@@ -5,7 +5,7 @@ import { around, path, rect } from "/static/player/drawing.js";
 // Polygons on a grid from -9 to 9. One that runs anticlockwise is a hole.
 const MOTIFS = {
   cat: "-7,-7 -3,-4 3,-4 7,-7 7,3 4,7 -4,7 -7,3|-4,-1 -4,2 -2,2 -2,-1|2,-1 2,2 4,2 4,-1",
-  poster: "-6,-8 6,-8 6,8 -6,8|-1.5,-6 -1,2 1,2 1.5,-6|-1.2,3.6 -1.2,6 1.2,6 1.2,3.6",
+  poster: "-6,-8 6,-8 6,8 -6,8|-1,-1 -4.5,6 4.5,6|2,-6 0,-4 2,-2 4,-4",
   fish: "-8,0 -4,-4 1,-4 4,-1 8,-5 8,5 4,1 1,4 -4,4",
   star: "0,-8 2,-3 8,-2 4,2 5,8 0,4 -5,8 -4,2 -8,-2 -2,-3",
   heart: "0,-3 2,-6 6,-6 8,-3 7,1 0,8 -7,1 -8,-3 -6,-6 -2,-6",
@@ -17,7 +17,7 @@ const MOTIFS = {
 };
 const TONES = {
   cat: 1,
-  poster: 4,
+  poster: 5,
   fish: 3,
   star: 2,
   heart: 5,

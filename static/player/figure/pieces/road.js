@@ -73,12 +73,11 @@ export function drawGate(scene, centre, half, { opening = 0, isOff, blocked, isL
     const length = half - doorway;
     const middle = place(sign * (half - length / 2), 0);
     const post = isLevel ? around(middle, length, 10) : around(middle, 10, length);
-    rect(
-      scene,
-      post,
-      isOff ? { tone: "empty", radius: 1 } : { tone: "info", fill: "solid", radius: 1 },
-    );
+    rect(scene, post, { tone: isOff ? "empty" : "info", fill: "solid", radius: 1 });
   }
+  // The doorway keeps its posts together when no door closes it.
+  if (isOff || opening)
+    path(scene, [place(-doorway, 0), place(doorway, 0)], { tone: "empty", dashed: true });
   if (blocked) {
     circle(scene, centre, 9, { tone: blocked, thick: true });
     cross(scene, centre, { r: 3.5, tone: blocked });
