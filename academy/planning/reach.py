@@ -16,6 +16,7 @@ from lessons.content.text import parse
 from lessons.course.outlines import load_shape
 from lessons.models import Lesson
 
+NOBODY = "No class plans it, so your changes reach no students."
 EVERYONE = "Your changes reach every class on this site, and every visitor."
 
 
@@ -37,7 +38,7 @@ def describe_reach(author: Any, lesson: Lesson, page: Page | None = None) -> str
         return EVERYONE
     classes = find_classes(list_items(lesson), lesson, page if lesson.stores_added_pages else None)
     if not classes:
-        return "No class plans it, so your changes reach no students."
+        return NOBODY
     return f"Your changes reach only {name_readers(classes, list_taught_ids(author))}."
 
 

@@ -114,4 +114,5 @@ def offer_weeks(context: Mapping[str, Any], lesson: Lesson) -> dict[str, Any]:
     user = context["request"].user
     if lesson.stores_added_pages:
         return {"added_pages": reach.list_added_pages(user, lesson)}
-    return lesson_weeks.build_offer(user, lesson) | {"reach": reach.describe_reach(user, lesson)}
+    offer, words = lesson_weeks.build_offer(user, lesson), reach.describe_reach(user, lesson)
+    return offer if offer and words == reach.NOBODY else offer | {"reach": words}
