@@ -301,7 +301,7 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     expect(frame.locator("[data-number=errors].bad")).to_be_visible(timeout=WAIT_MS)
     write_step(frame, "Server 1 loses 17 requests.", outcome="errors > 1")
     frame.get_by_role("button", name="Add the step").click()
-    expect(frame.get_by_text("A reader may not get “17”.")).to_be_visible()
+    expect(frame.get_by_text("run, “17” may be different.")).to_be_visible()
     frame.get_by_label("it is the same in every run").check()
     frame.get_by_role("button", name="Add the step").click()
     frame.get_by_role("button", name="Edit", exact=True).click()

@@ -1,7 +1,5 @@
 """The words that the recorder finds for what an instructor does in a picture."""
 
-import re
-
 import pytest
 
 from tests.lab_page import player, until
@@ -35,10 +33,11 @@ def test_quick_clicks_become_the_words_of_their_controls(stage):
 def test_servers_are_named_by_role_once_chance_has_chosen_a_leader(stage):
     page = open_raft(stage, "election")
     page.evaluate(RECORD)
+    player(page, "p.transport.play()")
     for count, role in enumerate(("leader", "follower", "follower"), 1):
         until(page, "recording.moment && [...recording.roles().values()].includes('leader')")
         nodes = player(page, "Object.values(recording.moment.state.nodes)")
         node = next(n["id"] for n in nodes if (n["status"], n["state"].get("role")) == ("up", role))
-        page.get_by_role("button", name=re.compile(f"^Stop.* {node}")).click()
+        page.evaluate(CLICK_WITHOUT_FRAMES, [f"[data-target='node {node}']"])
         until(page, f"recording.acts.length === {count}")
     assert player(page, "recording.instruction") == "Stop the leader. Stop 2 followers."

@@ -28,6 +28,7 @@ export function openDialog({ title, body, action = "Insert", wide = false, submi
   const say = (text) => {
     said.textContent = text;
   };
+  form.addEventListener("input", () => say(""));
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
     if (confirm.disabled || !submit) return;

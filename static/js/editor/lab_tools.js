@@ -129,7 +129,7 @@ class RecorderDialog {
     this.element.close();
     const words = "Also make a question or a challenge of it";
     const again = button(words, () => this.element.showModal());
-    this.editor.tell("The recording is in the lesson. ", ...news, again);
+    this.editor.tellUntilChanged("The recording is in the lesson. ", ...news, again);
   }
 }
 
