@@ -1,5 +1,6 @@
 """Compares two texts of a lesson, in pages, blocks and words instead of Markdown."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher
@@ -14,6 +15,9 @@ from lessons.content.text import Prose, parse
 from lessons.course import embeds
 from lessons.questions import rendering
 
+WORD = re.compile(r"\S+|\n")
+LINE_END = re.compile(r"</(?:p|li|tr)>|<summary>.*?</summary>")
+SEPARATORS = {"tableRow": " · ", "table": "\n", "bulletList": "\n", "orderedList": "\n"}
 NOUNS = {
     "lab": "figure",
     "figure": "drawing",
@@ -107,7 +111,7 @@ def compare_units(page: str, gone: list[Unit], added: list[Unit]) -> Iterator[Ch
 
 
 def compare_words(old_text: str, new_text: str) -> list[tuple[str, str]]:
-    old, new = old_text.split(), new_text.split()
+    old, new = WORD.findall(old_text.strip()), WORD.findall(new_text.strip())
     matcher, runs = SequenceMatcher(None, old, new), []
     is_rewritten = matcher.ratio() < 0.5  # then the few common words are only noise
     steps = [("replace", 0, len(old), 0, len(new))] if is_rewritten else matcher.get_opcodes()
@@ -139,7 +143,9 @@ def divide(source: str) -> Pages:
         if node:
             words = collect_words(node, lesson["formulas"])
         else:
-            words = describe_part(part) if part else plain(pieces.render_prose(text)) or text
+            words = (
+                describe_part(part) if part else extract_lines(pieces.render_prose(text)) or text
+            )
         units.append(Unit(NOUNS.get(kind, kind), text, words))
     return pages
 
@@ -151,12 +157,16 @@ def split_quiz(quiz: QuizBlock, source: str) -> Iterator[Unit]:
             f"{'✓' if item.right else '○'} {item.html} {item.pair_html} {item.feedback_html}"
             for item in question.items
         )
-        html = " ".join([question.prompt_html, *answers, question.hint_html, question.why_html])
-        yield Unit("question", question.uid + question.source, plain(html))
+        lines = map(plain, [question.prompt_html, *answers, question.hint_html, question.why_html])
+        yield Unit("question", question.uid + question.source, "\n".join(filter(None, lines)))
+
+
+def extract_lines(html: str) -> str:
+    return "\n".join(filter(None, map(plain, LINE_END.split(html))))
 
 
 def describe_part(part: Block) -> str:
-    words = plain(" ".join(html_of(part)) or getattr(part, "html", ""))
+    words = extract_lines(" ".join(html_of(part)) or getattr(part, "html", ""))
     if isinstance(part, LabBlock) and (info := embeds.find_lab_info(part.lab)):
         shown = [
             one["title"] for one in info["figures"] if part.view and one["name"] == part.view.name
@@ -170,4 +180,5 @@ def collect_words(node: dict[str, Any], formulas: dict[str, str]) -> str:
         return str(node["text"])
     if source := node["attrs"].get("source", ""):
         return rendering.words(formulas[source]) if source in formulas else str(source)
-    return "".join(collect_words(child, formulas) for child in node["content"]) + " "
+    separator = SEPARATORS.get(node["type"], "")
+    return separator.join(collect_words(child, formulas) for child in node["content"]) + " "

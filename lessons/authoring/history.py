@@ -26,12 +26,13 @@ def show_history(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespon
         return restore_revision(request, lesson)
     all_revisions = lesson.revisions.select_related("author")
     old, wanted = find_revision(lesson, request.GET.get("from", "")), request.GET.get("to", "")
-    draft = drafts.find_draft(lesson, request.user) if wanted == "draft" else None
-    new = draft or find_revision(lesson, wanted)
-    if draft and not old:
+    draft = drafts.find_draft(lesson, request.user)
+    new = draft if wanted == "draft" else find_revision(lesson, wanted)
+    if draft and new is draft and not old:
         old = find_revision(lesson, str(draft.base))
     context = build_lesson_context(admin, request, lesson, f"{lesson}: revisions") | {
         "listed": Paginator(all_revisions, PER_PAGE).get_page(request.GET.get("page")),
+        "draft": draft,
         "old": old,
         "new": new,
         "changes": comparison.list_changes(old.source, new.source) if old and new else None,

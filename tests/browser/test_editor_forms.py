@@ -156,8 +156,10 @@ def test_formulas_links_and_pasted_text_in_a_question(ines, live_site, lesson):
 @pytest.mark.full
 def test_a_guide_has_fields_for_its_options_and_is_recorded_again(ines, live_site, lesson):
     dialog = open_editor(ines, live_site, lesson, EMPTY + GUIDE)
+    expect(ines.locator(".block .placeholder")).to_contain_text("leader", timeout=WAIT_MS)
     step = edit(ines, "Shown step by step").get_by_role("group", name="Step 2")
     find_field(dialog, "Title")
+    expect(step.get_by_label("Condition 1").first).to_contain_text("A node became leader of a term")
     step.get_by_text("Hint, comments and options (2)").click()
     step.get_by_label("It is a goal").check()
     step.get_by_label("Servers", exact=True).select_option("3")

@@ -217,6 +217,8 @@ def test_a_lesson_is_corrected_rearranged_and_published(ines, live_site, lesson)
         'pages:\n  one: Counting\n  "two": "Elections"\nreview: "two"\n---\n# Quorums\n'
     )
 
+    view = ines.get_by_role("link", name="View the page")
+    expect(view).to_have_attribute("href", f"{live_site}/lessons/9.1/page/one/")
     ines.set_viewport_size({"width": 1440, "height": 500})
     ines.goto(f"{live_site}/lessons/9.1/all/")
     ines.locator("#lab-first").evaluate("(lab) => lab.scrollIntoView({ behavior: 'instant' })")

@@ -19,3 +19,8 @@ test("a formula reopens as it was typed, unless that would change it", () => {
     assert.equal(toCalculator(toLatex(typed)), typed);
   assert.equal(toCalculator("a * \\lfloor b \\rceil"), "a * \\lfloor b \\rceil");
 });
+
+test("fractions and sums need no LaTeX", () => {
+  const [typed, latex] = ["sum(i=1, n) fraction(f(a, b), 2)", "\\sum_{i=1}^{n} \\frac{f(a, b)}{2}"];
+  assert.deepEqual([toLatex(typed), toCalculator(latex)], [latex, typed]);
+});

@@ -1,11 +1,13 @@
 // Turns a formula that is typed as on a calculator into LaTeX. LaTeX itself stays as it is.
 
-/** @type {Record<string, string[]>} */
+/** The opening, the closing, and perhaps what a comma becomes. @type {Record<string, string[]>} */
 const BRACKETS = {
   "floor(": ["\\lfloor ", " \\rfloor "],
   "ceil(": ["\\lceil ", " \\rceil "],
   "abs(": ["\\lvert ", " \\rvert "],
   "sqrt(": ["\\sqrt{", "}"],
+  "fraction(": ["\\frac{", "}", "}{"],
+  "sum(": ["\\sum_{", "}", "}^{"],
   "^(": ["^{", "}"],
   "(": ["(", ")"],
 };
@@ -16,6 +18,8 @@ const SIGNS = {
   "!=": "\\ne ",
   "->": "\\to ",
   "*": "\\cdot ",
+  "×": "\\times ",
+  "≈": "\\approx ",
   "%": "\\%",
   log2: "\\log_2 ",
   log10: "\\log_{10} ",
@@ -23,21 +27,22 @@ const SIGNS = {
 };
 const NAME = /^(min|max|log|ln|exp|sin|cos|tan|gcd|pi|alpha|beta|delta|lambda|mu|rho|sigma)$/;
 const TOKEN =
-  /(floor|ceil|abs|sqrt|\^)?\(|\)|[<>!]=|->|\^(-?\d+(\.\d+)?|-[a-z]|\*)|[*%]|log(2|10)\b|[a-z]+/;
+  /(floor|ceil|abs|sqrt|fraction|sum(?=\(\w+ ?=)|\^)?\(|\)|, *|[<>!]=|->|\^(-?\d+(\.\d+)?|-[a-z]|\*)|[*%×≈]|log(2|10)\b|[a-z]+/;
 const LATEX =
   /\{\{[^{}\\]+\}\}|\\(text\w*|math\w+|operatorname|begin|end)\*?\{[^}]*\}|\\[a-z]+\*?|\\.|[_^]\{[\w*]*\}/;
 
 /** @param {string} typed */
 export function toLatex(typed) {
-  /** @type {string[]} */
-  const closers = [];
+  /** @type {string[][]} */
+  const open = [];
   /** @param {string} token */
   const translate = (token) => {
     if (Object.hasOwn(BRACKETS, token)) {
-      closers.push(BRACKETS[token][1]);
+      open.push(BRACKETS[token]);
       return BRACKETS[token][0];
     }
-    if (token === ")") return closers.pop() ?? token;
+    if (token === ")") return open.pop()?.[1] ?? token;
+    if (token[0] === ",") return open.at(-1)?.[2] ?? token;
     if (/^\^[-\d]./.test(token)) return `^{${token.slice(1)}}`;
     if (Object.hasOwn(SIGNS, token)) return SIGNS[token];
     return NAME.test(token) ? `\\${token} ` : token;
@@ -56,11 +61,13 @@ export function toCalculator(latex) {
     Object.keys(SIGNS).find((sign) => SIGNS[sign].trim() === command) ??
     (NAME.test(command.slice(1)) ? command.slice(1) : command);
   const typed = latex
+    .replace(/\\sum_\{(\w+ ?=[^{}]*)\}\^\{([^{}]*)\}/g, "sum($1, $2)")
     .replace(/\\l(floor|ceil|vert)\b */g, (_, name) => `${name === "vert" ? "abs" : name}(`)
     .replace(/ *\\r(floor|ceil|vert)\b/g, ")")
     .replace(/\^\{(-?\d{2,}|-\w)\}/g, "^$1")
     .replace(/\^\{([^{}]*)\}/g, "^($1)")
     .replace(/\\sqrt\{([^{}]*)\}/g, "sqrt($1)")
+    .replace(/\\frac\{([^{}]*)\}\{([^{}]*)\}/g, "fraction($1, $2)")
     .replace(/\\log_(2|\{10\})|\\[a-z]+|\\%/g, translate);
   return toLatex(typed).replaceAll(" ", "") === latex.replaceAll(" ", "") ? typed : latex;
 }

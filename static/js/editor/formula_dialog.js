@@ -6,16 +6,16 @@ import { readField } from "./fields/readings.js";
 
 const PAUSE_MS = 250;
 const SYMBOLS = {
-  "a/b": "\\frac{a}{b}",
+  "a/b": "fraction(a, b)",
   "x²": "^2",
   xᵢ: "_i",
   "√x": "sqrt(x)",
   "⌊x⌋": "floor(x)",
-  Σ: "\\sum_{i=1}^{n}",
-  "×": "\\times",
+  Σ: "sum(i=1, n)",
+  "×": "×",
   "≤": "<=",
   "≥": ">=",
-  "≈": "\\approx",
+  "≈": "≈",
   λ: " lambda",
   ρ: " rho",
 };
@@ -73,10 +73,13 @@ export function openFormulaForm({ source = "", selected, isBlock, hasPlaces = tr
     clearTimeout(timer);
     timer = setTimeout(draw, PAUSE_MS);
   };
-  const symbols = Object.entries(SYMBOLS).map(([sign, latex]) => {
+  const symbols = Object.entries(SYMBOLS).map(([sign, typed]) => {
     const onclick = () => {
-      formula.setRangeText(`${latex} `, formula.selectionStart, formula.selectionEnd, "end");
+      const { selectionStart: start, selectionEnd: end } = formula;
+      const blank = typed.search(/\b[axn]\b/); // which the next key replaces
+      formula.setRangeText(`${typed} `, start, end, "end");
       formula.focus();
+      if (blank >= 0) formula.setSelectionRange(start + blank, start + blank + 1);
       draw();
     };
     return el("button", { type: "button", class: "academy-button academy-small", onclick }, sign);

@@ -7,6 +7,7 @@ import { drawExtras } from "./guide_extras.js";
 import { ANY_ORDER, extractOptions, readGuide, writeGuide } from "./guide_steps.js";
 import { plainWords } from "./markup.js";
 import { select, text } from "./questions/controls.js";
+import { removeParticulars } from "./recorder/particulars.js";
 
 const STEPS_MAX = 12;
 const SMALL = "academy-button academy-small";
@@ -29,6 +30,13 @@ const newStep = () =>
   extractOptions({ question: "", choices: [], words: "", terms: ["3s"], result: "" });
 const spaced = (name) => name.replace(/[-_]/g, " ");
 const titled = ({ name, title }) => (title && !title.includes("{") ? title : spaced(name));
+
+/** The sentence of a note, as the recorder offers it. */
+function describeEvent({ name, title }) {
+  const example = title.replace(/\{([^{}]*)\}/g, (_, key) => (key === "node" ? "n1" : "1"));
+  if (example === title) return title || spaced(name);
+  return removeParticulars(example, { n1: { kind: "node" } });
+}
 
 export async function editGuide(editor, block) {
   const steps = block.body.trim() ? readGuide(block.body) : [newStep()];
@@ -272,7 +280,7 @@ class GuideDialog {
       ...shown("numbers").flatMap((one) =>
         ["rises", "falls"].map((way) => [`${one.name} ${way}`, `Number: ${titled(one)} ${way}`]),
       ),
-      ...(lab?.events ?? []).map((one) => [one.name, `Event: ${titled(one)}`]),
+      ...(lab?.events ?? []).map((one) => [one.name, `Event: ${describeEvent(one)}`]),
     ];
   }
 

@@ -58,6 +58,7 @@ class RecorderDialog {
       ["theme", document.documentElement.dataset.theme],
       ...setUp,
     ]);
+    if (old) query.set("current", `${old.argument} ${old.options.figure}`);
     const src = `${this.editor.page.recordUrl}?${query}`;
     this.editor.tell();
     if (this.isUsed || src !== this.src) this.element?.remove();

@@ -37,6 +37,10 @@ def test_an_author_sees_the_changes_of_their_own_draft(
     lab = "\n:::{lab} raft\n:name: a\n:figure: election\n:::\n"
     lesson.drafts.create(author=instructor, source=lesson.published.source + lab, base=3)
     page = as_user(instructor).get(f"{path}?to=draft").text
+    assert (
+        'aria-label="To your draft" checked' in page
+        and "lessonrevision/" not in page.split("<tbody")[-1]
+    )
     assert "From revision 3 to your draft" in page and "Leader election" in page
     assert "figure added" not in as_user(admin_user).get(f"{path}?from=3&to=draft").text
 
@@ -119,3 +123,9 @@ def test_an_old_revision_opens_in_the_editor(as_user, instructor, path, lesson, 
     page = as_user(instructor).get(f"/admin/lessons/lesson/{lesson.pk}/change/?revision=1")
     assert page.context["form"]["source"].value() == lesson_source()
     assert page.context["form"]["base"].value() == 3
+
+
+def test_a_table_is_compared_in_its_rows():
+    old = '---\nid: "9.1"\ntitle: T\n---\n# T\n\n| n | q |\n|-|-|\n| 5 | 2 |\n'
+    [change] = list_changes(old, old.replace("2", "3"))
+    assert change.words == [("same", "n · q \n 5 ·"), ("gone", "2"), ("new", "3")]

@@ -1,5 +1,6 @@
 // The small bar of tools for the table, link, formula or picture at the cursor.
 import { button, el } from "../../../player/dom.js";
+import { linkTargets } from "../link_dialog.js";
 import { isInternal } from "../markup.js";
 import { openMenu } from "../menu.js";
 import { Tiptap } from "./library.js";
@@ -60,6 +61,11 @@ function listPartTools(editor, part) {
   const target = isInternal(part)
     ? el("span", {}, TARGETS[address.split(":")[0]] ?? "A section")
     : el("a", { href: address, target: "_blank", rel: "noopener noreferrer" }, address);
+  editor.names().then((names) => {
+    const targets = Object.values(linkTargets(editor, names)).flat();
+    const known = targets.find(({ name }) => name === address);
+    if (known) target.append(`: ${known.title}`);
+  });
   const remove = () => {
     writeLink(editor.surface.view, "", "", editor.partAt());
     editor.source.focus();

@@ -10,6 +10,7 @@ import { showVariantWhenSeen } from "./variants.js";
 
 const AS_SOURCE = ["source", "comment"];
 const OWN_EVENTS = "button, a, summary, input:enabled, select, lab-run, .grip, .finding";
+const QUOTES = ".block-result [data-quote]";
 const QUIZ_LABELS = { inline: "Answered in the page", none: "Quiz" };
 
 const tool = (words, run) => button(words, run, "block-tool");
@@ -132,7 +133,7 @@ export class EmbedView {
     Object.assign(this, { key, html });
     const { content } = Object.assign(el("template"), { innerHTML: html });
     const guides = content.querySelector("lab-run") && (await loadPlayer(content));
-    if (key !== this.key) return;
+    if (key !== this.key || !this.dom.isConnected) return;
     const failure = el(
       "p",
       { class: "block-label ui" },
@@ -146,15 +147,25 @@ export class EmbedView {
       this.addQuestionTools(question);
     for (const place of this.body.querySelectorAll("[data-variant]"))
       showVariantWhenSeen(this.editor, place);
-    for (const quote of this.body.querySelectorAll(".block-result [data-quote]")) {
-      quote.closest(".guide-quote").hidden = false;
-      quote.replaceWith(
-        el("span", { class: "placeholder" }, nameQuotedNumber(quote.textContent, [])),
-      );
-    }
+    if (this.body.querySelector(QUOTES)) this.nameQuotes();
     this.setNumber(this.number);
     this.surface.announce("filled");
     if (this.isAwaited) this.revealQuestion();
+  }
+
+  /** Shows the label of each number that a guide takes from the reader's run. */
+  async nameQuotes() {
+    const { labs } = await this.editor.names();
+    const block = this.editor.blocks().find(({ options }) => options.name === this.block.argument);
+    const lab = labs.find(({ name }) => name === block?.argument);
+    const figure = lab?.figures.find(({ name }) => name === block.options.figure);
+    const numbers = [figure, lab].flatMap((one) => one?.numbers ?? []);
+    const titles = numbers.map(({ name, title }) => [name, title]);
+    for (const quote of this.body.querySelectorAll(QUOTES)) {
+      const label = nameQuotedNumber(quote.textContent, titles);
+      quote.closest(".guide-quote").hidden = false;
+      quote.replaceWith(el("span", { class: "placeholder" }, label));
+    }
   }
 
   setNumber(number) {

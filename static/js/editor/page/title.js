@@ -40,6 +40,17 @@ export function addTitle(editor, surface) {
   };
   lead.onclick = () => editor.openForm({ kind: "matter" });
   surface.addEventListener("drawn", draw);
+  surface.addEventListener("drawn", () => aimViewLinks(editor, surface));
+}
+
+/** Another revision or a colleague's draft may have pages that readers do not. */
+function aimViewLinks({ form }, { manuscript, at }) {
+  const [id = ""] = manuscript?.written.starts[at] ?? [];
+  const page = id && !/revision|draft|merge/.test(location.search) ? `page/${id}/` : "";
+  for (const link of form.querySelectorAll(".editor-actions > a")) {
+    if ("published" in link.dataset) link.pathname = link.pathname.replace(/(page\/.*)?$/, page);
+    else link.hash = at ? id : "";
+  }
 }
 
 export function editTitle() {

@@ -2,7 +2,7 @@
 import { el } from "../../../player/dom.js";
 
 const RETRY_MS = 5000;
-const TRIES_MAX = 6;
+const TRIES_MAX = 24;
 
 export function showVariantWhenSeen(editor, place) {
   const { uid } = place.closest("[data-uid]").dataset;

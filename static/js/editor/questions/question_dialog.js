@@ -368,8 +368,9 @@ export async function newQuestion(editor, quiz = editor.blockAt("quiz") ? null :
 }
 
 export async function newPuzzle(editor) {
+  const quiz = editor.blockAt("quiz") ? null : { ...INLINE };
   const opened = await ask(editor, "open", { source: editor.value });
-  new QuestionDialog(editor, opened, { quiz: { ...INLINE }, type: "puzzle" });
+  new QuestionDialog(editor, opened, { quiz, type: "puzzle" });
 }
 
 export async function editQuestion(editor, block) {

@@ -8,6 +8,7 @@ const search = document.querySelector(".gallery-head input");
 const status = document.querySelector(".gallery-head [role=status]");
 const invitation = status.textContent;
 const cards = [...document.querySelectorAll(".gallery-card")];
+const current = new URLSearchParams(location.search).get("current"); // which is being swapped
 const waiting = new Set(); // the boxes in sight that have no picture yet
 let loading = 0;
 
@@ -75,6 +76,7 @@ for (const card of cards) {
   const insert = card.querySelector(".gallery-insert");
   insert.onclick = () => frameElement?.host.insertFigure(card.dataset);
   insert.disabled = false;
+  if (current === `${card.dataset.lab} ${card.dataset.figure}`) insert.append(" (current figure)");
   sight.observe(card.querySelector(".gallery-picture"));
 }
 addEventListener("keydown", ({ key }) => key === "Escape" && frameElement?.host.close());
