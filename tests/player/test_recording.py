@@ -38,6 +38,6 @@ def test_servers_are_named_by_role_once_chance_has_chosen_a_leader(stage):
         until(page, "recording.moment && [...recording.roles().values()].includes('leader')")
         nodes = player(page, "Object.values(recording.moment.state.nodes)")
         node = next(n["id"] for n in nodes if (n["status"], n["state"].get("role")) == ("up", role))
-        page.evaluate(CLICK_WITHOUT_FRAMES, [f"[data-target='node {node}']"])
+        page.locator(f"[data-target='node {node}']").click()
         until(page, f"recording.acts.length === {count}")
     assert player(page, "recording.instruction") == "Stop the leader. Stop 2 followers."
