@@ -106,6 +106,7 @@ def test_a_question_is_edited_as_formatted_text_and_its_old_draft_opens(
     find_field(dialog, "Explanation").press_sequentially("!")
     ines.keyboard.press("Control+z")
     expect(find_field(dialog, "Question").locator("strong")).to_have_text("votes")
+    expect(dialog.locator(".placeholder")).to_have_text("{{ 2*n*1 }}")
     dialog.get_by_role("button", name="Bold").click()
     ines.keyboard.type(" *or* 2 * 3 * a*b")
     confirm(dialog, "Save")
