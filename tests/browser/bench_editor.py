@@ -19,6 +19,10 @@ from tests.lab_page import log_in
 
 ROUNDS = 5
 WORDS = "and each of them keeps a copy of the whole log on its own disk"
+IS_SETTLED = """() => document.querySelector(".sheet")
+  ? !document.querySelector(".sheet [aria-busy=true]")
+  : document.querySelector("iframe[name=preview]").contentDocument.querySelector("lab-run")?.view
+    != null"""
 WATCH = """{
   window.keys_ms = [];
   new MutationObserver(() => {
@@ -44,7 +48,7 @@ def test_the_editor(page, live_site):
         with page.expect_response(lambda response: response.url.endswith("review/")):
             page.goto(address)
         loads_ms.append(page.wait_for_function("() => window.ready_ms").json_value())
-        page.wait_for_load_state("networkidle")
+        page.wait_for_function(IS_SETTLED)
     select(page, "a concert ticket")
     page.keyboard.type(WORDS, delay=120)
     has_text(page, WORDS)
