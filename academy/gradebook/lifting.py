@@ -27,6 +27,7 @@ from academy.gradebook import bulk, cautions, cell_values, standings
 from academy.gradebook.cell_values import State
 from academy.gradebook.forms import ReasonForm
 from academy.gradebook.models import GradebookEvent
+from academy.gradebook.numbers import format_points
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
@@ -98,9 +99,26 @@ def lift_marks(request: HttpRequest, pk: int) -> HttpResponse:
         else:
             messages.success(request, f"Lifted {counted(len(marks), 'grade')} set by hand.")
             return redirect(back)
-    rows = [(mark, str(mark.pk) in ticked) for mark in load_marks(school_class, offered)]
+    marks = load_marks(school_class, offered)
+    earned = map_earned_points(marks)
+    rows = [
+        (mark, earned.get((mark.user_id, mark.column_id)), str(mark.pk) in ticked) for mark in marks
+    ]
     page = {"class": school_class, "form": form, "rows": rows, "back": back}
     return render(request, "gradebook/lift.html", page, status=422 if form.errors else 200)
+
+
+def map_earned_points(marks: Sequence[GradebookEvent]) -> dict[tuple[int, int], str]:
+    """The grades under these marks, by user and column."""
+    grades = GradebookEvent.objects.filter(
+        state=State.GRADED,
+        user__in={mark.user_id for mark in marks},
+        column__in={mark.column_id for mark in marks},
+    )
+    return {
+        (user, column): "" if points is None else format_points(points)
+        for user, column, points in grades.order_by("pk").values_list("user", "column", "points")
+    }
 
 
 def load_marks(school_class: SchoolClass, keys: Sequence[str]) -> list[GradebookEvent]:

@@ -225,3 +225,4 @@ def test_only_its_instructors_lift_the_mark_that_they_saw(
     ines.post(f"/classes/{taught(name='Other').pk}/gradebook/lift/", marks[1])
     assert ines.post(f"{url}?next=//a.example/", marks[0]).url == url.removesuffix("lift/")
     assert read_grades(exam, alice) == [8]
+    assert "Earlier work with 50 points" in ines.get(url, {"marks": marks[1]["lift"][0]}).text
