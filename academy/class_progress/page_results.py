@@ -41,6 +41,7 @@ class PageResults:
     readers: Readers | None = None  # None if the page is not planned
     topics: Sequence[Topic] = ()
     planned_quizzes: Sequence[str] = ()
+    week_id: int | None = None
     group_size: int = GROUP_SIZE
 
 
@@ -61,6 +62,7 @@ def load_results(
         readers=count_readers(term, reading, course, is_exact=len(planned.steps) == 1),
         topics=topics.count_topics(school_class, entries, course, Viewer(viewer), count_answers),
         planned_quizzes=[entry.name for entry in quizzes],
+        week_id=next((week.pk for week in term.weeks if planned in week.entries), None),
     )
 
 
