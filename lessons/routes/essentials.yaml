@@ -59,7 +59,6 @@ steps:
   - page: 8.9/percentiles
   - page: 8.9/bottleneck
   - page: 8.9/layers
-  - page: 8.9/lazy
 
   # 8.10
   - page: 8.10/sheet
