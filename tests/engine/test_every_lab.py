@@ -253,7 +253,8 @@ def test_every_pointer_in_a_definition_resolves(slug):
         assert file.is_file() or is_shipped(file.name), f"The figure {figure.name} lacks {file}"
     for panel in info["panels"]:
         file = shipped("static") / "player" / "panels" / f"{panel['panel']}.js"
-        assert file.exists(), f"There is no panel {panel['panel']!r}: {file}"
+        is_on_stage = panel["panel"] == "figure"
+        assert is_on_stage or file.exists(), f"There is no panel {panel['panel']!r}: {file}"
         assert {panel[k] for k in ("entries", "first", "commit", "applied") if k in panel} <= fields
         assert {f["name"] for f in panel.get("fields", ())} <= fields
         assert panel.get("panel") != "state-machine" or panel["field"] in fields
