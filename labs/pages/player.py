@@ -115,7 +115,7 @@ def player_context(
 
 
 def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:
-    """What the page loads for the view. A figure leaves the workbench's share for later."""
+    """The data that the view needs. A figure leaves the workbench's share for later."""
     modules = {} if isinstance(lab, RealLab) else addresses_of(lab)
     challenge = figure.get("challenge") if figure else None
     entry, preloaded = (FIGURE, []) if figure else (PLAYER, panel_modules(lab))

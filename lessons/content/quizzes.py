@@ -386,5 +386,5 @@ def check_needed_pages(
                     what=f"The question needs the page {page[:60]!r}, which does not exist.",
                     expected="a lesson's number, a slash and the id of the page's first heading.",
                     example=f":{registry.PAGES}: 8.5/election",
-                    advice="One of its “Needed pages” no longer exists. Remove that page.",
+                    advice="One of its “Needed pages” does not exist. Remove that page.",
                 )

@@ -122,7 +122,7 @@ export class Exhibit {
   }
 }
 
-/** What the status is about. */
+/** Names the subject of the status. */
 function checked({ checkers }, { objective }) {
   const guarantees = checkers.filter(({ safety }) => safety).map(({ title }) => title);
   return [
