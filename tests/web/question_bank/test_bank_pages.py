@@ -202,7 +202,7 @@ def test_saving_runs_the_checks_of_publishing(ines, lesson):
         ({"key": "{{ max(ms, 50) }}"}, "would count as the right answer"),
         ({"concepts": "luck"}, "no concept"),
         ({"needs-pages": "9.1/nowhere"}, "does not exist"),
-        ({"prompt": f"{PROMPT} ![x](media:lost.png)"}, "no file"),
+        ({"prompt": f"{PROMPT} ![x](media:lost.png)"}, "is missing"),
     ):
         assert message in ines.post("/bank/save/", {"question": fill_form(**fields)}).text
     assert not Question.objects.exists()
