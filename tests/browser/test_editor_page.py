@@ -162,13 +162,14 @@ def fill_in_the_forms(page):
     dialog = edit(page, "Shown step by step")
     words = dialog.get_by_label("What the reader does")
     expect(words.locator("a")).to_have_text("Stop the leader", timeout=WAIT_MS)
-    words.press_sequentially("Now ")
+    words.press("Control+End")  # focus alone leaves the caret at either end
+    page.keyboard.type(" Go.")
     dialog.get_by_role("button", name="Add a step").click()
     page.keyboard.type("Wait.")
     dialog.get_by_role("group", name="Step 2").get_by_label("Seconds 1").fill("1,5")
     confirm(dialog, "Save")
     has_text(
-        page, "1. Now [Stop the leader](lab:first#crash-leader). {see: crash then became_leader}\n"
+        page, "1. [Stop the leader](lab:first#crash-leader). Go. {see: crash then became_leader}\n"
     )
     has_text(page, "\n2. Wait. {see: 1.5s}\n:::")
     page.get_by_label("Title of the page").fill("Elections")
