@@ -18,7 +18,6 @@ from django.utils.html import format_html
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from academy.accounts.redirects import read_next
 from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import managed
@@ -31,6 +30,7 @@ from academy.gradebook.numbers import format_points
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
+from academy.web.local_addresses import keep_local
 
 OFFERED_MAX = 500  # fit into an address and a form
 USUAL_REASON = "Your own work counts instead."
@@ -82,8 +82,8 @@ def map_outranked_rules(school_class: SchoolClass) -> dict[GradebookEvent, Polic
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def lift_marks(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, back = managed(request, pk), read_next(request)
-    back = back if back.startswith("/") else reverse("gradebook:grid", args=[pk])
+    school_class = managed(request, pk)
+    back = keep_local(request.GET.get("next", "")) or reverse("gradebook:grid", args=[pk])
     form = ReasonForm(request.POST or None, initial={"reason": USUAL_REASON})
     offered = request.GET.get("marks", "").split()
     ticked = request.POST.getlist("lift") if form.is_bound else offered

@@ -62,7 +62,7 @@ class Handout:
         if not self.keeps_numbers:
             parts = layout.renumber_figures(parts, self.figure_numbers)
         url = build_public_url(self.request, load_shape(lesson).page_address(lesson.number, page))
-        return Section(page=page, parts=[self.embed(part, url) for part in parts])
+        return Section(page=page, parts=[self.embed_part(part, url) for part in parts])
 
     def select_parts(self, lesson: Lesson, page: Page) -> Iterator[layout.Part]:
         """Leaves out the guides, because their steps need the live figure."""
@@ -74,7 +74,7 @@ class Handout:
             if not isinstance(part, GuideBlock):
                 yield part
 
-    def embed(self, part: layout.Part, page_url: str) -> PrintedFigure | embeds.EmbeddedPart:
+    def embed_part(self, part: layout.Part, page_url: str) -> PrintedFigure | embeds.EmbeddedPart:
         if isinstance(part, LabBlock):
             player = embeds.render_still(part, self.described_labs)
             return PrintedFigure(part=part, player=player, url=f"{page_url}#lab-{part.name}")
