@@ -25,8 +25,7 @@ steps:
   - page: 8.3/partition
   - page: 8.3/split-brain
   - page: 8.3/sharding
-  - page: 8.3/rebalancing
-  - page: 8.3/transactions
+  - page: 8.3/order
 
   # 8.4
   - page: 8.4/click

@@ -51,7 +51,7 @@ FIGURES = (
         name="partition",
         title="Refuse or risk",
         task="Cut the link, and choose what Washington answers alone. Can you meet both limits?",
-        alt="Frankfurt and Washington each hold a price, lamps, mugs and a voucher. Below each "
+        alt="Frankfurt and Washington each hold a copy of the price and the stock. Below each "
         "record are its customers, with the answers that they got.",
         scenario="partition",
         controls=(

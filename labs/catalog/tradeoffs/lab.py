@@ -44,7 +44,12 @@ LAB = Lab(
     "Every cure has a cost.",
     lessons=("8.0", "8.3", "8.6", "8.7"),
     setup=setup,
-    settings=(Setting("topic", "Experiment", "basket", choices=TITLES), *SETTINGS, *moves.SETTINGS),
+    settings=(
+        Setting("topic", "Experiment", "basket", choices=TITLES),
+        *SETTINGS,
+        *moves.SETTINGS,
+        Setting("voucher", "Both cities accept a voucher", True),
+    ),
     scenarios=tuple(
         Scenario(name=topic, title=title, parameters={"topic": topic}, speed=SPEEDS.get(topic, 1))
         for topic, title in TITLES.items()

@@ -1,4 +1,4 @@
-"""Customers in two cities use the same four records, while the link between them may be cut.
+"""Customers in two cities use the same records, while the link between them may be cut.
 
 For each record, the follower either asks the leader or answers from its own data.
 """
@@ -46,6 +46,10 @@ VISITS = (
         for record in ("lamps", "lamps", "mugs", "mugs", "mugs", "voucher")
     ),
 )
+
+
+def list_visits(has_voucher: bool) -> list[Visit]:
+    return [visit for visit in VISITS if has_voucher or visit.record != "voucher"]
 
 
 class Ask(RoundMessage, frozen=True):
@@ -107,7 +111,8 @@ class CityReplica(RoundNode):
 
     def on_timer(self, timer: str, ctx: Context) -> None:
         request = int(timer.removeprefix("timeout "))
-        self.relay(Answer(self.disk.round, request, VISITS[request].record, "error"), ctx)
+        record = list_visits(self.setting("voucher"))[request].record
+        self.relay(Answer(self.disk.round, request, record, "error"), ctx)
 
 
 class PartitionExperiment(Experiment):
@@ -123,6 +128,10 @@ class PartitionExperiment(Experiment):
 
     memory: Memory
 
+    @property
+    def visits(self) -> list[Visit]:
+        return list_visits(self.setting("voucher"))
+
     def set_answer(self, record: str, source: str, ctx: Context) -> None:
         others = tuple(other for other in self.disk.local if other != record)
         self.disk.local = (*others, record) if source == "local" else others
@@ -132,11 +141,11 @@ class PartitionExperiment(Experiment):
 
     def take_step(self, ctx: Context) -> None:
         request = len(self.memory.outcomes)
-        replica, record, takes = VISITS[request]
+        replica, record, takes = self.visits[request]
         self.memory.outcomes += ("waiting",)
         self.open_request(request, "write" if takes else "read", record, ctx)
         ctx.send(replica, Ask(self.disk.round, request, record, takes, record in self.disk.local))
-        if request + 1 < len(VISITS):
+        if request + 1 < len(self.visits):
             ctx.set_timer("step", GAP_US)
 
     def on_round_message(self, src: str, body: Answer, ctx: Context) -> None:
@@ -144,11 +153,11 @@ class PartitionExperiment(Experiment):
         outcome = self.audit(body) if body.outcome == "served" else body.outcome
         memory.outcomes = replace_at(memory.outcomes, body.request, outcome)
         self.close_request(body.request, "info" if outcome == "error" else "ok", ctx)
-        if len(memory.outcomes) == len(VISITS) and not memory.pending:
+        if len(memory.outcomes) == len(self.visits) and not memory.pending:
             self.end_round(ctx, counts="error" in memory.outcomes)  # none without a partition
 
     def audit(self, answer: Answer) -> str:
-        _, record, takes = VISITS[answer.request]
+        _, record, takes = self.visits[answer.request]
         left = self.memory.truth[record] - takes
         self.memory.truth = self.memory.truth | {record: left}
         if left < 0:

@@ -27,13 +27,14 @@ def leave_one_replica_out(solver):
 
 
 def answer_everything(solver):
-    for record in ("voucher", "lamps", "price", "mugs"):
+    for record in ("lamps", "price", "mugs"):
         solver.tap(f"{record} local")
 
 
 def protect_what_is_scarce(solver):
-    solver.tap("voucher leader")
+    solver.tap("mugs leader")
     solver.expect_unsolved(6)
+    solver.tap("mugs local")
     solver.tap("lamps leader")
 
 

@@ -1,5 +1,5 @@
 // @ts-check
-// Two cities hold the same four records. For each, the reader decides who answers in Washington.
+// Two cities hold the same records. For each, the reader decides who answers in Washington.
 import {
   around,
   between,
@@ -57,6 +57,8 @@ const OUTCOMES = {
 const [TOP, ROW] = [40, 84];
 
 const isCut = (/** @type {View} */ view) => view.state.links.some(({ how }) => how.cut);
+const listRecords = (/** @type {View} */ view) =>
+  Object.keys(REQUESTS).filter((record) => record !== "voucher" || view.settings.voucher !== false);
 
 /**
  * @param {View} view
@@ -65,7 +67,9 @@ const isCut = (/** @type {View} */ view) => view.state.links.some(({ how }) => h
  * @returns {string[]}
  */
 function listOutcomes(view, id, record) {
-  return [...view.constants.visits].flatMap((visit, index) =>
+  const records = listRecords(view);
+  const visits = [...view.constants.visits].filter((visit) => records.includes(visit.record));
+  return visits.flatMap((visit, index) =>
     visit.replica === id && visit.record === record
       ? [readRound(view).outcomes[index] ?? "planned"]
       : [],
@@ -77,7 +81,8 @@ function listOutcomes(view, id, record) {
  * @param {DrawingView} view
  */
 function draw(scene, view) {
-  const bottom = TOP + 4 * ROW + 2;
+  const records = listRecords(view);
+  const bottom = TOP + records.length * ROW + 2;
   const board = layOutBoard(view, bottom);
   const [gap, choice] = view.narrow ? [22, 78] : [56, 104];
   const width = (board.width - gap - choice) / 2;
@@ -109,12 +114,13 @@ function draw(scene, view) {
       SMALL,
     );
   }
-  for (const [index, record] of Object.keys(REQUESTS).entries()) {
+  for (const [index, record] of records.entries()) {
     const y = TOP + index * ROW;
     drawLink(scene, view, { x: width - 3, y, width: gap + 6, height: ROW - 4 }, record);
     for (const city of cities) {
       const card = { x: city.x + 3, y, width: city.width - 6, height: ROW - 4 };
-      rect(scene, card, { fill: "tint", radius: 9, layer: "back" });
+      const rule = [card.x + 6, card.x + card.width - 6].map((x) => ({ x, y: y - 1 }));
+      path(scene, rule, { tone: "wire" });
       drawRecord(scene, view, { ...card, width: width - 6 }, city.id, record);
     }
     drawChoice(
@@ -130,7 +136,7 @@ function draw(scene, view) {
   }));
   if (isCut(view)) path(scene, crack, { tone: "bad", thick: true });
   offerTap(scene, view, "wires", {
-    area: { x: width, y: TOP, width: gap, height: 4 * ROW },
+    area: { x: width, y: TOP, width: gap, height: records.length * ROW },
     label: isCut(view) ? "Reconnect the cities" : "Disconnect the cities",
     action: "set_link",
     args: { state: isCut(view) ? "connected" : "cut" },
@@ -241,7 +247,7 @@ function drawChoice(scene, view, area, record) {
 
 /** @param {View} view */
 function describe(view) {
-  const rows = Object.keys(REQUESTS).map((record) => [
+  const rows = listRecords(view).map((record) => [
     record,
     ...["s1", "s3"].map(
       (id) =>

@@ -63,18 +63,21 @@ def test_a_read_is_fresh_if_the_quorums_overlap_and_one_pair_meets_the_goal(run)
         assert run("quorum", w=w, r=r, reboot=True)[-1] == ((w, r) == (4, 2))
 
 
-def test_the_cut_off_side_can_answer_only_for_what_is_not_scarce(run):
+@pytest.mark.parametrize("voucher", [False, True])
+def test_the_cut_off_side_can_answer_only_for_what_is_not_scarce(run, voucher):
+    records = tuple(RECORDS)[: 3 + voucher]
     results = {
         local: run(
             "partition",
             *(("set_answer", {"record": record, "source": "local"}) for record in local),
             ("set_link", {"state": "cut"}),
+            voucher=voucher,
         )
-        for size in range(len(RECORDS) + 1)
-        for local in combinations(RECORDS, size)
+        for size in range(len(records) + 1)
+        for local in combinations(records, size)
     }
-    assert results[()] == (9, 0, 0, False)
-    assert results[tuple(RECORDS)] == (0, 3, 2, False)
+    assert results[()] == (8 + voucher, 0, 0, False)
+    assert results[records] == (0, 3, 1 + voucher, False)
     assert [local for local, result in results.items() if result[-1]] == [("price", "mugs")]
     assert run("partition") == (0, 0, 0, False)
 
