@@ -11,6 +11,8 @@ from academy.runtime.paths import ROOT, command_line
 from academy.web.priorities import REPLY_S_MAX
 
 SERVERS_STOP_S = 90  # for the workers and PostgreSQL, after the last answer
+PROBE = "/static/css/tokens.css"  # a file, because it costs the site far less than any page
+NO_ANSWER = "The site is not answering. Wait a minute, and then reload this page."
 
 
 def render_files(layout: Layout) -> dict[Path, str]:
@@ -121,16 +123,48 @@ def render_caddyfile(layout: Layout) -> str:
 	}}
 }}
 
-{layout.choices.url} {{
-{directives}	reverse_proxy 127.0.0.1:{layout.choices.port} {{
-		# Requests wait while the site restarts.
-		lb_try_duration 30s
-		transport http {{
-			# uvicorn closes an idle connection after 5 s.
-			keepalive 4s
-		}}
+(site) {{
+	to 127.0.0.1:{layout.choices.port}
+	# Requests wait while the site restarts.
+	lb_try_duration 30s
+	transport http {{
+		# uvicorn closes an idle connection after 5 s.
+		keepalive 4s
 	}}
 }}
+
+{layout.choices.url} {{
+{directives}	@with_body not method GET HEAD
+	route {{
+		# Caddy loses a request's body when it retries (github.com/caddyserver/caddy/issues/7546).
+		# So a probe does the waiting, and any reply to it lets the request go on.
+		reverse_proxy @with_body {{
+			import site
+			method HEAD
+			rewrite {PROBE}?
+			handle_response {{
+				vars probed true
+			}}
+		}}
+		reverse_proxy {{
+			import site
+{render_balancer(layout.choices.balancer)}		}}
+	}}
+	handle_errors {{
+		header Content-Type "text/plain; charset=utf-8"
+		respond "{NO_ANSWER}"
+	}}
+}}
+"""
+
+
+def render_balancer(networks: str) -> str:
+    if not networks:
+        return ""
+    return f"""\
+			trusted_proxies {networks.replace(",", " ")}
+			# The site reads the last address, so remove the balancer's, which Caddy has appended.
+			header_up X-Forwarded-For "^(.+),[^,]*$" "$1"
 """
 
 

@@ -27,6 +27,7 @@ class Choices(msgspec.Struct, frozen=True, kw_only=True):
     https_port: int
     certificate: str = ""
     key: str = ""
+    balancer: str = ""  # its networks, separated by commas
 
     @property
     def url(self) -> str:

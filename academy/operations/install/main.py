@@ -57,6 +57,7 @@ def check_machine(machine: Machine, data: DataDirectory, options: Namespace) -> 
         site_data.check_directory(data, machine.find_account())
     if machine.layout.choices.certificate:
         proxy_check.check_certificate(machine.layout.choices)
+        proxy_check.check_chain(machine.layout.choices, is_new=bool(options.certificate))
     if options.restore:
         site_data.check_backup(options.restore, data, options.replace)
 
@@ -125,6 +126,7 @@ def start(machine: Machine, data: DataDirectory) -> None:
         if settings_file.read_values(data.settings_file).get("BACKUP_KEEP") != "0":
             say(f"Nightly backups go to {data.backups}/nightly. Copy them to another machine.")
         say(f"To run a command on this site, type for example: {layout.typed} backup")
+        proxy_check.warn_of_old_caddy(layout.caddy)
         finish()
 
 

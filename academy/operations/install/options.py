@@ -1,6 +1,7 @@
 """The command line of `install`, and the choices that it leaves as they were."""
 
 import argparse
+import ipaddress
 import os
 import re
 from pathlib import Path
@@ -26,6 +27,7 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     add("--certificate", type=read_path, metavar="FILE", help="the school's own, with its chain")
     add("--key", type=read_path, metavar="FILE", help="the key of that certificate")
     add("--automatic-https", action="store_true", help="give up an earlier --certificate")
+    add("--balancer", type=read_networks, metavar="ADDRESSES", help="of a load balancer, or none")
     add("--restore", type=Path, metavar="FILE", help="begin with this backup")
     add("--replace", action="store_true", help="with --restore, back up and replace any content")
     add("--port", type=read_port, help="the site's port behind the proxy (8000)")
@@ -62,6 +64,19 @@ def read_domain(text: str) -> str:
     return domain.removeprefix("https://")
 
 
+def read_networks(text: str) -> str:
+    entries = [] if text.strip().lower() == "none" else text.replace(",", " ").split()
+    try:
+        networks = [ipaddress.ip_network(entry, strict=False) for entry in entries]
+    except ValueError:
+        raise argparse.ArgumentTypeError(
+            f"{text!r} is no list of addresses or networks, such as 10.0.0.5,10.1.0.0/24"
+        ) from None
+    if any(network.prefixlen == 0 for network in networks):
+        raise argparse.ArgumentTypeError(f"{text} would let every visitor claim any address")
+    return ",".join(map(str, networks))
+
+
 def read_port(text: str) -> int:
     if not text.isdecimal() or not 0 < int(text) < 65536:
         raise argparse.ArgumentTypeError(f"a port is a number from 1 to 65535, and this is {text}")
@@ -88,6 +103,8 @@ def load_choices(prefix: Path | None) -> Choices | None:
 def settle_choices(options: argparse.Namespace, earlier: Choices | None) -> Choices:
     names = ("domain", "port", "https_port", "certificate", "key")
     given = {name: value for name in names if (value := getattr(options, name))}
+    if options.balancer is not None:
+        given["balancer"] = options.balancer
     if options.automatic_https:
         given |= {"certificate": "", "key": ""}
     if options.prefix:

@@ -1,16 +1,20 @@
-"""Asks the site through its proxy, and verifies the certificate for the site's name.
+"""Checks Caddy and its certificate, and asks the site through it.
 
 It connects to 127.0.0.1, because many networks do not let a server reach its own public address.
 """
 
 import http.client
+import re
 import socket
 import ssl
+import subprocess
 import time
 from contextlib import closing
+from pathlib import Path
 
 from academy.operations.install.layout import Choices, Layout
 from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.terminal import complain
 
 CERTIFICATE_S = 120  # for an authority to issue one
 PAGES = ("/readyz", "/accounts/login/")
@@ -18,16 +22,8 @@ PAGES = ("/readyz", "/accounts/login/")
 
 def check_certificate(choices: Choices) -> None:
     """Shakes hands in memory, so that a wrong certificate is refused before anything changes."""
-    server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
     try:
-        server.load_cert_chain(choices.certificate, choices.key, password="")
-        client = trust(choices.certificate).wrap_bio(to_client, to_server, False, choices.domain)
-        for side in (client, server.wrap_bio(to_server, to_client, True), client):
-            try:
-                side.do_handshake()
-            except ssl.SSLWantReadError:
-                continue
+        shake_hands(choices, trust(choices.certificate))
     except ssl.SSLCertVerificationError as error:
         raise LaunchError(f"{choices.certificate} cannot be used: {error.verify_message}") from None
     except OSError as error:
@@ -35,6 +31,53 @@ def check_certificate(choices: Choices) -> None:
             f"{choices.certificate} and {choices.key} must be a certificate and its key, in PEM "
             f"format and without a passphrase: {error.strerror}"
         ) from None
+
+
+def check_chain(choices: Choices, is_new: bool) -> None:
+    """Checks that the certificate leads to a root, either in its file or on this machine.
+
+    Only a new certificate without any chain is refused. A longer file may end at a root that just
+    the school's devices know, and a file that is already in use must not stop an upgrade.
+    """
+    client = trust(choices.certificate)
+    client.verify_flags = ssl.VERIFY_DEFAULT
+    client.load_default_certs()
+    try:
+        shake_hands(choices, client)
+    except ssl.SSLCertVerificationError:
+        problem = (
+            f"{choices.certificate} does not lead to a known root, so browsers and your LMS may "
+            "refuse it. Append the authority's intermediate certificates to the file, and also "
+            "the root if it is the school's own."
+        )
+        if is_new and Path(choices.certificate).read_bytes().count(b"BEGIN CERTIFICATE") == 1:
+            raise LaunchError(problem) from None
+        complain(f"Warning: {problem}")
+
+
+def shake_hands(choices: Choices, client_context: ssl.SSLContext) -> None:
+    server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    server.load_cert_chain(choices.certificate, choices.key, password="")
+    to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
+    client = client_context.wrap_bio(to_client, to_server, False, choices.domain)
+    for side in (client, server.wrap_bio(to_server, to_client, True), client):
+        try:
+            side.do_handshake()
+        except ssl.SSLWantReadError:
+            continue
+
+
+def warn_of_old_caddy(caddy: Path) -> None:
+    """Caddy's HTTP/2 comes from Go, so the version of Go tells whether it has the fix."""
+    build = subprocess.run([caddy, "build-info"], capture_output=True, text=True).stdout
+    if not (go := re.search(r"\bgo(\d+\.\d+\.\d+)", build)):
+        return
+    version = tuple(map(int, go[1].split(".")))
+    if version < (1, 20, 10) or (1, 21) <= version < (1, 21, 3):
+        complain(
+            "Warning: this Caddy lacks the fix for HTTP/2 Rapid Reset (CVE-2023-44487), with which "
+            "one visitor can overload it. On the internet, use Debian 13 or a newer Caddy."
+        )
 
 
 def trust(certificate: str | None) -> ssl.SSLContext:
