@@ -450,7 +450,7 @@ REQUIRE_STAFF_MFA = read_switch("REQUIRE_STAFF_MFA", default=False)
 MFA_SUPPORTED_TYPES = ["totp", "recovery_codes"]
 MFA_ALLOW_UNVERIFIED_EMAIL = True  # an address is never a login name, so it can block nobody
 MFA_REAUTHENTICATION_REQUIRED = False  # accounts.recent_login asks instead
-MFA_TOTP_ISSUER = "Academy"
+MFA_ADAPTER = "academy.accounts.second_factor.MFAAdapter"
 MFA_TOTP_TOLERANCE = 1  # a phone's clock may be 30 seconds off
 MFA_FORMS = {
     "authenticate": "academy.accounts.second_factor.CodeForm",

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from allauth.core import context
+from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.base import views as base_views
 from allauth.mfa.base.forms import AuthenticateForm
 from allauth.mfa.recovery_codes import views as recovery_views
@@ -24,10 +25,17 @@ from django.views.decorators.cache import never_cache
 from academy.accounts import logins, policy, recent_login, redirects
 from academy.accounts.forms import Plain
 from academy.accounts.views import step_aside
+from academy.brand.memory import get_site_name
 
 View = Callable[[HttpRequest], HttpResponse]
 WRONG_CODE = "This code is wrong or has been used. Wait for your app's next code, and try again."
 TOO_MANY_CODES = "Too many wrong codes. Wait five minutes and try again."
+
+
+class MFAAdapter(DefaultMFAAdapter):
+    def get_totp_issuer(self) -> str:
+        """Apps take a colon for the end of the site's name."""
+        return " ".join(get_site_name().replace(":", " ").split())
 
 
 class CodeStage(AuthenticateStage):

@@ -8,6 +8,7 @@ from django.test import Client
 
 from academy.accounts import one_time_links, policy
 from academy.audit.models import Entry
+from academy.brand.memory import brand_memory
 from academy.runtime.log_masking import masked
 from tests import login_cases as cases
 from tests.login_cases import CODE, INSIDE, OUTSIDE, PASSWORD, SET_UP, enter_password, find_ending
@@ -146,3 +147,8 @@ def test_the_command_needs_one_active_account(person, arguments):
     person("off", is_active=False)
     with pytest.raises(CommandError):
         cases.print_link(*arguments.split())
+
+
+def test_the_app_shows_the_name_of_the_site(as_user, instructor):
+    brand_memory.last.name = "Hill: R&D"
+    assert as_user(instructor).get(SET_UP).context["totp_url"].endswith("issuer=Hill%20R%26D")
