@@ -10,7 +10,6 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -28,6 +27,7 @@ from academy.gradebook.views import find_class_for_staff
 from academy.mail import mailings, outbox
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from academy.web.local_addresses import keep_local
 
 REMINDER = {
     "subject": "Catching up",
@@ -157,6 +157,4 @@ def confirm_notice(request: HttpRequest, pk: int) -> HttpResponse:
     uninformed = sharing.list_uninformed(request)
     for enrolment in (one for one in uninformed if one.school_class_id == pk):
         members.note_progress_notice(enrolment)
-    back = request.POST.get("next", "")
-    is_ours = back.startswith("/") and url_has_allowed_host_and_scheme(back, None)
-    return redirect(back if is_ours else "home")
+    return redirect(keep_local(request.POST.get("next", "")) or "home")

@@ -207,12 +207,3 @@ def quantile(values: Iterable[Decimal], share: Fraction) -> Decimal | None:
 def negative(figures: ItemFigures) -> bool:
     """Whether the item discriminates negatively: who does well in the rest does badly in it."""
     return figures.n >= N_MIN and figures.item_rest is not None and figures.item_rest < 0
-
-
-def upside_down(right: Sequence[Decimal | None], wrong: Sequence[Decimal | None]) -> bool:
-    """Whether a wrong choice goes with better results, and more so than a right one. Point-biserial
-    correlations.
-    """
-    worst = min((one for one in right if one is not None), default=None)
-    best = max((one for one in wrong if one is not None), default=None)
-    return best is not None and best > 0 and (worst is None or best > worst)

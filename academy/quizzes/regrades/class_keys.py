@@ -123,7 +123,10 @@ class KeyForm(forms.Form):
     def build_row(self, n: int, row: Row) -> Iterator[tuple[str, forms.Field]]:
         if not (row.get("text") or self.is_typed):  # a match that belongs to no item
             return
-        for name in ("text",) * self.is_typed + ("mark", "condition", "weight"):
+        names = ["mark", "condition", "weight"]
+        if self.is_typed:
+            names.insert(0, "text")
+        for name in names:
             if name in self.columns and self.columns[name].control != "radio":
                 yield name, build_field(self.columns[name], row.get(name, ""))
         if "pair" in row:

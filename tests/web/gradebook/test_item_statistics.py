@@ -259,15 +259,6 @@ def test_a_key_is_to_be_checked_where_an_item_discriminates_negatively_and_enoug
     assert not ours.negative(ours.ItemFigures(n=10))
 
 
-def test_a_key_is_to_be_checked_where_a_wrong_choice_is_the_better_one():
-    low, high = Decimal("0.1"), Decimal("0.3")
-    assert ours.upside_down([low], [None, high])
-    assert not ours.upside_down([high], [low])
-    assert not ours.upside_down([-high], [-low])
-    assert ours.upside_down([None], [low])  # nobody chose what is right
-    assert not ours.upside_down([low], [low])
-
-
 # --- the file ---
 
 
