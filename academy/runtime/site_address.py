@@ -5,6 +5,8 @@ import re
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
+import idna
+
 LOOPBACK_HOSTS = ("localhost", "127.0.0.1", "[::1]")
 PORTS = {"http": 80, "https": 443}
 
@@ -17,10 +19,15 @@ def read_host(url: str) -> str:
     return format_host(urlsplit(url).hostname or "")
 
 
+def encode_host(host: str) -> str:
+    """Browsers keep the ß of a name (UTS 46), whereas Python's own codec turns it into ss."""
+    return (host.encode("idna") if host.isascii() else idna.encode(host, uts46=True)).decode()
+
+
 def read_origin(url: str) -> str:
     """As a browser sends it. Empty if the text is no http or https address."""
     try:
-        parts, host = urlsplit(url), read_host(url).encode("idna").decode()
+        parts, host = urlsplit(url), encode_host(read_host(url))
         port = "" if parts.port in (None, PORTS[parts.scheme]) else f":{parts.port}"
     except (KeyError, ValueError):
         return ""

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 import requests
 from requests.adapters import HTTPAdapter
 
+from academy.runtime.site_address import is_loopback, read_host
 from academy.web import outside
 
 TIMEOUT_S = 5.0  # to connect, and for each read
@@ -28,6 +29,8 @@ class Session(requests.Session):
 
     def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:
         options["timeout"] = options.get("timeout") or TIMEOUT_S
+        if is_loopback(read_host(request.url or "")):  # a proxy would ask its own machine
+            options["proxies"] = {}
         try:
             with outside.call(urlsplit(request.url or "").hostname or ""):
                 return super().send(request, **options)

@@ -223,6 +223,8 @@ def choose_site(named: str | None, default: str = "") -> str:
         host = ""
     if not host or parts.scheme not in ("", "http", "https") or re.search(r"[@\s\\]", parts.netloc):
         raise ClientError("--site needs an address such as https://academy.example.org")
+    if re.search("[ßς\u200c\u200d]", parts.netloc.lower()):  # Python would contact another name
+        raise ClientError("Write this site's name in the form with xn--, as in its own links.")
     if parts.scheme == "http" and host not in LOOPBACK:
         say("Warning: this address is not https, so your token travels unencrypted.", aside=True)
     return f"{parts.scheme or ('http' if host in LOOPBACK else 'https')}://{parts.netloc.lower()}"

@@ -40,6 +40,7 @@ def test_it_is_read_as_people_write_it(path, encoding, newline):
     [
         "ALLOW_SIGNUP=hunter2",
         "BACKUP_HOUR=24",
+        "REQUESTS_CA_BUNDLE=/no/such.pem",
         "METRICS_TOKEN='hunter2",
         "METRICS_TOKEN: hunter2",
         "EMAIL_URL=smtp://me:hunter2#@mail.example.org",

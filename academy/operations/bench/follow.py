@@ -139,7 +139,7 @@ class Hall:
         url = f"{self.sockets}/ws/classes/{self.lecture.school_class_id}/lecture/"
         browser: Any = {"additional_headers": player.headers, "origin": player.origin}
         async with (
-            connect(url, ping_interval=None, **browser) as socket,
+            connect(url, proxy=None, ping_interval=None, **browser) as socket,
             asyncio.TaskGroup() as beside,
         ):
             await socket.send('{"kind": "position", "mode": "following"}')

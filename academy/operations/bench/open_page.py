@@ -41,6 +41,7 @@ class OpenPage:
             with suppress(OSError, WebSocketException):
                 async with connect(
                     url,
+                    proxy=None,
                     origin=Origin(student.address),
                     additional_headers={"Cookie": student.cookie_header()},
                     open_timeout=student.timeout_s,

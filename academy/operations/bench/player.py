@@ -153,7 +153,7 @@ class Player:
             "ping_interval": None,
             "create_connection": made,
         }
-        async with connect(self.url, **options) as self.socket:
+        async with connect(self.url, proxy=None, **options) as self.socket:
             inflate_quickly(self.socket)
             self.hello()
             try:

@@ -87,7 +87,7 @@ class Bench:
         url = f"{self.address.replace('http', 'ws', 1)}/ws/runs/{run.pk}/"
         headers = {"Cookie": self.cookie, "Origin": self.address}
         try:
-            with connect(url, additional_headers=headers, max_queue=None) as socket:
+            with connect(url, proxy=None, additional_headers=headers, max_queue=None) as socket:
                 socket.send('{"kind": "hello"}')
                 yield socket, next_note(socket, "healthy")["versions"]
         finally:

@@ -120,7 +120,7 @@ def outcomes(players: dict[Player, asyncio.Task[None]]) -> dict[str, Any]:
 
 
 async def echo(url: str, seen: Seen, echoed: list[float]) -> None:
-    async with connect(url) as socket:
+    async with connect(url, proxy=None) as socket:
         while True:
             sent = time.monotonic()
             await socket.send("x" * 200)

@@ -1,6 +1,8 @@
 """Who can reach a site that `up` starts, and at which address."""
 
+import platform
 import socket
+import subprocess
 from collections.abc import Mapping
 
 import psutil
@@ -37,6 +39,17 @@ def choose_address(environment: Mapping[str, str], host: str, port: int) -> str:
             has_proxy = environment.get("HTTPS", "").lower() in ON
             return f"https://{name}" if has_proxy else f"http://{name}:{port}"
     return f"http://{format_host(EVERYWHERE.get(host, host))}:{port}"
+
+
+def is_hidden_by_wsl() -> bool:
+    """By default, WSL 2 is behind a NAT, so only Windows on the same machine reaches it."""
+    if "microsoft-standard" not in platform.release():
+        return False
+    try:
+        mode = subprocess.check_output(["wslinfo", "--networking-mode"], text=True, timeout=5)
+    except (OSError, subprocess.SubprocessError):  # an older WSL
+        return True
+    return mode.strip() not in ("mirrored", "bridged")
 
 
 def list_allowed(environment: Mapping[str, str]) -> list[str]:

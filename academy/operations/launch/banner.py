@@ -1,4 +1,4 @@
-"""What `up` says about a site's address and settings once it is ready."""
+"""What `up` says about a site's address, settings and jails once it is ready."""
 
 import io
 import sys
@@ -12,6 +12,8 @@ from academy.operations.launch.configuration import login_policy
 from academy.operations.launch.data_directory import DataDirectory
 from academy.runtime.paths import ROOT
 from academy.runtime.site_address import is_loopback, read_host
+from labs.sandbox.jail.profiles import unsupported
+from labs.sandbox.server import self_check
 
 WHITE_ON_BLACK = "\033[97;40m{}\033[0m"
 
@@ -28,6 +30,12 @@ def describe_reach(address: str, own: str, environment: Mapping[str, str]) -> It
         yield f"The proxy for this address must forward to {own}."
         if environment.get("TRUSTED_PROXY_COUNT", "0") == "0":
             yield "Warning: without TRUSTED_PROXY_COUNT, all visitors share one set of rate limits."
+    elif addresses.is_hidden_by_wsl() and host in addresses.list_own_addresses():
+        yield (
+            "Warning: other machines cannot reach this address, because WSL 2 has a network of "
+            "its own. Set networkingMode=mirrored under [wsl2] in Windows' .wslconfig, run `wsl "
+            "--shutdown`, and allow the port in the Hyper-V firewall."
+        )
     elif not is_loopback(host):
         yield (
             "Give this address to your students. It is not encrypted, so others on the network "
@@ -57,3 +65,10 @@ def describe_settings(
     for path in dict.fromkeys(folder / ".env" for folder in (ROOT, Path.cwd(), data.path)):
         if path.is_file():
             yield f"Warning: {path} is ignored, because only Docker Compose reads such a file."
+
+
+def describe_jails(environment: Mapping[str, str]) -> Iterator[str]:
+    if (sandbox := unsupported()) is not None:
+        yield f"Student code does not run on this machine. {sandbox.reason} {sandbox.remedy}"
+    if environment.get("REAL_CLUSTERS") != "0" and not (jail := self_check.availability()):
+        yield f"The real labs play recordings. {jail.reason} {jail.remedy}"

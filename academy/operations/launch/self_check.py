@@ -166,6 +166,7 @@ class Browser:
         address = self.address.replace("http", "ws", 1) + path
         return connect(
             address,
+            proxy=None,
             origin=Origin(self.address),
             additional_headers=headers,
             open_timeout=ANSWER_S,

@@ -80,7 +80,13 @@ def worker(data: DataDirectory, environment: Mapping[str, str], name: str) -> Pr
 
 def withhold_secrets(environment: Mapping[str, str]) -> dict[str, str]:
     url = environment.get("JAIL_DATABASE_URL")
-    return {**environment, **WITHHELD, **({"DATABASE_URL": url} if url else {})}
+    # These workers download programs, so they keep a proxy unless its address has a password.
+    proxies = {
+        name: ""
+        for name, value in environment.items()
+        if name.upper().endswith("_PROXY") and "@" in value
+    }
+    return {**environment, **WITHHELD, **proxies, **({"DATABASE_URL": url} if url else {})}
 
 
 def start_programs(

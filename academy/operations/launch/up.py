@@ -30,7 +30,6 @@ from academy.operations.launch.terminal import say
 from academy.runtime.paths import COMMAND, OWN_FOLDERS, ROOT, TYPED, command_line
 from academy.runtime.site_address import format_host
 from academy.version import VERSION
-from labs.sandbox.jail.profiles import unsupported
 
 
 @dataclass(kw_only=True, slots=True)
@@ -206,8 +205,8 @@ def welcome(running: Site, overridden: list[str], is_service: bool) -> None:
             f"The database is in {servers}, because the account that runs it cannot enter "
             f"{running.data.path}."
         )
-    if (sandbox := unsupported()) is not None:
-        say(f"Student code does not run on this machine. {sandbox.reason} {sandbox.remedy}")
+    for line in banner.describe_jails(environment):
+        say(line)
     say(f"This is version {VERSION}. Logs are in {running.data.logs}. Ctrl-C stops everything.")
 
 

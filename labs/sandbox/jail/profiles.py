@@ -22,7 +22,7 @@ GET_LANDLOCK = (
 )
 GET_NAMESPACES = (
     "Install bubblewrap 0.8 or newer (Debian, Ubuntu: `apt-get install bubblewrap`) and allow it "
-    "to make user namespaces; see docs/operating/sandbox.md."
+    "to make user namespaces (Ubuntu: with an AppArmor profile); see docs/operating/sandbox.md."
 )
 
 

@@ -88,7 +88,7 @@ def test_a_quizs_grade_goes_out_only_when_it_is_released(lms, set_quiz, committe
     assert ("POST", "/items") not in lms.requests
 
 
-def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed):
+def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed, as_user, instructor):
     column = set_quiz(holds_results=True)
     open_quiz_link(lms)
     committed(lambda: hand_in(column, "jane", "a"))
@@ -97,6 +97,8 @@ def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed):
     assert lms.scores == {}
     committed(lambda: releases.release_marks(column.schedule))
     assert lms.grade(QUIZ, "u-jane") == (0, 10)
+    results = f"/classes/{column.school_class_id}/quizzes/{column.schedule.pk}/results/"
+    assert "Your LMS keeps the marks" in as_user(instructor).get(results).text
 
 
 def test_next_term_gets_no_connection_and_archiving_sends_the_last_grades(

@@ -13,6 +13,7 @@ from academy.operations.launch.errors import LaunchError
 TEMPLATE = Path(__file__).with_name("template.txt")
 ASSIGNMENT = re.compile(r"\s*(?:export\s+)?([\w-]+)\s*=(.*)")
 QUOTED = re.compile(r"""(?:"((?:\\.|[^"\\])*)"|'([^']*)'|[“„](.*?)[”“]|‘(.*?)’)\s*(?:#.*)?""")
+NAMED_ADDRESS = re.compile(r'\s*("(?:\\.|[^"\\])*"\s*<[^<>]+>)\s*(?:#.*)?')  # "Name" <a@b.example>
 UNREADABLE = re.compile("[\0\ufffd]")
 
 
@@ -58,6 +59,8 @@ def describe_unknown(name: str) -> str:
 
 
 def unquote(written: str) -> str:
+    if sender := NAMED_ADDRESS.fullmatch(written):
+        return sender[1]
     if not written.lstrip().startswith(tuple("\"'“„‘")):
         return re.sub(r"\s#.*", "", written).strip()
     if not (quoted := QUOTED.fullmatch(written.strip())):

@@ -4,6 +4,7 @@ Such a function raises `InvalidValue` with what it expects. It never quotes the 
 a secret.
 """
 
+import os
 import re
 from collections.abc import Callable
 from functools import partial
@@ -80,6 +81,16 @@ def read_sender(value: str) -> str:
     return value
 
 
+def read_proxy(value: str) -> str:
+    return read_url(("http", "https"), value if "://" in value else f"http://{value}")
+
+
+def read_bundle(value: str) -> str:
+    if not (value.startswith("/") and os.access(value, os.R_OK)):
+        raise InvalidValue("the full path of a file of certificates that the site can read")
+    return value
+
+
 read_web_url = partial(read_url, ("https", "http"))
 read_database_url = partial(read_url, ("postgresql", "postgres"))
 read_redis_url = partial(read_url, ("redis", "rediss", "unix"))
@@ -112,6 +123,11 @@ OF_THE_MACHINE: dict[str, Callable[[str], str]] = {
     "HSTS_PRELOAD": read_switch,
     "TRUSTED_PROXY_COUNT": partial(read_number, 10),
     "FORWARDED_ALLOW_IPS": read_list,
+    "HTTPS_PROXY": read_proxy,
+    "HTTP_PROXY": read_proxy,
+    "NO_PROXY": read_list,
+    "REQUESTS_CA_BUNDLE": read_bundle,
+    "SSL_CERT_FILE": read_bundle,
     "DATABASE_URL": read_database_url,
     "JAIL_DATABASE_URL": read_database_url,
     "REDIS_URL": read_redis_url,

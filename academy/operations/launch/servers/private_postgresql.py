@@ -108,6 +108,13 @@ class PrivatePostgreSQL:
     def create(self, bin: Path, major: int, pgdata: Path, password: str) -> None:
         """initdb beside the final name, then rename: an interrupted one never looks like data."""
         new = Path(tempfile.mkdtemp(prefix="new-", dir=pgdata.parent))
+        if new.stat().st_mode & 0o027:  # PostgreSQL accepts only 0700 and 0750
+            new.rmdir()
+            raise LaunchError(
+                f"PostgreSQL cannot use {pgdata.parent}, because its drive keeps no file modes, "
+                "like /mnt/c under WSL. Clone Academy into your Linux home directory, or keep the "
+                "data there with --data ~/academy-data."
+            )
         password_file = new.with_suffix(".password")
         write_private(password_file, password, self.account)
         if self.account:
