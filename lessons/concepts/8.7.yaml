@@ -54,7 +54,7 @@
   search: [spread requests over servers, distribute requests, round robin, sticky sessions, one server gets more requests than the others, which server gets the next request, choose a server, weighted round robin, least connections, IP hash, least response time, adaptive, passive health check, deep health check, shallow health check]
   section: lb-strategies
   labs: [balancing]
-  needs: [consistent-hashing]
+  needs: [sharding-hash]
   definition: >-
     Algorithms that choose the backend for the next request. Static ones (round robin, weights, IP hash) ignore the backends' current state,
     while dynamic ones use open connections, latency or reported load. With stale counts, power of two choices is safer than least
