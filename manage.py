@@ -84,9 +84,27 @@ def fingerprint(wanted: str) -> str:
     ).hexdigest()
 
 
+def is_for_another_python() -> bool:
+    """`.venv` only links to the system's Python, which an upgrade of the system replaces."""
+    version = re.fullmatch(r"python3\.\d+", PYTHON.resolve().name)
+    return version is not None and not (VENV / "lib" / version[0]).is_dir()
+
+
+def is_usable() -> bool:
+    return os.access(PYTHON, os.X_OK) and not UNFINISHED.exists() and not is_for_another_python()
+
+
+def stop_for_repair(problem: str) -> NoReturn:
+    """For a process that cannot repair `.venv` itself, such as the service."""
+    is_service = os.environ.get("ACADEMY_COMMAND", "").startswith("sudo ")
+    command = "sudo python3 {} install" if is_service else "python3 {} --version"
+    who = "" if is_service or os.access(VENV, os.W_OK) else " as its owner"
+    stop(f"{VENV} {problem}. To repair it, run{who}: {command.format(ROOT / 'manage.py')}")
+
+
 def complete(wanted: str) -> bool:
     """Whether `.venv` has what is wanted. What the tests need contains what the site needs."""
-    if not os.access(PYTHON, os.X_OK) or UNFINISHED.exists():
+    if not is_usable():
         return False
     stamps = {
         name: VENV / f"installed-{name}" for name in ("site", "tests") if wanted in ("site", name)
@@ -271,14 +289,14 @@ def install(wanted: str) -> None:
             f"installing needs {SPACE_MB} MB on the disk of {ROOT}, which has {free_mb} MB "
             "free. Free some space and start again."
         )
-    usable = (
-        os.access(PYTHON, os.X_OK) and not UNFINISHED.exists() and works([str(PYTHON), "-c", ""])
-    )
+    usable = is_usable() and works([str(PYTHON), "-c", ""])
     if not usable and sys.version_info >= TOO_NEW:  # a .venv that exists has its own Python
         stop(
             f"Academy needs Python 3.11 to 3.14, and this is {sys.version.split()[0]}; install "
             "one of those and start with it, as in: python3.13 manage.py up"
         )
+    if is_for_another_python():
+        say("The system has another Python now, so .venv must be rebuilt.")
     say(
         "Updating .venv to the pinned requirements."
         if usable
@@ -342,16 +360,23 @@ def main() -> None:
         if VENV.exists() and VENV.stat().st_uid != os.geteuid() and not complete("site"):
             # `install` stays root, so a child updates the environment as its owner.
             subprocess.run([sys.executable, __file__, "--version"])
-    if (
-        Path(sys.prefix).resolve() != VENV.resolve()
-        and os.environ.get("ACADEMY_PYTHON") != "system"
-    ):
+    is_inside = Path(sys.prefix).resolve() == VENV.resolve()
+    if is_inside and is_for_another_python():
+        if not os.access(VENV, os.W_OK):
+            stop_for_repair("was made for another version of Python")
+        os.execv(PYTHON.resolve(), [PYTHON.resolve(), ROOT / "manage.py", *sys.argv[1:]])
+    if not is_inside and os.environ.get("ACADEMY_PYTHON") != "system":
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
         environment("tests" if command in ("test", "environment") else "site")
         os.execv(PYTHON, [str(PYTHON), str(ROOT / "manage.py"), *sys.argv[1:]])
-    from academy.operations.cli import main as launch
+    try:
+        from academy.operations.cli import main as launch
 
-    sys.exit(launch(sys.argv))
+        sys.exit(launch(sys.argv))
+    except ModuleNotFoundError as error:
+        if is_inside and not complete("site"):  # the code was updated, and .venv was not
+            stop_for_repair(f"lacks the module {error.name}")
+        raise
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ metadata: {name: prepare}
 spec:
   template:
     spec:
-      restartPolicy: OnFailure
+      restartPolicy: Never # the job still retries, but keeps the logs of failed pods
       containers:
         - name: academy
           command: [python, manage.py, prepare, --without-static, --first-login]

@@ -7,6 +7,7 @@ import os
 import re
 import shutil
 import stat
+import subprocess
 import zipfile
 from functools import partial
 from unittest.mock import Mock
@@ -14,6 +15,7 @@ from urllib.parse import urlencode
 
 import psycopg
 import pytest
+import requests
 from django.core.management.base import CommandError
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
@@ -23,6 +25,8 @@ from academy.management.commands.prepare import Command
 from academy.operations.archive import file
 from academy.operations.archive.file import ArchiveError
 from academy.operations.archive.restore import drop, keep_secret_key, list_unknown_tables
+from academy.operations.upgrade.attempt import Upgrade
+from academy.runtime.paths import command_line
 from tests.launch.conftest import new_database
 
 pytestmark = pytest.mark.slow
@@ -223,6 +227,29 @@ def test_an_upgrade_backs_up_first_and_names_the_file(site, database, data):
         assert ["sessions", "0001_initial"] not in manifest.migrations
 
 
+def test_a_failed_migration_changes_nothing_and_visitors_get_a_page(site, database, data):
+    with psycopg.connect(database) as server:  # admin migrates first, and sessions then fails
+        server.execute("DELETE FROM django_migrations WHERE app IN ('admin', 'sessions')")
+        server.execute("DROP TABLE django_admin_log")
+    before, said = everything(database), ""
+    command, variables = command_line("up", "--port", "0"), os.environ | site.keywords
+    with subprocess.Popen(command, env=variables, stdout=subprocess.PIPE, text=True) as launcher:
+        try:
+            while not (port := re.search(r"maintenance page on port (\d+)", said)):
+                line = launcher.stdout.readline()
+                assert line and "Academy is at" not in line, said
+                said += line
+            page = requests.get(f"http://127.0.0.1:{port[1]}/readyz", timeout=30)
+            form = requests.post(page.url, bytes(3_000_000), timeout=30)
+        finally:
+            launcher.terminate()
+    assert (page.status_code, form.status_code, launcher.returncode) == (503, 503, 1)
+    assert "down for maintenance" in page.text and "Refresh" not in form.headers
+    (kept,) = data.backups.iterdir()
+    assert "failed in the migration sessions.0001_initial" in said and str(kept) in said
+    assert everything(database) == before
+
+
 @pytest.fixture
 def archive(tmp_path):
     path = tmp_path / "made.academy"
@@ -357,11 +384,11 @@ def test_a_current_database_needs_no_backup_and_a_newer_one_is_left_alone(data, 
     monkeypatch.setenv("ACADEMY_LOCAL", str(data.path))
     recorder = MigrationRecorder(connection)
     recorder.record_applied("an_app_that_is_gone", "0001_initial")
-    Command().migrate()
+    Command().migrate(Upgrade(data, print, retry=False))
     assert not data.backups.exists()
     recorder.record_applied("accounts", "9999_from_the_future")
     with pytest.raises(
         CommandError,
         match=r"newer version of Academy: .* accounts\.9999_from_the_future\. Nothing was changed",
     ):
-        Command().migrate()
+        Command().migrate(Upgrade(data, print, retry=False))

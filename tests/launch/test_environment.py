@@ -71,6 +71,30 @@ def test_an_environment_whose_python_is_gone_is_not_complete(way_in):
     assert not way_in.complete("site")
 
 
+def test_after_a_new_python_it_is_rebuilt_or_one_line_says_how(way_in, monkeypatch):
+    def link_python(name):
+        (way_in.ROOT / name).touch(mode=0o755)
+        way_in.PYTHON.unlink()
+        way_in.PYTHON.symlink_to(way_in.ROOT / name)
+
+    (way_in.VENV / "lib/python3.11").mkdir(parents=True)
+    install(way_in, "site")
+    link_python("python3.11")
+    assert way_in.complete("site")
+    link_python("python3.13")
+    for name in ("works", "make", "install_with_uv", "work_as_owner"):
+        monkeypatch.setattr(way_in, name, Mock())
+    monkeypatch.setattr(way_in, "SPACE_MB", 0)
+    way_in.environment("site")
+    assert way_in.make.called
+
+    service = Mock(access=lambda *_: False, environ={"ACADEMY_COMMAND": "sudo academyctl"})
+    monkeypatch.setattr(way_in, "os", service)
+    monkeypatch.setattr(way_in, "sys", Mock(prefix=way_in.VENV, argv=[], exit=sys.exit))
+    with pytest.raises(SystemExit, match=r"version of Python.*: sudo python3 /\S+ install$"):
+        way_in.main()
+
+
 def test_an_installation_needs_room(way_in, monkeypatch):
     monkeypatch.setattr(way_in, "SPACE_MB", 10**9)
     with pytest.raises(SystemExit, match=r"installing needs .* MB on the disk of .* MB free"):

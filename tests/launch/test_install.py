@@ -6,9 +6,11 @@ import subprocess
 import sys
 from contextlib import closing, contextmanager
 from pathlib import Path
+from unittest.mock import Mock
 
 import psutil
 import pytest
+from django.core.management import call_command
 from msgspec.structs import replace
 
 from academy.operations.install import contents, main, programs, proxy_check, server
@@ -21,6 +23,7 @@ from academy.operations.launch.ports import free_port
 from academy.operations.testing.debian_packages import find_program
 from academy.runtime.paths import command_line
 from academy.web.priorities import REPLY_S_MAX
+from labs.sandbox.jail import Availability
 
 DOMAIN = "academy.example.org"
 CHOICES = Choices(domain=DOMAIN, data="/var/lib/academy-site", port=8000, https_port=443)
@@ -119,6 +122,27 @@ def test_the_steps_say_whether_the_site_is_new(install, prefix, capsys):
     DataDirectory(prefix / DATA).secret_key()
     install("--domain", DOMAIN, "--dry-run")
     assert "keep the site" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("options", [(), ("--upgrade",)])
+def test_running_exams_are_named_before_it_asks(install, monkeypatch, capsys, options):
+    monkeypatch.setattr(main, "ask_git", lambda *_: "origin/main")
+    monkeypatch.setattr(programs, "run", Mock(side_effect=AssertionError))
+    monkeypatch.setattr(main.site_data, "is_running", lambda data: True)
+    monkeypatch.setattr(main.site_data, "run_command", lambda *_: "Final has just opened.")
+    monkeypatch.setattr("builtins.input", lambda prompt: print(prompt) or "n")
+    with pytest.raises(LaunchError, match="Nothing was changed"):
+        install("--domain", DOMAIN, *options)
+    assert "Final has just opened.\nGo ahead?" in capsys.readouterr().out
+
+
+def test_a_jail_that_cannot_work_is_named_with_its_remedy(monkeypatch, settings, capsys):
+    settings.EMAIL_HOST = "mail.example.org"
+    refusal = Availability(None, "No Landlock.", "Enable it.")
+    monkeypatch.setattr("labs.live.sandbox_workers.status", lambda: refusal)
+    monkeypatch.setattr("labs.runs.real_queue.status", lambda: Availability("server"))
+    call_command("missing_features")
+    assert capsys.readouterr().out == "Student code does not run. No Landlock. Enable it.\n"
 
 
 def test_the_data_must_be_where_the_service_can_write(tmp_path, monkeypatch):
@@ -223,6 +247,6 @@ def test_a_site_answers_through_caddy_with_the_policy_of_its_file(install, prefi
         (caddy,) = (child for child in trial.children() if child.name() == "caddy")
         listening = [one.laddr for one in caddy.net_connections() if not one.raddr]
         assert listening == [("127.0.0.1", layout.choices.https_port)]
-        assert "sign-up is closed" in said
+        assert "sign-up is closed" in said and "Warning: There is no mail server" in said
     assert not data.locked()
     assert not any(link in log.read_text() for log in (prefix / "var/log").iterdir())

@@ -114,7 +114,7 @@ def test_several_prepares_take_turns(pooler, monkeypatch):
     count, inside, overlaps = SESSIONS + 1, threading.Lock(), []
     together = threading.Barrier(count)
 
-    def migrate(self):
+    def migrate(self, upgrade):
         is_alone = inside.acquire(blocking=False)
         overlaps.append(not is_alone)
         for _ in range(10 * SESSIONS + 1):

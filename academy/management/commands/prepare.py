@@ -17,11 +17,10 @@ from django.db import DatabaseError, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 
 from academy.jobs.advisory_lock import advisory_lock
-from academy.operations.archive.backup import backup, stamped
-from academy.operations.archive.file import ArchiveError
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
+from academy.operations.upgrade.attempt import Upgrade
 from academy.quizzes.preparation.tasks import stock_set_quizzes
 from academy.runtime.paths import HERE, TYPED, command_line
 from academy.site.database.roles import grant_jail_rights
@@ -52,40 +51,32 @@ class Command(BaseCommand):
             action="store_true",
             help="print the path of the instructor's first login, if nobody has used it",
         )
+        parser.add_argument("--retry", action="store_true", help="try a failed upgrade again")
 
     def handle(self, *args: Any, **options: Any) -> None:
         require_transactions()
         with advisory_lock("prepare"):  # several containers may start at once
-            self.migrate()
-            grant_jail_rights()
-            archive_own_labs()
-            with nullcontext() if options["without_static"] else self.collect_meanwhile():
-                self.import_course(options["quick"])
-            stock_set_quizzes()
+            upgrade = Upgrade(DataDirectory(), self.stdout.write, options["retry"])
+            self.migrate(upgrade)
+            with upgrade.finish():
+                grant_jail_rights()
+                archive_own_labs()
+                with nullcontext() if options["without_static"] else self.collect_meanwhile():
+                    self.import_course(options["quick"])
+                stock_set_quizzes()
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)
 
-    def migrate(self) -> None:
+    def migrate(self, upgrade: Upgrade) -> None:
         executor = MigrationExecutor(connection)
         refuse_newer(executor.loader.applied_migrations)
         plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
         if not plan:
             return
         if executor.loader.applied_migrations:
-            folder = DataDirectory().backups
-            folder.mkdir(parents=True, exist_ok=True)
-            kept = folder / stamped("before-upgrade")
-            try:
-                backup(kept, self.stdout.write)
-            except (ArchiveError, OSError) as error:
-                raise CommandError(
-                    f"The database needs an upgrade, and the backup before it failed, so nothing "
-                    f"was changed: {error}"
-                ) from error
-            self.stdout.write(
-                f"Upgrading the database. The backup from before the upgrade is in {kept}"
-            )
-        call_command("migrate", interactive=False, verbosity=0)
+            upgrade.migrate()
+        else:
+            call_command("migrate", interactive=False, verbosity=0)
         self.stdout.write(f"Database: {len(plan)} migrations applied.")
 
     def import_course(self, quick: bool) -> None:

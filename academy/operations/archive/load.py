@@ -5,7 +5,6 @@ migrate on to this version.
 import zipfile
 from pathlib import Path
 
-from django.core.management import call_command
 from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
@@ -14,6 +13,7 @@ from psycopg import sql
 from academy.operations.archive import file
 from academy.operations.archive.backup import COLUMNS, list_site_tables, names, tables
 from academy.operations.archive.file import ArchiveError, Manifest
+from academy.operations.archive.schema import migrate_atomically
 from academy.site.database.roles import grant_jail_rights
 
 BLOCK_BYTES = 1 << 20
@@ -55,7 +55,7 @@ def load(path: Path) -> list[str]:
         migrate_to(manifest)
         skipped = manifest.tables.keys() - tables() - list_site_tables()
         fill(archive, manifest.omit_tables(skipped))
-    call_command("migrate", interactive=False, verbosity=0)
+    migrate_atomically()
     grant_jail_rights()
     return sorted(skipped)
 

@@ -1,10 +1,11 @@
 """`manage.py install`: check, show the steps, ask, and only then change the machine."""
 
 import os
+import sys
 from argparse import Namespace
 from pathlib import Path
 
-from academy.operations.install import contents, owned_files, proxy_check, site_data
+from academy.operations.install import contents, owned_files, programs, proxy_check, site_data
 from academy.operations.install.layout import Layout
 from academy.operations.install.options import (
     format_options,
@@ -18,7 +19,9 @@ from academy.operations.launch.configuration import login_policy, settings_file
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.terminal import say
-from academy.runtime.paths import COMMAND
+from academy.operations.upgrade.checkout import ask_git
+from academy.operations.upgrade.record import read_record
+from academy.runtime.paths import COMMAND, ROOT
 
 Machine = Server | Trial
 
@@ -45,7 +48,9 @@ def main(arguments: list[str]) -> int:
     else:
         site_data.check_settings(data, {layout.choices.url, (earlier or layout.choices).url})
         check_machine(machine, data, options)
-    if confirm(list_steps(machine, data, files, options), options):
+    if options.upgrade:
+        upgrade(machine, arguments, options)
+    elif confirm(layout, list_steps(machine, data, files, options), options):
         set_up(machine, data, files, options)
         start(machine, data)
     return 0
@@ -78,8 +83,9 @@ def list_steps(
     return [*steps, machine.describe_start()]
 
 
-def confirm(steps: list[str], options: Namespace) -> bool:
+def confirm(layout: Layout, steps: list[str], options: Namespace) -> bool:
     say("\n  - ".join(["This would:" if options.dry_run else "This will:", *steps]))
+    site_data.warn_of_exams(layout)
     if options.dry_run:
         say("Nothing was changed.")
         return False
@@ -89,6 +95,23 @@ def confirm(steps: list[str], options: Namespace) -> bool:
     except EOFError:
         say()
     raise LaunchError("Nothing was changed. To go ahead, answer y or add --yes.")
+
+
+def upgrade(machine: Machine, arguments: list[str], options: Namespace) -> None:
+    """If the pull fails, the site keeps running. Otherwise the new code installs itself."""
+    if not ask_git("rev-parse", "--abbrev-ref", "@{upstream}"):
+        raise LaunchError(
+            f"{ROOT} is not on a branch that git can pull. Nothing was changed. Check out a branch "
+            "such as main, or update the code yourself and run `install` without --upgrade."
+        )
+    steps = [f"run git pull in {ROOT}", "stop the site", "install the new version and start it"]
+    if confirm(machine.layout, steps, options):
+        programs.run("git", "pull", "--ff-only", directory=str(ROOT))
+        machine.stop_site()
+        # Outside .venv, so that manage.py updates the requirements first.
+        python = Path(sys.executable).resolve()
+        others = [word for word in arguments if not word.startswith("--up")]  # may be abbreviated
+        os.execv(python, [python, ROOT / "manage.py", "install", "--yes", *others])  # noqa: S606
 
 
 def set_up(
@@ -114,6 +137,8 @@ def start(machine: Machine, data: DataDirectory) -> None:
     layout, before = machine.layout, data.read_last_start()
     say("Starting the site. The first start takes a minute or two.")
     with machine.start() as finish:
+        if failure := read_record(data):
+            raise LaunchError(f"The site is down for maintenance.\n{failure.report}")
         say("Checking it through the proxy.")
         if problem := proxy_check.await_site(layout):
             raise LaunchError(f"{problem} {machine.advice}")
@@ -127,6 +152,8 @@ def start(machine: Machine, data: DataDirectory) -> None:
             say(f"Nightly backups go to {data.backups}/nightly. Copy them to another machine.")
         say(f"To run a command on this site, type for example: {layout.typed} backup")
         proxy_check.warn_of_old_caddy(layout.caddy)
+        for line in site_data.run_command(layout, "missing_features").splitlines():
+            say(f"Warning: {line}")
         finish()
 
 
@@ -138,7 +165,7 @@ def undo(machine: Machine, paths: list[Path], options: Namespace) -> None:
     steps = [] if machine.layout.is_trial else ["stop and disable the site and its proxy"]
     steps += [f"delete {path}" for path in own]
     steps += [f"keep {path}, which was edited" for path in filter(owned_files.is_foreign, paths)]
-    if confirm(steps, options):
+    if confirm(machine.layout, steps, options):
         machine.remove(own)
         say(f"The services are removed. The data in {machine.layout.choices.data} is untouched.")
         if machine.layout.choices.domain:

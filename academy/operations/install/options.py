@@ -19,8 +19,8 @@ from academy.runtime.site_address import read_origin
 def parse_options(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog=f"{COMMAND} install",
-        description="Run the site as a service behind Caddy, on Debian or Ubuntu. Repeat it "
-        "without options after an upgrade.",
+        description="Run the site as a service behind Caddy, on Debian or Ubuntu. It remembers "
+        "its options.",
     )
     add = parser.add_argument
     add("--domain", type=read_domain, metavar="NAME", help="such as academy.example.org")
@@ -34,6 +34,7 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     add("--https-port", type=read_port, metavar="PORT", help="443, or 8443 with --prefix")
     add("--prefix", type=read_prefix, metavar="FOLDER", help="try it in this folder, on loopback")
     add("--dry-run", action="store_true", help="print the steps and the files; change nothing")
+    add("--upgrade", action="store_true", help="name running exams, ask, pull and install again")
     add("--undo", action="store_true", help="remove the services, and keep the data")
     add("--yes", action="store_true", help="do not ask first")
     options = parser.parse_args(arguments)
@@ -43,6 +44,8 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
         parser.error("choose either --certificate or --automatic-https")
     if options.replace and not options.restore:
         parser.error("--replace needs --restore")
+    if options.upgrade and options.undo:
+        parser.error("choose either --upgrade or --undo")
     return options
 
 

@@ -12,10 +12,11 @@ from academy.operations.archive import file
 from academy.operations.install.layout import Layout
 from academy.operations.launch.configuration import settings_file
 from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.django_command import is_running
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes import error_message
 from academy.operations.launch.processes.account import Account, own, own_directory
-from academy.operations.launch.terminal import complain
+from academy.operations.launch.terminal import complain, say
 from academy.runtime.paths import command_line
 
 
@@ -62,6 +63,18 @@ def describe_content(data: DataDirectory) -> str:
     if is_used:
         return f"keep the site in {data.path}"
     return f"create a new site in {data.path} (--restore brings an existing one with its settings)"
+
+
+def warn_of_exams(layout: Layout) -> None:
+    if not is_running(DataDirectory(Path(layout.choices.data))):
+        return
+    try:
+        exams = run_command(layout, "running_exams").splitlines()
+    except LaunchError as error:
+        say(f"Warning: the site could not say whether an exam is running. {error}")
+        return
+    warning = "Warning: stopping the site interrupts these exams, and their clocks keep running:"
+    say("\n  - ".join([warning, *exams]) if exams else "No exam is running.")
 
 
 @contextmanager

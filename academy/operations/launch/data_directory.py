@@ -2,6 +2,7 @@
 
     settings.env          the operator's settings (`configuration/`)
     last-start.json       the login policy and the own folders with which `up` last started
+    upgrade.json          the state of an upgrade that has not finished
     restored/             the labs and lessons that a restore has brought
     secret_key            signs sessions and links; made once
     env.json              how other commands reach the servers; exists only while they run
@@ -43,6 +44,7 @@ class DataDirectory:
         self.env_file = self.path / "env.json"
         self.settings_file = self.path / "settings.env"
         self.last_start_file = self.path / "last-start.json"
+        self.upgrade_file = self.path / "upgrade.json"
         self.restored_labs = self.path / "restored" / "labs"
         self.restored_lessons = self.path / "restored" / "lessons"
         self.lock_file = self.path / "lock"

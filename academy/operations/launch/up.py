@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import shlex
 import socket
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -13,6 +14,7 @@ from pathlib import Path
 from academy.operations.launch import (
     addresses,
     banner,
+    maintenance,
     readiness,
     reload,
     self_check,
@@ -21,7 +23,7 @@ from academy.operations.launch import (
 from academy.operations.launch.configuration import login_policy, settings_file
 from academy.operations.launch.configuration.loading import load_settings
 from academy.operations.launch.data_directory import DataDirectory, write_private
-from academy.operations.launch.errors import LaunchError, Stopped
+from academy.operations.launch.errors import LaunchError, Stopped, UpgradeFailed
 from academy.operations.launch.ports import listen
 from academy.operations.launch.processes import Supervisor, error_message, open_log, processes
 from academy.operations.launch.processes.account import server_account
@@ -71,9 +73,19 @@ def main(arguments: list[str]) -> int:
     options = parser.parse_args(arguments)
     if options.check:
         return check()
+    manager = os.environ.pop("NOTIFY_SOCKET", "")  # systemd's, and not for our children
+    os.environ[maintenance.UP_OPTIONS] = shlex.join(arguments)
+    try:
+        serve_site(options, manager)
+    except UpgradeFailed:
+        serve_maintenance_page(options, manager)
+        return 1
+    return 0
+
+
+def serve_site(options: argparse.Namespace, manager: str) -> None:
     data = DataDirectory()
     overridden = load_settings(data, running={})
-    manager = os.environ.pop("NOTIFY_SOCKET", "")  # systemd's, and not for our children
     if options.reload:
         os.environ[reload.VARIABLE] = "1"
     snapshot = reload.take_snapshot() if options.reload else {}
@@ -90,7 +102,18 @@ def main(arguments: list[str]) -> int:
                 running.supervisor.run_forever()
         except Stopped:
             say("\nStopping.")
-    return 0
+
+
+def serve_maintenance_page(options: argparse.Namespace, manager: str) -> None:
+    """If this process ended instead, a service manager would restart it for ever."""
+    with listen(options.host, options.port) as listener:
+        say(
+            f"The site is down. Visitors get a maintenance page on port "
+            f"{listener.getsockname()[1]} until this process ({os.getpid()}) is stopped."
+        )
+        if manager:
+            report_ready(manager, "Down for maintenance. The journal says why the upgrade failed.")
+        maintenance.serve_until_stopped(listener)
 
 
 def port_number(text: str) -> int:
@@ -177,6 +200,8 @@ def prepare(running: Site, quick: bool) -> None:
         code, output = running.supervisor.processes.run(
             command, running.environment, ROOT, on_line=show
         )
+    if code and maintenance.UPGRADE_FAILED in output:
+        raise UpgradeFailed(f"{maintenance.UPGRADE_FAILED}.")
     if code:
         raise LaunchError(
             f"The site could not be brought up to date; `{COMMAND} prepare` ended with: "
@@ -215,7 +240,8 @@ def record_start(data: DataDirectory, environment: Mapping[str, str]) -> None:
     write_private(data.last_start_file, json.dumps(values))
 
 
-def report_ready(manager: str) -> None:
+def report_ready(manager: str, status: str = "") -> None:
     """As sd_notify(3) does. A leading @ stands for the abstract namespace."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sender, suppress(OSError):
-        sender.sendto(b"READY=1", f"\0{manager[1:]}" if manager.startswith("@") else manager)
+        address = f"\0{manager[1:]}" if manager.startswith("@") else manager
+        sender.sendto(f"READY=1\nSTATUS={status}".encode(), address)

@@ -11,7 +11,7 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from academy.backups import files, scheduler, status
-from academy.backups.exams import is_exam_time
+from academy.backups.exams import describe_exams, is_exam_time
 from academy.jobs.advisory_lock import try_advisory_lock
 from academy.operations.archive import nightly
 from academy.operations.archive.file import ArchiveError
@@ -91,6 +91,17 @@ def test_it_waits_for_an_exam_but_not_for_homework_or_practice(machine, alice, s
     assert stay_awake(machine, 30) == []
     Attempt.objects.filter(pk=exam.pk).update(state="abandoned")
     assert stay_awake(machine, 0) == ["05 03:30"]
+
+
+def test_a_running_exam_is_named_and_homework_is_not(alice, school_class):
+    begin_attempt(alice, school_class, START + 7 * DAY)
+    Quiz.objects.filter(pk=begin_attempt(alice, school_class, START + HOUR).quiz_id).update(
+        title="Final"
+    )
+    assert describe_exams(START + 20 * MINUTE) == [
+        f"'Final' in the class '{school_class.name}' has 1 attempt in progress, with up to 40 min "
+        "left."
+    ]
 
 
 def test_an_exam_also_counts_just_before_it_opens_and_without_a_deadline(alice, school_class):

@@ -1,0 +1,35 @@
+"""Asks git about the checkout that the site runs from."""
+
+import subprocess
+from datetime import UTC, datetime
+
+from academy.operations.launch.data_directory import DataDirectory
+from academy.runtime.paths import ROOT
+
+
+def ask_git(*arguments: str) -> str:
+    """Returns "" if there is no git, no repository or no answer."""
+    # With --git-dir, the service's account may read a repository that belongs to root.
+    command = ["git", f"--git-dir={ROOT / '.git'}", *arguments]
+    try:
+        return subprocess.check_output(command, stderr=subprocess.DEVNULL, text=True).strip()
+    except (OSError, subprocess.CalledProcessError):
+        return ""
+
+
+def find_old_revision(data: DataDirectory) -> str:
+    """The commit that was checked out when the site last started, or "" if it is unknown.
+
+    Earlier releases did not record it, so it comes from git's reflog. An image or a package has no
+    repository, and gets an expression that git resolves in the checkout that it was built from.
+    """
+    stamps = (data.last_start_file, data.path / "course.imported")
+    times = [stamp.stat().st_mtime for stamp in stamps if stamp.exists()]
+    if not times:
+        return ""
+    revision = f"HEAD@{{{datetime.fromtimestamp(max(times), UTC):%Y-%m-%d %H:%M:%S %z}}}"
+    head = ask_git("rev-parse", "--short=12", "HEAD")
+    if not head:
+        return revision
+    commit = ask_git("rev-parse", "--short=12", revision)
+    return "" if commit == head else commit

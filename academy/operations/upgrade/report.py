@@ -1,0 +1,162 @@
+"""The report of a failed upgrade, with the commands for the way in which this site is run."""
+
+import json
+import os
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+from shlex import quote
+
+from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.maintenance import UPGRADE_FAILED
+from academy.operations.upgrade.checkout import ask_git
+from academy.operations.upgrade.record import Record
+from academy.runtime.paths import INSTALLED, ROOT, SERVICE_COMMAND, default_data_directory
+
+KUBECTL = "kubectl -n academy"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class Commands:
+    enter: list[str]  # before either way
+    old_code: list[str]
+    restore: list[str]
+    retry: list[str]
+    start: list[str]
+    git: str = "git"
+
+
+def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> str:
+    commands = choose_commands(record, data)
+    restore = commands.restore if is_migrated else []
+    lines = [
+        f"{UPGRADE_FAILED} in {record.step}:",
+        *indent(record.error),
+        "The database is already migrated, so going back restores the backup."
+        if is_migrated
+        else "The database was not changed, so no work is lost and nothing needs to be restored.",
+        *([f"The backup from before the upgrade is in {record.backup}"] if record.backup else []),
+        "This code does not try again by itself, even after a restart. You have two choices.",
+        "1. Go back to the version that ran before:",
+        *indent(*commands.enter, *commands.old_code, *restore, *commands.start),
+    ]
+    if commands.git:
+        branch = quote(ask_git("branch", "--show-current") or "-")
+        lines.append(f"   When you next upgrade, begin with: {commands.git} checkout {branch}")
+    lines.append("2. Or remove the cause, and then try again:")
+    return "\n".join(lines + indent(*commands.enter, *commands.retry, *commands.start))
+
+
+def indent(*lines: str) -> list[str]:
+    return [f"     {line}" for line in lines]
+
+
+def choose_commands(record: Record, data: DataDirectory) -> Commands:
+    if control := os.environ.get("ACADEMY_COMMAND"):
+        return build_for_service(record, control)
+    if os.environ.get("ACADEMY_PYTHON") != "system" or data.last_start_file.exists():
+        return build_for_terminal(record, data)
+    if os.environ.get("KUBERNETES_SERVICE_HOST"):
+        return build_for_kubernetes(record)
+    return build_for_compose(record)
+
+
+def format_checkout(record: Record, git: str = "git") -> str:
+    if record.old_revision:
+        return f"{git} checkout --detach {quote(record.old_revision)}"
+    return f"{git} checkout --detach COMMIT  # the one that ran before; see `{git} reflog`"
+
+
+def list_code_commands(record: Record, sudo: str = "") -> list[str]:
+    if INSTALLED:
+        reinstall = f"{sudo}{quote(sys.executable)} -m pip install --force-reinstall ."
+        return ["# In the checkout that you installed from:", format_checkout(record), reinstall]
+    if not (ROOT / ".git").exists():
+        return ["# Put the files of the previous release back here, and keep .local and .venv."]
+    return [format_checkout(record, f"{sudo}git")]
+
+
+def locate_command() -> tuple[list[str], str]:
+    """The change of directory that the site's command needs, and that command."""
+    if INSTALLED:
+        return [], quote(str(Path(sys.executable).with_name("academy")))
+    return [f"cd {quote(str(ROOT))}"], "python3 manage.py"
+
+
+def build_for_terminal(record: Record, data: DataDirectory) -> Commands:
+    enter, manage = locate_command()
+    option = "" if data.path == default_data_directory() else f" --data {quote(str(data.path))}"
+    if data.last_start_file.exists() or record.up_options:
+        start = [f"{manage} up{option} {record.up_options}".strip()]
+    else:
+        start = [f"{manage} prepare{option}", "# Start the site in your usual way."]
+    return Commands(
+        enter=["# If the site is still running, stop it first (Ctrl-C).", *enter],
+        old_code=list_code_commands(record),
+        restore=[f"{manage} restore {quote(record.backup)} --replace{option}"],
+        retry=[f"{manage} prepare --retry{option}"],
+        start=start,
+    )
+
+
+def build_for_service(record: Record, control: str) -> Commands:
+    """`control` is `sudo academyctl`, or that command's path in the folder of a trial."""
+    enter, manage = locate_command()
+    prefix = control.removesuffix(str(SERVICE_COMMAND))
+    sudo, option = ("sudo ", "") if prefix == control else ("", f" --prefix {prefix}")
+    return Commands(
+        enter=enter,
+        old_code=list_code_commands(record, sudo),
+        restore=[
+            f"{sudo}{manage} --version  # installs its requirements",
+            f"{control} restore {record.backup} --replace",
+        ],
+        retry=[f"{control} prepare --retry"],
+        start=[f"{sudo}{manage} install --yes{option}"],
+        git=f"{sudo}git",
+    )
+
+
+def build_for_compose(record: Record) -> Commands:
+    manage = "docker compose run --rm prepare python manage.py"
+    return Commands(
+        enter=["# On the host, in the folder of compose.yaml:"],
+        old_code=[format_checkout(record), "docker compose build prepare"],
+        restore=[
+            "docker compose --profile real stop",
+            f"{manage} restore {quote(record.backup)} --replace",
+        ],
+        retry=[f"{manage} prepare --without-static --retry"],
+        start=["docker compose up --detach"],
+    )
+
+
+def build_for_kubernetes(record: Record) -> Commands:
+    return Commands(
+        enter=[f"{KUBECTL} delete job prepare"],
+        old_code=[
+            f"{KUBECTL} get replicasets -o wide  # shows the previous image",
+            "# Put its tag back into deploy/kubernetes/kustomization.yaml.",
+        ],
+        restore=[
+            f"{KUBECTL} set image cronjob/backups academy=PREVIOUS_IMAGE",
+            f"{KUBECTL} delete scaledobjects,deployments --all",
+            *list_job_commands("restore", record.backup, "--replace"),
+        ],
+        retry=list_job_commands("prepare", "--without-static", "--retry"),
+        start=["kubectl apply -k deploy/kubernetes"],
+        git="",
+    )
+
+
+def list_job_commands(*arguments: str) -> list[str]:
+    """Runs manage.py in a copy of the CronJob, which has the settings and the backups' volume."""
+    container = {"name": "academy", "command": ["python", "manage.py", *arguments]}
+    patch = json.dumps({"spec": {"template": {"spec": {"containers": [container]}}}})
+    return [
+        f"{KUBECTL} create job repair --from=cronjob/backups --dry-run=client -o yaml | "
+        f"kubectl patch --local -f - -o yaml -p {quote(patch)} | {KUBECTL} create -f -",
+        f"{KUBECTL} wait --for=condition=Ready pod -l job-name=repair --timeout=5m",
+        f"{KUBECTL} logs --follow job/repair",
+        f"{KUBECTL} delete job repair",
+    ]

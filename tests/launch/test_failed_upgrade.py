@@ -1,0 +1,122 @@
+"""The rules of a failed upgrade. `test_archive.py` has one with real migrations and a real `up`."""
+
+import os
+import subprocess
+from itertools import count
+from unittest.mock import Mock
+
+import psycopg
+import pytest
+from django.core.management.base import CommandError
+from django.db import OperationalError
+
+from academy.operations.upgrade import attempt, checkout, report
+from academy.operations.upgrade.record import Record
+
+
+@pytest.fixture
+def site(data, monkeypatch):
+    site, numbers = Mock(schema="old", code="first", content="Monday"), count()
+
+    def migrate(on_step):
+        on_step("the migration shop.0002")
+        site.migration()
+        site.schema = "new"
+
+    def prepare(retry=False):
+        upgrade = attempt.Upgrade(data, print, retry)
+        if site.schema == "old":
+            upgrade.migrate()
+        with upgrade.finish():
+            site.import_course()
+
+    monkeypatch.setattr(attempt, "migrate_atomically", migrate)
+    monkeypatch.setattr(attempt, "backup", lambda path, say: path.write_text(site.content))
+    monkeypatch.setattr(attempt, "stamped", lambda name: f"{name}-{next(numbers)}")
+    monkeypatch.setattr(attempt, "hash_schema", lambda: site.schema)
+    monkeypatch.setattr(attempt, "hash_code", lambda: site.code)
+    site.prepare = prepare
+    site.read_backups = lambda: [path.read_text() for path in data.backups.iterdir()]
+    return site
+
+
+def fail(site, **options):
+    with pytest.raises(CommandError) as failure:
+        site.prepare(**options)
+    return str(failure.value)
+
+
+def test_only_a_request_or_new_code_tries_again_and_replaces_the_backup(site, data):
+    site.migration.side_effect = ValueError("a bad row")
+    first = fail(site)
+    assert "shop.0002" in first and "a bad row" in first and "--replace" not in first
+    assert fail(site) == first and site.migration.call_count == 1
+    fail(site, retry=True)
+    assert site.migration.call_count == 2
+    site.code, site.content, site.migration.side_effect = "fixed", "Friday", None
+    site.prepare()
+    assert site.read_backups() == ["Friday"] and not data.upgrade_file.exists()
+
+
+def test_a_lost_connection_is_tried_again_but_not_for_ever(site):
+    site.migration.side_effect = lost = OperationalError()
+    lost.__cause__ = psycopg.errors.AdminShutdown()
+    for _ in range(3):
+        assert "the next start tries again" in fail(site)
+    assert "shop.0002:\n     It was interrupted 3 times" in fail(site)
+    assert site.migration.call_count == 3 and site.read_backups() == ["Monday"]
+    assert not attempt.is_transient(psycopg.errors.DiskFull())
+
+
+def test_nothing_is_migrated_without_a_backup(site, monkeypatch):
+    monkeypatch.setattr(attempt, "backup", Mock(side_effect=OSError("No space left")))
+    assert "failed in the backup" in fail(site)
+    assert not site.migration.called
+
+
+def test_after_the_migrations_the_way_back_restores_the_backup(site, data):
+    site.import_course.side_effect = OSError("No space left")
+    for _ in range(2):
+        assert f"restore {data.backups}/before-upgrade-0 --replace" in fail(site)
+    assert site.import_course.call_count == 1
+    site.content, site.import_course.side_effect = "migrated", None
+    site.prepare(retry=True)
+    assert site.read_backups() == ["Monday"] and not data.upgrade_file.exists()
+
+
+def test_migrating_by_hand_ends_the_failure(site, data):
+    site.migration.side_effect = ValueError
+    fail(site)
+    site.schema = "new"
+    site.prepare()
+    assert not data.upgrade_file.exists()
+
+
+@pytest.mark.parametrize(
+    ("variables", "command"),
+    [
+        ({}, "python3 manage.py up --data {data} --port 81"),
+        ({"ACADEMY_COMMAND": "sudo academyctl"}, "sudo academyctl restore /b --replace"),
+        ({"ACADEMY_COMMAND": "/t/usr/local/bin/academyctl"}, "install --yes --prefix /t"),
+        ({"ACADEMY_PYTHON": "system"}, "checkout --detach abc\n     docker compose build prepare"),
+        ({"ACADEMY_PYTHON": "system", "KUBERNETES_SERVICE_HOST": "h"}, "delete job prepare"),
+    ],
+)
+def test_the_commands_fit_the_setup(data, monkeypatch, variables, command):
+    monkeypatch.setattr(report, "os", Mock(environ=variables))
+    record = Record(old_schema="", old_revision="abc", backup="/b", up_options="--port 81")
+    assert f"{command.format(data=data.path)}\n" in report.describe_failure(record, data, True)
+
+
+def test_the_way_back_leads_to_the_commit_that_last_ran(data, tmp_path, monkeypatch):
+    monkeypatch.setattr(checkout, "ROOT", tmp_path)
+    data.create(None)
+    data.last_start_file.touch()
+    os.utime(data.last_start_file, (1_700_000_025, 1_700_000_025))
+    assert checkout.find_old_revision(data) == "HEAD@{2023-11-14 22:13:45 +0000}"
+    git = ["git", "-C", tmp_path, "-c", "user.name=A", "-c", "user.email=a@example.org"]
+    subprocess.run([*git, "init", "-q"], check=True)
+    for second in (10, 20, 30, 40):
+        monkeypatch.setenv("GIT_COMMITTER_DATE", f"{1_700_000_000 + second} +0100")
+        subprocess.run([*git, "commit", "-qm", str(second), "--allow-empty"], check=True)
+    assert checkout.ask_git("log", "-1", "--format=%s", checkout.find_old_revision(data)) == "20"
