@@ -42,6 +42,7 @@ steps:
   # 8.6
   - page: 8.6/input
   - page: 8.6/timeouts
+  - page: 8.6/breaker
   - page: 8.6/on-call
   - incident: first-night
 

@@ -160,6 +160,8 @@ FIGURES = (
     ),
 )
 SUBJECTS = (
+    Subject("be-the-breaker"),
+    Subject("split"),
     Subject(
         "timeout",
         task="Make the reviews slow, and watch pages take every worker. Can you save the orders?",

@@ -5,15 +5,16 @@ from __future__ import annotations
 from labs.catalog.resilience.challenges import CHALLENGES
 from labs.catalog.resilience.figures import FIGURES, SUBJECTS
 from labs.catalog.resilience.measures import GIVENS, MEASURES
-from labs.catalog.resilience.panels import LABELS, OUTCOMES, PANELS, TOPOLOGY
+from labs.catalog.resilience.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOLOGY
 from labs.catalog.resilience.scenarios import SCENARIOS
 from labs.catalog.resilience.services import ORDER, PAGE
 from labs.catalog.resilience.settings import SETTINGS
+from labs.catalog.resilience.shop import outage, split
+from labs.catalog.resilience.shop.figures import SHOP_FIGURES
 from labs.catalog.resilience.small_shop import BreakerRow, setup
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS
 from labs.engine.requirements import require
-from labs.parts import panels
 from labs.parts.calls.actions import EVERY_BOX, RULES, SELECTORS
 from labs.parts.messages import MESSAGES
 from labs.parts.objectives.invariants import Accounted, Amplification, ErrorBudget
@@ -21,9 +22,10 @@ from labs.parts.objectives.recovery import Recovers
 from labs.parts.servers.actions import ACTIONS, make_experiment_action
 from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
+SETUPS = {"shop": setup, split.TOPIC: split.setup, outage.TOPIC: outage.setup}
 LAB = Lab(
     title="Resilience",
-    version=5,
+    version=6,
     summary="A shop of six services. Slow one of them down, and see who else suffers.",
     lessons=("8.1", "8.2", "8.6"),
     settings=SETTINGS,
@@ -34,6 +36,8 @@ LAB = Lab(
         *RULES,
         *PROCESS_FAULTS,
         *SAMPLED_LINK_FAULTS,
+        *split.MOVES,
+        *outage.MOVES,
     ),
     retired_actions=DUPLICATION,
     requirements=(
@@ -41,6 +45,12 @@ LAB = Lab(
             "set_timeout set_retries set_breaker set_bulkhead set_deadlines",
             "This component calls no other.",
             target_not={"id": ("database", "payment", "reviews")},
+        ),
+        require("traffic experiment", "This experiment has fixed customers.", topic="shop"),
+        require(
+            "slow-reviews slow-database payment-outage",
+            "This experiment has its own services.",
+            topic="shop",
         ),
     ),
     steps=(
@@ -73,22 +83,34 @@ LAB = Lab(
             percent=100,
             seconds=5,
         ),
+        step("split", "Crash the reviews", "crash_module", module=split.REVIEWS),
+        step("outage", "Start the round", "start_round"),
     ),
     invariants=(Accounted, ErrorBudget, Amplification, Recovers),
     transient=(ErrorBudget.name, Amplification.name, Recovers.name),
     subjects=SUBJECTS,
-    figures=FIGURES,
-    rows={**OCCUPANCY_ROWS, "breakers": list[BreakerRow]},
+    figures=(*FIGURES, *SHOP_FIGURES),
+    rows={
+        **OCCUPANCY_ROWS,
+        "breakers": list[BreakerRow],
+        "open_calls": list[split.OpenCall],
+        "transitions": list[outage.Transition],
+    },
+    constants={
+        split.TOPIC: split.CONSTANTS,
+        outage.TOPIC: outage.CONSTANTS,
+        "limits": {split.TOPIC: split.Customers.limits, outage.TOPIC: outage.Customers.limits},
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
     messages=MESSAGES,
-    notes=panels.NOTES,
+    notes=NOTES,
     labels=LABELS,
     outcomes=OUTCOMES,
     topology=TOPOLOGY,
     panels=PANELS,
     selectors=SELECTORS,
-    setup=setup,
+    setup=lambda parameters: SETUPS[parameters["topic"]](parameters),
     objective=Objective(p99_ms=300, failures_percent=1),
 )

@@ -3,8 +3,16 @@
 from __future__ import annotations
 
 from labs.catalog.resilience.services import ORDER, PAGE
+from labs.engine.appearance import style_notes
 from labs.parts import panels
+from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES
 
+NOTES = panels.NOTES | ROUND_NOTES
+NOTES |= style_notes(
+    ("crash_noticed", "", "Customers got errors because of the crash"),
+    ("crash_contained", "", "Every customer was served in spite of the crash"),
+    ("workers_blocked", "", "All workers are waiting for payment"),
+)
 TOPOLOGY = panels.make_topology(("gateway",), ("service",), ("database", "outside"))
 PANELS = (
     panels.make_outcomes_chart(PAGE, "Pages"),
@@ -21,6 +29,9 @@ PANELS = (
 )
 LABELS = {
     **panels.LABELS,
+    **ROUND_LABELS,
+    "open_calls": "calls in flight",
+    "transitions": "states of the breaker",
     "at once": "no backoff",
     "fixed": "fixed backoff",
     "exponential": "exponential backoff",

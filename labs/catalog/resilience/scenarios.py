@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.resilience.services import ORDER, PAGE
+from labs.catalog.resilience.shop import outage, split
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario
 
@@ -120,5 +121,21 @@ SCENARIOS = (
         why="A breaker opens after three failures in a row, and allows a trial call 4 s later.",
         parameters={**SMALL, "breaker": True, "breaker_failures": 3, "breaker_open_ms": 4_000},
         objective=PAGES,
+    ),
+    Scenario(
+        name=split.TOPIC,
+        title="A monolith to split",
+        why="Four modules share one process, so a bug in any of them stops the whole shop.",
+        parameters={"topic": split.TOPIC},
+        objective=PAGES,
+        steps=("split",),
+    ),
+    Scenario(
+        name=outage.TOPIC,
+        title="A breaker to work by hand",
+        why="Payment has three glitches and an outage, in which its calls hold every worker.",
+        parameters={"topic": outage.TOPIC},
+        objective=PAGES,
+        steps=("outage",),
     ),
 )

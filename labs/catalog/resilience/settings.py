@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from labs.catalog.resilience.shop import outage, split
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting, Shared
 from labs.parts.calls import backoff
@@ -186,5 +187,16 @@ SETTINGS = (
         False,
         help="Slow services, short queues, bulkheads of four calls and no stock service, so that "
         "every request can be followed.",
+    ),
+    Setting(
+        "topic",
+        "Experiment",
+        "shop",
+        choices={
+            "shop": "The shop",
+            split.TOPIC: "A monolith to split",
+            outage.TOPIC: "A breaker to work by hand",
+        },
+        help="The last two bring their own services and customers.",
     ),
 )

@@ -2,34 +2,28 @@
 import {
   around,
   CAPTION,
-  circle,
   cross,
   definePicture,
   gauge,
   legend,
   messagesIn,
-  path,
   server,
   side,
   text,
   traffic,
   wire,
 } from "/static/player/drawing.js";
+import { drawLever, STATES } from "./lever.js";
 import { describeLastAnswer, lastAnswer } from "./shop.js";
 
 const ROAD = 130;
-const STATES = {
-  closed: { tone: "ok", angle: 0, words: "Closed: calls go through" },
-  open: { tone: "bad", angle: 0.7, words: "Open: calls fail at once" },
-  "half-open": { tone: "warn", angle: 0, words: "Half-open: one trial call" },
-};
 
 function draw(scene, view) {
   const { width, state, settings } = view;
   const x = width / 2;
   const { breakers, slots } = state.nodes.front.state;
   const { state: name, failures, since_us } = breakers.find(({ callee }) => callee === "reviews");
-  const { tone, angle, words } = STATES[name];
+  const { tone, words } = STATES[name];
   const customers = around({ x: 50, y: 18 }, 98, 30);
   const gateway = around({ x: 50, y: ROAD }, 98, 56);
   const reviews = around({ x: width - 44, y: ROAD }, 84, 56);
@@ -39,9 +33,7 @@ function draw(scene, view) {
   const [hinge, contact] = [-28, 28].map((dx) => ({ x: x + dx, y: ROAD }));
   const toSwitch = wire(scene, side(gateway, "right"), hinge);
   wire(scene, contact, side(reviews, "left"));
-  const tip = { x: hinge.x + 56 * Math.cos(angle), y: ROAD - 56 * Math.sin(angle) };
-  path(scene, [hinge, tip], { tone, thick: true, dashed: name === "half-open" });
-  for (const point of [hinge, contact]) circle(scene, point, 5, { tone, thick: true });
+  drawLever(scene, hinge, contact, name);
   const across = (part) => ({ x: 99 + part * (reviews.x - 99), y: ROAD });
   traffic(scene, view, across, "front", "reviews", () => ({ leg: 0 }));
   if (wasRejected(view)) cross(scene, toSwitch(0.6), { r: 5 });

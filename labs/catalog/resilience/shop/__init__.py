@@ -1,0 +1,1 @@
+"""The shop's experiments, which are played in rounds."""
