@@ -18,6 +18,7 @@ from redis.exceptions import RedisError
 
 from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
+from academy.jobs.advisory_lock import lock_until_commit
 from academy.lectures import cues, polls
 from academy.lectures.models import PLACE, Lecture
 from academy.oncall import shifts
@@ -62,7 +63,7 @@ def begin(user: Any, school_class: SchoolClass, what: Choice) -> Lecture:
     """Present a copy of a run, a lab's scenario, a lesson's figure or the incident with this
     slug, in place of what the class was shown. Raises Refused.
     """
-    lock_class(school_class)
+    lock_lecture(school_class)
     lecture = Lecture(school_class=school_class)
     if isinstance(what, Run):
         if why := why_embargoed(what):
@@ -81,8 +82,9 @@ def begin(user: Any, school_class: SchoolClass, what: Choice) -> Lecture:
     return lecture
 
 
-def lock_class(school_class: SchoolClass) -> None:
-    SchoolClass.objects.select_for_update(no_key=True).get(pk=school_class.pk)
+def lock_lecture(school_class: SchoolClass) -> None:
+    """Leaves the class's row alone, because a job may hold that for many seconds."""
+    lock_until_commit(f"lecture:{school_class.pk}")
 
 
 def attach_run(user: Any, lecture: Lecture, block: LabBlock) -> None:

@@ -25,7 +25,7 @@ def begin_deck(user: Any, school_class: SchoolClass, deck: Deck) -> None:
     """Shows its title in place of what the class was shown."""
     lecture = build_lecture(user, school_class, uuid.uuid4(), deck, decks.TITLE)
     with transaction.atomic():
-        presenting.lock_class(school_class)
+        presenting.lock_lecture(school_class)
         presenting.end(school_class)
         polls.close_poll(school_class.pk)
         lecture.save()
@@ -78,7 +78,7 @@ def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
     # Dealing can wait for a worker, so it comes before the lock.
     poll = polls.load_parked(school_class.pk, lecture.pk) or deal_first_poll(deck, slide)
     with transaction.atomic():
-        presenting.lock_class(school_class)
+        presenting.lock_lecture(school_class)
         if not Lecture.objects.filter(pk=last.pk).exists():
             return
         presenting.remove_lecture(school_class)

@@ -1,9 +1,11 @@
 """Ines presents a page as slides, and Alice follows."""
 
 import re
+from contextlib import closing
 from datetime import timedelta
 
 import pytest
+from django.db import connection, connections, transaction
 from django.utils import timezone
 
 from academy.classes import members
@@ -179,3 +181,14 @@ def test_staff_present_and_only_the_presenter_steps(hall, bob, person, as_user, 
     assert "<lab-run" in assistant.get(f"{hall.path}gallery/raft/election/").text
     bob.memberships.update(role=Role.STUDENT)
     assert "Nobody is presenting" in hall.watch()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_presenting_does_not_wait_for_a_job_that_holds_the_class(hall):
+    with closing(connections.create_connection("default")) as job, transaction.atomic():
+        job.set_autocommit(False)
+        job.cursor().execute("SELECT FROM classes_schoolclass FOR NO KEY UPDATE")
+        connection.cursor().execute("SET LOCAL lock_timeout = '1s'")
+        hall.present()
+        assert hall.step(FIGURE).run
+        job.rollback()
