@@ -60,7 +60,7 @@
   search: [store every change, history of all changes, audit log, go back in time, undo, what was the balance last week, snapshot, audit trail, time travel, event store, CQRS]
   section: sourcing
   labs: [streams]
-  needs: [event-replay, materialised-views]
+  needs: [event-replay]
   definition: >-
     Storing events as the source of truth and deriving state as projections, with snapshots to shorten the replay. It gives
     an audit trail and time travel, at the price of lagging read models and schemas that must be supported for ever.

@@ -30,8 +30,10 @@ steps:
   # 8.4
   - page: 8.4/click
   - page: 8.4/delay
+  - page: 8.4/order
   - page: 8.4/failure
   - page: 8.4/idempotency
+  - page: 8.4/history
 
   # 8.5
   - page: 8.5/hard

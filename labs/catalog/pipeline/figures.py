@@ -5,11 +5,22 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from labs.catalog.pipeline import switches
-from labs.catalog.pipeline.config import BROKER, CALLS, QUEUE, SHOP
+from labs.catalog.pipeline import flash_sale, switches
+from labs.catalog.pipeline.config import BROKER, CALLS, LOG, QUEUE, SHOP
 from labs.catalog.pipeline.consumer import BEFORE_CHARGE
 from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, TRANSPORT
-from labs.engine.figures import Control, Figure, Number, Option, button, buttons, click, option
+from labs.engine.figures import (
+    Control,
+    Figure,
+    Number,
+    Option,
+    button,
+    buttons,
+    click,
+    option,
+    readout,
+    slider,
+)
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
@@ -56,6 +67,46 @@ MISHAPS = buttons(
     "",
     option("Crash the consumer", "crash_at", moment=BEFORE_CHARGE),
     option("Lose an ack", "lose_ack"),
+)
+# Each starts a new run, so that the sale always meets an empty broker.
+SALE_CONTROLS = (
+    Control(
+        name="limit",
+        kind="slider",
+        label="Backpressure",
+        options=(
+            Option(label="off", value=0, parameters={"backpressure": False}),
+            *(
+                Option(
+                    label=f"at a backlog of {room}",
+                    value=room,
+                    parameters={"backpressure": True, "room": room},
+                )
+                for room in range(18, 5, -2)
+            ),
+        ),
+        start=0,
+    ),
+    Control(
+        name="partitions",
+        kind="slider",
+        label="Partitions",
+        options=(
+            Option(label="none", value=0, parameters={"transport": QUEUE}),
+            *(
+                Option(
+                    label=str(count),
+                    value=count,
+                    parameters={"transport": LOG, "partitions": count},
+                )
+                for count in range(1, 7)
+            ),
+        ),
+        start=0,
+    ),
+    slider(
+        "consumers", "Consumers", {count: str(count) for count in range(1, 7)}, 2, arg="consumers"
+    ),
 )
 
 LAG = Number(name="lag", label="Consumer lag", source="field", of="payment_lag", most=4)
@@ -210,6 +261,27 @@ FIGURES = (
         controls=(CONSUMERS, MISHAPS),
         moments={"crashed": "crash", "ack_lost": "ack lost", "skipped": "duplicate skipped"},
     ),
+    Figure(
+        name="flash-sale",
+        title="Keep up with a sale, in order",
+        task="Keep the wait short and each customer's events in order, within the budget.",
+        alt="Events pass from the shop's outbox through a queue or partitions to the consumers. "
+        "Below, each customer's events are listed as they were processed.",
+        scenario=flash_sale.TOPIC,
+        controls=tuple(control.put_in_picture() for control in SALE_CONTROLS),
+        numbers=(
+            readout("reordered", "Events out of order", drawn=True),
+            readout("wait", "Longest wait", "s", drawn=True),
+            readout("refused", "Orders refused", drawn=True),
+        ),
+        moments={
+            "blocked": "broker full",
+            "round_ended": "sale over",
+            "in-order": "reordered",
+            "in-time": "",
+        },
+        status="none",
+    ),
 )
 SUBJECTS = (
     Subject(
@@ -218,4 +290,5 @@ SUBJECTS = (
         task="Consumers share the orders. Click one to stop it: who takes over its partition?",
         controls=("consumer", make_load_slider((30, 90, 180), 90), "commit"),
     ),
+    Subject("flash-sale"),
 )

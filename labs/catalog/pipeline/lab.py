@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from labs.catalog.pipeline import labels, measures, panels
+from labs.catalog.pipeline import flash_sale, labels, measures, panels
 from labs.catalog.pipeline.actions import ACTIONS
 from labs.catalog.pipeline.broker import Reader, Strip
 from labs.catalog.pipeline.challenges import CHALLENGES
@@ -44,6 +44,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         nodes[f"pay{place}"] = Payment(settings, place)
     nodes |= {name: Service(settings) for name in settings.groups[1:]}
     nodes[PEOPLE] = People(settings)
+    if parameters["topic"] == flash_sale.TOPIC and BROKER in nodes:
+        nodes |= flash_sale.build_nodes(settings)
     link = LinkSpec(latency_us=parameters["latency_ms"] * 1000)
     return Setup(nodes=nodes, link=link, metrics_us=2_000_000)
 
@@ -61,6 +63,11 @@ LAB = Lab(
     requirements=(
         require("redrive", "This shop has no broker.", transport=("queue", "log")),
         require("rewind", "Only a topic keeps events that were handled.", transport="log"),
+        require(
+            "traffic sign_up two_coffees poison",
+            "The flash sale has fixed customers.",
+            topic="shop",
+        ),
     ),
     steps=STEPS,
     actions=(*ACTIONS, *PROCESS_FAULTS, POWER_LOSS, *LINK_FAULTS, *CHAOS),
@@ -68,7 +75,13 @@ LAB = Lab(
     transient=("in-time",),
     subjects=SUBJECTS,
     figures=FIGURES,
-    rows={"strips": list[Strip], "readers": list[Reader], "delays": list[Delays]},
+    rows={
+        "strips": list[Strip],
+        "readers": list[Reader],
+        "delays": list[Delays],
+        "accepted": list[flash_sale.SaleEvent],
+    },
+    constants={"sale": flash_sale.CONSTANTS, "limits": {flash_sale.TOPIC: flash_sale.LIMITS}},
     challenges=CHALLENGES,
     measures=measures.MEASURES,
     givens=measures.GIVENS,

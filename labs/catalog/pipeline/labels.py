@@ -6,6 +6,7 @@ from labs.catalog.pipeline import messages as m
 from labs.catalog.pipeline.config import PEOPLE, SERVICES
 from labs.catalog.pipeline.settings import CONSUMERS_MAX
 from labs.engine.appearance import style_messages
+from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES
 
 MESSAGES = style_messages(
     (m.Request, "client", "square", "{kind}"),
@@ -23,6 +24,7 @@ MESSAGES = style_messages(
     (m.Heartbeat, "client", "dot", "heartbeat"),
     (m.Commit, "client", "diamond", "commit my offsets"),
     (m.Leave, "client", "kite", "I leave the group"),
+    (m.Processed, "client", "ring", "#{id} is processed"),
 )
 SENTENCES = {
     "announced": "The shop stored {what} and publishes it as a {type}",
@@ -60,12 +62,14 @@ MARKS = {
     "welcomed": "account",
 }
 NOTES = {name: {"text": text, "mark": MARKS.get(name, "")} for name, text in SENTENCES.items()}
+NOTES |= ROUND_NOTES
 NAMES = {
     **{f"pay{n}": f"consumer {n}" for n in range(1, CONSUMERS_MAX + 1)},
     "ship": "shipping",
     PEOPLE: "customers",
 }
 LABELS = {
+    **ROUND_LABELS,
     **{f"{name}_lag": f"backlog of {name}" for name in SERVICES},
     "log": "topic",
     "says": "status",
@@ -80,5 +84,6 @@ LABELS = {
     "committed": "committed offsets of payment",
     "unusual": "new accounts and poison messages",
     "charge_us": "time from order to charge",
+    "overtakers": "events that overtook an earlier one",
     "turned_away": "failed orders",
 }

@@ -127,3 +127,9 @@ class Book(About, frozen=True):
 
 class Booked(About, frozen=True):
     done: bool  # false: an earlier event of the key is missing
+
+
+class Processed(About, frozen=True):
+    """The bank tells a customer of the flash sale that it has handled the event."""
+
+    event: Event

@@ -43,7 +43,12 @@ class People(Configured):
         if timer == "patience":
             if memory.waiting:
                 self.finish(next(iter(memory.waiting)), "info", ctx)
-        elif self.settings.orders_per_minute:
+        else:
+            self.place_order(ctx)
+
+    def place_order(self, ctx: Context) -> None:
+        memory = self.memory
+        if self.settings.orders_per_minute:
             memory.round = memory.round or list(range(REGULARS))
             customer = memory.round.pop(ctx.random(0, len(memory.round) - 1))
             self.ask(customer, ORDER, ctx.random(10, 99), ctx)
@@ -55,11 +60,12 @@ class People(Configured):
         self.ask(self.memory.customers, ORDER, 40, ctx)
         self.memory.customers += 1
 
-    def ask(self, customer: int, kind: str, euros: int, ctx: Context, format: int = 1) -> None:
+    def ask(self, customer: int, kind: str, euros: int, ctx: Context, format: int = 1) -> int:
         trace = ctx.invoke("order" if kind == ORDER else "account", name_of(customer), None)
         self.memory.waiting[trace] = ctx.now_us + TIMEOUT_US
         ctx.send(SHOP, Request(trace, customer, kind, euros, format))
         self.watch_oldest(ctx)
+        return trace
 
     def finish(self, trace: int, outcome: str, ctx: Context) -> None:
         del self.memory.waiting[trace]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.pipeline import flash_sale
 from labs.catalog.pipeline.config import CALLS, QUEUE
 from labs.catalog.pipeline.consumer import AFTER_CHARGE, BEFORE_CHARGE
 from labs.catalog.pipeline.switches import OVERLOAD
@@ -90,6 +91,12 @@ SCENARIOS = (
         parameters={"transport": QUEUE, "consumers": 1, "room": 6},
         objective=Objective(p99_ms=3000),
         why="An order is finished before the next one arrives, so each can be followed.",
+    ),
+    Scenario(
+        name=flash_sale.TOPIC,
+        title="A flash sale",
+        parameters=flash_sale.PRESET,
+        why="Two consumers share one queue. They fall behind, and an order overtakes its account.",
     ),
 )
 

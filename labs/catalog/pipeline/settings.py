@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.pipeline import flash_sale
 from labs.catalog.pipeline.cluster import configure
 from labs.catalog.pipeline.config import CALLS, LOG, QUEUE, SERVICES
 from labs.catalog.pipeline.consumer import Payment
@@ -143,4 +144,11 @@ SETTINGS = (
     Setting("remember_s", "Deduplication window", 60, 1, 120, "s"),
     CHECK_SEQUENCE,
     *SWITCHES,
+    Setting(
+        "topic",
+        "Experiment",
+        "shop",
+        choices={"shop": "The everyday shop", flash_sale.TOPIC: "A flash sale"},
+        help="The flash sale has fixed customers, and needs a broker.",
+    ),
 )

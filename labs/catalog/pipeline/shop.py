@@ -64,6 +64,8 @@ class Shop(Configured):
 
 
 class PublishingShop(Shop):
+    resend_us = RESEND_US
+
     class Memory(msgspec.Struct):
         unpublished: tuple[Event, ...] = ()
         sent: int = 0  # the id of the last event that was sent
@@ -71,6 +73,10 @@ class PublishingShop(Shop):
         blocked: bool = False
 
     memory: Memory
+
+    @property
+    def outbox_size(self) -> int:
+        return self.settings.room
 
     def on_start(self, ctx: Context) -> None:
         self.memory.unpublished = self.disk.outbox
@@ -87,7 +93,7 @@ class PublishingShop(Shop):
             ctx.note("blocked")
 
     def on_request(self, request: Request, ctx: Context) -> None:
-        has_room = len(self.memory.unpublished) < self.settings.room
+        has_room = len(self.memory.unpublished) < self.outbox_size
         if has_room:
             self.announce(request, ctx)
         else:
@@ -130,7 +136,7 @@ class PublishingShop(Shop):
                 waited_us = ctx.now_us - event.happened_us
                 ctx.send(BROKER, Publish(event.trace, event.id, sent, after, waited_us))
                 if not after:
-                    ctx.set_timer("resend", RESEND_US)
+                    ctx.set_timer("resend", self.resend_us)
             after = event.id
 
     def snapshot(self) -> dict[str, Any]:

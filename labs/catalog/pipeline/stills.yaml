@@ -24,6 +24,9 @@ delivery:
   parameters: {"ack_after_work": true}
   moves:
     - [1000001, "lose_ack", {}]
+flash-sale:
+  at_us: 4650000
+  parameters: {"transport": "log", "consumers": 3, "backpressure": true, "room": 12}
 ordering:
   step: 1
   at_us: 3300001
@@ -31,6 +34,6 @@ ordering:
     - [1000001, "sign_up", {}]
 tracing:
   step: 1
-  at_us: 4100001
+  at_us: 4000001
   moves:
-    - [1000001, "sign_up", {}]
+    - [1000001, "crash", {"node": "pay1"}]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from labs.catalog.streams import repair
 from labs.catalog.streams.ledger import TODAY
 from labs.catalog.streams.log import EVENTS_MAX
 from labs.catalog.streams.messages import ACCOUNTS, BATCH, STREAM, TOTALS
@@ -15,6 +16,7 @@ from labs.engine.definition import Action, Arg, step
 from labs.engine.faults import CHAOS, DISK_FAULTS, LINK_FAULTS, PROCESS_FAULTS, named
 from labs.engine.process import UP
 from labs.engine.simulation import Simulation
+from labs.parts.clients.rounds import make_move
 
 
 def ask(id: str, method: str, simulation: Simulation, args: dict[str, Any]) -> str:
@@ -39,6 +41,18 @@ def request(id: str, method: str, title: str, help: str, *args: Arg) -> Action:
     return Action(
         name=method, title=title, help=help, args=args, apply=apply, fault=False, shows=True
     )
+
+
+def choose_day(simulation: Simulation, day: str) -> str:
+    return ask(TOTALS, "choose_day", simulation, {"day": day})
+
+
+def set_receipts(simulation: Simulation, state: str) -> str:
+    return ask(TOTALS, "set_receipts", simulation, {"state": state})
+
+
+def replay_week(simulation: Simulation) -> str:
+    return ask(TOTALS, "replay_week", simulation, {})
 
 
 ACTIONS = (
@@ -74,6 +88,19 @@ ACTIONS = (
     *named(DISK_FAULTS, "power_loss"),
     *LINK_FAULTS,
     *CHAOS,
+    make_move(
+        repair.TOPIC,
+        "Choose where a replay starts",
+        choose_day,
+        choice_arg("day", "Day", repair.DAYS),
+    ),
+    make_move(
+        repair.TOPIC,
+        "Turn e-mails on or off",
+        set_receipts,
+        choice_arg("state", "E-mails", ("off", "on")),
+    ),
+    make_move(repair.TOPIC, "Replay Ana's week", replay_week),
 )
 
 
@@ -90,4 +117,5 @@ STEPS = (
     step("wait-longer", "Allow for delays of 8 s", "set_allowance", ms=8000),
     step("correct-late", "Let late events correct the result", "handle_late", policy=UPDATE),
     step("recount", "Replay the stream", "recount"),
+    step("replay-week", "Replay Ana's week", "replay_week"),
 )

@@ -3,3 +3,5 @@ position: 2
 difficulty: hard
 minutes: 30
 group: events
+replaced_figures: [replay]
+first_figures: [wrong-balance]

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from labs.catalog.streams import repair
 from labs.catalog.streams.ledger import CORRECT, FAULTY, TODAY
 from labs.catalog.streams.messages import STREAM, TOTALS
 from labs.catalog.streams.projection import BEGINNING
 from labs.catalog.streams.settings import ALLOWANCE, CODE, LATE_EVENTS
 from labs.catalog.streams.stream import DROP, UPDATE
-from labs.engine.figures import Figure, Number, button, readout, slider
+from labs.engine.figures import Figure, Number, button, readout, slider, toggle
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
@@ -91,10 +92,42 @@ FIGURES = (
             ),
         ),
     ),
-)
-SUBJECTS = (
-    Subject(
-        "replay",
-        task="A bug subtracts refunds. Fix the code, and replay the log to repair the balances.",
+    Figure(
+        name="wrong-balance",
+        title="Repair a wrong balance",
+        task="A bug subtracts refunds. Repair Ana's balance with a short replay and no e-mails.",
+        alt="Ana's balance after each event of a week, above the log and its nightly snapshots.",
+        scenario=repair.TOPIC,
+        controls=(
+            slider(
+                "day",
+                "Replay from",
+                {day: day for day in repair.DAYS},
+                repair.DAYS[-1],
+                action="choose_day",
+                arg="day",
+            ).put_in_picture(),
+            toggle(
+                "fix", "Fixed code", FAULTY, CORRECT, FAULTY, action="deploy", arg="code"
+            ).put_in_picture(),
+            toggle(
+                "receipts", "Send e-mails", "off", "on", "on", action="set_receipts", arg="state"
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("error", "Missing from Ana's balance", "€", drawn=True),
+            readout("downtime", "Downtime", "s", decimals=1, drawn=True),
+            readout("emails", "E-mails sent again", drawn=True),
+        ),
+        show={"scorer": TOTALS},
+        moments={
+            "replay_week": "replay",
+            "round_ended": "{error} € missing",
+            "balances-follow-events": "",
+            "one-receipt": "",
+            "choose_day": "",
+        },
+        status="none",
     ),
 )
+SUBJECTS = (Subject("wrong-balance"),)

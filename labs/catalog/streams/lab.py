@@ -8,6 +8,7 @@ from typing import Any
 from msgspec import convert
 
 from labs.catalog.streams import messages as m
+from labs.catalog.streams import repair
 from labs.catalog.streams.actions import ACTIONS, STEPS
 from labs.catalog.streams.batch import Batch, BatchConfig
 from labs.catalog.streams.challenges import CHALLENGES
@@ -29,6 +30,8 @@ from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.requirements import require
 
+LINK = LinkSpec(latency_us=150_000, jitter_us=5000)
+
 
 def accounts(given: Mapping[str, Any]) -> dict[str, Node]:
     page = max(5, 5000 // given["between_ms"])  # a replay can be watched, and still catches up
@@ -45,6 +48,8 @@ def counters(given: Mapping[str, Any]) -> dict[str, Node]:
 
 def setup(given: Mapping[str, Any]) -> Setup:
     """Phones are servers here, so that a student can stop them and cut them off."""
+    if given["topic"] == repair.TOPIC:
+        return Setup(nodes=repair.build_nodes(given), link=LINK)
     nodes: dict[str, Node] = {account: Phone(convert(given, PhoneConfig)) for account in m.ACCOUNTS}
     listed = LISTED_MAX if given["readers"] == "accounts" else 0
     nodes[m.LOG] = Log(LogConfig(store_once=given["store_once"], listed=listed))
@@ -52,7 +57,7 @@ def setup(given: Mapping[str, Any]) -> Setup:
         nodes |= accounts(given)
     if given["readers"] != "accounts":
         nodes |= counters(given)
-    return Setup(nodes=nodes, link=LinkSpec(latency_us=150_000, jitter_us=5000))
+    return Setup(nodes=nodes, link=LINK)
 
 
 SCENARIOS = (
@@ -118,11 +123,19 @@ SCENARIOS = (
         parameters={"readers": "accounts", "between_ms": 4000},
         why="New payments are rare, so the whole log fits on the screen.",
     ),
+    Scenario(
+        name=repair.TOPIC,
+        panel="Balances",
+        title="A wrong balance",
+        parameters=repair.PRESET,
+        why="Two of Ana's four refunds were subtracted, so the newer snapshots are wrong too.",
+        steps=("deploy-fix", "replay-week"),
+    ),
 )
 
 LAB = Lab(
     title="Event sourcing and stream processing",
-    version=4,
+    version=5,
     summary="Build a projection from a log of payments, and repair it with a replay. Then count "
     "the same payments in windows, with a watermark for late events.",
     lessons=("8.4",),
@@ -143,6 +156,7 @@ LAB = Lab(
             "This run has no batch job or stream processor.",
             readers=("counters", "all"),
         ),
+        require("tunnel rebuild", "This experiment only replays Ana's week.", topic="payments"),
     ),
     steps=STEPS,
     messages=MESSAGES,
@@ -167,6 +181,7 @@ LAB = Lab(
         "windows": list[Window],
         "results": list[Window],
     },
+    constants={repair.TOPIC: repair.CONSTANTS, "limits": {repair.TOPIC: repair.LIMITS}},
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

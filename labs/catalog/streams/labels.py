@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.streams import messages as m
 from labs.engine.appearance import style_messages, style_notes
+from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES
 
 MESSAGES = style_messages(
     (m.Append, "client", "square", "new payments"),
@@ -12,7 +13,7 @@ MESSAGES = style_messages(
     (m.Events, "append", "arrow", "the events after event {after}"),
     (m.Receipts, "vote", "diamond", "send a receipt for event {events}"),
 )
-NOTES = style_notes(
+NOTES = ROUND_NOTES | style_notes(
     ("left_tunnel", "", "{node} left the tunnel. Payments to send: {count}"),
     ("log_full", "log full", "The log is full and takes no more payments. Start a new run"),
     ("snapshot_saved", "", "The projection saved a snapshot after event {event}"),
@@ -34,6 +35,9 @@ NOTES = style_notes(
     ("batch_waits", "", "The batch job has no new result: the data is complete up to {until} s"),
 )
 LABELS = {
+    **ROUND_LABELS,
+    "history": "Ana's balance after each event",
+    "resent": "receipts sent again",
     "entries": "changes of the balances",
     "progress": "processing time and watermark of each event",
     "says": "status",

@@ -65,6 +65,10 @@ class Projection(Node):
     disk: Disk
     memory: Memory
 
+    @property
+    def is_replay_quiet(self) -> bool:
+        return self.config.quiet_replay
+
     def on_start(self, ctx: Context) -> None:
         if self.disk.release:
             self.rebuild(SNAPSHOT, ctx)
@@ -125,7 +129,7 @@ class Projection(Node):
 
     def send_receipts(self, after: int, ctx: Context) -> None:
         disk, position = self.disk, self.memory.ledger.position
-        done = disk.mailed if self.config.quiet_replay else after
+        done = disk.mailed if self.is_replay_quiet else after
         disk.mailed = max(disk.mailed, position)
         disk.mail_serial += 1
         ctx.sync()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from labs.catalog.streams import repair
 from labs.catalog.streams.actions import ask
 from labs.catalog.streams.ledger import CODES, CORRECT
 from labs.catalog.streams.messages import STREAM, TOTALS
@@ -80,4 +81,11 @@ SETTINGS = (
     ),
     Setting("batch_s", "Batch job every", 10, 5, 60, "s"),
     *SWITCHES,
+    Setting(
+        "topic",
+        "Experiment",
+        "payments",
+        choices={"payments": "Live payments", repair.TOPIC: "A wrong balance"},
+        help="The wrong balance has its own log and a projection, and no new payments.",
+    ),
 )

@@ -21,3 +21,9 @@ snapshots:
 watermark:
   step: 2
   at_us: 10350000
+wrong-balance:
+  step: 2
+  at_us: 3550002
+  moves:
+    - [1250001, "deploy", {"code": "correct"}]
+    - [2250002, "replay_week", {}]

@@ -121,10 +121,7 @@ class RoundUsers(Users):
 
     def end_round(self, ctx: Context) -> None:
         self.memory.is_over = True
-        scores = self.count_scores()
-        ctx.note("round_ended", **scores)
-        if all(scores[name] <= limit for name, limit in self.limits.items()):
-            ctx.note("goal_met")
+        announce_scores(self.count_scores(), self.limits, ctx)
 
     def count_scores(self) -> dict[str, int]:
         raise NotImplementedError
@@ -143,6 +140,13 @@ class RoundUsers(Users):
             "scores": self.count_scores(),
             "before": self.disk.before,
         }
+
+
+def announce_scores(scores: dict[str, int], limits: dict[str, int], ctx: Context) -> None:
+    """Note the end of a round, and whether it met its goal."""
+    ctx.note("round_ended", **scores)
+    if all(scores[name] <= limit for name, limit in limits.items()):
+        ctx.note("goal_met")
 
 
 def build_round_setup(graph: Graph) -> Setup:

@@ -104,7 +104,8 @@ SLOWLY = {
 }
 
 CONTRACT = Contract(
-    breaks={scenario: {"in-time"} for scenario in ("poison", "overload", "sale")},
+    breaks={scenario: {"in-time"} for scenario in ("poison", "overload", "sale")}
+    | {"flash-sale": {"in-order", "in-time"}},
     scenario_seconds=20,
     attempts=[Attempt(f"{name}, slowly", name, 70, SLOWLY[name], reaches=1) for name in SLOWLY],
     mutants=MUTANTS,

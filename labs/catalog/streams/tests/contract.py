@@ -100,7 +100,7 @@ def only_long_delays_lose_events(scenario, played):
 SHORT = [(S, "handle_late", {}), (2 * S, "set_allowance", {"ms": 500})]
 
 CONTRACT = Contract(
-    breaks={"bug": {"balances-follow-events"}},
+    breaks={scenario: {"balances-follow-events"} for scenario in ("bug", "repair")},
     scenario_seconds=20,
     check_scenario=only_long_delays_lose_events,
     attempts=[Attempt("a short allowance, with corrections", LAB.challenges[-1].name, 24, SHORT)],

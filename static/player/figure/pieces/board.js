@@ -18,10 +18,11 @@ import { CAPTION } from "../styles.js";
 /** @typedef {ReturnType<typeof layOutBoard>} Board */
 
 /**
- * The snapshot of the client that plays the rounds.
+ * The snapshot of the client that plays the rounds, or of the node that `show.scorer` names.
  * @param {View} view
  */
-export const readRound = ({ state: { nodes } }) => (nodes.customers ?? nodes.people).state;
+export const readRound = ({ state: { nodes }, show }) =>
+  (nodes[show.scorer] ?? nodes.customers ?? nodes.people).state;
 
 /** @param {number} dollars */
 export const formatDollars = (dollars) => `$${dollars}`;
