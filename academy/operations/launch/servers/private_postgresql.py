@@ -29,7 +29,7 @@ from academy.operations.launch.processes import SERVERS, Program, Supervisor
 from academy.operations.launch.processes.account import Account, own, own_directory
 from academy.operations.launch.servers import executables
 from academy.operations.launch.servers.executables import Fetcher
-from academy.runtime.paths import COMMAND
+from academy.runtime.paths import TYPED
 
 SITE = "academy"  # role and database
 JAIL = "academy_jail"
@@ -213,9 +213,9 @@ def choose(home: Path, fetcher: Fetcher) -> tuple[executables.PostgreSQL, Path]:
         except LaunchError as error:
             raise LaunchError(
                 f"{error}\nThis site's data in {existing[0]} was made by PostgreSQL {major}. "
-                f"Install it (Debian: apt-get install postgresql-{major}). Or run `{COMMAND} "
+                f"Install it (Debian: apt-get install postgresql-{major}). Or run `{TYPED} "
                 f"backup FILE` on a machine that has it, "
-                f"move {existing[0]} away, and run `{COMMAND} restore FILE` here."
+                f"move {existing[0]} away, and run `{TYPED} restore FILE` here."
             ) from None
     try:
         best = found[0] if found else fetcher.postgresql()
