@@ -111,7 +111,7 @@
   search: [VPN, do not trust the internal network, trust nobody, BeyondCorp, never trust always verify, service mesh, Istio, Linkerd, OPA]
   section: zero-trust
   labs: [access]
-  needs: [authorisation, tls-pki, microservices]
+  needs: [authorisation]
   definition: >-
     A security model in which a caller's place in the network proves nothing. Every request is authenticated and authorised, including those between
     internal services.

@@ -55,6 +55,8 @@ steps:
 
   # 8.8
   - page: 8.8/one-digit
+  - page: 8.8/authentication
+  - page: 8.8/zero-trust
 
   # 8.9
   - page: 8.9/yesterday

@@ -10,7 +10,7 @@ from tests.player.test_lesson_guides import WITH_GOALS, play_guide
 pytestmark = pytest.mark.full
 
 TABS_MAX = 60
-LABS = ("autoscale", "capacity", "resilience", "pipeline", "streams", "tradeoffs")
+LABS = ("access", "autoscale", "capacity", "resilience", "pipeline", "streams", "tradeoffs")
 
 
 class KeyboardReader(BrowserReader):

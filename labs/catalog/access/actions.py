@@ -55,6 +55,9 @@ STEPS = tuple(
         ("block-database", "Block the database", "set_rule", rule("invoices-database", "blocked")),
         ("remove-list", "Remove orders:list", "set_scope", {"scope": "orders:list"}),
         ("remove-customers", "Remove customers:read", "set_scope", {"scope": "customers:read"}),
+        ("change-digit", "Open order 1042", "open_order", {"order": 1042}),
+        ("listen", "Listen on the Wi-Fi", "attack", {"target": "wifi"}),
+        ("move-on", "Move on to the database", "attack", {"target": "database"}),
     )
 ) + tuple(
     Step(name=name, title=f"Try {words.lower()}", action="launch", args={"threat": name})

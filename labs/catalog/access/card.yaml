@@ -3,3 +3,5 @@ position: 1
 difficulty: medium
 minutes: 70
 group: security
+replaced_figures: [orders, lateral]
+first_figures: [permissions, intruder]

@@ -51,26 +51,30 @@ class Database(ShopNode):
         if self.drops(src, ctx):
             return
         if len(self.memory.scans) >= WORKERS:
-            ctx.send(src, m.Response(body.id, 503, "the database is overloaded", ctx.me))
+            self.reply(src, m.Response(body.id, 503, "the database is overloaded", ctx.me), ctx)
         elif isinstance(body, m.Scan):
             self.memory.scans[body.id] = src
             ctx.set_timer(f"scan {body.id}", SCAN_US)
         elif isinstance(body, m.Select):
-            ctx.send(src, self.on_select(src, body, ctx))
+            self.reply(src, self.on_select(src, body, ctx), ctx)
         elif isinstance(body, m.Review):
-            ctx.send(src, self.on_review(body, ctx))
+            self.reply(src, self.on_review(body, ctx), ctx)
         elif isinstance(body, m.Export):
             self.log(src, "nobody", BATCH, ctx)
-            ctx.send(src, m.Response(body.id, 200, f"{BATCH} addresses", ctx.me, addresses=BATCH))
+            export = m.Response(body.id, 200, f"{BATCH} addresses", ctx.me, addresses=BATCH)
+            self.reply(src, export, ctx)
         elif isinstance(body, m.Update):
             old = self.records.get(body.record, "0")
             value = str(int(old) + int(body.value)) if body.add else body.value
             self.disk.records = self.disk.records | {body.record: value}
-            ctx.send(src, m.Response(body.id, 200, "saved", ctx.me))
+            self.reply(src, m.Response(body.id, 200, "saved", ctx.me), ctx)
 
     def on_timer(self, timer: str, ctx: Context) -> None:
         id = int(timer.removeprefix("scan "))
-        ctx.send(self.memory.scans.pop(id), m.Response(id, 200, "nothing found", ctx.me))
+        self.reply(self.memory.scans.pop(id), m.Response(id, 200, "nothing found", ctx.me), ctx)
+
+    def reply(self, dst: str, response: m.Response, ctx: Context) -> None:
+        ctx.send(dst, response)
 
     @property
     def records(self) -> dict[str, str]:

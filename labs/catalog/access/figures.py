@@ -318,13 +318,10 @@ FIGURES = (
     ),
 )
 SUBJECTS = (
+    Subject("permissions"),
+    Subject("intruder"),
     Subject(
         "injection",
         task="A search should find only your own orders. Search as Mallory, then fix the SQL.",
-    ),
-    Subject(
-        "orders",
-        title="Stealing an order",
-        task="You are Mallory. Click Bob's order to steal it. Which policy stops you?",
     ),
 )

@@ -14,6 +14,8 @@ from labs.catalog.access.calls import THREATS
 from labs.catalog.access.challenges import CHALLENGES
 from labs.catalog.access.database import Database, Load, Read, Review
 from labs.catalog.access.egress import EgressProxy, Websites
+from labs.catalog.access.experiments import intruder, permissions, rounds
+from labs.catalog.access.experiments.figures import EXPERIMENT_FIGURES
 from labs.catalog.access.figures import FIGURES, SUBJECTS
 from labs.catalog.access.gateway import Gateway, Rule
 from labs.catalog.access.identity import FLOW_STEPS, IdentityProvider, Prints
@@ -28,6 +30,7 @@ from labs.engine.defaults import CHECKS, EVENTS, FIGURE, SPACE_TIME
 from labs.engine.definition import Lab, Setup
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
+from labs.engine.requirements import require
 from labs.engine.settings import Setting, SettingRow
 
 NODES: dict[str, type[Node]] = {
@@ -43,6 +46,12 @@ NODES: dict[str, type[Node]] = {
     shop.PROXY: EgressProxy,
     shop.WEBSITES: Websites,
 }
+# Each topic's own nodes, and the settings that it fixes.
+TOPICS: dict[str, tuple[dict[str, type[Node]], dict[str, Any]]] = {
+    "shop": ({}, {}),
+    permissions.TOPIC: (permissions.NODES, permissions.PRESET),
+    intruder.TOPIC: (intruder.NODES, intruder.PRESET),
+}
 HABITS = ("order", "invoice", "picture", "reviews", "everything", "browse", "login", "nothing")
 SETTINGS = (
     *shop.DEFENCES,
@@ -52,7 +61,19 @@ SETTINGS = (
     Setting("habit", "Alice keeps asking for", "order", choices=HABITS),
     Setting("intruder_s", "Mallory breaks in at", 0, 0, 60, "s", "0 means never."),
     Setting("latency_ms", "Link latency", 300, 100, 700, "ms"),
+    Setting(
+        "topic",
+        "Experiment",
+        "shop",
+        choices={
+            "shop": "The whole shop",
+            permissions.TOPIC: "Logins and permissions",
+            intruder.TOPIC: "Encryption and zero trust",
+        },
+        help="An experiment brings its own requests and defences.",
+    ),
 )
+SHOP_ACTIONS = (*ACTIONS, *(setting.action() for setting in SETTINGS if setting.live))
 
 
 PANELS = (
@@ -112,24 +133,32 @@ PANELS = (
 
 
 def setup(parameters: Mapping[str, Any]) -> Setup:
-    nodes = {id: node(parameters) for id, node in NODES.items()}
+    own_nodes, preset = TOPICS[parameters["topic"]]
+    nodes = {id: node({**parameters, **preset}) for id, node in (NODES | own_nodes).items()}
     return Setup(nodes=nodes, link=LinkSpec(latency_us=parameters["latency_ms"] * 1000))
 
 
 LAB = Lab(
     title="Access control and web attacks",
-    version=2,
+    version=3,
     summary="Attack a simulated shop with edited requests, foreign pages and stolen tokens, and "
     "then find the checks that stop you without stopping its customers.",
     lessons=("8.1", "8.8"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=ACTIONS,
+    actions=(*ACTIONS, *permissions.MOVES, *intruder.MOVES),
+    requirements=(
+        require(
+            " ".join(action.name for action in SHOP_ACTIONS),
+            "This experiment has its own requests and defences.",
+            topic="shop",
+        ),
+    ),
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("revocation", "containment"),
     subjects=SUBJECTS,
-    figures=FIGURES,
+    figures=(*FIGURES, *EXPERIMENT_FIGURES),
     rows={
         "settings": list[SettingRow],
         "exchange": Exchange,
@@ -146,6 +175,8 @@ LAB = Lab(
         "busy": Load,
         "audit": list[Read],
         "totals": list[Read],
+        "results": list[rounds.Result],
+        "hauls": list[intruder.Haul],
     },
     constants={
         "api": shop.API,
@@ -159,6 +190,13 @@ LAB = Lab(
         "round_us": ROUND_US,
         "image_host": urls.ALLOWED_HOSTS[0],
         "internal_address": urls.DNS["invoices.internal"],
+        "addresses": rounds.ADDRESSES,
+        permissions.TOPIC: permissions.CONSTANTS,
+        intruder.TOPIC: intruder.CONSTANTS,
+        "limits": {
+            permissions.TOPIC: permissions.Visitors.limits,
+            intruder.TOPIC: intruder.InvoiceReader.limits,
+        },
     },
     challenges=CHALLENGES,
     measures=MEASURES,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.access import messages as m
 from labs.engine.appearance import style_messages, style_notes, style_roles
+from labs.parts.clients.rounds import ROUND_NOTES
 
 MESSAGES = style_messages(
     (m.Request, "client", "arrow", "{method} {path}"),
@@ -24,8 +25,9 @@ MESSAGES = style_messages(
     (m.Code, "vote", "diamond", "an authorisation code"),
     (m.Redeem, "vote", "square", "tokens for this code, please"),
     (m.Tokens, "vote", "box", "the response to a code"),
+    (m.Capture, "append", "kite", "a copy of Mallory's haul"),
 )
-NOTES = style_notes(
+NOTES = ROUND_NOTES | style_notes(
     ("served", "", "{node} was served: {what}"),
     ("refused", "refusal", "A legitimate request of {node} failed: {what}"),
     ("breached", "attack", "An attack worked: {what}"),
@@ -42,6 +44,9 @@ NOTES = style_notes(
     ("egress_denied", "", "The egress proxy refused a connection from {caller}"),
     ("exfiltrated", "", "Mallory received stolen addresses: {addresses}"),
     ("restored", "restore", "The invoice service runs again, with its data of {second} s"),
+    ("order_stolen", "", "Mallory read {owner}'s order with her own login"),
+    ("overheard", "attack", "Mallory read Alice's address on {target}"),
+    ("moved_on", "attack", "Mallory copied addresses from {target}"),
     routine=("served", "fetched", "firewalled", "egress_denied", "locked_out", "kept_out"),
 )
 ROLES = style_roles(
@@ -72,6 +77,7 @@ LABELS = {
     "working": "outcome of regular requests",
     "busy": "number of busy workers",
     "token_scopes": "scopes of the invoice service",
+    "before": "earlier scores",
     "jwt": "JWT",
     "lax": "SameSite=Lax",
     "reflect": "echo the origin",

@@ -95,6 +95,14 @@ class Loot(Message, frozen=True):
     secrets: tuple[str, ...]
 
 
+class Capture(Message, frozen=True):
+    """A copy of the bytes that Mallory got from a wire or a server, for an experiment's score."""
+
+    target: str
+    payload: str
+    rows: int
+
+
 class Denied(Message, frozen=True):
     addresses: int
 

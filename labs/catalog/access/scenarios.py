@@ -21,6 +21,7 @@ CARELESS = OPEN_NETWORK | {
     "url_check": "none",
     "redirects": "on",
 }
+EXPERIMENT: dict[str, Any] = {"habit": "nothing", "latency_ms": 500}
 
 SCENARIOS = (
     Scenario(
@@ -59,5 +60,19 @@ SCENARIOS = (
         title="Every connection and every scope allowed",
         parameters={"network": "flat", "scopes": "wide", "habit": "everything", "intruder_s": 1},
         why="Mallory is inside almost at once, and Alice uses every connection that she needs.",
+    ),
+    Scenario(
+        name="permissions",
+        title="Five requests for an order",
+        parameters=EXPERIMENT | {"topic": "permissions"},
+        why="Two are honest, and each of the others needs a different check.",
+        steps=("change-digit",),
+    ),
+    Scenario(
+        name="intruder",
+        title="A tapped wire and a compromised server",
+        parameters=EXPERIMENT | {"topic": "intruder"},
+        why="Nothing is encrypted, and the servers trust every internal caller.",
+        steps=("listen", "move-on"),
     ),
 )

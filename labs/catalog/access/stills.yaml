@@ -16,6 +16,14 @@ injection:
   at_us: 4250001
   moves:
     - [1250001, "search", {"text": "' OR '1'='1"}]
+intruder:
+  step: 3
+  at_us: 45000004
+  moves:
+    - [9000001, "attack", {"target": "wifi"}]
+    - [22000002, "attack", {"target": "database"}]
+    - [35000003, "encrypt", {"encryption": "edge"}]
+    - [41000004, "encrypt", {"encryption": "wires"}]
 lateral:
   step: 1
   at_us: 2800000
@@ -32,6 +40,13 @@ orders:
   at_us: 4000001
   moves:
     - [1000001, "read_order", {"order": 1042, "route": "current"}]
+permissions:
+  step: 2
+  at_us: 30000003
+  moves:
+    - [9000001, "open_order", {"order": 1043}]
+    - [15000002, "open_order", {"order": 1042}]
+    - [27000003, "check_logins", {"login": "on"}]
 restart:
   step: 1
   at_us: 2200001
