@@ -19,6 +19,7 @@ from academy.quizzes.attempts import lifecycle
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
+from tests import editor_page
 from tests.browser.test_first_term import ZONE, Person, walk
 from tests.browser.test_new_exam import press
 from tests.browser.test_puzzle_board import make_move
@@ -92,6 +93,20 @@ def test_photograph_an_exam(live_site, page):
         page.get_by_label(f"Week {week}").check()
     press(page, "Draft the exam")
     save(page.screenshot(), DOCS / "images" / "exam.webp")
+
+
+def test_photograph_the_editor(live_site, page):
+    log_in(page, live_site, User.objects.create_superuser("instructor"))
+    page.set_viewport_size({"width": 1280, "height": 1100})
+    page.goto(f"{live_site}/lessons/8.5/page/partition/")
+    page.get_by_text("Teach", exact=True).click()
+    page.get_by_role("link", name="Edit", exact=True).click()
+    editor_page.ready(page)
+    editor_page.select(page, "keeps accepting payments")
+    until(page, "p.view?.isDrawn")
+    page.locator(".sheet lab-run").first.hover(position={"x": 5, "y": 5})
+    page.evaluate("scrollTo({ top: 0, behavior: 'instant' })")
+    save(page.screenshot(), DOCS / "images" / "editor.webp")
 
 
 def equalise_heights(files):
