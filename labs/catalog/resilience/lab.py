@@ -22,6 +22,7 @@ from labs.parts.objectives.recovery import Recovers
 from labs.parts.servers.actions import ACTIONS, make_experiment_action
 from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
+CALL_POLICIES = "set_timeout set_retries set_breaker set_bulkhead set_deadlines"
 SETUPS = {"shop": setup, split.TOPIC: split.setup, outage.TOPIC: outage.setup}
 LAB = Lab(
     title="Resilience",
@@ -42,14 +43,14 @@ LAB = Lab(
     retired_actions=DUPLICATION,
     requirements=(
         require(
-            "set_timeout set_retries set_breaker set_bulkhead set_deadlines",
+            CALL_POLICIES,
             "This component calls no other.",
             target_not={"id": ("database", "payment", "reviews")},
         ),
         require("traffic experiment", "This experiment has fixed customers.", topic="shop"),
         require(
-            "slow-reviews slow-database payment-outage",
-            "This experiment has its own services.",
+            f"{CALL_POLICIES} slow-reviews slow-database payment-outage",
+            "This experiment has its own services and policies.",
             topic="shop",
         ),
     ),

@@ -25,7 +25,6 @@ import {
   LABEL,
   layOutBoard,
   legend,
-  makeNumbers,
   NOTE,
   path,
   readRound,
@@ -373,6 +372,11 @@ function describe(view) {
 
 export default definePicture(
   draw,
-  { ...makeNumbers(SCORES), queue: (view) => readGateway(view).waiting },
+  {
+    // The scores count during the round, so that a guide can advise as soon as a limit is missed.
+    slow: (view) => readRound(view).scores.slow,
+    refused: (view) => readRound(view).scores.refused,
+    queue: (view) => readGateway(view).waiting,
+  },
   describe,
 );
