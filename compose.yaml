@@ -7,6 +7,7 @@ x-site: &site
   image: academy
   pull_policy: never # `prepare` builds it
   restart: unless-stopped
+  logging: &logging {driver: local} # it rotates, and Docker's default does not
   read_only: true
   tmpfs: [/tmp]
   volumes: ["site-data:/data"]
@@ -145,6 +146,7 @@ services:
 
   postgres:
     image: postgres:17
+    logging: *logging
     restart: unless-stopped
     environment:
       JAIL_PASSWORD: ${JAIL_PASSWORD:-}
@@ -165,6 +167,7 @@ services:
 
   redis: # to make room it gives up what has an expiry, which can be computed again; queues have none. Nothing here needs to survive a restart
     image: redis:8-alpine
+    logging: *logging
     restart: unless-stopped
     user: redis # the image leaves root only for a command that begins with redis-server
     cap_drop: [ALL]

@@ -2,6 +2,7 @@
 any consumer is imported.
 """
 
+import asyncio
 import gc
 import logging
 import os
@@ -19,6 +20,7 @@ from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
 from academy.invigilation.socket_holds import HoldSockets  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
+from academy.monitoring.alerts import watcher  # noqa: E402
 from academy.quizzes.attempts import heartbeat  # noqa: E402
 from academy.quizzes.pages.uploaders import may_upload  # noqa: E402
 from academy.quizzes.preparation.demand import SimulateOnWorkers  # noqa: E402
@@ -36,12 +38,17 @@ from labs.live import crashes  # noqa: E402
 from labs.runs import known_labs  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402
 
+
+async def watch_site() -> None:
+    await asyncio.gather(heartbeat.keep_beating(), watcher.keep_watching())
+
+
 http = Handler()
 files_and_pages = StaticServer(PageQueue(WatchConversions(SimulateOnWorkers(http))))
 application = ProtocolTypeRouter(
     {
         "http": BodyLimit(files_and_pages, may_upload=may_upload),
-        "lifespan": Lifespan(heartbeat.keep_beating, crashes.begin_web_process),
+        "lifespan": Lifespan(watch_site, crashes.begin_web_process),
         "websocket": SameOrigin(
             with_user(HoldSockets(URLRouter([*websocket_urlpatterns, *lectures, *clocks])))
         ),

@@ -255,6 +255,11 @@ CELERY_BEAT_SCHEDULE = {
         "schedule": crontab(hour=3, minute=25),
     },
     "expire-runs": {"task": "labs.tasks.expire_runs", "schedule": crontab(hour=3, minute=40)},
+    "expire-posters": {"task": "labs.tasks.expire_posters", "schedule": crontab(hour=3, minute=45)},
+    "expire-sessions": {
+        "task": "academy.accounts.tasks.expire_sessions",
+        "schedule": crontab(hour=3, minute=15),
+    },
     "end-attempts": {
         "task": "academy.quizzes.tasks.end_attempts",
         "schedule": 5.0,
@@ -410,6 +415,7 @@ LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
 LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
 LABS_WHY_EMBARGOED = "academy.studio.briefs.why_run_is_embargoed"  # nor quizzes and the studio
 LABS_DIVERT = "academy.quizzes.pages.assignments.divert"  # to the assignment, if a lab is graded
+LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
 LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
 LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"
 LESSONS_OPENINGS = "academy.planning.openings.list_openings"  # nor plans

@@ -80,3 +80,8 @@ def trace(*question: Any) -> None:
 @shared_task
 def expire_runs() -> None:
     expiry.expire_runs()
+
+
+@shared_task
+def expire_posters() -> None:
+    expiry.expire_posters()

@@ -3,8 +3,10 @@ of one write per account and day.
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 
 from django.conf import settings
+from django.db import OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
@@ -27,5 +29,6 @@ def seen(
 def mark_seen(request: HttpRequest) -> None:
     today, user = timezone.now().date(), request.user
     if isinstance(user, User) and user.seen_on != today:
-        User.objects.filter(username=user.username).update(seen_on=today)
-        request.session.modified = True
+        with suppress(OperationalError):  # pages can still be read on a full disk
+            User.objects.filter(username=user.username).update(seen_on=today)
+            request.session.modified = True

@@ -1,15 +1,18 @@
-"""The folder of nightly backups. A file is marked as unchecked until it has passed its check, and
-files with other names are never rotated.
+"""The files of automatic backups. A nightly one is marked as unchecked until it has passed its
+check, and files with other names are never rotated.
 """
 
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from django.conf import settings
+from django.utils import timezone
 
 DATED_NAME = "nightly-%Y%m%d-%H%M%S.academy"
 UNCHECKED_NAME = "nightly-%Y%m%d-%H%M%S-unchecked.academy"
+UPGRADE_NAME = "before-upgrade-%Y%m%d-%H%M%S.academy"
+UPGRADES_KEPT, UPGRADES_KEPT_FOR = 3, timedelta(days=30)
 
 
 def get_folder() -> Path:
@@ -20,12 +23,24 @@ def list_checked(until: datetime) -> list[tuple[datetime, Path]]:
     return list_dated(DATED_NAME, until)
 
 
-def list_dated(pattern: str, until: datetime) -> list[tuple[datetime, Path]]:
+def list_dated(
+    pattern: str, until: datetime, folder: Path | None = None
+) -> list[tuple[datetime, Path]]:
     """Newest first. Later dates come from a wrong clock, and must not displace real backups."""
     backups = []
-    for path in get_folder().glob("*.academy"):
+    for path in (folder or get_folder()).glob("*.academy"):
         with suppress(ValueError):
             made_at = datetime.strptime(path.name, pattern).replace(tzinfo=UTC)
             if made_at <= until:
                 backups.append((made_at, path))
     return sorted(backups, reverse=True)
+
+
+def rotate_upgrade_backups() -> None:
+    """Call it only after an upgrade has succeeded, because a failed one still needs its backup."""
+    now, folder = timezone.now(), get_folder().parent
+    backups = list_dated(UPGRADE_NAME, now, folder)
+    expired = [path for at, path in backups[UPGRADES_KEPT:] if now - at > UPGRADES_KEPT_FOR]
+    for path in (*expired, *folder.glob(".before-upgrade-*.academy.part")):
+        with suppress(OSError):  # an old file must not keep the site from starting
+            path.unlink()

@@ -46,8 +46,8 @@ def back_up_if_due() -> str:
             return ""
         if error := masked(run_backup()):
             status = replace(status, failed_at=timezone.now(), error=error[:500])
-        for warning in refresh_status(status).list_warnings():
-            logger.warning("%s", warning)
+            logger.warning("The nightly backup failed. %s", error)
+        refresh_status(status)
     return error
 
 

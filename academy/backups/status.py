@@ -3,20 +3,17 @@ see the folder, and a full disk could not record its own failure. A lost status 
 files.
 """
 
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 import msgspec
 from django.conf import settings
-from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
+from academy.runtime.disk_space import Disk
 from labs.live import stream
 
 KEY = "backups:status"
-AGE_HOURS_MAX = 36
-FREE_BYTES_MIN = 1 << 30
-FREE_SHARE_MIN = 0.05
 GAUGES = {
     "backup_age_seconds": "Age of the newest nightly backup that passed its check.",
     "backup_failed": "1 if the last nightly backup or its check failed.",
@@ -44,20 +41,8 @@ class Status(msgspec.Struct, frozen=True, kw_only=True):
         return self.newest_at is None or self.newest_at < self.failed_at
 
     @property
-    def is_disk_nearly_full(self) -> bool:
-        return self.free_bytes < max(FREE_BYTES_MIN, FREE_SHARE_MIN * self.disk_bytes)
-
-    def list_warnings(self) -> list[str]:
-        warnings = []
-        if self.has_failed:
-            warnings.append(f"The last nightly backup failed. {self.error}")
-        unsaved_since = self.newest_at or self.used_since or self.awake_since
-        if timezone.now() - unsaved_since > timedelta(hours=AGE_HOURS_MAX):
-            warnings.append(f"There is no checked backup from the last {AGE_HOURS_MAX} hours.")
-        if self.is_disk_nearly_full:
-            free = filesizeformat(self.free_bytes)
-            warnings.append(f"The disk of the backups is nearly full, with {free} free.")
-        return warnings
+    def disk(self) -> Disk:
+        return Disk(self.free_bytes, self.disk_bytes)
 
 
 def read_status() -> Status | None:
@@ -78,7 +63,7 @@ def read_gauges() -> dict[str, float]:
     if status := read_status():
         gauges["backup_failed"] = status.has_failed
         gauges["backup_disk_free_bytes"] = status.free_bytes
-        gauges["backup_disk_nearly_full"] = status.is_disk_nearly_full
+        gauges["backup_disk_nearly_full"] = status.disk.is_low()
         if status.newest_at:
             gauges["backup_age_seconds"] = (timezone.now() - status.newest_at).total_seconds()
     return gauges

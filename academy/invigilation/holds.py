@@ -29,7 +29,7 @@ CLOSED = "You are writing an exam, so the rest of the site is closed until you s
 ID = r"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
 # The clock of another attempt tells its page that it was reopened.
 HARMLESS = re.compile(
-    rf"/(?:healthz|readyz|favicon\.ico|logo\.png|lti/jwks/"
+    rf"/(?:healthz|readyz|statusz|favicon\.ico|logo\.png|lti/jwks/"
     rf"|labs/[^/]+/pictures/[^/]+|attempts/{ID}/clock/)"
 )
 # Under the attempt's address: the page that asks for the code, and the answers that are set aside.

@@ -1,4 +1,4 @@
-"""Metrics for Prometheus, and the page for administrators."""
+"""Metrics for Prometheus, the status for outside monitors, and the page for administrators."""
 
 from __future__ import annotations
 
@@ -16,11 +16,13 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils.crypto import constant_time_compare
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_GET
+from django.views.decorators.http import require_GET, require_safe
 from redis.exceptions import RedisError
 
 from academy.backups.status import read_status
 from academy.monitoring import history, snapshots, traces
+from academy.monitoring.alerts.state import load_state
+from academy.monitoring.alerts.watcher import is_stale
 from academy.version import VERSION
 from labs.models import RunCommand
 
@@ -45,6 +47,16 @@ def metrics(request: HttpRequest) -> HttpResponse:
         return HttpResponse("Redis does not answer.\n", TEXT, 503)
 
 
+@require_safe
+@never_cache
+def report_status(request: HttpRequest) -> HttpResponse:
+    """Anybody may ask, so it gives no details. Checks that have stopped count as a warning."""
+    state = load_state()
+    if state.active or is_stale(state):
+        return HttpResponse("warning\n", TEXT, 503)
+    return HttpResponse("ok\n", TEXT)
+
+
 def has_token(request: HttpRequest) -> bool:
     scheme, _, token = request.headers.get("Authorization", "").partition(" ")
     wanted = settings.METRICS_TOKEN
@@ -66,6 +78,7 @@ def page(request: HttpRequest) -> HttpResponse:
     minutes, newest = period_of(request), request.GET.get("order") == "newest"
     context: dict[str, Any] = {"periods": PERIODS, "minutes": minutes, "newest": newest}
     context["version"] = VERSION
+    context |= {"alerts": load_state(), "has_mail_server": bool(settings.EMAIL_HOST)}
     try:
         context |= {"backup": read_status(), "backups_max": settings.BACKUP_KEEP}
         context |= chart_data(60 * int(minutes)) | trace_rows(60 * int(minutes), newest)

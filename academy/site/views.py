@@ -14,6 +14,7 @@ from redis.exceptions import RedisError
 
 from academy.brand.memory import brand_memory
 from academy.site.context import THEMES
+from academy.site.full_disk import explain_full_disk
 from academy.site.health import readiness
 from labs.runs.workers import NotReady
 from lessons.access import readers
@@ -106,20 +107,25 @@ def not_found(request: HttpRequest, exception: Any = None) -> HttpResponse:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """No request, no context processors, no database: whatever broke may be any of them."""
+    if text := explain_full_disk(sys.exception()):
+        return wait(request, text, title="The disk is full", status=507)
     if isinstance(sys.exception(), AWAY):
         return wait(request)
     return HttpResponse(static_page("500.html"), status=500)
 
 
-def wait(request: HttpRequest) -> HttpResponse:
-    """A server behind the site does not answer, which passes. A page that was only looked at comes
-    again by itself.
+def wait(
+    request: HttpRequest, text: str = WAIT, title: str = "", status: int = 503
+) -> HttpResponse:
+    """Replies to a request that a server behind the site could not carry out. A page that was only
+    being read reloads itself.
     """
     if "application/json" in request.headers.get("Accept", ""):
-        response: HttpResponse = JsonResponse({"code": "unavailable", "text": WAIT}, status=503)
+        response: HttpResponse = JsonResponse({"code": "unavailable", "text": text}, status=status)
     else:
-        page = static_page("503.html", text=WAIT, retries=request.method == "GET")
-        response = HttpResponse(page, status=503)
+        retries = request.method == "GET"
+        page = static_page("503.html", text=text, title=title, status=status, retries=retries)
+        response = HttpResponse(page, status=status)
     response["Retry-After"] = str(AGAIN_S)
     if request.method == "GET":
         response["Refresh"] = str(AGAIN_S)

@@ -23,7 +23,7 @@ from academy.web.priorities import ANSWER, Priority
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
 STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a bare 500
-UNQUEUED = ("/healthz", "/readyz", "/metrics")  # whoever asks how the site is wants to know it now
+UNQUEUED = ("/healthz", "/readyz", "/statusz", "/metrics")  # a monitor needs its answer at once
 
 
 class PageQueue:

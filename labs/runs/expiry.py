@@ -8,9 +8,10 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from labs.models import Run
+from labs.models import Poster, Run
 
 IDLE_DAYS = 90
+POSTERS_MAX = 2000  # about 25 KB each; the shipped course has about 220
 BATCH = 200  # at a time, so that no transaction is long
 
 
@@ -26,3 +27,11 @@ def expire_runs(days: int = IDLE_DAYS) -> int:
         Run.objects.filter(pk__in=ids).delete()
         expired += len(ids)
     return expired
+
+
+def expire_posters() -> None:
+    """Previews and earlier versions of labs leave posters behind. If a page still needs one that is
+    deleted here, it orders it again.
+    """
+    oldest = Poster.objects.order_by("-pk").values("pk")[POSTERS_MAX:]
+    Poster.objects.filter(pk__in=oldest).delete()

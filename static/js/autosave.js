@@ -11,6 +11,8 @@
 //   atRisk   whether leaving the page now needs a warning
 //   send()   makes one request, and resolves to whether another may follow at once
 
+import { recordSaveStatus } from "./outage.js";
+
 const UNCONFIRMED_MAX = 50;
 
 export class Autosave extends EventTarget {
@@ -96,9 +98,11 @@ export async function post(url, body, { headers, ...options }) {
   try {
     const all = { ...headers, "X-Requested-With": "fetch" };
     const reply = await fetch(url, { method: "POST", body, headers: all, ...options });
+    recordSaveStatus(reply.status);
     if (isSessionLost(reply)) dispatchEvent(new Event("session-lost")); // for an attempt's clock
     return reply.status >= 500 || reply.status === 429 ? null : reply;
   } catch {
+    recordSaveStatus(0);
     return null;
   }
 }

@@ -1,6 +1,7 @@
 // A part of a page that does not come would leave its reader waiting without a word. The words
 // stand over the page until something else works.
 const WORDS = [
+  [507, "The site's disk is full, so nothing was saved. Tell the people who run the site."],
   [503, "The site is busy. Wait a moment, then try again."],
   [
     500,

@@ -1,6 +1,8 @@
 // Ask or report opens in a dialog outside the page's forms, so it never touches an answer. It never
 // navigates either, even when the session has ended.
 
+import { DISK_FULL, DISK_FULL_STATUS } from "./outage.js";
+
 const POLL_MS = 10000;
 const TIMEOUT_MS = 30000;
 const OFFLINE = "The site is not responding. Check your connection, then try again.";
@@ -22,6 +24,7 @@ async function fetchPart(url, options = {}) {
     headers: { "X-Requested-With": "fetch" },
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).catch(() => null);
+  if (response?.status === DISK_FULL_STATUS) throw new Error(DISK_FULL);
   if (!response || response.status >= 500) throw new Error(OFFLINE);
   const isElsewhere = new URL(response.url).pathname !== new URL(url, location.href).pathname;
   if (isElsewhere || ![200, 422].includes(response.status)) {

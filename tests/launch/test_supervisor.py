@@ -46,6 +46,17 @@ def test_one_that_keeps_dying_ends_the_site_with_its_error_message(
         eventually("the end", lambda: supervisor.poll())
 
 
+def test_a_running_site_outlives_a_worker_that_keeps_dying(
+    children, tmp_path, eventually, monkeypatch, capsys
+):
+    monkeypatch.setattr("academy.operations.launch.processes.supervisor.PAUSES_S", [0])
+    supervisor = Supervisor(children)
+    supervisor.essential = ["web"]
+    supervisor.start(program(tmp_path, "raise SystemExit(1)"))
+    eventually("two deaths", lambda: supervisor.poll() or supervisor.watched[0].quick_deaths == 2)
+    assert "it is started again in 30 s" in capsys.readouterr().err
+
+
 FAILED = """\
 Traceback (most recent call last):
   File "a.py", line 1
@@ -82,3 +93,11 @@ def test_a_log_that_grew_too_long_is_cut_and_its_past_kept(tmp_path, monkeypatch
     trim_log(log)
     assert log.read_text() == ""
     assert (tmp_path / "web.1.log").read_text() == "a line that is too long\n"
+
+
+def test_only_the_end_of_a_flood_of_log_lines_is_kept(tmp_path, monkeypatch):
+    for limit in ("LOG_SIZE_BYTES_MAX", "OLD_LOG_BYTES_MAX"):
+        monkeypatch.setattr(f"academy.operations.launch.processes.logs.{limit}", 5)
+    (tmp_path / "web.log").write_text("first\nlast\n")
+    trim_log(tmp_path / "web.log")
+    assert (tmp_path / "web.1.log").read_text() == "last\n"

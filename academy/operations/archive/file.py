@@ -1,5 +1,6 @@
 """The archive as a file: its manifest, and the refusals for what is not one."""
 
+import io
 import json
 import os
 import zipfile
@@ -8,7 +9,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
-from typing import IO, Self
+from typing import IO, Any, Self
+
+from academy.operations.launch.data_directory import SPACE_MB
+from academy.runtime.disk_space import Disk, list_data_folders
+from academy.runtime.paths import data_directory
 
 FORMAT = "academy-backup"
 VERSION = 1
@@ -42,6 +47,26 @@ class Manifest:
         return replace(self, tables=tables, sequences=sequences)
 
 
+class GuardedFile(io.FileIO):
+    """A private file that leaves the last space on the site's disk to the database. Each write is
+    checked, because a backup's compressed size is not known in advance.
+    """
+
+    def __init__(self, path: Path) -> None:
+        super().__init__(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w")
+        devices = {folder.stat().st_dev for folder in list_data_folders(data_directory())}
+        self.folder, self.shares_disk = path.parent, path.stat().st_dev in devices
+
+    def write(self, data: Any) -> int:
+        needed_bytes = len(data) + SPACE_MB * 1_000_000
+        if self.shares_disk and Disk.measure(self.folder).free_bytes < needed_bytes:
+            raise ArchiveError(
+                f"The backup would leave the database less than {SPACE_MB} MB on the disk of "
+                f"{self.folder}, so it was not written. Free some space first."
+            )
+        return super().write(data)
+
+
 @contextmanager
 def writing(path: Path) -> Iterator[zipfile.ZipFile]:
     """A new archive under its name only when it is whole, and readable by its owner only: it holds
@@ -49,7 +74,7 @@ def writing(path: Path) -> Iterator[zipfile.ZipFile]:
     """
     part = path.with_name(f".{path.name}.part")
     try:
-        with os.fdopen(os.open(part, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o600), "w+b") as file:
+        with io.BufferedWriter(GuardedFile(part)) as file:
             with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as archive:
                 yield archive
             file.flush()

@@ -7,11 +7,11 @@ fixed, so a run removes what a killed one left.
 
 import hashlib
 import os
-import shutil
 from datetime import datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.db import connection
 from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
@@ -22,6 +22,7 @@ from academy.operations.archive import restore
 from academy.operations.archive.backup import backup
 from academy.operations.archive.file import ArchiveError
 from academy.operations.launch.data_directory import SPACE_MB
+from academy.runtime.disk_space import Disk, measure_disks
 
 COPIES = 3  # the file, the scratch database and its write-ahead log may all share one disk
 
@@ -71,7 +72,8 @@ def require_space(folder: Path) -> None:
     with connection.cursor() as cursor:
         cursor.execute("SELECT pg_database_size(current_database())")
         needed_bytes = COPIES * cursor.fetchone()[0] + SPACE_MB * 1_000_000
-    if shutil.disk_usage(folder).free < needed_bytes:
+    disks = [Disk.measure(folder), *measure_disks(settings.LOCAL_DIR)]
+    if any(disk.free_bytes < needed_bytes for disk in disks):
         raise ArchiveError(
             f"A backup and its check need {filesizeformat(needed_bytes)} of free disk space."
         )

@@ -7,6 +7,7 @@
     secret_key            signs sessions and links; made once
     env.json              how other commands reach the servers; exists only while they run
     lock                  held by the command that runs the servers, and by its watchdog
+    alerts.json           the current warnings, and the mail that was sent about them
     course.imported       lets `prepare` see that the course is unchanged
     postgresql/<major>/   the database, named after the version that made it
     redis/                a configuration, rewritten at each start
@@ -30,6 +31,7 @@ from pathlib import Path
 
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes.account import Account, reachable
+from academy.runtime.disk_space import SERVERS_RECORD
 from academy.runtime.paths import COMMAND, HERE, INSTALLED, ROOT, data_directory
 
 ELSEWHERE = Path("/var/lib/academy")
@@ -72,12 +74,12 @@ class DataDirectory:
         name = hashlib.sha256(str(self.path).encode()).hexdigest()[:8]
         elsewhere = ELSEWHERE / f"{'site' if INSTALLED else ROOT.name}-{name}"
         elsewhere.mkdir(parents=True, exist_ok=True)
-        (self.path / "data-directory").write_text(f"{elsewhere}\n")
+        (self.path / SERVERS_RECORD).write_text(f"{elsewhere}\n")
         return elsewhere
 
     def elsewhere(self) -> Path | None:
         """Where the servers' files are when they are not here."""
-        record = self.path / "data-directory"
+        record = self.path / SERVERS_RECORD
         return Path(record.read_text().strip()) if record.exists() else None
 
     def secret_key(self) -> str:

@@ -1,6 +1,7 @@
 """What the person at the terminal reads."""
 
 import sys
+from contextlib import suppress
 
 
 def say(sentence: str = "") -> None:
@@ -8,4 +9,5 @@ def say(sentence: str = "") -> None:
 
 
 def complain(sentence: str) -> None:
-    print(sentence, file=sys.stderr, flush=True)
+    with suppress(OSError):  # the output may go to a file on a full disk
+        print(sentence, file=sys.stderr, flush=True)

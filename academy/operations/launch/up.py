@@ -99,7 +99,7 @@ def serve_site(options: argparse.Namespace, manager: str) -> None:
                     running.supervisor, running.environment, running.listener, snapshot
                 ).run_forever()
             else:
-                running.supervisor.run_forever()
+                running.supervisor.run_forever(essential=site_programs.WEBS)
         except Stopped:
             say("\nStopping.")
 

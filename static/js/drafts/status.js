@@ -1,5 +1,6 @@
 // Shows whether a draft is saved, why not, and the choice between two versions of it.
 import { button, el, setText } from "../../player/dom.js";
+import { describeOutage } from "../outage.js";
 
 const KEPT = "This browser keeps your text, and saves it as soon as it can.";
 const NOT_KEPT = "This browser cannot keep your text, so do not close the page.";
@@ -7,7 +8,6 @@ const RESTORED = "This browser had text that was not saved yet. It is restored."
 const CONFLICT =
   "You have saved a different draft, perhaps in another tab. Choose which version to keep.";
 const BLOCKED = {
-  offline: "Nothing was submitted, because the site is not responding. Try again in a moment.",
   login: "Nothing was submitted, because your session has ended.",
   conflict: "Nothing was submitted.",
   refused: "Nothing was submitted.",
@@ -44,7 +44,7 @@ export function draftStatus(draft, { savedWords, textOf, compare, signal }) {
     draw();
   };
   const onBlocked = ({ detail }) => {
-    blocked = BLOCKED[detail];
+    blocked = detail === "offline" ? describeUnsent() : BLOCKED[detail];
     draw();
     notice.scrollIntoView({ block: "center" });
   };
@@ -54,6 +54,10 @@ export function draftStatus(draft, { savedWords, textOf, compare, signal }) {
   return { status, notice };
 }
 
+function describeUnsent() {
+  return `Nothing was submitted, because ${describeOutage().toLowerCase()}. Try again in a moment.`;
+}
+
 function explain({ failure, refusal, offers: [held], isCopied, isRestored }) {
   if (failure === "conflict") return CONFLICT;
   if (failure === "refused") return refusal;
@@ -61,7 +65,7 @@ function explain({ failure, refusal, offers: [held], isCopied, isRestored }) {
     const when = new Date(held.at).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
     return `This browser has text from ${when} that was not saved. Choose which version to keep.`;
   }
-  if (failure === "offline") return `The site is not responding. ${isCopied ? KEPT : NOT_KEPT}`;
+  if (failure === "offline") return `${describeOutage()}. ${isCopied ? KEPT : NOT_KEPT}`;
   if (failure === "login") return isCopied ? "" : `${NOT_KEPT} Log in in another tab.`;
   return isRestored ? RESTORED : "";
 }

@@ -5,10 +5,11 @@ import { el, setText } from "../../player/dom.js";
 import { Autosave, post } from "../autosave.js";
 import { LocalCopy } from "../local_copy.js";
 import { isBackFromLogin, needsLogin } from "../login.js";
+import { describeOutage } from "../outage.js";
 
 const TIMING = { delay_ms: 1000, retry_ms: [4000] };
 const ANSWER_MS = 20000;
-const OFFLINE = "The site is not responding. This browser keeps your code and sends it again.";
+const KEPT = "This browser keeps your code and sends it again.";
 const REFUSED = "The site refused to save. This browser keeps your code. Reload the page.";
 
 export class CodeDraft extends Autosave {
@@ -72,7 +73,7 @@ export class CodeDraft extends Autosave {
     if (!answer?.base) {
       setText(this.status, "Not saved");
       this.failed = true;
-      setText(this.notice, answer ? (answer.text ?? REFUSED) : OFFLINE);
+      setText(this.notice, answer ? (answer.text ?? REFUSED) : `${describeOutage()}. ${KEPT}`);
       return null;
     }
     if (answer.text || more || this.failed) setText(this.notice, answer.text ?? "");

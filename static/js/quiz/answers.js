@@ -8,13 +8,14 @@ import { setText } from "../../player/dom.js";
 import { uuid } from "../../player/page/api.js";
 import { Autosave, isSessionLost, post, Unconfirmed } from "../autosave.js";
 import { needsLogin } from "../login.js";
+import { describeOutage } from "../outage.js";
 import { Question } from "./question.js";
 
 const TIMING = { delay_ms: 700, retry_ms: [1000, 2000, 4000, 5000] };
 const REQUESTS_MAX = 3; // that wait at once; the site stores one that the browser has given up on
 const KEEPALIVE_BYTES_MAX = 20_000; // all requests that outlive their page share 64 KiB
-const OFFLINE =
-  "The site is not responding. This browser keeps your answers and sends them again " +
+const KEPT =
+  "This browser keeps your answers and sends them again " +
   "automatically, even if the time runs out. Do not close the page.";
 const SAVING = "Saving…";
 const SAVED = "All saved";
@@ -97,7 +98,7 @@ export class Answers extends Autosave {
     if (isSessionLost(reply)) await this.checkSession();
     else if (reply && !reply.ok) return this.refuse(reply);
     this.retryLater();
-    this.tell(needsLogin() ? "Not saved" : OFFLINE);
+    this.tell(needsLogin() ? "Not saved" : `${describeOutage()}. ${KEPT}`);
     return false;
   }
 

@@ -8,6 +8,7 @@
 import { setText } from "../../player/dom.js";
 import { LocalCopy } from "../local_copy.js";
 import { isBackFromLogin } from "../login.js";
+import { describeOutage } from "../outage.js";
 
 export class Question {
   /** `answers` saves it. `served`: the form's data as the site rendered it. */
@@ -139,7 +140,7 @@ export class Question {
       if (!reply?.ok || !found) {
         this.checked
           .querySelector(".check-again")
-          .append(` ${found?.text ?? "The site is not responding. Try again in a moment."}`);
+          .append(` ${found?.text ?? `${describeOutage()}. Try again in a moment.`}`);
         return;
       }
       this.article.querySelector("[data-prompt]").innerHTML = found.prompt; // sanitised by the site

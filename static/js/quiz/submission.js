@@ -5,6 +5,7 @@ import { setText } from "../../player/dom.js";
 import { uuid } from "../../player/page/api.js";
 import { isSessionLost } from "../autosave.js";
 import { needsLogin } from "../login.js";
+import { describeOutage } from "../outage.js";
 
 const RETRY_MS = 3000;
 const REPLY_MS = 60_000; // the site still counts a request that the browser has given up on
@@ -13,12 +14,9 @@ const BUSY = {
   title: "Sending your answers",
   text: "The site is slow to reply. Your answers count from the moment when they reach it.",
 };
-const DOWN = {
-  title: "The site is not responding",
-  text:
-    "This browser keeps your answers, and sends them as soon as the site is back. " +
-    "Keep this page open.",
-};
+const KEPT =
+  "This browser keeps your answers, and sends them as soon as the site is back. " +
+  "Keep this page open.";
 
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -102,7 +100,7 @@ export class Submission {
   }
 
   async waitToRetry(request) {
-    if (this.current === request) this.show(DOWN);
+    if (this.current === request) this.show({ title: describeOutage(), text: KEPT });
     await pause(RETRY_MS * (0.5 + Math.random()));
   }
 

@@ -1,17 +1,12 @@
 """Mail, through the job queue to a real SMTP server that asks for a password."""
 
-import asyncio
 import datetime
-import email
-import email.policy
 import logging
 import re
 import socket
-import threading
 from decimal import Decimal
 
 import pytest
-from aiosmtpd.smtp import SMTP, AuthResult
 from django.contrib.auth.models import Permission
 from django.core.cache import cache
 from django.core.exceptions import ImproperlyConfigured
@@ -29,58 +24,11 @@ from academy.quizzes.attempts import endings, lifecycle
 from academy.runtime import mail_server
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.job_cases import skip_pauses, work_off
 from tests.quiz_source import VOTES, quiz_of
 from tests.slow_server import trickling
+from tests.web.operations.mail_server import PASSWORD, SITE
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
-SITE, PASSWORD = "https://academy.example.org", "smtp-password-1"
-
-
-class Inbox:
-    def __init__(self):
-        self.mails, self.refusals = [], {}
-
-    async def handle_RCPT(self, server, session, envelope, address, options):
-        envelope.rcpt_tos.append(address)
-        return self.refusals.get(address, "250 OK")
-
-    async def handle_DATA(self, server, session, envelope):
-        mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
-        assert envelope.rcpt_tos == [mail["To"]]
-        self.mails.append(mail)
-        return "250 OK"
-
-    def delivered(self):
-        """What the jobs send now, by recipient."""
-        self.mails.clear()
-        skip_pauses()
-        work_off("default")
-        assert len({mail["To"] for mail in self.mails}) == len(self.mails)
-        return {mail["To"]: mail for mail in self.mails}
-
-
-@pytest.fixture
-def inbox(settings):
-    def check(server, session, envelope, mechanism, login):
-        return AuthResult(success=login.password == PASSWORD.encode(), handled=False)
-
-    inbox, loop = Inbox(), asyncio.new_event_loop()
-    options = {"authenticator": check, "auth_require_tls": False, "hostname": "mail", "loop": loop}
-    held = socket.create_server(("127.0.0.1", 0))
-    thread = threading.Thread(target=loop.run_forever, daemon=True)
-    thread.start()
-    starting = loop.create_server(lambda: SMTP(inbox, **options), sock=held)
-    server = asyncio.run_coroutine_threadsafe(starting, loop).result()
-    settings.EMAIL_BACKEND = "academy.mail.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT = held.getsockname()
-    settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD = "academy", PASSWORD
-    settings.SITE_URL, settings.DEFAULT_FROM_EMAIL = SITE, "Academy <academy@example.org>"
-    yield inbox
-    loop.call_soon_threadsafe(server.close)
-    loop.call_soon_threadsafe(loop.stop)
-    thread.join()
-    loop.close()
 
 
 @pytest.fixture

@@ -1,5 +1,6 @@
 """The schedule, rotation and warnings of nightly backups. `tests/launch` has the real check."""
 
+import random
 import shutil
 import sys
 from datetime import UTC, datetime, timedelta
@@ -13,7 +14,9 @@ from django.utils import timezone
 from academy.backups import files, scheduler, status
 from academy.backups.exams import describe_exams, is_exam_time
 from academy.jobs.advisory_lock import try_advisory_lock
-from academy.operations.archive import nightly
+from academy.monitoring.alerts.watcher import check_site
+from academy.monitoring.templatetags.alerts import list_warnings
+from academy.operations.archive import file, nightly
 from academy.operations.archive.file import ArchiveError
 from academy.quizzes.models import Attempt, QuizSchedule
 from labs.live import stream
@@ -25,7 +28,7 @@ GB = 1 << 30
 
 
 @pytest.fixture
-def machine(db, settings, tmp_path, monkeypatch):
+def machine(db, alert_keys, settings, tmp_path, monkeypatch):
     """A clock and a disk that the test sets, with empty backups that pass their check."""
     machine = SimpleNamespace(now=START, free=50 * GB, total=100 * GB)
     settings.LOCAL_DIR, settings.BACKUP_KEEP, settings.BACKUP_HOUR = tmp_path, 2, 4
@@ -164,6 +167,7 @@ def test_administrators_are_warned_until_a_retry_passes(machine, as_user, admini
     assert "academy_backup_age_seconds +Inf" in operator.get("/metrics").text
     machine.free = GB // 10
     assert stay_awake(machine, 20) == []
+    check_site()
     for path in ("/", "/monitoring/"):
         page = operator.get(path).text
         assert "backup failed. A backup and its check need" in page and "nearly full" in page
@@ -171,10 +175,14 @@ def test_administrators_are_warned_until_a_retry_passes(machine, as_user, admini
     assert "academy_backup_failed 1.0" in operator.get("/metrics").text
     machine.free = 50 * GB
     assert stay_awake(machine, 130) == ["05 05:20"]
-    assert status.read_status().list_warnings() == []
     assert " old</b>, and it passed a test restore" in operator.get("/monitoring/").text
     assert "academy_backup_age_seconds 600.0" in operator.get("/metrics").text
+    check_site()
+    machine.now += MINUTE
+    check_site()
+    assert list_warnings() == []
     machine.now += 2 * DAY
+    check_site()
     assert "no checked backup from the last 36 hours" in operator.get("/monitoring/").text
 
 
@@ -189,7 +197,8 @@ def test_a_site_that_never_stays_up_long_enough_is_warned(machine, alice):
     alice.date_joined = START - 2 * DAY
     alice.save()
     assert stay_awake(machine, 0) == []
-    assert "no checked backup" in status.read_status().list_warnings()[0]
+    check_site()
+    assert "no checked backup" in list_warnings()[0]
 
 
 @pytest.mark.quick
@@ -198,3 +207,40 @@ def test_the_command_fails_with_the_backup(machine):
     machine.free, machine.now = 0, machine.now + 10 * MINUTE
     with pytest.raises(CommandError, match="free disk space"):
         call_command("backup", "--if-due")
+
+
+def test_a_failure_is_still_reported_after_a_restart_until_a_backup_passes(machine):
+    nightly.check_by_restoring.side_effect = [None, ArchiveError("Damaged."), None]
+    stay_awake(machine, 60)
+    for _ in range(2):
+        check_site()
+        assert list_warnings() == ["The last nightly backup failed. Damaged."]
+        stream.connection().delete(status.KEY)
+        check_site()
+        stay_awake(machine, 0)
+    stay_awake(machine, 20)
+    check_site()
+    assert list_warnings() == []
+
+
+def test_a_backup_stops_before_it_takes_the_last_space(machine, tmp_path, monkeypatch):
+    monkeypatch.setenv("ACADEMY_LOCAL", str(tmp_path))
+    machine.free = 200_100_000
+    with file.writing(tmp_path / "small") as archive:
+        archive.writestr("rows", "a few")
+    with pytest.raises(ArchiveError, match="200 MB"), file.writing(tmp_path / "large") as archive:
+        archive.writestr("rows", random.Random(1).randbytes(200_000))
+    assert [path.name for path in tmp_path.iterdir()] == ["small"]
+
+
+@pytest.mark.parametrize(("ages", "kept"), [((40, 50, 60, 70), 3), ((0, 1, 2, 29, 31), 4)])
+def test_only_old_backups_of_upgrades_are_rotated(machine, ages, kept):
+    folder = files.get_folder().parent
+    folder.mkdir()
+    upgrades = [(START - days * DAY).strftime(files.UPGRADE_NAME) for days in ages]
+    names = ("backup-20200101-000000", "replaced-20200101-000000", "before-upgrade-mine")
+    others = [f"{name}.academy" for name in names]
+    for name in (*upgrades, *others, f".{upgrades[0]}.part"):
+        (folder / name).touch()
+    files.rotate_upgrade_backups()
+    assert {path.name for path in folder.iterdir()} == {*upgrades[:kept], *others}

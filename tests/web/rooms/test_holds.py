@@ -22,6 +22,7 @@ OPEN = {
     *("favicon", "logo", "theme", "healthz", "readyz", "labs:picture", "quizzes:clock"),
     "help_requests:thread",
     "mail:reset",
+    "monitoring:status",
 }
 
 

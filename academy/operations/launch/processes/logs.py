@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import IO
 
 LOG_SIZE_BYTES_MAX = 20_000_000
+OLD_LOG_BYTES_MAX = 25_000_000  # a log grows past its limit between two checks
 
 
 def open_log(path: Path) -> IO[bytes]:
@@ -16,10 +17,16 @@ def open_log(path: Path) -> IO[bytes]:
 def trim_log(path: Path) -> None:
     if path.exists() and path.stat().st_size > LOG_SIZE_BYTES_MAX:
         try:
-            path.with_suffix(".1.log").write_bytes(path.read_bytes())
+            path.with_suffix(".1.log").write_bytes(read_end(path, OLD_LOG_BYTES_MAX))
         except OSError:  # the disk is full, so the old lines are dropped to make room
             path.with_suffix(".1.log").unlink(missing_ok=True)
         os.truncate(path, 0)
+
+
+def read_end(path: Path, size_bytes: int) -> bytes:
+    with path.open("rb") as file:
+        file.seek(max(0, path.stat().st_size - size_bytes))
+        return file.read(size_bytes)
 
 
 def error_message(output: str) -> str:
@@ -36,6 +43,6 @@ def error_message(output: str) -> str:
 def last_lines(path: Path, count: int = 5) -> str:
     if not path.exists():
         return "(no log)"
-    text = path.read_bytes()[-4000:].decode(errors="replace")
+    text = read_end(path, 4000).decode(errors="replace")
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     return "\n  ".join(lines[-count:]) or "(empty log)"

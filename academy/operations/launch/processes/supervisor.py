@@ -1,9 +1,10 @@
 """Keeps programs running. A program that dies is restarted at once, and with exponential backoff if
-it dies again. One that keeps dying stops the whole site.
+it dies again. One that keeps dying stops the whole site, unless the site has started and can report
+the failure without it.
 """
 
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 
@@ -16,7 +17,8 @@ POLL_S = 0.1
 QUICK_S = 20  # dying sooner than this after its start is quick
 # After each death in a row. PostgreSQL refuses to start until its old backends have ended.
 PAUSES_S = (0, 0.2, 1, 4, 10)
-TRIM_EVERY_S = 60
+RETRY_S = 30  # after those pauses
+TRIM_EVERY_S = 5
 SERVER_START_S = 60
 
 
@@ -33,6 +35,8 @@ class Supervisor:
     def __init__(self, processes: Processes) -> None:
         self.processes = processes
         self.watched: list[Watched] = []
+        self.essential: Collection[str] | None = None  # None while starting, when all are
+        self.trimmed_at = time.monotonic()
 
     def start(self, program: Program) -> None:
         self._watch(program, self.processes.start(program))
@@ -67,7 +71,7 @@ class Supervisor:
         self.watched.append(Watched(program=program, child=child, started_at=time.monotonic()))
 
     def poll(self) -> None:
-        """Notice the programs that have died, and restart those that are due."""
+        """Notice the programs that have died, restart those that are due, and rotate the logs."""
         self.processes.revive_watchdog()
         now = time.monotonic()
         for watched in self.watched:
@@ -76,6 +80,10 @@ class Supervisor:
                 watched.started_at = now
             elif watched.child is not None and watched.child.poll() is not None:
                 self._schedule_restart(watched, now)
+        if now - self.trimmed_at > TRIM_EVERY_S:
+            self.trimmed_at = now
+            for watched in self.watched:
+                trim_log(watched.program.log)
 
     def _schedule_restart(self, watched: Watched, now: float) -> None:
         assert watched.child
@@ -85,23 +93,21 @@ class Supervisor:
         self.processes.clear(watched.child)
         watched.child = None
         watched.quick_deaths = watched.quick_deaths + 1 if now - watched.started_at < QUICK_S else 1
-        if watched.quick_deaths > len(PAUSES_S):
+        keeps_dying = watched.quick_deaths > len(PAUSES_S)
+        if keeps_dying and (self.essential is None or program.name in self.essential):
             raise LaunchError(
                 f"{program.name} {how}, for the {watched.quick_deaths}th time within seconds of "
                 f"its start, so everything is stopped. "
                 f"{program.log} says:\n  {last_lines(program.log)}"
             )
-        pause_s = PAUSES_S[watched.quick_deaths - 1]
+        pause_s = RETRY_S if keeps_dying else PAUSES_S[watched.quick_deaths - 1]
         watched.start_at = now + pause_s
         when = f"in {pause_s:g} s" if pause_s else "now"
         complain(f"{program.name} {how}; it is started again {when}. Its log: {program.log}")
 
-    def run_forever(self) -> None:
-        trimmed_at = time.monotonic()
+    def run_forever(self, essential: Collection[str]) -> None:
+        """From now on, only the programs with these names can stop the site."""
+        self.essential = essential
         while True:
             self.poll()
             self.processes.pause(POLL_S)
-            if time.monotonic() - trimmed_at > TRIM_EVERY_S:
-                trimmed_at = time.monotonic()
-                for watched in self.watched:
-                    trim_log(watched.program.log)

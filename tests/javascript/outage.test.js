@@ -1,0 +1,15 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { post } from "../../static/js/autosave.js";
+import { describeOutage } from "../../static/js/outage.js";
+
+test("a save on a full disk is retried, and names the disk only while that is the cause", async (t) => {
+  const full = [async () => ({ status: 507 }), "The site's disk is full"];
+  const down = [async () => ({ status: 503 }), "The site is not responding"];
+  const offline = [() => Promise.reject(new TypeError()), "The site is not responding"];
+  for (const [reply, words] of [full, down, full, offline]) {
+    t.mock.method(globalThis, "fetch", reply);
+    assert.equal(await post("/save/", "", {}), null);
+    assert.equal(describeOutage(), words);
+  }
+});
