@@ -39,8 +39,7 @@ def list_dated(
 def rotate_upgrade_backups() -> None:
     """Call it only after an upgrade has succeeded, because a failed one still needs its backup."""
     now, folder = timezone.now(), get_folder().parent
-    backups = list_dated(UPGRADE_NAME, now, folder)
-    expired = [path for at, path in backups[UPGRADES_KEPT:] if now - at > UPGRADES_KEPT_FOR]
-    for path in (*expired, *folder.glob(".before-upgrade-*.academy.part")):
-        with suppress(OSError):  # an old file must not keep the site from starting
-            path.unlink()
+    for made_at, path in list_dated(UPGRADE_NAME, now, folder)[UPGRADES_KEPT:]:
+        if now - made_at > UPGRADES_KEPT_FOR:
+            with suppress(OSError):  # an old file must not keep the site from starting
+                path.unlink()

@@ -17,6 +17,7 @@ from django.db import DatabaseError, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 
 from academy.jobs.advisory_lock import advisory_lock
+from academy.monitoring.workers import forget_workers
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
@@ -64,6 +65,7 @@ class Command(BaseCommand):
                 with nullcontext() if options["without_static"] else self.collect_meanwhile():
                     self.import_course(options["quick"])
                 stock_set_quizzes()
+        forget_workers()
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)
 

@@ -21,6 +21,7 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
+from academy.backups.files import rotate_upgrade_backups
 from academy.operations.archive.backup import backup, stamped
 from academy.operations.archive.schema import migrate_atomically
 from academy.operations.launch.data_directory import DataDirectory
@@ -67,6 +68,8 @@ class Upgrade:
         with nullcontext() if has_gone_back else self.attempt(record, LAST_STEP):
             yield
         self.data.upgrade_file.unlink(missing_ok=True)
+        if not has_gone_back:
+            rotate_upgrade_backups()
 
     @contextmanager
     def attempt(self, record: Record, step: str) -> Iterator[None]:

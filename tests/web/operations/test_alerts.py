@@ -163,7 +163,7 @@ def test_a_worker_that_keeps_dying_is_reported_but_one_that_is_stopped_is_not(se
         workers.record_start("all@a")
     assert server.run(4) == ["Warning: A worker is failing"]
     assert "“all” died 3 times" in list_warnings()[0]
-    server.restart()
+    workers.forget_workers()
     assert server.run(4) == []
     assert server.run(4) == ["Resolved: A worker is failing"]
 

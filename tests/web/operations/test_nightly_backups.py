@@ -240,7 +240,7 @@ def test_only_old_backups_of_upgrades_are_rotated(machine, ages, kept):
     upgrades = [(START - days * DAY).strftime(files.UPGRADE_NAME) for days in ages]
     names = ("backup-20200101-000000", "replaced-20200101-000000", "before-upgrade-mine")
     others = [f"{name}.academy" for name in names]
-    for name in (*upgrades, *others, f".{upgrades[0]}.part"):
+    for name in (*upgrades, *others):
         (folder / name).touch()
     files.rotate_upgrade_backups()
     assert {path.name for path in folder.iterdir()} == {*upgrades[:kept], *others}
