@@ -29,6 +29,7 @@ memory: dict[str, bytes] = {}
 class Alert(msgspec.Struct, kw_only=True):
     title: str
     text: str
+    first_text: str  # which the mail about its end quotes
     began_at: datetime
     ended_at: datetime | None = None
     mailed_to: list[str] = []  # about its beginning, or once it has ended, about its end

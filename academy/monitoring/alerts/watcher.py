@@ -70,4 +70,4 @@ def run_check(state: State, name: str, now: datetime) -> None:
         state.ended = [*state.ended, state.active.pop(name)][-ENDED_MAX:]
     else:
         logger.warning("%s", text)
-        state.active[name] = Alert(title=check.title, text=text, began_at=since)
+        state.active[name] = Alert(title=check.title, text=text, first_text=text, began_at=since)

@@ -98,6 +98,7 @@ def test_page_mail_and_status_agree_without_a_write(server, as_user, administrat
     assert server.run(3) == ["Resolved: The disk is full"]
     server.free = 13 * GB
     assert (server.run(4), ask_status()) == ([LOW_ENDED], (200, "ok\n"))
+    assert "9.0\xa0GB free" in server.inbox.mails[0].get_content()
     server.now += timedelta(minutes=5)
     assert ask_status() == (503, "warning\n")
 
