@@ -84,6 +84,15 @@ def test_after_the_migrations_the_way_back_restores_the_backup(site, data):
     assert site.read_backups() == ["Monday"] and not data.upgrade_file.exists()
 
 
+def test_older_backups_are_rotated_only_after_a_success(site, monkeypatch):
+    monkeypatch.setattr(attempt, "rotate_upgrade_backups", site.rotate)
+    site.import_course.side_effect = [ValueError, None]
+    fail(site)
+    assert not site.rotate.called
+    site.prepare(retry=True)
+    assert site.rotate.called
+
+
 def test_migrating_by_hand_ends_the_failure(site, data):
     site.migration.side_effect = ValueError
     fail(site)
