@@ -52,8 +52,8 @@ class Pending(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Batch(msgspec.Struct, frozen=True, array_like=True):
-    """Keys that were sent and not yet acknowledged by all of `waiting`. `trace` is the operation it
-    is told as.
+    """Keys that were sent and not yet acknowledged by all of `waiting`. `trace` is the id of the
+    operation under which the player shows them.
     """
 
     trace: int
