@@ -118,7 +118,7 @@ def log_in_and_open_a_class(site, instructor, photograph):
     instructor.fill({"Name": "Distributed Systems", "Time zone": ZONE})
     instructor.choose("Create the class")
     instructor.sees("Next steps")
-    photograph(instructor.page, "class", 330)
+    photograph(instructor.page, "class", 385)
 
 
 def plan_the_term(instructor, photograph):
