@@ -32,7 +32,8 @@ export class Coach {
   /** Returns whether this moment has another comment than the last. */
   look(moment) {
     const { comment, guide } = this;
-    this.timer ||= setTimeout(() => this.help(), STUCK_MS);
+    // A goal's hint may give its solution away, so the reader has to ask for it.
+    if (!(guide.isGoal && this.writtenHint)) this.timer ||= setTimeout(() => this.help(), STUCK_MS);
     const holds = ({ terms }) => terms.every((term) => term.isMet({ moment }));
     const hasTried = moment.t_us > (guide.tried_us ?? Infinity);
     this.comment = (hasTried && this.comments.find(holds)?.element) || null;

@@ -158,7 +158,7 @@ function drawEvening(scene, view, area, hasLegend) {
   circle(scene, { x, y }, 2.5, { tone: "wire", fill: "solid" });
   rect(scene, around({ x, y: y + 15 }, 10, 9), { tone: "info", radius: 0 });
   rect(scene, around({ x, y: y + 30 }, 10, 9), { tone: "warn", dashed: true, radius: 0 });
-  for (const [line, words] of ["customer", "capacity", "only billed"].entries())
+  for (const [line, words] of ["customer", "capacity", "starting"].entries())
     text(scene, x + 10, y + 15 * line, words, NOTE);
 }
 

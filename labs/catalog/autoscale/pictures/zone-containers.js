@@ -33,7 +33,7 @@ import {
 const SCORES = [
   { name: "lost", label: "Orders lost" },
   { name: "containers", label: "Containers" },
-  { name: "unproven", label: "Tests to pass" },
+  { name: "unproven", label: "Tests left" },
 ];
 const NARROW = { crowd: 34, gutter: 76, place: 38 };
 const WIDE = { crowd: 50, gutter: 112, place: 46 };
@@ -188,8 +188,9 @@ function drawContainer(scene, view, cell, node, isPlaced) {
     rect(scene, cell, { tone: "empty", dashed: true, radius: 3 });
     return text(scene, x, y, "+", { size: "big", tone: "muted" });
   }
-  const tone = isDown ? "muted" : isPlaced ? "info" : "warn";
-  rect(scene, cell, { tone, thick: isPlaced, dashed: !isPlaced, radius: 3 });
+  const isReady = isPlaced || !remaining(view, node.id, "started");
+  const tone = isDown ? "muted" : isReady ? "info" : "warn";
+  rect(scene, cell, { tone, thick: isPlaced, dashed: !isReady, radius: 3 });
   if (!isPlaced) {
     const width = cell.width * clamp(1 - (remaining(view, node.id, "started") ?? 0));
     rect(scene, { ...cell, width, height: 5 }, { tone, fill: "solid", radius: 2 });

@@ -50,7 +50,7 @@ SHOP_FIGURES = (
         numbers=(
             readout("lost", "Orders lost", drawn=True),
             readout("containers", "Containers", drawn=True),
-            readout("unproven", "Tests to pass", drawn=True),
+            readout("unproven", "Tests left", drawn=True),
         ),
         moments={
             "toggle_container": "",

@@ -99,7 +99,8 @@ class Electable(ElectionPuzzle):
                 return Explanation(text, self.find_step(f"{id} gets {voters[-1]}'s vote"), [id])
         others = self.list_others(*backed)
         if backed.keys() != winners.keys():
-            return Explanation(f"You chose no votes for {listed(others)}.", 0, others)
+            text = f"You backed none of the marked servers, {listed(others)}. Which could win?"
+            return Explanation(text, 0, others)
         reach = (
             f"{id} reaches {listed(ids)}, whose logs are behind its own."
             for id, ids in winners.items()

@@ -173,7 +173,7 @@ function drawLink(scene, view, area, record) {
  */
 function drawRecord(scene, view, area, id, record) {
   const { x } = centre(area);
-  const title = id === "s1" && record === "price" ? "Cut a price" : REQUESTS[record];
+  const title = id === "s1" && record === "price" ? "Lower a price" : REQUESTS[record];
   text(scene, x, area.y + 10, title, { ...chooseFont(view), strong: true });
   drawStock(
     scene,
