@@ -8,8 +8,8 @@
 import { el } from "./dom.js";
 
 const PLOTLY_SHEET = "plotly.js-style-global";
-// of plotly.js 4.1.1; a test sees the browser complain of another
-const MAP_SHEET = "9f215cf04c5486422605d13261cb87401f4e7763b6296af81e98efbc0130da53";
+// It changes with the map library, so a test looks for it in the installed Plotly.
+const MAP_SHEET = "17ae9e42e4fa3e7c06fe95ec91b1119e5a4c05dc79afabe050bbaba88da47580";
 
 let loading = null;
 
