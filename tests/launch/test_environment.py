@@ -95,6 +95,15 @@ def test_after_a_new_python_it_is_rebuilt_or_one_line_says_how(way_in, monkeypat
         way_in.main()
 
 
+def test_the_site_does_not_start_in_a_half_installed_environment(way_in, monkeypatch):
+    way_in.UNFINISHED.touch()
+    monkeypatch.setattr(way_in, "work_as_owner", Mock())
+    monkeypatch.setattr("academy.operations.cli.main", lambda argv: "It started.")
+    monkeypatch.setattr(way_in, "sys", Mock(prefix=way_in.VENV, argv=["", "up"], exit=sys.exit))
+    with pytest.raises(SystemExit, match="not fully installed"):
+        way_in.main()
+
+
 def test_an_installation_needs_room(way_in, monkeypatch):
     monkeypatch.setattr(way_in, "SPACE_MB", 10**9)
     with pytest.raises(SystemExit, match=r"installing needs .* MB on the disk of .* MB free"):

@@ -46,6 +46,8 @@ RequiresMountsFor={layout.choices.data} {ROOT}
 Type=notify
 User={ACCOUNT}
 {render_environment(layout.site_variables)}
+# If an upgrade of the system has removed the site's Python, this logs what to do.
+ExecStartPre={layout.command} --version
 ExecStart={shlex.join(layout.site_command)}
 Restart=always
 RestartSec=10
