@@ -72,7 +72,10 @@ def forget_workers() -> None:
 
 def list_problems() -> list[str]:
     """Returns sentences for an administrator. Raises RedisError."""
-    stored = stream.connection().pipeline().hvals(HEARTBEATS).lrange(DEATHS, 0, -1).execute()
+    pipeline = stream.connection().pipeline()
+    pipeline.hvals(HEARTBEATS)
+    pipeline.lrange(DEATHS, 0, -1)
+    stored = pipeline.execute()
     heartbeats, deaths = (
         [msgspec.json.decode(text, type=Heartbeat) for text in texts] for texts in stored
     )
