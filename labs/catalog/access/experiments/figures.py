@@ -23,7 +23,7 @@ DEFENCES = tuple(
     slider(name, label, stops, intruder.PRESET[name], action=action, arg=name)
     for name, label, stops, action in (
         ("encryption", "Encryption", intruder.ENCRYPTION, "encrypt"),
-        ("grant", "Orders gives Invoices", intruder.GRANTS, "guard_orders"),
+        ("grant", "Invoices may read", intruder.GRANTS, "guard_orders"),
         ("callers", "Database admits", intruder.CALLERS, "guard_database"),
     )
 )
@@ -41,14 +41,19 @@ EXPERIMENT_FIGURES = (
             readout("leaks", "Leaks", drawn=True),
             readout("locked", "Wrongly refused", drawn=True),
         ),
-        moments={"open_order": "order {order}", "round_ended": "{leaks} leaked", **UNMARKED},
+        moments={
+            "open_order": "order {order}",
+            "grant_role": "{role}: {policy}",
+            "round_ended": "{leaks} leaked",
+            **UNMARKED,
+        },
         status="none",
     ),
     Figure(
         name="intruder",
         title="Encryption and zero trust",
-        task="Listen on a wire, and move on from Invoices. Then stop both, but let Alice have her "
-        "invoice.",
+        task="Listen on a wire, and steal from another server. Then stop both, but let Alice have "
+        "her invoice.",
         alt="Alice's address travels from the database through three servers to her. You can "
         "listen on two wires, and you control the invoice service.",
         scenario=intruder.TOPIC,

@@ -162,7 +162,8 @@ class InvoiceReader(rounds.RoundCaller):
         read = [haul for haul in self.memory.hauls if haul.outcome == "read"]
         return {
             "wires": sum(haul.target not in EXPORTS for haul in read),
-            "copied": sum(haul.rows for haul in read if haul.target in EXPORTS),
+            # Both servers export the same rows.
+            "copied": max((haul.rows for haul in read if haul.target in EXPORTS), default=0),
             "unserved": self.count_verdicts("refused"),
         }
 

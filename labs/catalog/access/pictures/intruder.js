@@ -31,7 +31,7 @@ const SCORES = [
   { name: "copied", label: "Rows stolen" },
   { name: "unserved", label: "Failed invoices" },
 ];
-const ROWS = { listen: 96, front: 146, bend: 198, move: 230, gate: 268, back: 306, policy: 342 };
+const ROWS = { listen: 94, front: 146, bend: 198, move: 230, gate: 268, back: 306, policy: 342 };
 /** @type {Record<string, string>} */
 const FAILURES = {
   invoices: "Invoices cannot read her address",
@@ -54,16 +54,18 @@ const findHaul = (view, target) =>
  * Returns nothing for an attack that has not been tried.
  * @param {View} view
  * @param {string} target
- * @returns {{words: string, tone: Tone} | undefined}
+ * @returns {{lines: string[], tone: Tone} | undefined}
  */
 function describeHaul(view, target) {
   const [{ choices, is_over }, haul] = [readRound(view), findHaul(view, target)];
   if (!choices.targets.includes(target)) return undefined;
-  if (!haul && is_over) return { words: "no address", tone: "muted" };
-  if (!haul) return { words: isWire(target) ? "listening" : "“Send all rows”", tone: "accent" };
-  if (haul.outcome === "denied") return { words: "✓ denied", tone: "ok" };
-  if (haul.outcome === "unreadable") return { words: `✓ ${haul.payload.slice(0, 10)}`, tone: "ok" };
-  return { words: `✕ ${isWire(target) ? haul.payload : `${haul.rows} rows`}`, tone: "bad" };
+  if (!haul && is_over) return { lines: ["no address", "was sent"], tone: "muted" };
+  if (!haul) return { lines: [isWire(target) ? "listening" : "“Send all rows”"], tone: "accent" };
+  if (haul.outcome === "denied") return { lines: ["denied"], tone: "ok" };
+  if (haul.outcome === "unreadable")
+    return { lines: ["unreadable:", haul.payload.slice(0, 10)], tone: "ok" };
+  const lines = isWire(target) ? ["read:", haul.payload] : ["stolen:", `${haul.rows} rows`];
+  return { lines, tone: "bad" };
 }
 
 /**
@@ -137,7 +139,7 @@ function drawNetwork(scene, view, places, width) {
   text(scene, width / 2, ROWS.gate, "the shop's network", CAPTION);
   for (const [index, corners] of Object.values(wires).entries()) {
     const isPlain = choices.encryption === "none" || (choices.encryption === "edge" && index > 0);
-    path(scene, corners, isPlain ? { tone: "wire", dashed: true } : { tone: "token", heavy: true });
+    path(scene, corners, isPlain ? { tone: "wire", dashed: true } : { tone: "ok", heavy: true });
   }
   for (const { src, dst, part, type, fields } of inFlight(view)) {
     const isResponse = type === "Response";
@@ -170,7 +172,7 @@ function drawAlice(scene, view, point) {
 function drawServers(scene, { gateway, invoices, orders, database }) {
   const intruder = { x: invoices.x + 34, y: invoices.y - 30 };
   drawIcon(scene, intruder, "attacker", 30, "accent");
-  text(scene, intruder.x, intruder.y - 24, "You", { ...SMALL, strong: true, tone: "accent" });
+  text(scene, intruder.x, intruder.y - 24, "Mallory", { ...SMALL, strong: true, tone: "accent" });
   const shifted = { ...invoices, x: invoices.x + 14 };
   const servers = { Gateway: gateway, Invoices: shifted, Orders: orders, Database: database };
   for (const [name, point] of Object.entries(servers)) {
@@ -226,12 +228,16 @@ function drawGuard(scene, view, target, control, x, left, length) {
  * @param {Point} point
  */
 function drawAttack(scene, view, target, point) {
-  const [area, haul] = [around(point, 108, 32), describeHaul(view, target)];
-  const [verb, preposition] = isWire(target) ? ["Listen", "on"] : ["Move on", "to"];
+  const [area, haul] = [around(point, 108, 36), describeHaul(view, target)];
+  const [verb, preposition] = isWire(target) ? ["Listen", "on"] : ["Steal rows", "from"];
   const label = `${verb} ${preposition} ${view.constants.intruder.targets[target]}`;
   rect(scene, area, { tone: haul?.tone ?? "ink", fill: haul ? "soft" : "solid", radius: 16 });
-  if (haul) text(scene, point.x, point.y, haul.words, { ...SMALL, strong: true, tone: haul.tone });
-  else text(scene, point.x, point.y, verb, { strong: true, tone: "inverse" });
+  const lines = haul?.lines ?? [];
+  for (const [index, line] of lines.entries()) {
+    const y = point.y + 14 * (index - (lines.length - 1) / 2);
+    text(scene, point.x, y, line, { ...SMALL, strong: true, tone: haul?.tone });
+  }
+  if (!haul) text(scene, point.x, point.y, verb, { strong: true, tone: "inverse" });
   offerTap(scene, view, `attack ${target}`, { area, label, action: "attack", args: { target } });
 }
 
@@ -252,14 +258,14 @@ function describe(view) {
           targets[target],
           findHaul(view, target)?.outcome === "unreadable"
             ? "only ciphertext"
-            : (describeHaul(view, target)?.words ?? "not tried"),
+            : (describeHaul(view, target)?.lines.join(" ") ?? "not tried"),
         ]),
       },
       {
         title: "Defences",
         items: [
           `Encryption: ${encryption[choices.encryption]}`,
-          `Orders gives Invoices: ${grant[choices.grant]}`,
+          `Invoices may read: ${grant[choices.grant]}`,
           `Database admits: ${callers[choices.callers]}`,
         ],
       },

@@ -40,7 +40,7 @@ const LANES_TOP = 110;
 const STOPS = ["customers", "gateway", "orders", "database"];
 /** @type {Record<string, {tone: Tone, words: string}>} */
 const VERDICTS = {
-  breached: { tone: "bad", words: "✕ leaked" },
+  breached: { tone: "bad", words: "leaked!" },
   refused: { tone: "warn", words: "✕ refused" },
   foiled: { tone: "ok", words: "✓ kept safe" },
   served: { tone: "ok", words: "✓ served" },
@@ -171,7 +171,7 @@ function drawLane(scene, view, { result, is_attack, policy }, stops, y) {
   path(scene, [start, reached], { tone: VERDICTS[result.verdict]?.tone ?? tone, thick: true });
   const isOff = { gateway: readRound(view).choices.login === "off", orders: policy === "any" };
   for (const id of /** @type {const} */ (["gateway", "orders"]))
-    drawGate(scene, locate(id), (view.narrow ? NARROW : WIDE).lane / 2, {
+    drawGate(scene, locate(id), (view.narrow ? NARROW : WIDE).lane / 2 - 5, {
       isOff: isOff[id],
       opening: Number(reached.x > locate(id).x),
       blocked: responder === id && (is_attack ? "ok" : "warn"),

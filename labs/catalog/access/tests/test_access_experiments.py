@@ -65,10 +65,10 @@ def test_tls_stops_only_the_listener_and_zero_trust_only_the_intruder(choices):
         at(2.9, "encrypt", encryption=encryption),
     )
     is_served = encryption != "owner" and "none" not in (grant, callers)
-    open_ways = (callers == "all") + (grant == "all" and callers != "none")
+    has_open_way = callers == "all" or (grant == "all" and callers != "none")
     assert read_scores(played) == {
         "wires": is_served * {"none": 2, "edge": 1}.get(encryption, 0),
-        "copied": 0 if encryption == "owner" else 500 * open_ways,
+        "copied": 0 if encryption == "owner" else 500 * has_open_way,
         "unserved": int(not is_served),
     }
     assert bool(played.notes("goal_met")) == (choices == ("wires", "one", "orders"))
