@@ -26,6 +26,7 @@ import {
   layOutBoard,
   legend,
   NOTE,
+  offerTap,
   path,
   readRound,
   rect,
@@ -45,14 +46,14 @@ const SCORES = [
   { name: "refused", label: "Refused needlessly" },
 ];
 const MOVES = { open: "Open", "half-open": "Trial call", closed: "Close" };
-/** @type {Record<string, {tone: Tone, size: number}>} By the letter of a customer's outcome. */
+/** @type {Record<string, {tone: Tone, size: number, words: string}>} By the letter of a customer's outcome. */
 const BARS = {
-  s: { tone: "ok", size: 0.4 },
-  p: { tone: "info", size: 0.4 },
-  l: { tone: "muted", size: 0.15 },
-  f: { tone: "muted", size: 0.15 },
-  n: { tone: "accent", size: 0.7 },
-  w: { tone: "bad", size: 1 },
+  s: { words: "served", tone: "ok", size: 0.4 },
+  p: { words: "in progress", tone: "info", size: 0.4 },
+  l: { words: "failed fast", tone: "muted", size: 0.15 },
+  f: { words: "failed fast", tone: "muted", size: 0.15 },
+  n: { words: "refused needlessly", tone: "accent", size: 0.7 },
+  w: { words: "kept waiting", tone: "bad", size: 1 },
 };
 const NARROW = { worker: 28, gateway: 120, payment: 80, lever: 52, lane: 18 };
 const WIDE = { worker: 38, gateway: 180, payment: 120, lever: 76, lane: 24 };
@@ -126,7 +127,7 @@ function draw(scene, view) {
   const sizes = view.narrow ? NARROW : WIDE;
   const gateway = { x: 1, y: QUEUE, width: sizes.gateway, height: 3 * sizes.worker + 38 };
   const y = gateway.y + gateway.height + 8;
-  const board = layOutBoard(view, y + 4 * sizes.lane + 84);
+  const board = layOutBoard(view, y + 4 * sizes.lane + 100);
   const width = board.width - 2;
   const end = { x: width + 1 - sizes.payment / 2, y: centre(gateway).y + 9 };
   const payment = around(end, sizes.payment, 84);
@@ -248,13 +249,16 @@ function drawBreaker(scene, view, from, to) {
  */
 function drawMoves(scene, view, area) {
   const cells = divideArea(area, 3, 1, 8);
-  for (const [index, [state, label]] of Object.entries(MOVES).entries())
-    drawButton(scene, view, state, {
-      area: cells[index],
-      label,
-      action: "move_breaker",
-      args: { state },
-    });
+  for (const [index, [state, label]] of Object.entries(MOVES).entries()) {
+    const tap = { area: cells[index], label, action: "move_breaker", args: { state } };
+    if (state !== readBreaker(view).state) {
+      drawButton(scene, view, state, tap);
+      continue;
+    }
+    rect(scene, tap.area, { tone: STATES[state].tone, radius: area.height / 2 });
+    text(scene, centre(tap.area).x, centre(tap.area).y, label);
+    offerTap(scene, view, state, tap);
+  }
 }
 
 /**
@@ -324,12 +328,13 @@ function drawTimeline(scene, view, area) {
       { tone, fill: "solid", radius: 1 },
     );
   }
-  legend(scene, 2, area.y + area.height + 13, [
-    { text: "served", tone: BARS.s.tone },
-    { text: "waited", tone: BARS.w.tone },
-    { text: "failed fast", tone: BARS.f.tone },
-    { text: "refused", tone: BARS.n.tone },
-  ]);
+  for (const [row, letters] of ["spf", "wn"].entries()) {
+    const entries = [...letters].map((letter) => ({
+      text: BARS[letter].words,
+      tone: BARS[letter].tone,
+    }));
+    legend(scene, area.x, area.y + area.height + 12 + 16 * row, entries);
+  }
 }
 
 /**
