@@ -82,7 +82,7 @@ SALE_CONTROLS = (
                     value=room,
                     parameters={"backpressure": True, "room": room},
                 )
-                for room in range(18, 5, -2)
+                for room in range(22, 7, -2)
             ),
         ),
         start=0,
@@ -272,8 +272,9 @@ FIGURES = (
         numbers=(
             readout("reordered", "Events out of order", drawn=True),
             readout("wait", "Longest wait", "s", drawn=True),
-            readout("refused", "Orders refused", drawn=True),
+            readout("refused", "Events refused", drawn=True),
         ),
+        show={"step_limits": True},
         moments={
             "blocked": "broker full",
             "round_ended": "sale over",

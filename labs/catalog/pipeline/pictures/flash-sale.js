@@ -43,11 +43,10 @@ const SCORES = [
   { name: "refused", label: "Refused" },
   { name: "cost", label: "Cost a day", format: formatDollars },
 ];
-const NARROW = { pitch: 22, broker: 153 };
+const NARROW = { pitch: 24, broker: 165 };
 const WIDE = { pitch: 28, broker: 201 };
-
-/** @param {number} customer */
-const chooseTone = (customer) => /** @type {Tone} */ (1 + (customer % 6));
+/** @type {Tone[]} By customer. None is red, which marks a fault. */
+const TONES = [1, 2, 3, "muted", 5, 6];
 
 /** @param {string} label Such as "Ana #3". */
 const readId = (label = "") => Number(label.split("#")[1]);
@@ -176,7 +175,9 @@ function draw(scene, view) {
  * @param {(label: string) => string[]} formatLines
  */
 function drawSlider(scene, view, name, width, y, formatLines) {
-  const [from, to] = [140, width - 16].map((x) => ({ x, y }));
+  // The consumers have no stop for "none", and their others line up with those of the partitions.
+  const indent = name === "consumers" ? (width - 156) / 6 : 0;
+  const [from, to] = [140 + indent, width - 16].map((x) => ({ x, y }));
   const area = { x: 124, y: y - 19, width: width - 124, height: 38 };
   const handle = dragAlong(scene, view, name, { from, to, area });
   if (!handle) return;
@@ -185,6 +186,9 @@ function drawSlider(scene, view, name, width, y, formatLines) {
   text(scene, 0, y + 8, remark, NOTE);
   path(scene, [from, to], { tone: "track", heavy: true });
   path(scene, [from, handle.point], { tone: "info", heavy: true });
+  const stops = view.findControl(name)?.options ?? [];
+  for (const index of stops.keys())
+    circle(scene, between(from, to, index / (stops.length - 1)), 3, { tone: "ink" });
   drawHandle(scene, handle);
 }
 
@@ -217,7 +221,7 @@ function drawShop(scene, view, { outbox, board }) {
       { x: x + 28 + (index * step) / 2, y: y + ((coming.length - index) % 2 ? 5 : -5) },
       step / 3,
       {
-        tone: chooseTone(customer),
+        tone: TONES[customer],
         fill: "solid",
       },
     );
@@ -331,12 +335,15 @@ function drawEvents(scene, view, { consumers, pitch }, places) {
     const target = consumers.find(({ node }) => node.id === delivery?.dst)?.point;
     const point = delivery && target ? between(place, target, delivery.part) : place;
     const isEarly = readRound(view).overtakers.includes(id);
-    rect(scene, around(point, pitch - 2, pitch - 3), {
-      tone: isEarly ? "bad" : chooseTone(customer),
+    const isDone = readRound(view).processed.includes(id);
+    rect(scene, around(point, pitch - (isDone ? 6 : 2), pitch - 4), {
+      tone: isEarly ? "bad" : TONES[customer],
       fill: isEarly ? "solid" : "soft",
       radius: 4,
     });
-    const label = `${view.constants.sale.names[customer]?.[0] ?? ""}${sequence}`;
+    const label = isDone
+      ? sequence
+      : `${view.constants.sale.names[customer]?.[0] ?? ""}${sequence}`;
     if (!delivery)
       text(scene, point.x, point.y, label, { ...SMALL, tone: isEarly ? "inverse" : undefined });
   }

@@ -16,6 +16,7 @@ import {
   drawSwitch,
   formatSeconds,
   HEADING,
+  lastArgs,
   layOutBoard,
   makeNumbers,
   NOTE,
@@ -26,7 +27,7 @@ import {
   text,
 } from "/static/player/drawing.js";
 
-/** @import { Area, DrawingView, Fields, Scene, View } from "/static/player/figure/types.js" */
+/** @import { Area, DrawingView, Fields, Scene, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {Area & {floor: number}} Chart With the balance at its bottom edge. */
 
 /** @param {number} euros */
@@ -48,10 +49,10 @@ const EUROS_MAX = 135;
  */
 function draw(scene, view) {
   const height = view.narrow ? 138 : 200;
-  const board = layOutBoard(view, height + 212);
+  const board = layOutBoard(view, height + 226);
   // Faulty code can take the balance below zero, and a refund's label needs room beneath it.
   const floor = Math.min(30, ...readRound(view).history.slice(1)) - 30;
-  const chart = { floor, x: 28, y: 58, width: board.width - 30, height };
+  const chart = { floor, x: 28, y: 58, width: board.width - 46, height };
   const cells = divideArea(
     { ...chart, y: chart.y + height + 20, height: 22 },
     view.constants.repair.events.length,
@@ -62,7 +63,8 @@ function draw(scene, view) {
   drawAxes(scene, view, chart);
   drawBalance(scene, view, chart, cells);
   drawLog(scene, view, cells);
-  drawSnapshots(scene, view, { ...chart, y: cells[0].y + 42, height: 56 });
+  drawNextEvent(scene, view, chart, cells[0]);
+  drawSnapshots(scene, view, { ...chart, y: cells[0].y + 56, height: 56 });
   drawSwitch(scene, view, "fix", { x: 1, y: board.controls - 32 });
   drawSwitch(scene, view, "receipts", { x: 1, y: board.controls + 4 });
   drawButton(scene, view, "start", {
@@ -106,7 +108,7 @@ function drawAxes(scene, view, chart) {
     scene,
     0,
     chart.y - 8,
-    `Balance in €${replay_start < history.length - 1 ? " (dashed: before the replay)" : " after each event"}`,
+    `Balance in €${replay_start < history.length - 1 ? " (dashed: old)" : ""}`,
     NOTE,
   );
   for (const euros of [0, 50, 100]) {
@@ -115,7 +117,7 @@ function drawAxes(scene, view, chart) {
     text(scene, chart.x - 5, y, euros, { ...CAPTION, anchor: "end" });
   }
   for (const [index, day] of divideArea(chart, days.length, 1, 0).entries()) {
-    path(scene, `M${day.x} ${day.y}v${day.height + 60}`, { tone: "track" });
+    path(scene, `M${day.x} ${day.y}v${day.height + 20}`, { tone: "track" });
     text(scene, centre(day).x, day.y + day.height + 10, days[index].slice(0, 3), SMALL);
   }
 }
@@ -177,6 +179,25 @@ function drawLog(scene, view, cells) {
 }
 
 /**
+ * The log's next place, and the code that will handle it.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Chart} chart
+ * @param {Area} cell
+ */
+function drawNextEvent(scene, view, chart, cell) {
+  const isFixed = (lastArgs(view, "deploy")?.code ?? view.settings.code) === "correct";
+  const [x, tone] = [chart.x + chart.width + 3, /** @type {Tone} */ (isFixed ? "ok" : "bad")];
+  rect(scene, { ...cell, x, width: 13 }, { tone, dashed: true, radius: 2 });
+  arrow(scene, { x: x + 7, y: chart.y }, { x: x + 7, y: cell.y - 3 }, { tone, dashed: true });
+  text(scene, x + 13, chart.y - 8, `next event: ${isFixed ? "fixed" : "faulty"} code`, {
+    ...SMALL,
+    tone,
+    anchor: "end",
+  });
+}
+
+/**
  * The snapshot with which each day begins, above the slider that chooses one.
  * @param {Scene} scene
  * @param {DrawingView} view
@@ -187,6 +208,7 @@ function drawSnapshots(scene, view, area) {
   const stops = divideArea(area, days.length, 1, 0).map(({ x }) => ({ x, y: area.y + 38 }));
   const [from, to] = [stops[0], stops[stops.length - 1]];
   const handle = dragAlong(scene, view, "day", { from, to, area: { ...area, x: 4 } });
+  text(scene, 0, area.y - 9, "Snapshots of the balance", NOTE);
   for (const [index, { x }] of stops.entries()) {
     const tone = days[index] === handle?.option.value ? "info" : "plain";
     rect(scene, { x: x - 22, y: area.y, width: 44, height: 21 }, { tone, thick: tone === "info" });
@@ -198,8 +220,8 @@ function drawSnapshots(scene, view, area) {
   path(scene, [from, to], { tone: "track", heavy: true });
   arrow(scene, handle.point, end, { tone: "info", thick: true });
   drawHandle(scene, handle);
-  text(scene, end.x - 74, end.y + 28, "Start at the snapshot of", CAPTION);
-  text(scene, end.x - 74, end.y + 44, `${handle.option.label} morning`, {
+  text(scene, end.x - 58, end.y + 28, "Start at the snapshot of", CAPTION);
+  text(scene, end.x - 58, end.y + 44, `${handle.option.label} morning`, {
     ...HEADING,
     anchor: "middle",
   });

@@ -53,12 +53,17 @@ export function layOutBoard(view, height) {
 }
 
 /**
- * The limits of the goal, unless a guide is at another step.
+ * The limits of the goal, unless a guide is at another step. With `show.step_limits`, that
+ * step's terms such as `wait <= 4` are the limits.
  * @param {View} view
  * @returns {Fields}
  */
-export function findLimits({ awaited, constants, settings }) {
-  return !awaited?.length || awaited.includes("goal_met") ? constants.limits[settings.topic] : {};
+export function findLimits({ awaited, constants, settings, show }) {
+  if (!awaited?.length || awaited.includes("goal_met")) return constants.limits[settings.topic];
+  const bounds = show.step_limits ? awaited.map((term) => term.split(/ <?= /)) : [];
+  return Object.fromEntries(
+    bounds.flatMap(([name, limit]) => (limit ? [[name, Number(limit)]] : [])),
+  );
 }
 
 /**
