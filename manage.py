@@ -34,6 +34,7 @@ import signal
 import subprocess
 import tempfile
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import NoReturn
 
@@ -135,7 +136,11 @@ def progress_of(output: str, packages: int) -> str:
         fetched = re.findall(r"^(?:Collecting|Requirement already satisfied:) (\S+)", output, re.M)
         return f"fetching, {min(len(set(fetched)), packages)} of {packages} packages"
     wanted = {normalised(name) for name in installing[1].split(", ")}
-    there = VENV.glob("lib/*/site-packages/*.dist-info")
+    began = UNFINISHED.stat().st_mtime if UNFINISHED.exists() else 0  # older ones are outdated
+    there = []
+    for path in VENV.glob("lib/*/site-packages/*.dist-info"):
+        with suppress(FileNotFoundError):  # pip has just removed it
+            there += [path] if path.stat().st_mtime >= began else []
     installed = wanted & {normalised(path.name.partition("-")[0]) for path in there}
     return f"installing, {len(installed)} of {len(wanted)} packages"
 

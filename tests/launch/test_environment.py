@@ -104,6 +104,14 @@ def test_the_site_does_not_start_in_a_half_installed_environment(way_in, monkeyp
         way_in.main()
 
 
+def test_an_update_does_not_count_the_old_version_as_installed(way_in):
+    way_in.UNFINISHED.touch()
+    for name in ("a-2", "b-1"):
+        (folder := way_in.VENV / f"lib/python3/site-packages/{name}.dist-info").mkdir(parents=True)
+    os.utime(folder, (0, 0))
+    assert "1 of 2" in way_in.progress_of("Installing collected packages: a, b", 2)
+
+
 def test_an_installation_needs_room(way_in, monkeypatch):
     monkeypatch.setattr(way_in, "SPACE_MB", 10**9)
     with pytest.raises(SystemExit, match=r"installing needs .* MB on the disk of .* MB free"):

@@ -50,6 +50,7 @@ def test_only_a_request_or_new_code_tries_again_and_replaces_the_backup(site, da
     site.migration.side_effect = ValueError("a bad row")
     first = fail(site)
     assert "shop.0002" in first and "a bad row" in first and "--replace" not in first
+    assert "sqlmigrate shop 0002" in first
     assert fail(site) == first and site.migration.call_count == 1
     fail(site, retry=True)
     assert site.migration.call_count == 2

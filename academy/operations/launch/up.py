@@ -114,6 +114,7 @@ def serve_maintenance_page(options: argparse.Namespace, manager: str) -> None:
         if manager:
             report_ready(manager, "Down for maintenance. The journal says why the upgrade failed.")
         maintenance.serve_until_stopped(listener)
+    say("\nStopped. The maintenance page is no longer served.")
 
 
 def port_number(text: str) -> int:

@@ -7,7 +7,6 @@ release may have run on since. Each attempt therefore replaces the backup of the
 
 import hashlib
 import inspect
-import logging
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
@@ -28,11 +27,9 @@ from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.maintenance import UP_OPTIONS
 from academy.operations.upgrade.checkout import ask_git, find_old_revision
 from academy.operations.upgrade.record import Record, read_record, write_record
-from academy.operations.upgrade.report import describe_failure
+from academy.operations.upgrade.report import describe_error, describe_failure
 from academy.runtime.log_masking import masked
 from academy.version import VERSION
-
-logger = logging.getLogger(__name__)
 
 ATTEMPTS_MAX = 3  # an upgrade may itself cause its interruption, by using up the memory
 TRANSIENT_STATES = ("08", "40", "57P")  # SQLSTATE: connection lost, deadlock, server shutting down
@@ -64,6 +61,8 @@ class Upgrade:
             yield
             return
         has_gone_back = record.old_schema == hash_schema()
+        if has_gone_back:
+            self.say(f"The site is back from an upgrade that stopped in {record.step}.")
         self.retry |= record.step != LAST_STEP  # the migrations have succeeded after all
         with nullcontext() if has_gone_back else self.attempt(record, LAST_STEP):
             yield
@@ -85,7 +84,7 @@ class Upgrade:
                     f"The upgrade was interrupted in {record.step}, and the next start tries "
                     f"again. {summary}"
                 ) from error
-            logger.exception("The upgrade stopped with this error:")
+            self.say(masked(describe_error(error)))
             record.error = summary
             self.fail(record)
 

@@ -1,5 +1,6 @@
 """Asks git about the checkout that the site runs from."""
 
+import re
 import subprocess
 from datetime import UTC, datetime
 
@@ -15,6 +16,11 @@ def ask_git(*arguments: str) -> str:
         return subprocess.check_output(command, stderr=subprocess.DEVNULL, text=True).strip()
     except (OSError, subprocess.CalledProcessError):
         return ""
+
+
+def read_version(revision: str) -> str:
+    source = ask_git("show", f"{revision}:academy/version.py") if revision else ""
+    return "".join(re.findall(r'^VERSION = "(.+)"', source, re.MULTILINE))
 
 
 def find_old_revision(data: DataDirectory) -> str:

@@ -2,16 +2,19 @@
 
 import json
 import os
+import re
 import sys
+import traceback
 from dataclasses import dataclass
 from pathlib import Path
 from shlex import quote
 
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.maintenance import UPGRADE_FAILED
-from academy.operations.upgrade.checkout import ask_git
+from academy.operations.upgrade.checkout import ask_git, read_version
 from academy.operations.upgrade.record import Record
 from academy.runtime.paths import INSTALLED, ROOT, SERVICE_COMMAND, default_data_directory
+from academy.version import VERSION
 
 KUBECTL = "kubectl -n academy"
 
@@ -24,11 +27,13 @@ class Commands:
     retry: list[str]
     start: list[str]
     git: str = "git"
+    manage: str = ""  # runs a command in the operator's terminal, which {} stands for
 
 
 def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> str:
     commands = choose_commands(record, data)
     restore = commands.restore if is_migrated else []
+    old_version = read_version(record.old_revision)
     lines = [
         f"{UPGRADE_FAILED} in {record.step}:",
         *indent(record.error),
@@ -36,15 +41,37 @@ def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> 
         if is_migrated
         else "The database was not changed, so no work is lost and nothing needs to be restored.",
         *([f"The backup from before the upgrade is in {record.backup}"] if record.backup else []),
-        "This code does not try again by itself, even after a restart. You have two choices.",
-        "1. Go back to the version that ran before:",
+        f"This code (version {VERSION}) does not try again by itself, even after a restart.",
+        "If in doubt, go back and send this log to Academy's maintainers.",
+        f"1. Go back to the code that ran before{old_version and f' (version {old_version})'}. "
+        "This needs the network and a few minutes:",
         *indent(*commands.enter, *commands.old_code, *restore, *commands.start),
     ]
     if commands.git:
         branch = quote(ask_git("branch", "--show-current") or "-")
         lines.append(f"   When you next upgrade, begin with: {commands.git} checkout {branch}")
-    lines.append("2. Or remove the cause, and then try again:")
-    return "\n".join(lines + indent(*commands.enter, *commands.retry, *commands.start))
+    lines += [
+        "2. If the cause is on your side, such as a full disk or something that you added to the "
+        "database, remove it and try again:",
+        *indent(*commands.enter, *commands.retry, *commands.start),
+    ]
+    if commands.manage and (migration := re.fullmatch(r"the migration (\w+)\.(\w+)", record.step)):
+        lines.append("   These commands show the migration's SQL and open the database:")
+        for words in (migration.expand(r"sqlmigrate \1 \2"), "dbshell"):
+            lines += indent(commands.manage.replace("{}", words))
+    return "\n".join(lines)
+
+
+def describe_error(error: Exception) -> str:
+    """A traceback without the libraries' frames, which would bury the report."""
+    own = tuple(f"{ROOT / package}/" for package in ("academy", "labs", "lessons"))
+    frames = [
+        f"{frame.filename}:{frame.lineno} in {frame.name}"
+        for frame in traceback.extract_tb(error.__traceback__)
+        if frame.filename.startswith(own)
+    ]
+    details = indent(*frames, *f"{type(error).__name__}: {error}".splitlines())
+    return "\n".join(["Details for Academy's maintainers:", *details])
 
 
 def indent(*lines: str) -> list[str]:
@@ -96,6 +123,7 @@ def build_for_terminal(record: Record, data: DataDirectory) -> Commands:
         restore=[f"{manage} restore {quote(record.backup)} --replace{option}"],
         retry=[f"{manage} prepare --retry{option}"],
         start=start,
+        manage=f"{manage} {{}}{option}",
     )
 
 
@@ -114,6 +142,7 @@ def build_for_service(record: Record, control: str) -> Commands:
         retry=[f"{control} prepare --retry"],
         start=[f"{sudo}{manage} install --yes{option}"],
         git=f"{sudo}git",
+        manage=f"{control} {{}}",
     )
 
 
