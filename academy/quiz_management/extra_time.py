@@ -13,6 +13,7 @@ from django.db.models.functions import Greatest, Now
 from academy.audit.models import Entry, record
 from academy.formats.plurals import counted
 from academy.gradebook import cell_values
+from academy.gradebook.models import Column
 from academy.quiz_management import scheduling
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quizzes.attempts import deadlines
@@ -98,7 +99,8 @@ def give_all(
     PolicyOverride.objects.bulk_create(overrides)
     rows.exclude(reopened_until=None).update(reopened_until=Greatest("deadline_at", Now()) + time)
     deadlines.redate(held)
-    cell_values.repost_quiz(held)
+    if column := Column.objects.filter(schedule=held).first():  # a due date may have moved
+        cell_values.post_cells(column, [attempt.user_id for attempt in running])
     record(held, GAVE_ALL, {"minutes": ["None", str(minutes)], "reason": ["None", reason]})
     return len(running)
 

@@ -115,9 +115,12 @@ class NoticeForm(TextForm):
         self.versions = versions
         self.fields["text"].label = "Notice"
         about: Any = self.fields["question"]
-        about.choices = [("", "All questions")] + [
+        about.choices = self.list_questions  # so that a notice about all of them parses none
+
+    def list_questions(self) -> list[tuple[str, str]]:
+        return [("", "All questions")] + [
             (uid, question_store.summarise_prompt(question_store.load_question(one), 80))
-            for uid, one in versions.items()
+            for uid, one in self.versions.items()
         ]
 
     def notice(self) -> Notice:

@@ -19,10 +19,11 @@ class Priority:
 
 ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
 # Many proxies give up after 60 s, and their error page does not retry.
+INVIGILATION = Priority(0, 50, keeps_place=True)
 EXAM = Priority(1, 50, keeps_place=True)
 ENTRY = Priority(2, 50, keeps_place=True)
 ORDINARY = Priority(2, 50)
-POLL = Priority(2, 3)  # the next one follows anyway
+POLL = Priority(1, 3)  # the next one follows anyway
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
 REPLY_S_MAX = ANSWER.wait_s_max + 30
 
@@ -32,6 +33,8 @@ ON_CALL = "on-call/[0-9a-f-]{36}/(?:act|post-mortem)"
 ANSWERS = re.compile(ATTEMPT + rf"(?:submit|drafts|\d+/(?:{SAVES})|{ON_CALL})/")
 HAND_INS = re.compile(r"/exercises/[^/]+/hand-in/upload/")  # the view finds the attempt
 POLLS = re.compile(ATTEMPT + "clock/")
+# Extra time and notices are posted here, and must not wait behind a class that opens its pages.
+STAFF_ACTIONS = re.compile(r"/classes/\d+/quizzes/\d+/(?:live|notices|wording)/")
 # An attempt's clock is already running, and staff give extra time on a class's quiz pages.
 EXAM_PAGES = re.compile(r"/attempts/(?!.*/status/)|/classes/\d+/(?:quizzes|assessments)/")
 ENTRIES = re.compile(r"/$|/(?:accounts|lti|quizzes)/")  # logging in and beginning
@@ -40,6 +43,8 @@ ENTRIES = re.compile(r"/$|/(?:accounts|lti|quizzes)/")  # logging in and beginni
 def classify(scope: Any) -> Priority:
     if find_line(scope):
         return ANSWER
+    if scope["method"] == "POST" and STAFF_ACTIONS.match(scope["path"]):
+        return INVIGILATION
     if POLLS.fullmatch(scope["path"]):
         return POLL
     if EXAM_PAGES.match(scope["path"]):

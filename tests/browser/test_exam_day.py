@@ -50,8 +50,10 @@ def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
     begin(alice, live_site)
     timer = alice.get_by_role("timer")
     expect(timer).to_contain_text("left")
+    alice.route("**/clock/*", lambda route: route.abort())  # the socket alone must bring it
     give_time(scheduled, 80)
     expect(timer).to_contain_text(re.compile(r"^1:19:\d\d left"))
+    alice.unroute("**/clock/*")
     alice.clock.fast_forward("02:00:00")  # the browser's clock has run out, but not the site's
     alice.get_by_label("Three", exact=True).check()
     saved(alice)

@@ -1,17 +1,21 @@
-"""The socket that tells an attempt's pages when to fetch their clock."""
+"""The socket that brings an attempt's pages each change of their clock and notices."""
 
 import json
+import math
 import time
 from datetime import timedelta
 
 import pytest
+from django.contrib.auth import get_user_model
+from django.contrib.sessions.models import Session
 from django.db import transaction
+from django.test import Client
 from websockets.exceptions import ConnectionClosed
 
 from academy.quiz_management import notices
 from academy.quizzes.attempts import changes, contact, deadlines, endings, lifecycle
-from academy.quizzes.models import Notice, QuizSchedule
-from academy.quizzes.pages import clock_socket
+from academy.quizzes.models import Attempt, Notice, QuizSchedule
+from academy.quizzes.pages import clock_socket, clock_updates
 from academy.quizzes.schedules import policy
 from labs.live import redis_client
 from lessons.models import Quiz
@@ -47,23 +51,79 @@ def expect_close(socket):
     assert caught.value.rcvd.code == clock_socket.DENIED
 
 
+def read_update(socket):
+    """The minutes that are left, and the notices if they have changed."""
+    frame = json.loads(socket.recv(timeout=ANSWER_S))
+    assert frame["kind"] == "changed"
+    return math.ceil(frame["left_ms"] / 60_000), frame.get("notices", {}).get("html")
+
+
+def send_notice(schedule, text):
+    return notices.send(schedule, Notice(source=text, html=text), author=None)
+
+
 def test_notices_reach_the_class_but_time_and_endings_only_their_student(served, sitting):
     schedule, first, second = sitting
+    send_notice(schedule, "Early")
+    redis_client.connection().delete(changes.STREAM)
     with listen(served, first, first.user) as hers, listen(served, second, second.user) as his:
-        expect(hers, "welcome")
-        expect(his, "welcome")
-        notice = notices.send(schedule, Notice(source="Hi", html="Hi"), author=None)
-        expect(hers, "changed")
-        expect(his, "changed")
+        for socket in (hers, his):
+            expect(socket, "welcome")
+            assert "Early" in read_update(socket)[1]
+        notice = send_notice(schedule, "Hello")
+        assert "Hello" in read_update(hers)[1] and "Hello" in read_update(his)[1]
         schedule.overrides.create(user=first.user, time_limit_s=900)
         deadlines.redate(schedule)
-        expect(hers, "changed")
+        assert read_update(hers) == (15, None)
         notices.withdraw(notice)
-        expect(hers, "changed")
-        expect(his, "changed")
+        assert "Hello" not in read_update(hers)[1]
+        minutes, html = read_update(his)
+        assert minutes == 10 and "Hello" not in html
         endings.end_by_staff(second.pk)
         expect(his, "changed")
         expect_close(his)
+
+
+def test_a_page_asks_for_itself_if_its_update_cannot_be_built(served, sitting, monkeypatch):
+    monkeypatch.setattr(clock_socket, "build_updates", lambda topics: 1 / 0)
+    with listen(served, sitting[1], sitting[1].user) as socket:
+        expect(socket, "welcome")
+        expect(socket, "changed")
+
+
+def open_pages(*attempts):
+    topics = {}
+    for attempt in attempts:
+        client = Client()
+        client.force_login(attempt.user)
+        scope = {"user": attempt.user, "session": client.session, "cookies": {}}
+        topics[clock_updates.OpenPage(attempt, scope)] = clock_socket.list_topics(attempt)
+    return topics
+
+
+def test_a_page_that_has_lost_its_right_gets_no_update(sitting):
+    hers, his = topics = open_pages(*sitting[1:])
+    session = Session.objects.filter(pk=hers.scope["session"].session_key)
+    user = get_user_model().objects.filter(pk=hers.attempt.user_id)
+    for revoke in (
+        session.delete,
+        lambda: session.update(expire_date=policy.now()),
+        lambda: user.update(password="another"),
+        lambda: user.update(is_active=False),
+        lambda: Attempt.objects.filter(pk=hers.attempt.pk).update(device="another"),
+    ):
+        with transaction.atomic():
+            assert list(clock_updates.build_updates(topics)) == [hers, his]
+            revoke()
+            assert list(clock_updates.build_updates(topics)) == [his]
+            transaction.set_rollback(True)
+
+
+def test_more_pages_need_no_more_queries(sitting, django_assert_num_queries):
+    send_notice(sitting[0], "Hello")
+    for topics in (open_pages(sitting[1]), open_pages(*sitting[1:])):
+        with django_assert_num_queries(5):
+            assert len(clock_updates.build_updates(topics)) == len(topics)
 
 
 def test_a_change_is_signalled_only_after_its_commit(sitting):

@@ -1,7 +1,8 @@
 """A class on a running site. Prints JSON; called by `academy.operations.bench.main`.
 
 Everybody logs in and answers an exam of 20 variants, or a lesson's quiz, while the instructor
-watches Live. In the end, everybody opens their results. There are three scenarios:
+watches Live and sends notices and extra time. In the end, everybody opens their results. There are
+three scenarios:
 
 - `deadline`: students read a lesson and begin a lab on their way to the exam. Everybody changes an
   answer and hands in during its last minute, while half of the class plays. Then they read again.
@@ -31,6 +32,7 @@ from typing import Any, TypeVar
 import django
 
 from academy.operations.bench import answers, nginx
+from academy.operations.bench.announcements import Announcer
 from academy.operations.bench.browser import BrowsingStudent
 from academy.operations.bench.enrolment import (
     PASSWORD,
@@ -95,7 +97,7 @@ def main() -> int:
 
 
 def has_failed(result: dict[str, Any]) -> bool:
-    if result.get("server_errors"):
+    if result.get("server_errors") or result.get("change_to_open_page", {}).get("missed"):
         return True
     if result["receipts"] < result["handing_in"] or any(
         restart["back_s"] is None for restart in result.get("restarts", {}).values()
@@ -129,6 +131,9 @@ class Classroom:
         self.logged_in = self.last_receipt = 0.0  # when the last of them was
         self.closes_at = math.inf
         self.halfway = 0  # students who have answered half of their questions
+        self.announcer = Announcer(
+            instructor=self.instructor, live_path=self.live_path, do=self.do, database=self.database
+        )
 
     async def do(self, act: Callable[..., T], *given: Any) -> T:
         """In a thread of one's own: students wait for the site, never for each other."""
@@ -136,13 +141,16 @@ class Classroom:
 
     async def measure(self) -> dict[str, Any]:
         usage = Usage(self.options["processes"])
+        await self.do(self.instructor.visit, "open Live", "GET", self.live_path)
         watching = asyncio.create_task(self.watch_class())
         result = {"students": len(self.people), "scenario": self.options["scenario"]}
         result["paper"] = self.options["paper"]
         arrival = asyncio.create_task(self.arrival())
+        announcing = asyncio.create_task(self.announce(arrival))
         if self.web_ports:
             result["restarts"] = await self.restart_webs(arrival)
         result |= await arrival
+        await announcing
         if self.is_paced:
             watching.cancel()
             result["open_pages_cpu_s_per_minute"] = await self.leave_open()
@@ -154,6 +162,7 @@ class Classroom:
             task.cancel()
         result |= await self.close_labs(players)
         return result | {
+            "change_to_open_page": self.announcer.summarise(),
             "marked_after_last_receipt_s": await self.marked,
             "results": await self.see_results(),
             "cpu_s": usage.count_seconds(),
@@ -162,9 +171,26 @@ class Classroom:
             "load_average": round(os.getloadavg()[0], 2),
         }
 
-    async def restart_webs(self, arrival: asyncio.Task[Any]) -> dict[str, Any]:
-        while self.halfway < len(self.people) / 2 and not arrival.done():
+    async def wait_for_half(self, count: Callable[[], int], arrival: asyncio.Task[Any]) -> None:
+        while count() < len(self.people) / 2 and not arrival.done():
             await asyncio.wait([arrival], timeout=0.5)
+
+    async def announce(self, arrival: asyncio.Task[Any]) -> None:
+        moments = {"while the class begins": lambda: len(self.clocks)}
+        if not self.web_ports:  # or a restart could cut the instructor's request off
+            moments["while the class answers"] = lambda: self.halfway
+        for moment, count in moments.items():
+            await self.wait_for_half(count, arrival)
+            await self.announcer.send_notice(moment)
+            if self.options["paper"] == "exam":  # the quiz has no time limit
+                await self.announcer.add_time(moment)
+
+    async def send_last_notice(self) -> None:
+        await asyncio.sleep(0 if self.rush else self.options["last"] * 2 / 3)
+        await self.announcer.send_notice("while the class hands in")
+
+    async def restart_webs(self, arrival: asyncio.Task[Any]) -> dict[str, Any]:
+        await self.wait_for_half(lambda: self.halfway, arrival)
         restarts = {}
         for name, port in self.web_ports.items():
             before, pid = self.count_saved(), self.options["processes"][name]
@@ -180,7 +206,7 @@ class Classroom:
         return sum(len(student.saved) for student in self.people)
 
     async def watch_class(self) -> None:
-        tabs = [("Live", self.live_path, LIVE_S)]
+        tabs = [("Live", f"{self.live_path}rows/", LIVE_S)]
         if self.reads:
             tabs.append(("gradebook", f"/classes/{self.school_class}/gradebook/", GRADEBOOK_S))
         await asyncio.gather(*(self.keep_loading(*tab) for tab in tabs))
@@ -227,7 +253,8 @@ class Classroom:
     async def write(self, student: BrowsingStudent) -> None:
         if await self.do(student.begin_quiz, self.quiz, self.school_class, self.code):
             assert student.page
-            self.clocks[student] = asyncio.create_task(OpenPage(student, self.do).follow_clock())
+            page = self.announcer.pages[student] = OpenPage(student, self.do)
+            self.clocks[student] = asyncio.create_task(page.follow_clock())
             for number in range(len(student.page.questions)):
                 await asyncio.sleep(random.uniform(*THINK_S))  # noqa: S311
                 await self.do(student.answer, number)
@@ -289,9 +316,12 @@ class Classroom:
         usage, self.seen.counting = Usage(self.options["processes"]), True
         began = self.last_receipt = time.monotonic()
         finishing = (self.finish(one) for one in students if one.page and one.page.questions)
+        notice = asyncio.create_task(self.send_last_notice())
         readings = await asyncio.gather(*finishing)
         self.marked = asyncio.create_task(self.marking())
-        await asyncio.gather(asyncio.sleep(began + MEASURED_S - time.monotonic()), *readings)
+        await asyncio.gather(
+            asyncio.sleep(began + MEASURED_S - time.monotonic()), notice, *readings
+        )
         self.seen.counting = False
         return {
             "handing_in": len(students),
@@ -309,6 +339,7 @@ class Classroom:
             last_s = self.options["last"] - SPARE_S
             await asyncio.sleep(student.rng.triangular(0, last_s, last_s))  # most come late
             await self.do(student.change_an_answer)
+        self.announcer.pages[student].closed_at = time.monotonic()
         if await self.do(student.hand_in):
             self.handed_in.append(student.attempt.split("/")[-2])
             self.last_receipt = time.monotonic()

@@ -2,7 +2,7 @@
 
 import sys
 import time
-from datetime import timedelta
+from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -92,7 +92,19 @@ def find_live_path() -> str:
     from academy.quizzes.models import QuizSchedule
 
     schedule = QuizSchedule.objects.get()
-    return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/live/rows/"
+    return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/live/"
+
+
+def list_extended_deadlines(since: datetime) -> dict[str, str]:
+    """As their pages show them, by the path of each attempt that has got extra time."""
+    from academy.classes.templatetags.class_dates import class_time
+    from academy.quizzes.models import Attempt, PolicyOverride
+
+    extended = PolicyOverride.objects.filter(created_at__gte=since).values("user")
+    return {
+        f"/attempts/{attempt.pk}/": class_time(attempt.deadline_at, attempt.school_class, "seconds")
+        for attempt in Attempt.objects.filter(user__in=extended).select_related("school_class")
+    }
 
 
 def move_to_room() -> str:
@@ -130,6 +142,7 @@ def close_quiz_in(seconds: float) -> None:
     from academy.quiz_management import scheduling
     from academy.quizzes.models import QuizSchedule
 
+    QuizSchedule.objects.update(extends_dates=False)  # it closes also for those with extra time
     held = QuizSchedule.objects.get()
     rules = {"closes_at": timezone.now() + timedelta(seconds=seconds)}
     scheduling.change(held, rules=rules, points=Decimal(100), weight=Decimal(1))

@@ -3,6 +3,7 @@
 import asyncio
 import json
 import math
+import re
 import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -17,6 +18,7 @@ from academy.operations.bench.player import BACKOFF_S_MAX, BACKOFF_S_MIN
 from academy.operations.bench.student import JSON
 
 CALM_S, ALERT_S, URGENT_S, NEAR_S = 90, 10, 5, 120  # as static/js/quiz/poll_interval.js
+NOTICE_IDS = re.compile(r'data-notices="([^"]*)"')
 
 
 class OpenPage:
@@ -24,11 +26,31 @@ class OpenPage:
         """`do` calls a function in a thread."""
         self.student, self.do = student, do
         self.has_socket, self.poll_at, self.is_sooner = False, math.inf, asyncio.Event()
+        self.notice_ids = ""
+        self.shown_at: dict[str, float] = {}  # by the HTML of each deadline and list of notices
+        self.closed_at: float | None = None  # when its student began to hand in
 
     async def follow_clock(self) -> None:
         """Runs until it is cancelled."""
         self.poll_within(ALERT_S)
         await asyncio.gather(self.listen(), self.keep_polling())
+
+    def find_arrival(self, text: str) -> float | None:
+        return next((at for html, at in self.shown_at.items() if text in html), None)
+
+    def receive(self, frame: dict[str, Any]) -> None:
+        self.has_socket = True
+        if "left_ms" in frame:
+            self.show(frame)
+        else:
+            self.poll_within(self.student.rng.random() if frame["kind"] == "changed" else ALERT_S)
+
+    def show(self, clock: dict[str, Any]) -> None:
+        self.shown_at.setdefault(clock["ends"], time.monotonic())
+        if notices := clock.get("notices"):
+            self.shown_at.setdefault(notices["html"], time.monotonic())
+            self.notice_ids = NOTICE_IDS.findall(notices["html"])[0]
+        self.poll_within(self.choose_interval(clock["left_ms"]))
 
     def poll_within(self, seconds: float) -> None:
         self.poll_at = min(self.poll_at, time.monotonic() + seconds)
@@ -49,8 +71,7 @@ class OpenPage:
                 ) as socket:
                     await socket.send(json.dumps({"kind": "hello"}))
                     async for frame in socket:
-                        self.has_socket, kind = True, json.loads(frame)["kind"]
-                        self.poll_within(student.rng.random() if kind == "changed" else ALERT_S)
+                        self.receive(json.loads(frame))
             self.has_socket = False
             self.poll_within(ALERT_S)
             await asyncio.sleep(student.rng.uniform(BACKOFF_S_MIN, BACKOFF_S_MAX))
@@ -64,8 +85,11 @@ class OpenPage:
                     async with asyncio.timeout(wait_s):
                         await self.is_sooner.wait()
             self.poll_at = math.inf
-            reply = await self.do(page.visit, "the clock", "GET", path, None, JSON)
-            self.poll_within(self.choose_interval(json.loads(reply)["left_ms"] if reply else 0))
+            address = f"{path}?notices={self.notice_ids}"
+            if reply := await self.do(page.visit, "the clock", "GET", address, None, JSON):
+                self.show(json.loads(reply))
+            else:
+                self.poll_within(URGENT_S)
 
     def choose_interval(self, left_ms: int | None) -> float:
         if left_ms == 0:

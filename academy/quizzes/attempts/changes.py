@@ -1,6 +1,6 @@
 """Signals to the open pages of attempts that their clock or their notices have changed.
 
-A signal carries no data and may be lost, because the pages fetch the news themselves and also poll.
+A signal carries no data, because the news is in the database. It may be lost, so pages also poll.
 It goes into one Redis stream, which every web process with such pages follows.
 """
 

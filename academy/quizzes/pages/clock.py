@@ -1,11 +1,11 @@
 """The time that an attempt has left. Staff can change it, and only the server decides that it is
-up. So open pages ask when `clock_socket` tells them to, and poll in case a signal was lost.
+up. Open pages get each change from `clock_socket`, and poll in case one was lost.
 """
 
 from __future__ import annotations
 
 import uuid
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.http import HttpRequest, JsonResponse
@@ -14,6 +14,7 @@ from django.utils.html import format_html
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from academy.classes.models import SchoolClass
 from academy.classes.templatetags.class_dates import class_time
 from academy.quizzes.attempts import contact, deadlines, devices
 from academy.quizzes.models import Attempt, State
@@ -44,9 +45,15 @@ def clock(request: HttpRequest, pk: uuid.UUID) -> JsonResponse:
 
 
 def time_left(attempt: Attempt) -> dict[str, Any]:
+    return describe_time_left(attempt.deadline_at, attempt.school_class)
+
+
+def describe_time_left(
+    deadline: datetime | None, school_class: SchoolClass | None, now: datetime | None = None
+) -> dict[str, Any]:
     """`left_ms`: none without a deadline. `ends`: the deadline as HTML."""
-    if attempt.deadline_at is None:
+    if deadline is None:
         return {"left_ms": None, "ends": ""}
-    ends = class_time(attempt.deadline_at, attempt.school_class, "seconds")
-    left_ms = (attempt.deadline_at - policy.now()) // timedelta(milliseconds=1)
+    ends = class_time(deadline, school_class, "seconds")
+    left_ms = (deadline - (now or policy.now())) // timedelta(milliseconds=1)
     return {"left_ms": max(0, left_ms), "ends": format_html("Ends {}", ends)}

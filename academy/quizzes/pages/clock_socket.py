@@ -1,16 +1,16 @@
-"""The socket of an attempt's open page. It only tells the page when to fetch its clock again.
+"""The socket of an attempt's open page, which brings it each change of its clock and its notices.
 
-One task serves all such sockets of a web process, so an idle page costs no query, and the requests
-to Redis do not grow with the class.
+One task serves all such sockets of a web process. An idle page therefore costs no query, and a
+change for a whole class costs a few, none of which waits in the queue of pages.
 """
 
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
 import time
 from contextlib import suppress
-from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
@@ -21,6 +21,7 @@ from redis.exceptions import RedisError
 from academy.quizzes.attempts import changes, contact, devices
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.pages.attempts import find_own
+from academy.quizzes.pages.clock_updates import OpenPage, build_updates
 from labs.live.hub import hub
 from labs.live.quotas import FrameQuota
 from labs.live.threads import in_a_thread
@@ -31,19 +32,15 @@ TURN_S = 1
 CONTACT_S = 5
 
 
-@dataclass(eq=False, slots=True)
-class OpenPage:
-    attempt: Attempt
-    topics: set[str]
-    news: asyncio.Event = field(default_factory=asyncio.Event)
-    needs_check: bool = False  # the attempt itself has changed, so it may be over
+Outbox = asyncio.Queue[dict[str, Any] | None]  # a page's updates; None ends them
 
 
 class Hall:
     """The open pages of one event loop. It lasts as long as it has any."""
 
     def __init__(self) -> None:
-        self.pages: set[OpenPage] = set()
+        self.pages: dict[OpenPage, Outbox] = {}
+        self.changed: dict[OpenPage, set[str]] = {}  # the topics that each has yet to get
         self.last_id = b"0-0"
         self.contact_due_s = 0.0
         self.task = asyncio.create_task(self.serve())
@@ -53,10 +50,12 @@ class Hall:
             while self.pages:
                 try:
                     await self.note_contacts()
-                    await self.relay_changes()
+                    await self.read_changes()
                 except (RedisError, OSError) as error:
                     logger.warning("Cannot follow the changes of attempts: %s", error)
                     await asyncio.sleep(TURN_S)
+                if self.changed:
+                    await self.send_updates()
         finally:
             del _halls[asyncio.get_running_loop()]
 
@@ -65,7 +64,7 @@ class Hall:
             self.contact_due_s = time.monotonic() + CONTACT_S
             await in_a_thread(partial(contact.note_contacts, [page.attempt for page in self.pages]))
 
-    async def relay_changes(self) -> None:
+    async def read_changes(self) -> None:
         read: Any = await hub().redis.xread({changes.STREAM: self.last_id}, block=TURN_S * 1000)
         if not read:
             return
@@ -73,9 +72,22 @@ class Hall:
         self.last_id = entries[-1][0]
         topics = {topic for _, fields in entries for topic in fields[b"topics"].decode().split()}
         for page in self.pages:
-            if not page.topics.isdisjoint(topics):
-                page.needs_check |= str(page.attempt.pk) in topics
-                page.news.set()
+            if own := list_topics(page.attempt) & topics:
+                self.changed.setdefault(page, set()).update(own)
+
+    async def send_updates(self) -> None:
+        changed, self.changed = self.changed, {}
+        try:
+            updates = await in_a_thread(partial(build_updates, changed))
+        except Exception:  # one attempt's fault must not keep the news from the others
+            logger.exception("Cannot build the updates of open attempts, so each page asks itself.")
+            updates = {page: {} for page in changed}
+        for page in changed.keys() & self.pages.keys():
+            self.pages[page].put_nowait(updates.get(page))
+
+
+def list_topics(attempt: Attempt) -> set[str]:
+    return {str(attempt.pk), changes.name_sitting(attempt)}
 
 
 _halls: dict[asyncio.AbstractEventLoop, Hall] = {}
@@ -85,8 +97,10 @@ def enter_hall(page: OpenPage) -> Hall:
     loop = asyncio.get_running_loop()
     if loop not in _halls:
         _halls[loop] = Hall()
-    _halls[loop].pages.add(page)
-    return _halls[loop]
+    hall = _halls[loop]
+    hall.pages[page] = Outbox()
+    hall.changed[page] = list_topics(page.attempt)  # it may have missed some while it connected
+    return hall
 
 
 def find_attempt(scope: Any) -> Attempt | None:
@@ -128,15 +142,12 @@ class ClockConsumer(AsyncWebsocketConsumer):
 
     async def follow(self, attempt: Attempt) -> None:
         """Returns when this page may no longer follow the attempt."""
-        page = OpenPage(attempt, {str(attempt.pk), changes.name_sitting(attempt)})
+        page = OpenPage(attempt, self.scope)
         hall = enter_hall(page)
         try:
             await self.send('{"kind": "welcome"}')
-            while await page.news.wait():
-                page.news.clear()
-                needs_check, page.needs_check = page.needs_check, False
-                await self.send('{"kind": "changed"}')
-                if needs_check and not await in_a_thread(partial(find_attempt, self.scope)):
-                    return
+            while (update := await hall.pages[page].get()) is not None:
+                await self.send(json.dumps({"kind": "changed", **update}))
+            await self.send('{"kind": "changed"}')  # the page then asks its clock what has happened
         finally:
-            hall.pages.discard(page)
+            del hall.pages[page]

@@ -7,9 +7,12 @@ has ended keeps the notices that stood at its end, which are the ones its studen
 from __future__ import annotations
 
 import json
+from collections import defaultdict
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
@@ -25,12 +28,14 @@ from lessons.questions.variants.errors import FormulaError
 
 FIELDS = [column.attname for column in Notice._meta.concrete_fields]
 JOINED = ("slot", "uid", "asked_source", "published_at", "about_source", "variant")
-# One prepared statement, because a whole class asks for it when a notice is sent. The limits fix
-# the order of the joins, so that outdated statistics cannot lead to nested scans of the whole bank.
-OF_ATTEMPT = f"""
-SELECT {", ".join(f"n.{name}" for name in FIELDS)},
+# The limits fix the order of the joins, so that outdated statistics cannot lead to nested scans of
+# the whole bank.
+OF_ATTEMPTS = f"""
+SELECT a.id, {", ".join(f"n.{name}" for name in FIELDS)},
        asked.slot, about.uid, asked.source, asked.created_at, about.source, asked.variant
-FROM quizzes_notice n
+FROM quizzes_attempt a
+JOIN quizzes_quizschedule s ON s.quiz_id = a.quiz_id AND s.school_class_id = a.school_class_id
+JOIN quizzes_notice n ON n.schedule_id = s.id
 LEFT JOIN LATERAL (
     SELECT v.source, v.question_id, (SELECT uid FROM lessons_question WHERE id = v.question_id)
     FROM lessons_questionversion v WHERE v.id = n.question_version_id LIMIT 1
@@ -38,11 +43,9 @@ LEFT JOIN LATERAL (
 LEFT JOIN LATERAL (
     SELECT i.slot, v.source, v.created_at, i.dealt ->> '{VARIANT}' AS variant
     FROM quizzes_attemptitem i JOIN lessons_questionversion v ON v.id = i.question_version_id
-    WHERE i.attempt_id = %s AND v.question_id = about.question_id LIMIT 1
+    WHERE i.attempt_id = a.id AND v.question_id = about.question_id LIMIT 1
 ) asked ON true
-WHERE n.schedule_id = (
-    SELECT id FROM quizzes_quizschedule WHERE quiz_id = %s AND school_class_id = %s
-) AND (n.question_version_id IS NULL OR asked.slot IS NOT NULL)
+WHERE {{attempts}} AND (n.question_version_id IS NULL OR asked.slot IS NOT NULL)
 ORDER BY n.id
 """  # noqa: S608 - built of a constant
 
@@ -89,10 +92,22 @@ class Notices:
 
 def of(attempt: Attempt) -> Notices:
     """From one query, and from none for practice."""
-    if attempt.practice:
-        return Notices()
-    values = [attempt.pk, attempt.quiz_id, attempt.school_class_id]
-    found = [build_notice(*row) for row in fetch_rows(OF_ATTEMPT, given=values)]
+    return Notices() if attempt.practice else load_notices([attempt])[attempt.pk]
+
+
+def load_notices(attempts: Collection[Attempt]) -> dict[UUID, Notices]:
+    """For attempts in classes, from one query."""
+    pks, sent = [attempt.pk for attempt in attempts], defaultdict(list)
+    # Every poll asks for one attempt, and PostgreSQL would plan a statement with a list each time.
+    condition, value = ("a.id = %s", pks[0]) if len(pks) == 1 else ("a.id = ANY(%s)", pks)
+    for pk, *row in (
+        fetch_rows(OF_ATTEMPTS.format(attempts=condition), given=[value]) if pks else ()
+    ):
+        sent[pk].append(build_notice(*row))
+    return {attempt.pk: choose_notices(attempt, sent[attempt.pk]) for attempt in attempts}
+
+
+def choose_notices(attempt: Attempt, found: list[Any]) -> Notices:
     standing = [one for one in found if stands(one, attempt.submitted_at)]
     for notice in found:
         notice.variant = json.loads(notice.variant or "{}")

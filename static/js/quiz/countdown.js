@@ -1,6 +1,6 @@
 // How long an attempt has left. Display only: staff can change the deadline, and only the site says
-// that the time is up. The page fetches the clock when its socket signals a change, and polls in
-// case a signal was lost. The same replies bring the instructor's notices.
+// that the time is up. The page's socket brings each change of the clock and of the instructor's
+// notices, and the page polls in case one was lost.
 
 import { el, setText } from "../../player/dom.js";
 import { Connection } from "../../player/run/connection.js";
@@ -26,6 +26,7 @@ export function startCountdown(element, onTime = () => {}) {
 class Countdown {
   pollAt = Infinity;
   hasFailed = false;
+  updateCount = 0; // from the socket
 
   constructor(element, onTime) {
     Object.assign(this, { element, onTime, state: "running", told: Infinity, asking: null });
@@ -50,11 +51,21 @@ class Countdown {
     const url = location.origin.replace("http", "ws") + this.element.dataset.socket;
     this.connection?.close();
     this.connection = new Connection(url, () => ({ kind: "hello" }));
-    // A socket that has just opened or closed may have missed a signal.
+    // A socket that has just closed may have missed a change.
     this.connection.addEventListener("status", () => this.pollWithin(ALERT_MS));
     this.connection.addEventListener("frame", ({ detail }) => {
-      if (detail.kind === "changed") this.pollWithin(SPREAD_MS * Math.random());
+      if (detail.kind === "changed") this.receive(detail);
     });
+  }
+
+  /** A frame without a clock means that the page has to ask for it. */
+  receive(update) {
+    if (!("left_ms" in update)) this.pollWithin(SPREAD_MS * Math.random());
+    else if (this.state !== "over") {
+      this.updateCount += 1;
+      this.show(update);
+      this.planPoll();
+    }
   }
 
   /** Never postpones a poll that is already planned. */
@@ -123,6 +134,7 @@ class Countdown {
 
   async fetch() {
     this.hasFailed = true; // until `follow` gets a reply
+    const updateCount = this.updateCount;
     const shown = this.notices?.ids ? `?notices=${this.notices.ids}` : "";
     const reply = await fetch(this.element.dataset.url + shown, {
       headers: { Accept: "application/json" },
@@ -130,14 +142,19 @@ class Countdown {
     });
     // 404: another account has logged in with this browser
     if ([401, 404].includes(reply.status)) askForLogin(this.element.dataset.login);
-    else if (reply.ok) this.follow(await reply.json());
+    else if (reply.ok) this.follow(await reply.json(), updateCount);
     return reply.status < 500 || reply.headers.has("Retry-After");
   }
 
-  follow({ over, left_ms, ends, csrf, notices }) {
+  follow(clock, updateCount) {
     this.hasFailed = false;
-    loggedIn(csrf);
-    if (!over && this.connection?.status === "gone") this.listen(); // the student has logged in again
+    loggedIn(clock.csrf);
+    if (!clock.over && this.connection?.status === "gone") this.listen(); // after a new login
+    if (clock.over || updateCount === this.updateCount) this.show(clock);
+    else this.pollWithin(ALERT_MS); // the reply may be older than the socket's update
+  }
+
+  show({ over, left_ms, ends, notices }) {
     if (notices) this.notices?.update(notices);
     const end = performance.now() + (over ? 0 : (left_ms ?? Infinity));
     const changed = !over && left_ms !== 0 && Math.abs(end - this.end) > CHANGED_MS;

@@ -32,6 +32,7 @@ export class Notices {
   /** `html` and `prompts` are pieces of this site's own pages. */
   update({ html, prompts }) {
     const list = document.createRange().createContextualFragment(html).firstElementChild;
+    if (list.dataset.notices === this.ids) return;
     this.list.replaceWith(list);
     this.list = list;
     for (const prompt of document.querySelectorAll("[data-prompt]"))

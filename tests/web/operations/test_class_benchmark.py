@@ -8,8 +8,9 @@ from unittest.mock import Mock
 import pytest
 from django.utils import timezone
 
-from academy.operations.bench import classroom, main, student
+from academy.operations.bench import announcements, classroom, main, student
 from academy.operations.bench.answers import audit
+from academy.operations.bench.open_page import OpenPage
 from academy.quizzes.attempts import answer_log, lifecycle
 from lessons.models import Quiz
 from tests.course import put_course
@@ -63,6 +64,17 @@ def test_a_rolling_restart_fails_without_every_receipt_process_and_answer():
     assert classroom.has_failed(good | {"restarts": {"web": {"back_s": None}}})
     assert classroom.has_failed(good | {"answers": counts | {"lost": 1}})
     assert classroom.has_failed(good | {"server_errors": {"read a lesson": 1}})
+    assert classroom.has_failed(good | {"change_to_open_page": {"missed": 1}})
+
+
+async def test_a_change_is_timed_until_each_page_shows_it_or_closes(monkeypatch):
+    monkeypatch.setattr(announcements, "MISSED_AFTER_S", 0)
+    reached, closed, _ = pages = [OpenPage(Mock(), Mock()) for _ in range(3)]
+    reached.shown_at = {"Ends at 9": 10.5, "<p>Hello</p>": 12, "<p>Hello</p><p>Again</p>": 19}
+    closed.closed_at = 13
+    announcer = announcements.Announcer(instructor=Mock(), live_path="", do=Mock(), database=Mock())
+    await announcer.time_arrivals("a notice", 10, dict.fromkeys(pages, "Hello"))
+    assert (announcer.delays_ms["a notice"][:2], announcer.missed) == ([2000, 3000], 1)
 
 
 def test_a_student_never_changes_only_the_order_of_a_puzzles_moves():

@@ -11,7 +11,7 @@ import pytest
 from django.urls import resolve
 
 from academy.web import arrivals, page_queue, priorities
-from academy.web.priorities import ANSWER, ENTRY, EXAM, ORDINARY, POLL
+from academy.web.priorities import ANSWER, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
 
 ATTEMPT = uuid.UUID(int=7)
 
@@ -268,6 +268,9 @@ async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_pro
         ("POST", "/accounts/login/", ENTRY),
         ("GET", "/", ENTRY),
         ("GET", "/classes/1/quizzes/2/attempts/", EXAM),
+        ("GET", "/classes/1/quizzes/2/live/rows/", EXAM),
+        ("POST", "/classes/1/quizzes/2/live/time/", INVIGILATION),
+        ("POST", "/classes/1/quizzes/2/notices/", INVIGILATION),
         ("GET", "{attempt}status/", ORDINARY),
         ("GET", "/labs/raft/source/", ORDINARY),
         ("GET", "/labs/raft/beginning/", ORDINARY),
