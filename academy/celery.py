@@ -8,6 +8,7 @@ import os
 import signal
 import sys
 import time
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +20,7 @@ from celery.signals import (
     setup_logging,
     task_postrun,
     task_prerun,
+    worker_before_create_process,
     worker_init,
     worker_process_init,
 )
@@ -97,10 +99,30 @@ def answer_health_checks(**kwargs: Any) -> None:
 
 
 @celeryd_after_setup.connect
-def share_memory(**kwargs: Any) -> None:
-    """The pool's processes are forked next. Their garbage collector would write to every object
-    that is loaded by now, so each of them would get a copy of the pages that they could share.
+def load_labs_unless_idle(instance: Any, **kwargs: Any) -> None:
+    """A worker that starts without processes needs no labs until its first task."""
+    if instance.min_concurrency:
+        load_labs()
+
+
+@worker_before_create_process.connect
+def load_labs_before_fork(**kwargs: Any) -> None:
+    load_labs()
+
+
+@cache
+def load_labs() -> None:
+    """Once, before the first fork, so that all processes share them. The garbage collector would
+    write to every object that is loaded by now, which would give each process a copy of its page.
     """
+    from labs.budget import steps
+    from labs.live import checkpoints
+    from labs.runs import faults, known_labs
+
+    known_labs.slugs()
+    checkpoints.code_digest()
+    faults.digest_installed_labs()
+    steps.stop_watchdog()  # which importing the labs has started
     struct_types.analyse_all()
     gc.freeze()
 
@@ -110,12 +132,13 @@ def why_not_ready(state: Any) -> str:
     from labs.live import worker_loop
 
     pool = getattr(state.consumer.pool, "_pool", None)
+    is_idle = state.consumer.pool.num_processes == 0  # see `academy.runtime.autoscaler`
     # The prefork pool lists a process here once the process has reported that it is up.
-    if not getattr(pool, "_fileno_to_inq", True):
+    if not is_idle and not getattr(pool, "_fileno_to_inq", True):
         return "none of its processes has started"
     if not state.app.amqp.queues.consume_from:  # see `sandbox_workers.admit`
         return "it gave up its queue because the jail does not work here; its log says why"
-    return worker_loop.why_not_running()
+    return "" if is_idle else worker_loop.why_not_running()
 
 
 @beat_embedded_init.connect

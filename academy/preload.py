@@ -1,49 +1,34 @@
-"""What `manage.py up` imports once for all web processes and workers (`runtime.preloader`).
-
-Importing any of it must not open a connection, start a thread or choose a process's identity,
-because every process inherits the result. Nor may it read the manifest of the static files, which
-`prepare` writes at the same time. A module that is missing here still works, but each process that
-needs it then pays for its own copy.
+"""The imports that the web processes share with the workers without jails. They add the pages and
+the labs to `preload_worker`, whose rules apply here too.
 """
 
 from importlib import import_module
 
-import django
 from django.conf import settings
-from django.utils.module_loading import autodiscover_modules, import_string
+from django.urls import reverse
+from django.utils.module_loading import import_string
+
+from academy import preload_worker
+from academy.celery import load_labs
 
 MODULES = (
     "academy.urls",
-    "celery.app.amqp",
-    "celery.app.control",
-    "celery.apps.worker",
-    "celery.beat",
-    "celery.bin.celery",
-    "celery.concurrency.prefork",
-    "celery.worker.components",
-    "celery.worker.consumer",
-    "kombu.transport.redis",
-    "labs.live.real_clusters",
-    "labs.live.sandbox_workers",
-    "labs.live.worker_loop",
+    "academy.web.websocket_deflate",
+    "channels.auth",
+    "channels.routing",
     "uvicorn",
-)
-# Functions that load something once, and that web processes and workers all come to call.
-LOADERS = (
-    "labs.runs.known_labs.slugs",
-    "labs.live.checkpoints.code_digest",
-    "labs.runs.faults.digest_installed_labs",
-    "labs.budget.steps.stop_watchdog",  # which importing the labs has started
-    "academy.runtime.struct_types.analyse_all",
+    "uvicorn.protocols.http.auto",
+    "uvicorn.loops.auto",
+    "whitenoise.middleware",
 )
 
 
 def load() -> None:
-    django.setup()
-    autodiscover_modules("tasks")
+    preload_worker.load()
     for name in MODULES:
         import_module(name)
     for name in settings.MIDDLEWARE:
         import_string(name)
-    for name in LOADERS:
-        import_string(name)()
+    import_string("academy.site.health.known_migrations")()
+    reverse("account_login")  # which compiles the patterns of all addresses
+    load_labs()

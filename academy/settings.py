@@ -310,6 +310,7 @@ CELERY_BEAT_SCHEDULE = {
         "schedule": crontab(hour=3, minute=50),
     },
 }
+CELERY_WORKER_AUTOSCALER = "academy.runtime.autoscaler:Autoscaler"
 CELERY_WORKER_PREFETCH_MULTIPLIER = 1
 CELERY_WORKER_MAX_MEMORY_PER_CHILD = 400_000  # KiB
 # On macOS each process of a worker imports the site anew. Celery would kill it after 4 s.

@@ -36,9 +36,9 @@ from django.conf import settings
 from redis.exceptions import RedisError
 
 from labs.live import capacity, costs, schedule
-from labs.live.redis_client import NOW, Script
+from labs.live.redis_client import NOW, Script, connection
 
-RESERVED = "admission:reserved"
+RESERVED, SEEN = "admission:reserved", "admission:seen"
 RENEW_SECONDS = 1.0
 GRACE_MS = 15_000  # a reservation and a place in the queue outlast a reload
 AWAY_MS = 3_000  # without a renewal for so long, a reservation takes no measured capacity
@@ -60,7 +60,7 @@ CALLED_MAX = 10  # from the queue at once
 FIXED_UNIT_MS = 3  # LIVE_SEATS counts in units of this much work per second
 
 _CLAIM = Script(f"""{NOW}{costs.READ}
-local SEEN, RESERVED, SINCE = 'admission:seen', '{RESERVED}', 'admission:since'
+local SEEN, RESERVED, SINCE = '{SEEN}', '{RESERVED}', 'admission:since'
 local QUEUE, TOTALS, LATE = 'admission:queue', 'admission:totals', 'admission:late'
 local fixed = tonumber(ARGV[2]) > 0
 local capacity = fixed and ARGV[2] * {FIXED_UNIT_MS} or {capacity.CAPACITY_MS}
@@ -243,6 +243,12 @@ class Admission:
             elif place != ticket.queue_position:
                 ticket.tell({"kind": "queued", "position": place[0], "eta_ms": place[1]})
             ticket.admitted, ticket.queue_position = place is None, place
+
+
+def has_players() -> bool:
+    """Whether anybody is admitted or waits in the queue. Raises RedisError."""
+    now: Any = connection().time()
+    return bool(connection().zcount(SEEN, 1000 * now[0] - GRACE_MS, "+inf"))
 
 
 def _claims(tickets: Collection[Ticket], labs: Counter[str]) -> list[dict[str, Any]]:

@@ -20,7 +20,7 @@ from django import db
 from redis.exceptions import RedisError
 
 from labs.budget import crash_notes, overruns, steps
-from labs.live import capacity, crashes, redis_client, schedule, worker
+from labs.live import admission, capacity, crashes, redis_client, schedule, worker
 from labs.live.costs import Costs
 from labs.live.schedule import Job
 from labs.live.warm_runs import WarmRuns
@@ -46,8 +46,6 @@ def install(celery: Celery) -> None:
     """
     serves = QUEUES & set(celery.amqp.queues.consume_from)
     os.environ[WORKER_ID] = secrets.token_hex(4) if serves else ""
-    faults.digest_installed_labs()  # which imports them, so that no forked process has to
-    steps.stop_watchdog()
 
 
 def start() -> None:
@@ -69,6 +67,14 @@ def why_not_running() -> str:
     except RedisError:
         return "the Redis for chunks does not answer"
     return "" if running else "none of its processes computes live runs"
+
+
+def needs_all_processes() -> bool:
+    """Asked in a worker's main process. Even one player needs spare ones, in case a lab loops."""
+    try:
+        return bool(os.environ.get(WORKER_ID)) and admission.has_players()
+    except RedisError:
+        return False
 
 
 class Loop:

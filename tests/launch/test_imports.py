@@ -51,3 +51,13 @@ def test_the_preloaded_code_holds_no_thread_and_no_connection_that_a_fork_would_
     )
     assert said == "1 []"
     assert "academy.urls" in modules
+
+
+@pytest.mark.slow
+def test_an_idle_worker_with_jails_holds_neither_pages_nor_labs():
+    said, modules = run_and_list_modules(
+        "import psutil, academy.preload_worker; academy.preload_worker.load(); "
+        "print(psutil.Process().num_threads(), psutil.Process().net_connections('all'))"
+    )
+    assert said == "1 []"
+    assert not modules & {"academy.urls", "uvicorn", "labs.catalog.locks.lab"}

@@ -32,8 +32,6 @@ from academy.operations.launch.processes import (
 from academy.operations.launch.site_programs import start_programs
 from academy.operations.launch.terminal import complain, say
 from academy.runtime.paths import ROOT, TYPED, command_line, data_directory, shipped
-from labs.catalog.own_folders import own_folders
-from lessons.own_folders import lesson_folders
 
 VARIABLE = "ACADEMY_RELOAD"
 POLL_S = 0.4
@@ -56,14 +54,22 @@ class Steps:
 
 
 def list_lab_folders() -> list[Path]:
+    from labs.catalog.own_folders import own_folders  # here, or every launcher holds the engine
+
     return [ROOT / "labs", *own_folders("LABS_DIR", "academy.labs")]
+
+
+def list_lesson_folders() -> list[Path]:
+    from lessons.own_folders import lesson_folders
+
+    return list(lesson_folders())
 
 
 @cache
 def list_watched_folders() -> list[Path]:
     project = [ROOT / "academy", ROOT / "lessons"]
     shipped_folders = map(shipped, ("templates", "static", "docs/teaching"))
-    return [*project, *shipped_folders, *list_lab_folders(), *lesson_folders()]
+    return [*project, *shipped_folders, *list_lab_folders(), *list_lesson_folders()]
 
 
 def take_snapshot() -> Snapshot:
@@ -98,7 +104,7 @@ def choose_steps(changes: list[Path]) -> Steps:
     def is_in(path: Path, folders: Iterable[Path]) -> bool:
         return any(map(path.is_relative_to, folders))
 
-    texts, labs = [ROOT / "lessons" / "text", *lesson_folders()], list_lab_folders()
+    texts, labs = [ROOT / "lessons" / "text", *list_lesson_folders()], list_lab_folders()
     return Steps(
         restart=any(path.suffix != ".md" or path.parent not in texts for path in changes),
         import_course=any(is_in(path, [ROOT / "lessons", *texts, *labs]) for path in changes),

@@ -13,7 +13,7 @@ from academy.runtime.paths import ROOT
 from academy.web.priorities import REPLY_S_MAX
 
 SITE = "academy.asgi:application"
-PRELOAD = "academy.preload"
+PRELOAD, PRELOAD_WITH_JAILS = "academy.preload", "academy.preload_worker"
 WEBS = ("web", "web-2")  # they share one socket, so one serves while the other is restarted
 # `academy.web.websocket_deflate` explains why frames are deflated. On SIGTERM, websockets are
 # closed with code 1012 and browsers reconnect. Pages get 10 s, and answers as long as they need.
@@ -33,6 +33,8 @@ WORKERS = {
     # Marking can wait a few seconds, players cannot. One process may be waiting for a slow LMS.
     "background": ("default,grading", 2, 10),
 }
+# How many of those processes each keeps while it is idle (`academy.runtime.autoscaler`).
+IDLE_PROCESSES = {"acts": 1, "live": 1, "live-2": 0, "background": 1, "sandbox": 0, "real": 0}
 WITH_JAILS = ("sandbox", "real")
 # Their values for the site's secrets. Some settings must not be empty.
 WITHHELD = {
@@ -99,8 +101,9 @@ def start_programs(
     for member in programs:
         groups.setdefault(member.environment.get("SECRET_KEY"), []).append(member)
     with ExitStack() as loading:
-        for group in reversed(groups.values()):  # so they start in their order
-            loading.enter_context(supervisor.preload(group, PRELOAD))
+        for key, group in reversed(groups.items()):  # so they start in their order
+            module = PRELOAD_WITH_JAILS if key == WITHHELD["SECRET_KEY"] else PRELOAD
+            loading.enter_context(supervisor.preload(group, module))
         after()
 
 
@@ -117,6 +120,7 @@ def celery_arguments(name: str, queues: str, processes: int) -> list[str]:
     return [
         *("--app", "academy", "worker", "--hostname", f"{name}@%h", "--queues", queues),
         *("--concurrency", str(processes), "--without-gossip", "--without-mingle"),
+        *([f"--autoscale={processes},{IDLE_PROCESSES[name]}"] if name in IDLE_PROCESSES else []),
     ]
 
 
@@ -133,6 +137,7 @@ def program(
         command=[sys.executable, *arguments],
         environment={
             "MALLOC_ARENA_MAX": "1",  # or each thread keeps the 19 MB in which it hashed a password
+            "PYTHONNODEBUGRANGES": "1",  # tracebacks then name lines without columns
             **environment,
             "CELERY_SKIP_CHECKS": "1",  # `prepare` runs Django's checks
         },

@@ -17,7 +17,6 @@ from academy.operations.launch import (
     maintenance,
     readiness,
     reload,
-    self_check,
     site_programs,
 )
 from academy.operations.launch.configuration import login_policy, settings_file
@@ -124,6 +123,8 @@ def port_number(text: str) -> int:
 
 
 def check() -> int:
+    from academy.operations.launch import self_check  # here, or every launcher holds the engine
+
     with (
         tempfile.TemporaryDirectory(prefix="academy-") as directory,
         site(DataDirectory(Path(directory)), "127.0.0.1", 0, throwaway=True, quick=True) as running,
