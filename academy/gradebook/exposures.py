@@ -68,6 +68,8 @@ class Exposures:
         """The last answer or command in a lab, of the attempts that ended late enough to matter."""
         first = self._first_shown_at or self.now
         later = [attempt for attempt in self.attempts if (attempt.submitted_at or self.now) > first]
+        if not later:
+            return {}
         ended_at = Coalesce(F("attempt__submitted_at"), Now())
         commands = [
             Max(path, filter=Q(**{f"{path}__lte": ended_at}))

@@ -13,10 +13,12 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, auto
 from functools import cache, partial
+from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, Field, Func, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, Func, OuterRef, Q, QuerySet, Value
+from django.utils.functional import cached_property
 
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
@@ -25,7 +27,6 @@ from academy.gradebook.exposures import Exposure, Exposures
 from academy.gradebook.models import GradebookEvent
 from academy.gradebook.paper_marks import PAPER
 from academy.quizzes.attempts import continuations
-from academy.quizzes.marking import late_answers
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
 from academy.quizzes.schedules import placements, policy
@@ -33,6 +34,15 @@ from academy.quizzes.schedules.policy import Policy
 from labs.queries import compile_once, match_any
 
 EXEMPT = GradebookEvent.State.EXEMPT
+PERSONAL = (
+    "id",
+    "user_id",
+    "actor_id",
+    "created_at",
+)  # the columns of an override that are no rule
+read_rules = attrgetter(
+    *(column.attname for column in PolicyOverride._meta.fields if column.attname not in PERSONAL)
+)
 
 
 class Stage(Enum):
@@ -68,11 +78,11 @@ class Standing:
             return Stage.EXPECTED
         return Stage.FINISHED if self.finished_at or self.decision else Stage.ABSENT
 
-    @property
+    @cached_property
     def included(self) -> list[Attempt]:
         return [attempt for attempt in self.attempts if attempt.state != State.VOIDED]
 
-    @property
+    @cached_property
     def attempt(self) -> Attempt | None:
         """The one in progress, or else the last that counts."""
         return max(self.included, key=lambda own: (not own.is_over, own.number), default=None)
@@ -89,7 +99,7 @@ class Standing:
     def used(self) -> int:
         return sum(attempt.is_used_up for attempt in self.attempts)
 
-    @property
+    @cached_property
     def is_writing(self) -> bool:
         return any(attempt.state == State.IN_PROGRESS for attempt in self.attempts)
 
@@ -176,19 +186,17 @@ def load_standings(
     """Of these students, or else of all present ones by last name."""
     students = list_students(schedule.school_class_id) if students is None else students
     enrolments = {student.user_id: student for student in students}
-    at, placed, own = policy.now(), placements.of([schedule], enrolments), match_users(enrolments)
-    newest = schedule.overrides.filter(own).order_by("user", "-pk").distinct("user")
-    overrides = {override.user_id: override for override in newest}
-    attempts = list(late_answers.select_attempts(schedule).filter(own).order_by("number"))
+    at, placed, users = policy.now(), placements.of([schedule], enrolments), encode_keys(enrolments)
+    overrides = {override.user_id: override for override in _list_overrides(schedule, users)}
+    attempts = _list_attempts(schedule.quiz_id, schedule.school_class_id, users)
     exposures = Exposures(schedule, attempts, at)
+    alike = pick_alike(overrides.values())
     find_rules = cache(partial(policy.of_schedule, schedule))
     standings = {
         user: Standing(
             schedule=schedule,
             enrolment=enrolment,
-            rules=find_rules(
-                overrides.get(user), placed.get((schedule.pk, user), placements.USUAL)
-            ),
+            rules=find_rules(alike.get(user), placed.get((schedule.pk, user), placements.USUAL)),
             override=overrides.get(user),
             at=at,
             exposures=exposures,
@@ -197,7 +205,7 @@ def load_standings(
     }
     for attempt in attempts:
         standings[attempt.user_id].attempts.append(attempt)
-    for decision in results.select_decisions(column__schedule=schedule).filter(own):
+    for decision in _list_decisions(schedule, users):
         standings[decision.user_id].decision = decision
         decision.user = enrolments[decision.user_id].user
     if schedule.mode == Mode.PAPER:
@@ -205,15 +213,48 @@ def load_standings(
     return list(standings.values())
 
 
-def match_users(users: Iterable[int]) -> Func:
-    """As one parameter, because Django compiles each key of `user__in` separately."""
-    return match_any("user", Value(list(users), Field()), "bigint")
+def pick_alike(overrides: Iterable[PolicyOverride]) -> dict[int, PolicyOverride]:
+    """By user, the first override with the same rules. After time for all, most are equal."""
+    first: dict[str, PolicyOverride] = {}
+    return {
+        override.user_id: first.setdefault(repr(read_rules(override)), override)
+        for override in overrides
+    }
+
+
+def match_users(users: Any) -> Func:
+    """Takes an expression for the result of `encode_keys`."""
+    return match_any("user", users, "bigint")
+
+
+def encode_keys(keys: Iterable[int]) -> str:
+    """As an array's literal, because psycopg converts each key of a list separately."""
+    return f"{{{','.join(map(str, keys))}}}"
+
+
+@compile_once
+def _list_overrides(schedule: QuizSchedule, users: str) -> QuerySet[PolicyOverride]:
+    overrides = PolicyOverride.objects.filter(match_users(users), schedule=schedule)
+    return overrides.order_by("user", "-pk").distinct("user")
+
+
+def select_attempts(quiz: int, school_class: int, users: str) -> QuerySet[Attempt]:
+    attempts = Attempt.objects.filter(match_users(users), quiz=quiz, school_class=school_class)
+    return attempts.order_by("number")
+
+
+_list_attempts = compile_once(select_attempts)
+
+
+@compile_once
+def _list_decisions(schedule: QuizSchedule, users: str) -> QuerySet[GradebookEvent]:
+    return results.select_decisions(column__schedule=schedule).filter(match_users(users))
 
 
 def add_papers(schedule: QuizSchedule, standings: dict[int, Standing]) -> None:
     """A curve logs every score again, so only a changed score counts as newly marked."""
     events = GradebookEvent.objects.filter(
-        match_users(standings), column__schedule=schedule, why__has_key=PAPER
+        match_users(Value(encode_keys(standings))), column__schedule=schedule, why__has_key=PAPER
     )
     scores: dict[int, Any] = {}
     for user, why, at in events.order_by("pk").values_list("user", "why", "created_at"):

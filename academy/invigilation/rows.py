@@ -5,9 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from functools import lru_cache
-
-from django.template.loader import render_to_string
 
 from academy.classes.access import Access
 from academy.formats.plurals import counted
@@ -31,7 +28,7 @@ class Need:
     button: str = ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(slots=True, kw_only=True)
 class Row:
     id: int
     name: str
@@ -52,12 +49,6 @@ class Row:
     def order(self) -> tuple[bool, int, str]:
         rank = self.need.rank if self.need else GROUPS.index(self.group)
         return self.need is None, rank, self.name.casefold()
-
-
-@lru_cache(maxsize=1024)
-def render_row(row: Row, live_url: str) -> str:
-    """Most rows change only once a minute, so a poll renders few of them."""
-    return render_to_string("invigilation/row.html", {"row": row, "live_url": live_url})
 
 
 def build_row(seat: Seat, may: Access) -> Row:

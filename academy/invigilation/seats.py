@@ -4,14 +4,22 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from typing import Any
 
-from django.db.models import Count, Exists, Field, Max, OuterRef, Q, QuerySet, Value
+from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
+from django.utils.functional import cached_property
 
 from academy.classes.models import Membership, Role
-from academy.gradebook.standings import Standing, load_standings, match_users
+from academy.gradebook.standings import (
+    Standing,
+    encode_keys,
+    load_standings,
+    match_users,
+    select_attempts,
+)
 from academy.help_requests.models import HelpRequest
 from academy.quizzes.attempts import contact
-from academy.quizzes.marking import displaced_answers, late_answers
+from academy.quizzes.marking import displaced_answers
 from academy.quizzes.marking.displaced_answers import Displaced
 from academy.quizzes.models import (
     AttemptItem,
@@ -21,11 +29,16 @@ from academy.quizzes.models import (
     RoomEvent,
 )
 from academy.quizzes.rooms import codes, entry
-from labs.queries import match_any
+from labs.queries import compile_once
 
 Kind = RoomEvent.Kind
 MINUTE = timedelta(minutes=1)
 SILENCE = timedelta(seconds=90)  # a browser may wake a hidden tab only once a minute
+# The columns of an enrolment that its row on Live shows.
+ROW_FIELDS = (
+    *("listed_as", "student_number", "time_factor", "section__name"),
+    *("user__username", "user__first_name", "user__last_name"),
+)
 
 
 @dataclass(kw_only=True)
@@ -38,7 +51,7 @@ class Seat(Standing):
     asked: list[HelpRequest] = field(default_factory=list)  # and not answered yet
     displaced: list[Displaced] = field(default_factory=list)
 
-    @property
+    @cached_property
     def ends_at(self) -> datetime | None:
         return self.attempt.deadline_at if self.attempt and self.is_writing else None
 
@@ -65,13 +78,13 @@ class Seat(Standing):
         last = self.find_last(*entry.ENTRIES)
         return last is not None and last.kind == Kind.ADMITTED
 
-    @property
+    @cached_property
     def refusal(self) -> RoomEvent | None:
         """The last time that the student was turned away, unless they were let in since."""
         last = self.find_last(*entry.ENTRIES, Kind.OUTSIDE, Kind.LOCKED)
         return last if last and last.kind not in entry.ENTRIES else None
 
-    @property
+    @cached_property
     def is_silent(self) -> bool:
         """Closing the page of homework without a timer is no incident."""
         is_sitting = self.schedule.mode == Mode.ROOM or self.rules.time_limit_s is not None
@@ -104,7 +117,10 @@ class Seat(Standing):
         return codes.derive_code(self.schedule, self.rules.opens_at, self.attempt)
 
     def find_last(self, *kinds: str) -> RoomEvent | None:
-        return next((event for event in reversed(self.events) if event.kind in kinds), None)
+        for event in reversed(self.events):
+            if event.kind in kinds:
+                return event
+        return None
 
 
 def select_students(schedule: QuizSchedule) -> QuerySet[Membership]:
@@ -123,31 +139,45 @@ def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[S
 def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     by_attempt = {seat.attempt.pk: seat for seat in seats.values() if seat.attempt}
     contacts = contact.load_contacts(schedule)
+    rows = _count_answers(schedule.quiz_id, schedule.school_class_id, encode_keys(seats))
+    for pk, size, answered, saved_at in rows:
+        if seat := by_attempt.get(pk):
+            seat.size, seat.answered, seat.has_heartbeat = size, answered, bool(contacts)
+            seat.contact_at = max(filter(None, (seat.resumed_at, saved_at, contacts.get(pk))))
+
+
+@compile_once
+def _count_answers(quiz: int, school_class: int, users: str) -> QuerySet[Any]:
     is_answered = Q(draft__isnull=False) | Q(Exists(AttemptRun.objects.filter(item=OuterRef("pk"))))
-    own = match_any("attempt", Value(list(by_attempt), Field()), "uuid")
-    rows = AttemptItem.objects.filter(own).values_list("attempt")
-    for pk, size, answered, saved_at in rows.annotate(
+    items = AttemptItem.objects.filter(attempt__in=select_attempts(quiz, school_class, users))
+    return items.values_list("attempt").annotate(
         size=Count("pk"), answered=Count("pk", filter=is_answered), at=Max("drafted_at")
-    ):
-        seat = by_attempt[pk]
-        seat.size, seat.answered, seat.has_heartbeat = size, answered, bool(contacts)
-        seat.contact_at = max(filter(None, (seat.resumed_at, saved_at, contacts.get(pk))))
+    )
+
+
+@compile_once
+def _list_events(schedule: QuizSchedule, users: str) -> QuerySet[RoomEvent]:
+    return RoomEvent.objects.filter(match_users(users), schedule=schedule)
 
 
 def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    for event in schedule.room_events.filter(match_users(seats)):
+    for event in _list_events(schedule, encode_keys(seats)):
         seats[event.user_id].events.append(event)
     moved = {
         seat.attempt: seat for seat in seats.values() if seat.attempt and seat.find_last(Kind.MOVED)
     }
     by_attempt = {attempt.pk: seat for attempt, seat in moved.items()}
-    for answer in displaced_answers.find(schedule, moved):
+    for answer in displaced_answers.find(schedule, moved) if moved else ():
         by_attempt[answer.item.attempt_id].displaced.append(answer)
 
 
 def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    waiting = HelpRequest.objects.filter(
-        match_users(seats), item__attempt__in=late_answers.select_attempts(schedule), closed_at=None
-    )
-    for asked in waiting.select_related("item"):
+    for asked in _list_requests(schedule.quiz_id, schedule.school_class_id, encode_keys(seats)):
         seats[asked.user_id].asked.append(asked)
+
+
+@compile_once
+def _list_requests(quiz: int, school_class: int, users: str) -> QuerySet[HelpRequest]:
+    waiting = HelpRequest.objects.filter(match_users(users), closed_at=None)
+    own = waiting.filter(item__attempt__quiz=quiz, item__attempt__school_class=school_class)
+    return own.select_related("item")

@@ -12,7 +12,7 @@ from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.db.models import F
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
@@ -28,15 +28,17 @@ from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.gradebook import cautions, standings
 from academy.invigilation import rows, seats
+from academy.invigilation.row_html import render_row
 from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management import extra_time, lost_time, marking, notices, waiting
 from academy.quiz_management.actions.action import NO_LONGER
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.views import schedule_of, taught
 from academy.quizzes.marking import late_answers
-from academy.quizzes.models import QuizSchedule, State
+from academy.quizzes.models import OVER, Attempt, Outage, QuizSchedule, ResponseEvent, State
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
+from labs.queries import compile_once
 
 
 class TimeForAllForm(forms.Form):
@@ -66,7 +68,7 @@ def refresh_live(request: HttpRequest, pk: int, schedule: int) -> JsonResponse:
 
 def build_board(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
     """`figures` are texts by name, `alerts` is HTML, and `rows` are pairs of an id and HTML."""
-    found = seats.load_seats(schedule, seats.select_students(schedule))
+    found = seats.load_seats(schedule, seats.select_students(schedule).only(*seats.ROW_FIELDS))
     listed = sorted((rows.build_row(seat, may) for seat in found), key=lambda row: row.order)
     counts = Counter(row.group for row in listed)
     last = max((seat.ends_at for seat in found if seat.ends_at), default=None)
@@ -81,19 +83,29 @@ def build_board(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
     return {
         "figures": figures,
         "alerts": render_alerts(schedule),
-        "rows": [(row.id, rows.render_row(row, url)) for row in listed],
+        "rows": [(row.id, render_row(row, url)) for row in listed],
     }
+
+
+@compile_once
+def _look_for_trouble(schedule: int) -> QuerySet[Any]:
+    """Most exams have neither a late answer nor an outage, and need no closer look."""
+    attempts = Attempt.objects.filter(quiz=OuterRef("quiz"), school_class=OuterRef("school_class"))
+    late = attempts.filter(state__in=OVER, items__responses__kind=ResponseEvent.Kind.LATE)
+    hit = attempts.filter(Exists(Outage.objects.filter(end__gt=OuterRef("started_at"))))
+    return QuizSchedule.objects.filter(pk=schedule).values_list(Exists(late), Exists(hit))
 
 
 def render_alerts(schedule: QuizSchedule) -> str:
-    late = late_answers.select_events(schedule).filter(
-        received_at__lte=F("item__attempt__submitted_at") + waiting.LATE_WINDOW
-    )
-    page = {
-        "schedule": schedule,
-        "late": late.values("item__attempt").distinct().count(),
-        "losses": len(lost_time.find(schedule, policy.now())),
-    }
+    page = {"schedule": schedule, "late": 0, "losses": 0}
+    [(has_late_answers, had_outage)] = _look_for_trouble(schedule.pk)
+    if has_late_answers:
+        late = late_answers.select_events(schedule).filter(
+            received_at__lte=F("item__attempt__submitted_at") + waiting.LATE_WINDOW
+        )
+        page["late"] = late.values("item__attempt").distinct().count()
+    if had_outage:
+        page["losses"] = len(lost_time.find(schedule, policy.now()))
     return render_to_string("invigilation/alerts.html", page)
 
 

@@ -6,7 +6,7 @@ A review is a practice attempt. This module finds the questions that it may ask,
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any
@@ -112,10 +112,14 @@ def list_pages_read(results: Results) -> set[str]:
 
 
 def select_reviewable(user: Any) -> QuerySet[Question]:
-    """The questions that a review may ask now."""
+    return Question.objects.filter(uid__in=list_reviewable(user))
+
+
+def list_reviewable(user: Any, among: Collection[str] | None = None) -> set[str]:
+    """The ids of the questions that a review may ask now, of those in `among` or of all."""
     quick = list(filter(registry.is_quick, registry.types()))
-    public = selection.select_public(user).filter(type__in=quick, current__isnull=False)
-    return Viewer(user).keep_reviewable(public)
+    public = selection.select_public(user, among).filter(type__in=quick, current__isnull=False)
+    return Viewer(user).list_reviewable(public)
 
 
 def begin(user: Any, early: bool = False) -> Attempt:
@@ -151,10 +155,7 @@ def list_wrong(attempt: Attempt, rows: Iterable[Row]) -> list[str]:
     uids = [
         row.question.uid for row in rows if row.grade and row.grade.points < row.grade.points_max
     ]
-    if not uids:
-        return []
-    questions = select_reviewable(attempt.user).filter(uid__in=uids)
-    return sorted(questions.values_list("uid", flat=True), key=uids.index)
+    return sorted(list_reviewable(attempt.user, uids), key=uids.index) if uids else []
 
 
 def begin_retry(attempt: Attempt) -> Attempt:

@@ -243,6 +243,8 @@ def load_question(
     version, whatever its source would mean today. Of a template, it returns the variant that was
     `dealt`, or else a sample that is only for staff.
     """
+    if dealt and (source := dealt.get(model.VARIANT, {}).get("source")):
+        return apply_points(parse_question(version.question.uid, source), dealt)
     question = parse_question(version.question.uid, version.source)
     if any(problem.is_computed for problem in question.problems):
         question = replace(question, prompt_html=NO_VARIANT)
@@ -251,7 +253,7 @@ def load_question(
     stored = replace(
         question, spec=keyed.spec, key=keyed.key, rule=version.rule, points=version.points
     )
-    return apply_points(load_variant(stored, dealt or {}), dealt or {})
+    return apply_points(stored, dealt or {})
 
 
 def load_unanswered(version: QuestionVersion, dealt: Mapping[str, Any]) -> model.Question:

@@ -14,7 +14,7 @@ from hashlib import blake2b
 from secrets import token_hex
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Func, Q, QuerySet
 
 from lessons.access import readers
 from lessons.course import outlines
@@ -22,6 +22,7 @@ from lessons.course.addresses import follow_anchor
 from lessons.models import Question, Quiz
 
 Shapes = Mapping[str, outlines.Shape]  # by the lesson's number
+SLOT_VALUES = Func("slots", template="jsonb_path_query_array(%(expressions)s, '$[*].*[*]')")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,15 +43,22 @@ class Shortage(LookupError):
         self.position = position
 
 
-def select_public(user: Any = readers.VISITOR) -> QuerySet[Question]:
-    """The questions that the user can practise in a lesson, leaving embargoes aside."""
+def select_public(
+    user: Any = readers.VISITOR, among: Collection[str] | None = None
+) -> QuerySet[Question]:
+    """The questions that the user can practise in a lesson, leaving embargoes aside. With `among`,
+    only the quizzes that mention one of those ids are read.
+    """
     asked = Quiz.objects.filter(is_asked=True, is_exam=False, lesson__withdrawn=None)
     quizzes = asked.exclude(lesson=None).select_related("lesson")
+    if among is not None:
+        quizzes = quizzes.alias(values=SLOT_VALUES).filter(values__has_any_keys=list(among))
     uids = {
         uid
         for quiz in quizzes
         if outlines.may_read_quiz(user, quiz)
         for uid in quiz.uids - quiz.borrowed_uids
+        if among is None or uid in among
     }
     return Question.objects.filter(uid__in=uids, lesson__isnull=False, is_private=False)
 

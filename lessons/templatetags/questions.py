@@ -7,8 +7,9 @@ from decimal import Decimal
 from typing import Any
 
 from django import template
+from django.utils.safestring import SafeString
 
-from lessons.questions import registry, rendering
+from lessons.questions import markup, registry, rendering
 from lessons.questions.model import Question
 
 register = template.Library()
@@ -26,6 +27,35 @@ def of(found: Mapping[str, Any] | str | None, one: str) -> Any:
     and where there is no mapping.
     """
     return found.get(one, "") if isinstance(found, Mapping) else ""
+
+
+@register.simple_tag(takes_context=True)
+def show_verdict(context: template.Context) -> SafeString:
+    """For `quizzes/types/verdict.html`."""
+    names = ("id", "right", "wrong", "missed", "is_confirmed")
+    options = {name: context[name] for name in names if name in context}
+    feedback = context.get("told")
+    return SafeString(markup.render_verdict(feedback, **options) if feedback else "")
+
+
+@register.simple_tag(takes_context=True)
+def show_choices(context: template.Context) -> SafeString:
+    """Takes the variables of a type's template."""
+    key = context.get("key") if context.get("show_key") else None
+    html = markup.render_choices(
+        context["view"],
+        context["name"],
+        feedback=context.get("said") or {},
+        shown_key=key.get("right", ()) if key else (),
+        locked=bool(context.get("locked")),
+        is_confirmed=bool(context.get("is_confirmed")),
+    )
+    return SafeString(html)
+
+
+@register.filter
+def as_table_rows(rows: list[list[Any]]) -> SafeString:
+    return SafeString(markup.render_table_rows(rows))
 
 
 @register.simple_tag

@@ -1,6 +1,7 @@
 """Ask or report, for pages whose own code may not import this folder."""
 
 from typing import Any
+from urllib.parse import urlencode
 
 from django import template
 from django.template.loader import render_to_string
@@ -40,10 +41,13 @@ def link_to_staff(
     """The arguments are the parts of a key of `places`."""
     if not (parent and may_ask(context)):
         return ""
+    if LINK not in context.render_context:  # once for all the links of a template
+        context.render_context[LINK] = reverse("help_requests:thread"), label_asking(context)
+    path, label = context.render_context[LINK]
     place = f"{kind}:{parent}:{name}"
     thread = [asked for asked in status.load_requests(context["request"]) if asked.place == place]
-    url = reverse("help_requests:thread", query={"place": place, **query})
-    return format_html(LINK, url, place, status.describe_thread(thread), label_asking(context))
+    url = f"{path}?{urlencode({'place': place, **query})}"
+    return format_html(LINK, url, place, status.describe_thread(thread), label)
 
 
 @register.simple_tag(takes_context=True)

@@ -51,7 +51,7 @@ def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, A
     """Without the questions that are under embargo, or whose own lesson is closed to the user."""
     hidden = Viewer(user, at).find_hidden(Use.PRACTICE, quiz.uids)
     if borrowed := quiz.borrowed_uids:
-        hidden |= borrowed.difference(select_public(user).values_list("uid", flat=True))
+        hidden |= borrowed.difference(select_public(user, borrowed).values_list("uid", flat=True))
     return [
         slot | {"of": [uid for uid in slot["of"] if uid not in hidden]} if "of" in slot else slot
         for slot in quiz.slots

@@ -166,16 +166,17 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
     if schedule := visibility.find_seal(found):
         page = describe_ending(found)
         if not schedule.withholds_marks and found.is_over:
-            page |= describe_result(found, hides_rows=True)
+            page |= describe_result(found, policy.of_attempt(found), hides_rows=True)
         return render(request, "quizzes/receipt.html", page)
-    embargo = visibility.embargo_of(found)
+    rules = policy.of_attempt(found)
+    embargo = visibility.embargo_of(found, rules)
     page = describe_ending(found) | {
         "rows": [],
         "embargo": embargo,
         "waits": presentation.waits(found),
     }
     if not page["waits"]:
-        page |= describe_result(found, hides_rows=embargo is not None and embargo.hides)
+        page |= describe_result(found, rules, hides_rows=embargo is not None and embargo.hides)
     return render(request, "quizzes/over.html", page)
 
 
@@ -199,8 +200,8 @@ def may_get_time_back(found: Attempt) -> bool:
     return Outage.objects.filter(start__lt=end, end__gt=since).exists()
 
 
-def describe_result(found: Attempt, hides_rows: bool) -> dict[str, Any]:
-    rules = visibility.restrict_rules(found)
+def describe_result(found: Attempt, rules: policy.Policy, hides_rows: bool) -> dict[str, Any]:
+    rules = visibility.restrict_rules(found, rules)
     shows = visibility.disclose(rules)
     rows, score = presentation.looked_back(found, shows)
     credit = rules.credit(found.counts_as_of) if found.counts_as_of else None

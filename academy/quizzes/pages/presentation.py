@@ -161,9 +161,11 @@ def limit_fields(fields: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
     return kept
 
 
-def show_answer(item: AttemptItem, answer: Any, typed: Any) -> dict[str, Any]:
+def show_answer(
+    item: AttemptItem, answer: Any, typed: Any, question: Question | None = None
+) -> dict[str, Any]:
     """The parts of a row that show an answer as its student typed it."""
-    question = prerendering.load_question(item)
+    question = question or prerendering.load_question(item)
     kind = question_store.get_question_type(question)
     if typed is None:
         return {"question": question, "view": kind.view(question, item.dealt, answer)}
@@ -264,11 +266,12 @@ def said_of(id: str, right: bool | None, html: str) -> Feedback:
 
 def reviewed(one: Graded, shows: Mapping[str, bool]) -> Row:
     answer, typed = (one.final.answer, one.final.typed) if one.final else (None, None)
-    shown = show_answer(one.item, answer, typed)
-    shown["question"] = question_store.load_question(one.item.question_version, one.item.dealt)
+    question = question_store.load_question(one.item.question_version, one.item.dealt)
+    shown = show_answer(one.item, answer, typed, question)
     keyed = find_shown_key(one)
-    shown["question"] = replace(shown["question"], why=keyed.why, why_html=keyed.why_html)
-    kind = question_store.get_question_type(shown["question"])
+    if keyed is not question:
+        shown["question"] = replace(question, why=keyed.why, why_html=keyed.why_html)
+    kind = question_store.get_question_type(question)
     grade = one.grade
     said = {id: said_of(id, right, html) for id, right, html in grade.feedback} if grade else {}
     told = bool(grade and shows["feedback"])

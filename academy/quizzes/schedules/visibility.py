@@ -105,13 +105,18 @@ class Viewer:
     def may_practise(self, quiz: Quiz) -> bool:
         return not explain(self.find_embargo(quiz))
 
-    def keep_reviewable(self, questions: QuerySet[Question]) -> QuerySet[Question]:
-        """A review also shows no fixed key of a quiz that the student's class is still taking or
-        marking, even where the instructor allows practice.
+    def list_reviewable(self, questions: QuerySet[Question]) -> set[str]:
+        """The ids of those that a review may ask. It also shows no fixed key of a quiz that the
+        student's class is still taking or marking, even where the instructor allows practice.
         """
+        has_fixed_key = dict(questions.order_by().values_list("uid", "current__has_fixed_key"))
+        uids = has_fixed_key.keys() - self.find_hidden(Use.REVIEW)
+        fixed = {uid for uid in uids if has_fixed_key[uid]}
+        return uids - self._keep_asked_for_marks(fixed) if fixed else uids
+
+    def _keep_asked_for_marks(self, uids: set[str]) -> set[str]:
         own = Attempt.objects.filter(user=self.user.pk, state__in=BEING_GRADED)
         quizzes = list(Quiz.objects.filter(pk__in=own.exclude(school_class=None).values("quiz")))
-        hidden = self.find_hidden(Use.REVIEW) if quizzes else set(self._held)
         schedules = QuizSchedule.objects.filter(
             school_class__in=self._select_classes(),
             school_class__archived_at=None,
@@ -120,12 +125,9 @@ class Viewer:
         quizzes += [
             schedule.quiz
             for schedule in schedules.select_related("quiz")
-            if policy.for_user(schedule, self.user).goes_on(self.at)
+            if schedule.quiz.uids & uids and policy.for_user(schedule, self.user).goes_on(self.at)
         ]
-        for_marks = {uid for quiz in quizzes for uid in quiz.uids}
-        return questions.exclude(uid__in=hidden).exclude(
-            uid__in=for_marks, current__has_fixed_key=True
-        )
+        return {uid for quiz in quizzes for uid in quiz.uids & uids}
 
     def _keep_held(self, among: Collection[str] | None) -> set[str]:
         return set(self._held) if among is None else self._held.keys() & among
@@ -213,16 +215,17 @@ def find_seal(attempt: Attempt) -> QuizSchedule | None:
     return schedule if schedule and schedule.is_sealed else None
 
 
-def embargo_of(attempt: Attempt) -> Embargo | None:
+def embargo_of(attempt: Attempt, rules: Policy | None = None) -> Embargo | None:
     """The embargo that hides the questions of an attempt even from its student: others are asked
     them for marks, and the class in which it was made is done with them. Only where `hides` says
-    so; staff see them all the same. It does not stop an answer that arrived in time.
+    so; staff see them all the same. It does not stop an answer that arrived in time. `rules` are
+    those of `policy.of_attempt`, if the caller has them.
     """
     at = policy.now()
     if attempt.school_class is not None:
         if attempt.surely_runs_at(at):
             return None
-        rules = policy.of_class(attempt, attempt.school_class)
+        rules = rules or policy.of_class(attempt, attempt.school_class)
         grace = timedelta(seconds=rules.grace_s if attempt.state == State.IN_PROGRESS else 0)
         if rules.goes_on(at - arrivals.measure_wait() - grace):
             return None
@@ -245,12 +248,12 @@ def disclose_attempt(attempt: Attempt, at: datetime | None = None) -> dict[str, 
     return disclose(restrict_rules(attempt), at)
 
 
-def restrict_rules(attempt: Attempt) -> Policy:
+def restrict_rules(attempt: Attempt, rules: Policy | None = None) -> Policy:
     """The rules of an attempt, less what embargoes and the student's other attempts withhold."""
     if attempt.practice:
         why = why_no_feedback(attempt, policy.now())
         return replace(SHOWS_NOTHING, reason=why) if why else policy.PRACTICE
-    rules = policy.of_attempt(attempt)
+    rules = rules or policy.of_attempt(attempt)
     return wait_for_other_classes(rules, attempt) if attempt.is_over else rules
 
 

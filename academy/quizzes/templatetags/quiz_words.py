@@ -6,11 +6,13 @@ from typing import Any
 
 from django import template
 from django.utils import timezone
+from django.utils.html import format_html_join
 
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.pages.presentation import SHOWN
 from academy.quizzes.schedules.policy import Policy
 from lessons.concepts import own_concepts
+from lessons.content import concepts
 
 register = template.Library()
 NAMES = {
@@ -87,6 +89,14 @@ def moment(t_us: int) -> str:
 
 
 @register.filter
+def link_concepts(slugs: tuple[str, ...], index_url: str) -> str:
+    links = ((f"{index_url}{slug}/", concept_name(slug)) for slug in slugs)
+    return format_html_join(", ", '<a href="{}">{}</a>', links)
+
+
+@register.filter
 def concept_name(slug: str) -> str:
     """As readers know it; the slug where the course has it no more."""
+    if concept := concepts.by_slug().get(slug):
+        return concept.name
     return next((one.name for one in own_concepts.find_concepts([slug])), slug)

@@ -1,25 +1,50 @@
 """Draws the outcome of a puzzle, and a space-time diagram with a row for each step."""
 
 from collections.abc import Mapping, Sequence
+from html import escape
 from typing import Any
 
 from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
 
 from lessons.questions.pictures.rows import Layout
 from lessons.questions.pictures.scenes import draw_scene
 
 
 def draw_replay(replay: Mapping[str, Any]) -> str:
-    rows, before = [], replay["start"]
-    for step in replay["steps"]:
-        rows.append({**step, "cells": lay_out_step(replay["lanes"], before, step)})
+    outline, steps, before, missed = [], [], replay["start"], replay.get("missed", {})
+    for number, step in enumerate(replay["steps"], 1):
+        outline.append(name_step(step["text"], number == missed.get("step")))
+        steps.append(draw_step(number, step, lay_out_step(replay["lanes"], before, step)))
         before = step.get("states", before)
-    heads = list(zip(replay["lanes"], replay["start"], strict=True))
-    context: Layout = {"heads": heads, "rows": rows, "replay": replay}
-    context["scene"] = draw_scene(
-        replay.get("scene"), missed=replay.get("missed", {}).get("boxes", ())
-    )
+    context: Layout = {
+        "replay": replay,
+        "heads": list(zip(replay["lanes"], replay["start"], strict=True)),
+        "outline": SafeString(" ".join(outline)),
+        "steps": SafeString(" ".join(steps)),
+        "scene": draw_scene(replay.get("scene"), missed=missed.get("boxes", ())),
+    }
     return " ".join(render_to_string("quizzes/pictures/replay.html", context).split())
+
+
+def name_step(text: str, is_missed: bool) -> str:
+    if is_missed:
+        return f'<li class="puzzle-missed"><span>{escape(text)} <b>✗ went wrong</b></span></li>'
+    return f"<li><span>{escape(text)}</span></li>"
+
+
+def draw_step(number: int, step: Mapping[str, Any], cells: list[Layout]) -> str:
+    opening, result = "<li>", escape(str(step.get("result", "")))
+    if step.get("is_impossible"):
+        opening, result = '<li class="puzzle-impossible">', f"<em>Impossible.</em> {result}"
+    lanes = f'<div class="puzzle-lanes"> {" ".join(map(draw_cell, cells))} </div>' if cells else ""
+    return f"{opening} <p><b>{number}. {escape(step['text'])}.</b> {result}</p> {lanes} </li>"
+
+
+def draw_cell(cell: Layout) -> str:
+    lane = f'<span class="visually-hidden">{escape(cell["lane"])}:</span>'
+    state = f"<small>{lane} {escape(str(cell['state']))}</small>" if cell["state"] else ""
+    return f'<span data-part="{cell["part"]}"> {state} </span>'
 
 
 def lay_out_step(lanes: list[str], before: Sequence[str], step: Mapping[str, Any]) -> list[Layout]:

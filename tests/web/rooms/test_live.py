@@ -9,6 +9,8 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Role
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
+from academy.invigilation.row_html import render_row
+from academy.invigilation.rows import Need, Row
 from academy.invigilation.student_actions import ACTIONS
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import QuizSchedule
@@ -168,3 +170,15 @@ def test_silence_counts_from_the_reopening(exam, attempt, ines, alice):
     act(ines, exam, alice, "end", reason="Gone.")
     act(ines, exam, alice, "reopen", minutes=5, reason="Back.")
     assert read_row(ines, exam, alice).startswith("alice Writing")
+
+
+def test_every_text_of_a_row_stays_text():
+    text, names = (
+        '"><img>',
+        ("name", "section", "search", "state", "notes", "left", "extra", "contact"),
+    )
+    need = Need(0, text, "admit", text)
+    numbers = {"id": 1, "answered": 1, "size": 2}
+    row = Row(group="writing", need=need, has_button=True, **numbers, **dict.fromkeys(names, text))
+    html = render_row(row, "/live/")
+    assert "<img>" not in html and html.count("&quot;&gt;&lt;img&gt;") == 10
