@@ -369,7 +369,7 @@ def main() -> None:
     if is_inside and is_for_another_python():
         if not os.access(VENV, os.W_OK):
             stop_for_repair("was made for another version of Python")
-        os.execv(PYTHON.resolve(), [PYTHON.resolve(), ROOT / "manage.py", *sys.argv[1:]])
+        os.execv(PYTHON.resolve(), (PYTHON.resolve(), ROOT / "manage.py", *sys.argv[1:]))
     if is_inside and command == "up" and UNFINISHED.exists():  # a service restarts at any time
         stop_for_repair("is not fully installed")
     if not is_inside and os.environ.get("ACADEMY_PYTHON") != "system":

@@ -111,7 +111,7 @@ def upgrade(machine: Machine, arguments: list[str], options: Namespace) -> None:
         # Outside .venv, so that manage.py updates the requirements first.
         python = Path(sys.executable).resolve()
         others = [word for word in arguments if not word.startswith("--up")]  # may be abbreviated
-        os.execv(python, [python, ROOT / "manage.py", "install", "--yes", *others])  # noqa: S606
+        os.execv(python, (python, ROOT / "manage.py", "install", "--yes", *others))  # noqa: S606
 
 
 def set_up(
