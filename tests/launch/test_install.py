@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 import sys
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, nullcontext
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -143,6 +143,15 @@ def test_a_jail_that_cannot_work_is_named_with_its_remedy(monkeypatch, settings,
     monkeypatch.setattr("labs.runs.real_queue.status", lambda: Availability("server"))
     call_command("missing_features")
     assert capsys.readouterr().out == "Student code does not run. No Landlock. Enable it.\n"
+
+
+def test_a_site_without_an_administrator_still_gets_its_warnings(data, monkeypatch, capsys):
+    replies = [LaunchError("No administrator."), "No mail server."]
+    monkeypatch.setattr(main.site_data, "run_command", Mock(side_effect=replies))
+    monkeypatch.setattr(main, "proxy_check", Mock(await_site=lambda layout: ""))
+    main.start(Mock(layout=Layout(CHOICES), start=lambda: nullcontext(Mock())), data)
+    warnings = re.findall("Warning: (.*)", capsys.readouterr().out)
+    assert warnings == ["No administrator.", "No mail server."]
 
 
 def test_the_data_must_be_where_the_service_can_write(tmp_path, monkeypatch):

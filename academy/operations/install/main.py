@@ -142,9 +142,8 @@ def start(machine: Machine, data: DataDirectory) -> None:
         say("Checking it through the proxy.")
         if problem := proxy_check.await_site(layout):
             raise LaunchError(f"{problem} {machine.advice}")
-        link = site_data.run_command(layout, "login_link", "--administrator")
         say(f"\nAcademy is at {layout.choices.url}/ and answers through the proxy.")
-        say(f"Log in with this link, which works once: {link}")
+        say(site_data.describe_login(layout))
         for line in login_policy.describe_change(before, data.read_last_start()):
             say(line)
         say(f"Settings are in {data.settings_file}.")

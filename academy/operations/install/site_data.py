@@ -65,6 +65,14 @@ def describe_content(data: DataDirectory) -> str:
     return f"create a new site in {data.path} (--restore brings an existing one with its settings)"
 
 
+def describe_login(layout: Layout) -> str:
+    try:
+        link = run_command(layout, "login_link", "--administrator")
+    except LaunchError as error:  # a restored site may have no administrator, and still works
+        return f"Warning: {error}"
+    return f"Log in with this link, which works once: {link}"
+
+
 def warn_of_exams(layout: Layout) -> None:
     if not is_running(DataDirectory(Path(layout.choices.data))):
         return
