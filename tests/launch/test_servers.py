@@ -4,8 +4,9 @@ wrong data.
 
 import json
 import subprocess
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
+from unittest.mock import Mock
 from urllib.parse import urlsplit
 
 import psycopg
@@ -225,6 +226,18 @@ def test_a_redis_that_is_too_old_is_passed_over(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", f"{tmp_path}:/bin:/usr/bin")
     monkeypatch.setattr(executables, "REDIS_PLACES", ())
     assert executables.redis_servers()[0] == tmp_path / "valkey-server"
+
+
+@pytest.mark.parametrize("minutes", [10, 40])
+def test_a_slow_server_gets_half_an_hour(minutes, tmp_path, monkeypatch, capsys):
+    processes = Mock(start=lambda program: Mock(poll=lambda: None))
+    clock = Mock(monotonic=lambda: processes.pause.call_count * 60)
+    monkeypatch.setattr("academy.operations.launch.processes.supervisor.time", clock)
+    with pytest.raises(LaunchError, match="did not answer") if minutes > 30 else nullcontext():
+        Supervisor(processes).start_server(
+            "PostgreSQL", Mock(log=tmp_path / "log"), lambda: processes.pause.call_count == minutes
+        )
+    assert "PostgreSQL is still starting" in capsys.readouterr().err
 
 
 def test_damaged_data_is_one_sentence_with_the_servers_words(postgresql, data):

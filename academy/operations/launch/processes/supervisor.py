@@ -19,7 +19,8 @@ QUICK_S = 20  # dying sooner than this after its start is quick
 PAUSES_S = (0, 0.2, 1, 4, 10)
 RETRY_S = 30  # after those pauses
 TRIM_EVERY_S = 5
-SERVER_START_S = 60
+SLOW_START_S = 60
+SERVER_START_S = 1800  # PostgreSQL begins its crash recovery anew each time that it is stopped
 
 
 @dataclass(kw_only=True, slots=True)
@@ -54,7 +55,11 @@ class Supervisor:
     def start_server(self, title: str, program: Program, answers: Callable[[], bool]) -> None:
         """Start a server and wait until it answers. If it dies before that, it is not restarted."""
         child, deadline = self.processes.start(program), time.monotonic() + SERVER_START_S
+        notice_at = time.monotonic() + SLOW_START_S
         while not answers():
+            if time.monotonic() > notice_at:
+                complain(f"{title} is still starting. Its log: {program.log}")
+                notice_at += SLOW_START_S
             if child.poll() is not None:
                 problem = "ended while starting"
             elif time.monotonic() > deadline:
