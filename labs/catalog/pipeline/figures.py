@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from labs.catalog.pipeline import flash_sale, switches
+from labs.catalog.pipeline import flash_sale, settings, switches
 from labs.catalog.pipeline.config import BROKER, CALLS, LOG, QUEUE, SHOP
 from labs.catalog.pipeline.consumer import BEFORE_CHARGE
 from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, TRANSPORT
@@ -19,7 +19,6 @@ from labs.engine.figures import (
     click,
     option,
     readout,
-    slider,
 )
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
@@ -104,9 +103,7 @@ SALE_CONTROLS = (
         ),
         start=0,
     ),
-    slider(
-        "consumers", "Consumers", {count: str(count) for count in range(1, 7)}, 2, arg="consumers"
-    ),
+    settings.CONSUMERS.control(label="Consumers", options=range(1, 7), restarts=True),
 )
 
 LAG = Number(name="lag", label="Consumer lag", source="field", of="payment_lag", most=4)
