@@ -153,3 +153,11 @@ def test_a_site_of_0_5_0_keeps_its_room_its_puzzles_and_its_own_files(site, empt
     count_kept_rows(made / "site.backup", empty_database)
     expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
     assert ask(site, ROOT, "upgraded_room", found="survey()")["found"] == expected
+
+
+def test_a_site_of_0_6_0_keeps_its_name_its_notes_and_its_added_pages(site, empty_database):
+    made = HERE / "made_with_0.6.0"
+    site(ROOT, "restore", made / "site.backup")
+    count_kept_rows(made / "site.backup", empty_database)
+    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
+    assert ask(site, ROOT, "upgraded_course", found="survey()")["found"] == expected
