@@ -25,6 +25,7 @@ from django.utils.crypto import get_random_string
 from playwright.sync_api import expect
 
 from academy.brand import memory
+from academy.jobs import broker as job_broker
 from academy.models import Brand
 from academy.operations.launch.processes import Program, last_lines, processes
 from academy.operations.launch.servers.private_postgresql import build_jail_url
@@ -91,6 +92,22 @@ def eventually():
 @pytest.fixture(autouse=True)
 def forget_credentials():
     credentials.clear()
+
+
+@pytest.fixture(autouse=True)
+def keep_jobs_from_worker(request):
+    """The worker outlives the test that started it. It must not take the jobs of a later test that
+    runs them itself, or expects them to wait.
+    """
+    wake = job_broker.wake
+
+    def wake_if_wanted(queue):
+        if "worker" in request.fixturenames or queue not in QUEUES:
+            wake(queue)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(job_broker, "wake", wake_if_wanted)
+        yield
 
 
 @pytest.fixture(autouse=True)

@@ -8,7 +8,6 @@ from django.db import transaction
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.gradebook import cell_values
-from academy.jobs import broker
 from academy.quizzes import signals
 from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
@@ -60,13 +59,12 @@ class Asked:
 
 
 @pytest.fixture
-def asked(monkeypatch):
+def asked():
     made = Asked()
 
     def hear(attempts, **kwargs):
         transaction.on_commit(lambda: [made.ask(pk) for pk in attempts])
 
-    monkeypatch.setattr(broker, "wake", lambda queue: None)
     signals.marks_wanted.connect(hear)
     yield made
     signals.marks_wanted.disconnect(hear)

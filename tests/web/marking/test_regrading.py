@@ -15,7 +15,7 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import cell_values
 from academy.gradebook.models import GradebookEvent
-from academy.jobs import broker, retry_policy
+from academy.jobs import retry_policy
 from academy.jobs.advisory_lock import try_advisory_lock
 from academy.jobs.queue import Again
 from academy.quizzes.attempts import lifecycle
@@ -567,7 +567,6 @@ def test_one_worker_at_a_time_is_at_a_regrade(corrected, school, instructor, mon
     from django.db import connection
 
     monkeypatch.setattr(requests, "AT_ONCE_MAX", 0)
-    monkeypatch.setattr(broker, "wake", lambda queue: None)  # other tests' worker would hear it
     run = requests.plan(corrected, school, "new_key", instructor)
     done = []
 

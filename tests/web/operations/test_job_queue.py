@@ -209,11 +209,10 @@ def test_a_message_from_before_the_upgrade_wakes_a_worker(kind, name):
 
 
 @pytest.fixture
-def hand_in(lesson_source, monkeypatch):
+def hand_in(lesson_source):
     """Hands in a practice quiz with a choice and two challenges."""
     second = ELECT.replace("{question} ", "{question} second-")
     revisions.take_file(lesson_source(extra=quiz_of(VOTES, ELECT, second)))
-    monkeypatch.setattr(broker, "wake", lambda queue: None)
 
     def act(user, *, played):
         attempt = lifecycle.begin(user, Quiz.objects.get())
