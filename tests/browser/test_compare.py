@@ -185,14 +185,10 @@ def test_by_keyboard_alone(lab):
     branch = Run.objects.exclude(pk=first.pk).get()
     link = page.locator(".branch").get_by_role("link", name=re.compile("Side by side"))
     expect(link).to_be_visible()
-    page.locator("lab-run .player").focus()
-    for _ in range(12):
-        press("Tab")
-        if link.evaluate("(link) => link === document.activeElement"):
-            break
-    press("Enter")
+    press("b")
     expect(page).to_have_url(re.compile(f"/runs/{first.pk}/beside/{branch.pk}/$"))
     until(page, "q?.viewer?.now?.state && p.playback.here && q.playback.here")
+    expect(page.get_by_role("button", name="Shortcuts and help")).to_have_count(2)
     press("Space")
     until(page, "!b.clock.playing")
     press("d")

@@ -61,6 +61,11 @@ export const KEYS = [
     words: "Ask the cluster, or break something",
     run: ({ show }) => show.menu(),
   },
+  {
+    keys: ["b"],
+    words: "Compare a new try with its earlier run",
+    run: ({ show }) => show.comparison(),
+  },
   { keys: ["?"], words: "This list", run: ({ show }) => show.help() },
   { keys: ["Escape"], words: "Close, or clear the selection", run: ({ show }) => show.less() },
 ];

@@ -43,6 +43,11 @@ export class Lineage {
     this.element.replaceChildren(...parts);
   }
 
+  /** Follows the link that puts this try beside its earlier run, if there is one. */
+  compare() {
+    this.element.querySelector(":scope > a")?.click();
+  }
+
   /** Seen by a link. */
   shared() {
     const { session } = this;

@@ -266,6 +266,7 @@ export class Workbench {
       menu: () => this.showMenu(),
       help: () => this.showHelp(),
       pending: () => this.showPending(),
+      comparison: () => this.lineage.compare(),
       less: () => this.escape(),
     };
     handleKey(event, { lab, transport, selection, acting, show });
