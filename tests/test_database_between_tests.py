@@ -1,10 +1,14 @@
 """What a test finds in the database after one that had real transactions."""
 
+from contextlib import ExitStack
+
 import pytest
 from django.contrib.auth.models import Group
 from django.contrib.contenttypes.models import ContentType
+from django.db import connections
 
 from academy.accounts.models import User
+from labs.live.threads import in_a_thread
 
 
 @pytest.fixture(scope="module")
@@ -23,3 +27,14 @@ def test_content_types_keep_their_ids_and_nothing_else_is_left(turn, remembered)
     assert instructors.permissions.exists()
     User.objects.create_user(turn).groups.add(instructors)
     instructors.permissions.clear()
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_a_socket_returns_its_connection_although_its_test_has_ended(django_db_blocker):
+    def outlast_the_test():
+        connections["default"].ensure_connection()
+        between_tests.enter_context(django_db_blocker.block())
+        return connections["default"]
+
+    with ExitStack() as between_tests:
+        assert (await in_a_thread(outlast_the_test)).connection is None

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import TypeVar
 
-from django.db import close_old_connections
+from django.db import connection
 
 from labs.budget.guard import forbid_simulation
 
@@ -34,4 +34,4 @@ def _with_connection(work: Callable[[], T]) -> T:
         with forbid_simulation():
             return work()
     finally:
-        close_old_connections()  # it goes back to the pool
+        connection.close()  # it goes back to the pool

@@ -15,7 +15,6 @@ import xlsxwriter
 import yaml
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import CommandError, call_command
-from django.db import connection
 
 from academy.classes import roster
 from academy.web.page_queue import PAGES_MAX
@@ -23,6 +22,7 @@ from lessons.conversion import limits, process
 from lessons.conversion.refusal import Refused
 from lessons.models import Lesson, MediaFile
 from tests import documents
+from tests.connection_pool import count_connections_in_use
 from tests.held_reader import converting_children, hold_documents
 
 ROOT = Path(__file__).parents[3]
@@ -181,13 +181,14 @@ def test_waiting_conversions_hold_no_page_slot_and_their_number_is_bounded(
     send, fifo, served, monkeypatch, eventually
 ):
     monkeypatch.setattr(limits, "WAITING_MAX", PAGES_MAX)
-    in_use = connections_in_use()
+    in_use = count_connections_in_use()
     with ThreadPoolExecutor() as threads:
         waiting = [threads.submit(send, bytes(fifo)) for _ in range(PAGES_MAX + 1)]
         eventually(
             "all to wait", lambda: len(process.queue) == len(waiting) and converting_children()
         )
-        assert (len(converting_children()), connections_in_use()) == (1, in_use)
+        eventually("free connections", lambda: count_connections_in_use() <= in_use)
+        assert (len(converting_children()), len(process.queue)) == (1, len(waiting))
         assert requests.get(f"{served}/accounts/login/", timeout=60).status_code == 200
         refused = send(bytes(fifo))
         assert (refused.status_code, refused.json()) == (422, {"text": process.BUSY})
@@ -196,8 +197,3 @@ def test_waiting_conversions_hold_no_page_slot_and_their_number_is_bounded(
             eventually("the next turn", lambda left=left: len(process.queue) == left)
         expected = {"text": "A sentence.", "remarks": [], "report": [], "title": ""}
         assert [one.result().json() for one in waiting] == [expected] * len(waiting)
-
-
-def connections_in_use():
-    statistics = connection.pool.get_stats()
-    return statistics["pool_size"] - statistics["pool_available"]

@@ -10,6 +10,7 @@ from django.db import connection, transaction
 from academy.lti.models import Platform
 from academy.lti.protocol import registration, remote
 from academy.web.page_queue import PAGES_MAX
+from tests.connection_pool import count_connections_in_use
 from tests.lti_platform import running_lms
 from tests.slow_server import trickling
 
@@ -45,22 +46,18 @@ def prepare_sign_on(browser, site, slow):
     return f"{site}/accounts/sso/login/", {"csrfmiddlewaretoken": browser.cookies["csrftoken"]}
 
 
-def connections_in_use():
-    statistics = connection.pool.get_stats()
-    return statistics["pool_size"] - statistics["pool_available"]
-
-
 @pytest.mark.parametrize("prepare", [prepare_launch, prepare_registration, prepare_sign_on])
 def test_pages_go_on_while_others_wait(served, transactional_db, slow, eventually, prepare):
     browsers, waiting = [requests.Session() for _ in range(PAGES_MAX + 1)], []
     connection.ensure_connection()
+    in_use = count_connections_in_use()
     with ThreadPoolExecutor() as threads:
         try:
             for browser in browsers:
                 waiting.append(threads.submit(browser.post, *prepare(browser, served, slow)))
                 eventually("the request to the service", lambda: len(slow.clients) == len(waiting))
             assert requests.get(f"{served}/accounts/login/", timeout=60).status_code == 200
-            eventually("free connections", lambda: connections_in_use() == 1)
+            eventually("free connections", lambda: count_connections_in_use() <= in_use)
             assert not any(one.done() for one in waiting)
         finally:
             slow.released.set()
