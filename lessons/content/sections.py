@@ -5,7 +5,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from html.parser import HTMLParser
 
-from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, NoteBlock, PictureBlock
+from lessons.content.blocks import (
+    Block,
+    FigureBlock,
+    GuideBlock,
+    LabBlock,
+    NoteBlock,
+    PictureBlock,
+    QuizBlock,
+)
 from lessons.content.maths import INVISIBLE
 from lessons.content.text import Prose, Text
 
@@ -26,7 +34,7 @@ def sections(text: Text) -> list[Section]:
     reader = Reader()
     reader.begin("")
     reader.pieces[-1].title.append(plain(text.title))
-    for html in (html for part in text.parts for html in html_of(part)):
+    for html in (html for part in text.parts for html in (*html_of(part), *label_puzzles(part))):
         reader.feed(html)
         reader.feed(" ")
     reader.close()
@@ -53,6 +61,12 @@ def html_of(part: Prose | Block) -> Iterator[str]:
         yield part.title
         for step in part.steps:
             yield from filter(None, (step.question, step.html, step.result))
+
+
+def label_puzzles(part: Prose | Block) -> Iterator[str]:
+    """Gives none of their text, because a question can be under embargo."""
+    if isinstance(part, QuizBlock) and part.is_inline:
+        yield from ("Puzzle." for question in part.questions if question.type == "puzzle")
 
 
 def plain(html: str) -> str:

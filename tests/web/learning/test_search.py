@@ -17,6 +17,7 @@ from lessons.publishing import revisions
 from lessons.search import english, indexing, queries
 from lessons.search import views as search_views
 from tests.course import put_course
+from tests.quiz_source import quiz_of, write_inline, write_puzzle
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
@@ -56,6 +57,13 @@ def titles(words):
 
 
 # --- what is found ---
+
+
+@pytest.mark.parametrize(("place", "found"), [(write_inline, ["Riddles"]), (quiz_of, [])])
+def test_a_puzzle_is_found_only_if_its_page_shows_it(lesson_source, place, found):
+    section = f"\n## Riddles {{#riddles}}\n\nTry it.\n\n{place(write_puzzle())}"
+    revisions.take_file(lesson_source(extra=section))
+    assert titles("puzzles") == found
 
 
 @pytest.mark.quick
