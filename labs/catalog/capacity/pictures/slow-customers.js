@@ -36,6 +36,7 @@ const SCORES = Object.entries({ mean: "Mean", median: "Median", p99: "p99" }).ma
 );
 const NARROW = { worker: 36, chart: 150 };
 const WIDE = { worker: 46, chart: 200 };
+const ICON = 14;
 const TOP_MS = 3_500;
 const TAIL_FROM = 95; // the percentile that gives the p99 away
 
@@ -179,7 +180,8 @@ function drawLane(scene, view, cells, room, isBig) {
  */
 function drawBars(scene, view, bars) {
   const customers = lineUp(view);
-  for (const [index, bar] of bars.entries()) {
+  let icon = { x: Infinity, y: 0 }; // the last one drawn; where two would overlap, the slower wins
+  for (const [index, bar] of [...bars.entries()].reverse()) {
     const { ms = 0, isBig = false } = customers[index] ?? {};
     const height = Math.max(3, bar.height * clamp(ms / TOP_MS));
     const { x, y } = side(bar, "bottom");
@@ -189,7 +191,10 @@ function drawBars(scene, view, bars) {
       { x: bar.x + 0.7, y: y - height, width: bar.width - 1.4, height },
       { tone, fill: "solid", radius: 0 },
     );
-    if (isBig) drawIcon(scene, { x, y: y - height }, "person", 14, tone);
+    if (isBig && Math.hypot(icon.x - x, icon.y - (y - height)) >= ICON) {
+      icon = { x, y: y - height };
+      drawIcon(scene, icon, "person", ICON, tone);
+    }
   }
 }
 
