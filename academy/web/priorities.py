@@ -21,9 +21,10 @@ ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
 # Many proxies give up after 60 s, and their error page does not retry.
 INVIGILATION = Priority(0, 50, keeps_place=True)
 EXAM = Priority(1, 50, keeps_place=True)
-ENTRY = Priority(2, 50, keeps_place=True)
-ORDINARY = Priority(2, 50)
-POLL = Priority(1, 3)  # the next one follows anyway
+# A class polls most in its last minutes, when receipts matter more. The next poll follows anyway.
+POLL = Priority(2, 3)
+ENTRY = Priority(3, 50, keeps_place=True)
+ORDINARY = Priority(3, 50)
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
 REPLY_S_MAX = ANSWER.wait_s_max + 30
 

@@ -100,6 +100,19 @@ async def test_so_many_pages_are_made_at_once_and_the_others_come_in_their_order
     assert site.begun == ["a", "b", "c", "d"]
 
 
+async def test_a_poll_goes_after_an_attempts_page_but_before_readers():
+    site = Site(pages_max=1)
+    first, *others = paths = ["/", f"/attempts/{ATTEMPT}/", f"/attempts/{ATTEMPT}/clock/", "/labs/"]
+    for path in (first, *reversed(others)):
+        site.ask(path)
+    await site.wait_until_queued(len(others))
+    for path in paths:
+        site.finish(path)
+    await until(lambda: len(site.begun) == len(paths))
+    assert site.begun == paths
+    await site.close()
+
+
 async def test_a_page_that_still_waits_when_the_process_stops_tries_again_by_itself():
     site = Site(pages_max=1)
     site.ask("first")
