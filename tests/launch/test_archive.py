@@ -243,6 +243,7 @@ def test_a_failed_migration_changes_nothing_and_visitors_get_a_page(site, databa
             form = requests.post(page.url, bytes(3_000_000), timeout=30)
         finally:
             launcher.terminate()
+            launcher.communicate(timeout=60)  # or its last lines would meet a closed pipe
     assert (page.status_code, form.status_code, launcher.returncode) == (503, 503, 1)
     assert "down for maintenance" in page.text and "Refresh" not in form.headers
     (kept,) = data.backups.iterdir()
