@@ -16,6 +16,7 @@ from lessons.content.blocks import (
 )
 from lessons.content.maths import INVISIBLE
 from lessons.content.text import Prose, Text
+from lessons.questions import registry
 
 SPACES = re.compile(r"[\s\x00-\x1f\x7f]+")
 HEADING_ID = re.compile(r'<h2 [^>]*\bid="(?P<id>[^"]+)"')
@@ -66,7 +67,8 @@ def html_of(part: Prose | Block) -> Iterator[str]:
 def label_puzzles(part: Prose | Block) -> Iterator[str]:
     """Gives none of their text, because a question can be under embargo."""
     if isinstance(part, QuizBlock) and part.is_inline:
-        yield from ("Puzzle." for question in part.questions if question.type == "puzzle")
+        kinds = (registry.types().get(question.type) for question in part.questions)
+        yield from ("Puzzle." for kind in kinds if kind and kind.is_puzzle)
 
 
 def plain(html: str) -> str:
