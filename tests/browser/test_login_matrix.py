@@ -195,6 +195,7 @@ def test_a_password_connects_the_lms_which_then_confirms(person, page, settings)
     person.expect_promotion()
 
 
+@pytest.mark.usefixtures("live_site")  # whose worker computes the lab's poster
 def test_without_guests_a_lab_leads_to_the_login_and_back(person, page, settings):
     settings.ALLOW_GUESTS = False
     person.visit("/labs/raft/")
