@@ -235,6 +235,7 @@ def run_trial(prefix):
             yield psutil.Process(trial.pid), said
         finally:
             trial.terminate()
+            trial.communicate()  # or its last lines would meet a closed pipe
     assert trial.returncode == 0
 
 
