@@ -67,8 +67,8 @@ def html_of(part: Prose | Block) -> Iterator[str]:
 def label_puzzles(part: Prose | Block) -> Iterator[str]:
     """Gives none of their text, because a question can be under embargo."""
     if isinstance(part, QuizBlock) and part.is_inline:
-        kinds = (registry.types().get(question.type) for question in part.questions)
-        yield from ("Puzzle." for kind in kinds if kind and kind.is_puzzle)
+        kinds = (registry.type_of(question.type) for question in part.questions)
+        yield from ("Puzzle." for kind in kinds if kind.is_puzzle)
 
 
 def plain(html: str) -> str:
