@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from tests.lab_page import until
 
+WAIT_MS = 90_000
 ACE = "ace.edit(document.querySelector('.ace_editor'))"
 EDITOR = "document.forms['lesson-editor'].editor"
 UNDER_MORE = ("Save draft", "Check", "Discard the draft")

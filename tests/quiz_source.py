@@ -131,6 +131,23 @@ PREDICT = """\
 Who leads after the crash?
 :::
 """
+RING = """:::{question} q-ring
+:type: predict
+:points: 1
+:concepts: majority
+:lab: sharding
+:scenario: steady
+:virtual_nodes: 2
+:spares: 1
+:rate_per_s: 1
+:keys_per_s: 5000
+:script: 2s add-shard
+:show: keys_on_ring
+:measure: which_move at 5s
+:why: The new shard takes the keys before its points.
+The spare joins the ring.
+:::
+"""
 TRUTH = """\
 :::{question} q-truth
 :type: truefalse

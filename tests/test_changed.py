@@ -1,5 +1,6 @@
 """`manage.py test --changed`: what it selects, and that tests/areas.toml is complete."""
 
+import re
 import subprocess
 import sys
 
@@ -11,6 +12,10 @@ from academy.operations.testing.pytest_cases import is_case_of
 from academy.runtime.paths import ROOT
 
 pytestmark = pytest.mark.quick
+# It also matches in a string, since some tests hand a script to another process.
+IMPORT_OF_A_TEST = re.compile(
+    r"^ *(from [\w.]+ import \([^)]*|(from|import) [\w., ]*)\btest_\w+", re.MULTILINE
+)
 
 
 def select(*files):
@@ -37,6 +42,14 @@ def test_every_test_file_is_selected_by_an_area(project_files):
     selected = areas.select_tests(one for one in reasons if one.tests != areas.EVERYTHING)
     missing = [file for file in project_files if areas.is_test_file(file) and file not in selected]
     assert missing == [], f"Add these to the tests of an area in {areas.TABLE}."
+
+
+def test_nothing_imports_a_test_file(project_files):
+    """A changed test file selects only itself. The scripts in made_with_* ran on old releases."""
+    code = (file for file in project_files if file.endswith(".py") and "/made_with_" not in file)
+    tests = (file for file in code if "tests" in file.split("/"))
+    importers = [file for file in tests if IMPORT_OF_A_TEST.search((ROOT / file).read_text())]
+    assert importers == [], "Move what they share into a plain module or a conftest.py."
 
 
 @pytest.mark.parametrize("area", areas.read_areas(), ids=lambda area: area.name)

@@ -14,7 +14,7 @@ import pytest
 
 from academy.studio.models import Design
 from labs.catalog.studio.design import plain, read_design
-from tests.browser.test_board import item, keys, middle, press, start
+from tests.browser.board_steps import item, keys, middle, press, start
 from tests.lab_page import until
 
 FRAMES = 180

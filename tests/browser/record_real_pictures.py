@@ -6,7 +6,7 @@ python3 manage.py test -- tests/browser/record_real_pictures.py -n0 -k SLUG
 import pytest
 
 from labs.real import registry
-from tests.browser.test_every_real_figure import open_recording
+from tests.browser.real_labs import open_recording
 from tests.lab_page import scrub
 from tests.player.record_pictures import RECORD, shorten
 

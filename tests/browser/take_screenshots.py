@@ -20,10 +20,10 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
 from tests import editor_page
-from tests.browser.test_first_term import ZONE, Person, walk
-from tests.browser.test_new_exam import press
-from tests.browser.test_puzzle_board import make_move
-from tests.browser.test_quizzes import LESSON
+from tests.browser.first_term import ZONE, walk
+from tests.browser.people import Person, press
+from tests.browser.puzzle_page import make_move
+from tests.browser.quiz_page import LESSON
 from tests.lab_page import log_in, player, until
 from tests.player.figure_page import advance, settle
 from tests.quiz_source import quiz_of

@@ -4,7 +4,7 @@ import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import expect
 
-from tests.browser.test_quizzes import alice, begin, saved, scheduled  # noqa: F401
+from tests.browser.quiz_page import begin, saved
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LISTEN = """(region) => {

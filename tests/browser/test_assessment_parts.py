@@ -12,13 +12,14 @@ from academy.classes.models import JoinMethod, SchoolClass
 from academy.planning import editing
 from academy.quizzes.models import Attempt
 from lessons.models import Question
-from tests.browser.test_axe import violations
-from tests.browser.test_new_exam import press
+from tests.browser.axe import violations
+from tests.browser.people import press
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES
+from tests.web.exams.exam_steps import read_grades, sit
 from tests.web.exams.small_bank import publish, write_sum
-from tests.web.exams.test_assessment_page import begin, read_grades, sit
 from tests.web.learning.small_course import make_route
+from tests.web.schedules.quiz_steps import begin
 
 pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 

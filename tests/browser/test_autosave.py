@@ -5,7 +5,7 @@ from urllib.parse import parse_qs
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_exercise_story import write
+from tests.browser.exercise_page import write
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

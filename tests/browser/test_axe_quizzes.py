@@ -12,7 +12,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

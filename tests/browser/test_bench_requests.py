@@ -12,9 +12,7 @@ from academy.classes.models import JoinMethod
 from academy.operations.bench.browser import BrowsingStudent
 from academy.operations.bench.enrolment import make_cookie
 from academy.operations.bench.ledger import Ledger
-from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import answer_all, begin, saved
-from tests.browser.test_quizzes import scheduled as scheduled
+from tests.browser.quiz_page import answer_all, begin, saved
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -12,20 +12,11 @@ from playwright.sync_api import expect
 
 from academy.studio.models import Design
 from labs.models import Run
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
+from tests.browser.board_steps import Point, button, item, keys, middle, press, start
 from tests.lab_page import player, scrub, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-
-Point = tuple[float, float]
-
-
-def start(page: Any, site: str) -> None:
-    """A new design in free play: people, balancer, shop and database, with wires w1 to w3."""
-    page.emulate_media(reduced_motion="reduce")
-    page.goto(f"{site}/studio/")
-    press(page, "Start free play")
-    item(page, "shop").wait_for()
 
 
 @pytest.fixture
@@ -36,28 +27,6 @@ def board(page: Any, live_site: str) -> Iterator[Any]:
     start(page, live_site)
     yield page
     assert errors == []
-
-
-def item(page: Any, id: str) -> Any:
-    return page.locator(f'.board [data-id="{id}"]')
-
-
-def button(page: Any, name: str) -> Any:
-    return page.get_by_role("button", name=name, exact=True)
-
-
-def press(page: Any, name: str) -> None:
-    button(page, name).click()
-
-
-def keys(page: Any, names: str) -> None:
-    for name in names.split():
-        page.keyboard.press(name)
-
-
-def middle(element: Any, down_px: int = 0) -> Point:
-    box = element.bounding_box()
-    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2 + down_px
 
 
 def drag(page: Any, start: Point, end: Point) -> None:

@@ -7,7 +7,7 @@ from labs.catalog.studio.board import palette
 from labs.catalog.studio.design import Component, Design, Wire, plain
 from labs.catalog.studio.free_play import FREE_PLAY
 from labs.catalog.studio.palette import COMPONENT_TYPES
-from tests.browser.test_board import start
+from tests.browser.board_steps import start
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -14,11 +14,9 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.web import busy, page_queue
-from tests.browser.test_exam_day import let_pass
-from tests.browser.test_exam_day import page as page
-from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import begin, cut_off, saved
-from tests.browser.test_quizzes import scheduled as scheduled
+from tests.browser.fake_clock import let_pass
+from tests.browser.fake_clock import page as page
+from tests.browser.quiz_page import begin, cut_off, saved
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

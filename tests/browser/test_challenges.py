@@ -9,8 +9,8 @@ from labs.catalog import find
 from labs.models import ChallengePassed, Run
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.browser.test_axe import violations
-from tests.browser.test_quizzes import LESSON
+from tests.browser.axe import violations
+from tests.browser.quiz_page import LESSON
 from tests.lab_page import log_in, player, until
 from tests.quiz_source import ELECT, quiz_of
 

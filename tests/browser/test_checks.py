@@ -10,7 +10,7 @@ from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.models import AttemptItem
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.browser.test_quizzes import LESSON
+from tests.browser.quiz_page import LESSON
 from tests.lab_page import log_in
 from tests.quiz_source import (
     CAUSE,

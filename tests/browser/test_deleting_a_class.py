@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import SchoolClass
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

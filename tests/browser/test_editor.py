@@ -3,13 +3,13 @@
 import re
 
 import pytest
-from django.contrib.auth.models import Group
 from playwright.sync_api import expect
 
 from lessons.models import Lesson
 from tests import documents
 from tests.editor_page import (
     ACE,
+    WAIT_MS,
     confirm,
     edit,
     go_to_end,
@@ -29,30 +29,6 @@ from tests.lab_page import log_in, player, until
 from tests.question_forms import add_question
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-WAIT_MS = 90_000
-
-
-@pytest.fixture
-def ines(page, live_site, django_user_model):
-    """The page of an instructor, on which no script may fail."""
-    ines = django_user_model.objects.create_user(
-        username="ines", password="correct-horse-9", is_staff=True, is_superuser=True
-    )
-    ines.groups.add(*Group.objects.filter(name="Instructors"))
-    said = []
-    page.on("pageerror", lambda error: said.append(str(error)))
-    page.on(
-        "console", lambda message: said.append(message.text) if message.type == "error" else None
-    )
-    page.goto(f"{live_site}/accounts/login/")
-    page.locator("[name=login]").fill("ines")
-    page.locator("[name=password]").fill("correct-horse-9")
-    page.locator("[name=password]").press("Enter")
-    page.wait_for_url(lambda url: "login" not in url)
-    page.on("dialog", lambda dialog: dialog.accept())
-    yield page
-    # The browser reports that it does not apply the style sheet of a document pasted from Word.
-    assert [text for text in said if "inline style" not in text] == []
 
 
 @pytest.fixture
@@ -61,15 +37,6 @@ def editor(ines, live_site):
     ines.goto(f"{live_site}/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/")
     ready(ines)
     show(ines, "Source")
-    return ines
-
-
-@pytest.fixture
-def new_lesson(ines, live_site):
-    """The editor with a lesson that was just created, 8.11."""
-    ines.goto(f"{live_site}/admin/lessons/lesson/add/")
-    ines.get_by_label("Title", exact=True).fill("Leaders")
-    press(ines, "Create it with examples")
     return ines
 
 

@@ -6,15 +6,14 @@ from playwright.sync_api import expect
 from lessons.conversion import limits
 from lessons.models import MediaFile
 from tests import documents
-from tests.browser.test_editor import WAIT_MS, ines, new_lesson  # noqa: F401
-from tests.editor_page import go_to_end, has_text, insert, text_of, transfer
+from tests.editor_page import WAIT_MS, go_to_end, has_text, insert, text_of, transfer
 from tests.held_reader import converting_children, hold_documents, wait_for_ever
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_conversion_shows_its_progress_and_can_be_cancelled(
-    new_lesson,  # noqa: F811
+    new_lesson,
     monkeypatch,
     tmp_path,
     eventually,

@@ -11,9 +11,9 @@ from lessons.authoring.page_editor.fields import VARIABLE
 from lessons.content.markdown import QUESTION_MARKDOWN
 from lessons.content.text import parse
 from lessons.questions import written
-from tests.browser.test_editor_page import COURSE, EMPTY, LESSON, open_editor
-from tests.browser.test_editor_page import ines as ines
-from tests.browser.test_editor_page import lesson as lesson
+from tests.browser.edited_lesson import COURSE, EMPTY, LESSON, open_editor
+from tests.browser.edited_lesson import ines as ines
+from tests.browser.edited_lesson import lesson as lesson
 from tests.editor_page import (
     block,
     choose,

@@ -3,13 +3,12 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_editor import ines  # noqa: F401
 from tests.editor_page import press, text_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-def test_the_report_leads_to_the_place_of_a_comment(ines, live_site):  # noqa: F811
+def test_the_report_leads_to_the_place_of_a_comment(ines, live_site):
     notes = b"# Quorums\n\nFirst.\n\n## Overlap\n\nHow many? <!-- Four. -->\n\nLast."
     ines.goto(f"{live_site}/admin/lessons/lesson/add/")
     file = {"name": "notes.md", "mimeType": "text/markdown", "buffer": notes}

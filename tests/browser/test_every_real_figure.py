@@ -10,27 +10,12 @@ import re
 import pytest
 
 from labs.engine.figures import CONTROLS_MAX
-from labs.real import registry
+from tests.browser.real_labs import FOR_EACH_PICTURE, open_recording
 from tests.lab_page import player, scrub, until
 from tests.player.figure_page import overlaps
-from tests.tiers import covering
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-FIGURES = [
-    pytest.param(slug, one, id=f"{slug}-{one.name}")
-    for slug, lab in registry.labs().items()
-    for one in lab.figures
-]
-FOR_EACH_PICTURE = covering(FIGURES, lambda slug, figure: {figure.picture})
 WIDTHS = {1440: "light", 768: "dark", 390: "light"}
-
-
-def open_recording(page, site, slug, figure):
-    """Returns its length in seconds."""
-    page.goto(f"{site}/labs/{slug}/?figure={figure}")
-    until(page, "p.runs.later?.length")
-    player(page, "p.transport.pause()")
-    return player(page, "p.session.store.until_us") / 1e6
 
 
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_PICTURE)

@@ -2,47 +2,34 @@
 session ends.
 """
 
-import datetime
 import re
 from decimal import Decimal
 
 import pytest
 from django.contrib.sessions.models import Session
-from django.db.models import F
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.quiz_management import notices, scheduling
-from academy.quizzes.attempts import changes, deadlines
+from academy.quizzes.attempts import changes
 from academy.quizzes.models import Attempt, Notice, State
 from lessons.models import Question
 from lessons.publishing import revisions
 from tests import studio_cases
-from tests.browser.test_axe import in_the_dark, violations
-from tests.browser.test_exercise_story import write
-from tests.browser.test_quizzes import LESSON, begin, order, saved
-from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import scheduled as scheduled
+from tests.browser.axe import in_the_dark, violations
+from tests.browser.exercise_page import write
+from tests.browser.fake_clock import let_pass
+from tests.browser.fake_clock import page as page
+from tests.browser.quiz_page import LESSON, begin, order, saved
 from tests.exercise_cases import question
 from tests.quiz_source import ELECT, quiz_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-@pytest.fixture
-def page(new_context):
-    """A fake clock stays in its context, so these tests must not use the shared one."""
-    return new_context().new_page()
-
-
 def give_time(schedule, minutes):
     student, teacher = (User.objects.get(username=name) for name in ("alice", "ines"))
     scheduling.override(schedule, student, actor=teacher, reason="Alarm", time_limit_s=minutes * 60)
-
-
-def let_pass(schedule, seconds):
-    Attempt.objects.update(started_at=F("started_at") - datetime.timedelta(seconds=seconds))
-    deadlines.redate(schedule)
 
 
 def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):

@@ -21,9 +21,9 @@ from academy.planning import copies, editing
 from academy.quizzes.attempts import changes
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, RoomEvent
 from academy.quizzes.schedules.placements import DATES
-from tests.browser.test_first_term import Person
-from tests.browser.test_quizzes import saved
-from tests.browser.test_term_to_final_grades import check_page
+from tests.browser.axe import check_page
+from tests.browser.people import Person
+from tests.browser.quiz_page import saved
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed
 from tests.web.exams.small_bank import publish, write_sum

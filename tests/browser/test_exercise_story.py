@@ -7,18 +7,12 @@ from playwright.sync_api import expect
 
 from academy.operations.exercise.main import main as exercise
 from labs.exercises import site_client
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
+from tests.browser.exercise_page import HEAD, write
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 JUDGED = {"timeout": 90_000}
-HEAD = 'from cluster import node\n@node.on("echo")\ndef echo(msg):\n    print("<b>heard</b>")\n'
-
-
-def write(page, last_line):
-    page.locator(".ace_content").click()
-    page.keyboard.press("Control+a")
-    page.keyboard.insert_text(f"{HEAD}    {last_line}\n")
 
 
 def test_from_an_empty_file_to_a_passed_exercise(page, live_site):

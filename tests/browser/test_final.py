@@ -9,7 +9,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt
 from lessons.item_bank import question_store
 from lessons.questions.model import SimulatedStudent
-from tests.browser.test_axe import in_the_dark, violations
+from tests.browser.axe import in_the_dark, violations
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

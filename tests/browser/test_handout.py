@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from lessons.publishing import revisions
-from tests.browser.test_axe import violations
-from tests.web.classes.test_handouts import FIGURE
+from tests.browser.axe import violations
+from tests.web.classes.lesson_figures import GUIDED_FIGURE
 from tests.web.learning.small_course import write_lesson
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -13,7 +13,7 @@ FORMULA = "\n$$\n" + " + ".join(["latency"] * 20) + "\n$$\n"
 
 
 def test_a_page_prints_its_picture_and_fits_the_paper(page, live_site, admin_client):
-    revisions.take_file(write_lesson("9.1", a=FIGURE + FORMULA))
+    revisions.take_file(write_lesson("9.1", a=GUIDED_FIGURE + FORMULA))
     [cookie] = admin_client.cookies.values()
     page.context.add_cookies([{"name": cookie.key, "value": cookie.value, "url": live_site}])
     page.goto(f"{live_site}/lessons/9.1/page/a/")

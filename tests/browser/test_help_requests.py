@@ -8,11 +8,10 @@ from playwright.sync_api import expect
 from academy.accounts.models import User
 from academy.help_requests.models import HelpRequest
 from lessons.publishing import revisions
-from tests.browser.test_axe import in_the_dark, violations
-from tests.browser.test_quizzes import LESSON, begin, log_in, saved
-from tests.browser.test_quizzes import alice as alice
-from tests.browser.test_quizzes import scheduled as scheduled
-from tests.web.classes.test_help_requests import FIGURE
+from tests.browser.axe import in_the_dark, violations
+from tests.browser.quiz_page import LESSON, begin, saved
+from tests.lab_page import log_in
+from tests.web.classes.lesson_figures import ELECTION_FIGURE
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -53,7 +52,7 @@ def test_asking_keeps_the_answers_and_the_reply_arrives_in_the_exam(alice, live_
 
 
 def test_a_figure_attaches_the_run_that_it_plays(alice, live_site):
-    revisions.take_file(LESSON.replace("9.1", "9.2") + FIGURE)
+    revisions.take_file(LESSON.replace("9.1", "9.2") + ELECTION_FIGURE)
     alice.goto(f"{live_site}/lessons/9.2/")
     alice.locator("lab-run").scroll_into_view_if_needed()
     alice.locator("lab-run").get_by_role("button", name=re.compile("n3")).first.press("Enter")

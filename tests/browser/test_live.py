@@ -8,9 +8,8 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.rooms import codes
 from lessons.publishing import revisions
 from tests import studio_cases
-from tests.browser.test_axe import in_the_dark, violations
-from tests.browser.test_quizzes import LESSON, cut_off, saved
-from tests.browser.test_quizzes import scheduled as scheduled
+from tests.browser.axe import in_the_dark, violations
+from tests.browser.quiz_page import LESSON, cut_off, saved
 from tests.exercise_cases import question
 from tests.lab_page import log_in
 from tests.quiz_source import ELECT, quiz_of

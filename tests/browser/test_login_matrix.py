@@ -16,7 +16,8 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
 from academy.lti.protocol import keys
 from tests import login_cases as cases
-from tests.browser.test_single_sign_on import SOON, at_the_provider, issuer, site  # noqa: F401
+from tests.browser.school_login import SOON, at_the_provider
+from tests.browser.school_login import site as site
 from tests.lab_page import log_in
 from tests.login_cases import INSIDE, OUTSIDE, PASSWORD
 from tests.lti_platform import running_lms
@@ -143,7 +144,7 @@ def forget_in_sessions(key):
 
 
 @pytest.fixture
-def person(page, site, settings):  # noqa: F811
+def person(page, site, settings):
     settings.LTI_PRIVATE_HOSTS = ["localhost"]
     settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
     with running_lms(Moodle) as lms:

@@ -8,16 +8,12 @@ from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.planning import editing
+from tests.browser.people import press
 from tests.lab_page import log_in
 from tests.web.exams.small_bank import publish_small_bank
 from tests.web.learning.small_course import make_route
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-
-
-def press(page, name, role="button"):
-    with page.expect_navigation():
-        page.get_by_role(role, name=name, exact=True).first.click()
 
 
 def test_a_midterm_is_set_from_the_plan(page, live_site):

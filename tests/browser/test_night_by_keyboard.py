@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from academy.oncall import shifts
-from tests.browser.test_axe import in_the_dark, violations
+from tests.browser.axe import in_the_dark, violations
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SIMULATED_MS = 180_000

@@ -19,7 +19,7 @@ from academy.operations.testing.other_browsers import find_firefox, find_geckodr
 from academy.quizzes.models import Attempt
 from lessons.publishing import revisions
 from tests import documents
-from tests.browser.test_quizzes import LESSON, scheduled  # noqa: F401
+from tests.browser.quiz_page import LESSON
 from tests.quiz_source import VOTES, write_inline
 
 pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]

@@ -4,10 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from lessons.publishing import revisions
-from tests.browser.test_axe import violations
-from tests.browser.test_prediction_pictures import RING
-from tests.browser.test_quizzes import LESSON
-from tests.quiz_source import HINTED, ORDER, TRIPS, VOTES, write_inline
+from tests.browser.axe import violations
+from tests.browser.quiz_page import LESSON
+from tests.quiz_source import HINTED, ORDER, RING, TRIPS, VOTES, write_inline
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -8,7 +8,7 @@ from django.db.models import F
 from playwright.sync_api import expect
 
 from academy.quizzes.models import Attempt
-from tests.browser.test_axe import look
+from tests.browser.axe import look
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 STEPS_MAX = 20

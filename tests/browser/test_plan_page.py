@@ -10,7 +10,7 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
 from academy.planning import editing, terms
 from lessons.routes.files import list_routes
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -8,30 +8,13 @@ from academy.quizzes.attempts import lifecycle
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions.model import VARIANT
-from tests.browser.test_axe import violations
-from tests.browser.test_quizzes import LESSON
+from tests.browser.axe import violations
+from tests.browser.quiz_page import LESSON
 from tests.lab_page import log_in
-from tests.quiz_source import quiz_of
-from tests.web.questions.test_fair_variants import find_block
+from tests.quiz_source import RING, quiz_of
+from tests.web.questions.course_questions import find_block
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-RING = """:::{question} q-ring
-:type: predict
-:points: 1
-:concepts: majority
-:lab: sharding
-:scenario: steady
-:virtual_nodes: 2
-:spares: 1
-:rate_per_s: 1
-:keys_per_s: 5000
-:script: 2s add-shard
-:show: keys_on_ring
-:measure: which_move at 5s
-:why: The new shard takes the keys before its points.
-The spare joins the ring.
-:::
-"""
 
 
 def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):

@@ -9,24 +9,15 @@ from academy.quizzes.attempts import lifecycle
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
-from tests.browser.test_axe import violations
-from tests.browser.test_quizzes import LESSON
+from tests.browser.axe import violations
+from tests.browser.puzzle_page import WAIT_MS, make_move
+from tests.browser.quiz_page import LESSON
 from tests.lab_page import log_in
 from tests.quiz_source import quiz_of, write_inline, write_puzzle
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 PHONE = {"width": 390, "height": 664}  # without the browser's bars
-WAIT_MS = 30_000
-
-
-def make_move(page, text):
-    button = page.locator(f'.puzzle-picture [data-text="{text}"]').first
-    if not button.is_visible():
-        owner = page.locator(f'.puzzle-picture [data-name="{button.get_attribute("data-owner")}"]')
-        owner.click(position={"x": 12, "y": 12})
-    button.click()
-    expect(page.locator(".puzzle-picture[aria-busy=true]")).to_have_count(0, timeout=WAIT_MS)
 
 
 def open_attempt(page, live_site, attempt):

@@ -6,95 +6,17 @@ import datetime
 import re
 
 import pytest
-from django.contrib.auth.models import Group
 from django.utils import timezone
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
-from academy.classes import members
-from academy.classes.models import JoinMethod, SchoolClass
 from academy.gradebook import cell_values
 from academy.quizzes.models import Attempt, GradeEvent, QuizSchedule, State
-from lessons.models import Quiz
-from lessons.publishing import revisions
+from tests.browser.quiz_page import answer_all, begin, cut_off, saved
 from tests.lab_page import log_in
-from tests.quiz_source import QUIZ
 from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-LESSON = (
-    '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
-    "{#one}\n\nText.\n\n"
-)
-
-
-@pytest.fixture
-def scheduled(live_site):
-    """A class of ines with alice in it and the small quiz set."""
-    revisions.take_file(LESSON + QUIZ)
-    alice = User.objects.create_user("alice")
-    ines = User.objects.create_user("ines", is_staff=True)
-    ines.groups.add(Group.objects.get_or_create(name="Instructors")[0])
-    made = members.open_class(ines, SchoolClass(name="Systems"))
-    members.enrol(made, alice, JoinMethod.CODE)
-    rules = {"shuffle": False, "time_limit_s": 3600, "practice_open": True}
-    schedule = QuizSchedule.objects.create(
-        quiz=Quiz.objects.get(name="check-9-1"), school_class=made, **rules
-    )
-    cell_values.add_schedule(schedule)
-    return schedule
-
-
-@pytest.fixture
-def alice(page, live_site, scheduled):
-    """A page on which alice is logged in; nothing may go wrong on it."""
-    log_in(page, live_site, User.objects.get(username="alice"))
-    said = []
-    page.on("pageerror", lambda error: said.append(str(error)))
-    yield page
-    assert said == []
-
-
-def begin(page, live_site):
-    page.goto(f"{live_site}/quizzes/check-9-1/")
-    page.get_by_role("button", name=re.compile("attempt")).click()
-    expect(page).to_have_url(re.compile("/attempts/"))
-
-
-def answer_all(page):
-    page.get_by_label("Three", exact=True).check()
-    page.get_by_label("One vote a term").check()
-    page.get_by_label("Majorities overlap").check()
-    page.locator("#q3").get_by_role("textbox").fill("150")
-    page.locator("#q4").get_by_role("textbox").fill("Majority")
-    for left, right in (("Raft", "A log"), ("Hashing", "Keys")):
-        page.locator("#q5").get_by_label(left).select_option(label=right)
-    order(page, "q6", ["append", "store", "commit"])
-    order(page, "q7", ["send", "receive", "wait"])
-
-
-def order(page, name, wanted):
-    """By the buttons: each step up until it stands where it belongs."""
-    for place, step in enumerate(wanted):
-        row = page.locator(f"#{name} li.place").filter(
-            has=page.locator(f"[id='{name}-words-{step}']")
-        )
-        for _ in range(len(wanted)):
-            if row.evaluate("(li) => [...li.parentNode.children].indexOf(li)") <= place:
-                break
-            row.get_by_role("button", name=re.compile("Up")).click()
-    keep = page.locator(f"#{name} [data-order-keep]")
-    if keep.is_visible():
-        keep.click()
-
-
-def cut_off(page):
-    """Unlike a route, this also stops the request that the page sends as it is closed."""
-    page.evaluate("() => { window.fetch = () => Promise.reject(new TypeError()); }")
-
-
-def saved(page):
-    expect(page.locator("[data-said]")).to_have_text("All saved")
 
 
 def test_a_student_answers_hands_in_and_looks_back(alice, live_site, scheduled):

@@ -1,6 +1,5 @@
 """A student follows the guide on real etcd, and on a site without clusters on its recording."""
 
-import os
 import re
 
 import pytest
@@ -12,13 +11,11 @@ from labs.real import registry
 from labs.real.journal import Journal
 from labs.runs import real_queue, recordings
 from labs.sandbox.jail import Availability
+from tests.browser.real_labs import PATIENT, PHONE, check_height, press
 from tests.course import address_of
 from tests.lab_page import log_in
-from tests.player.figure_page import PHONE_HEIGHT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-PATIENT = {"timeout": 60_000}
-PHONE = {"width": 390, "height": 844}
 
 
 def open_guide(page, site):
@@ -28,17 +25,6 @@ def open_guide(page, site):
     expect(lab.locator(".real-badge")).to_contain_text("etcd", **PATIENT)
     lab.scroll_into_view_if_needed()
     return lab, lab.locator(".guide-strip")
-
-
-def check_height(lab, name):
-    player = lab.locator("lab-run")
-    if shots := os.environ.get("FIGURE_SHOTS"):
-        player.screenshot(path=f"{shots}/{name}.png")
-    assert player.bounding_box()["height"] <= PHONE_HEIGHT
-
-
-def press(within, name):
-    within.get_by_role("button", name=name, exact=True).click(**PATIENT)
 
 
 @pytest.mark.needs("bubblewrap")

@@ -13,7 +13,7 @@ from labs.real.systems.postgresql.replication import scripts as replication
 from labs.real.systems.postgresql.transactions import scripts as sql
 from labs.runs import real_queue
 from labs.sandbox.jail import Availability
-from tests.browser.test_real_etcd import PATIENT, PHONE, check_height, press
+from tests.browser.real_labs import PATIENT, PHONE, check_height, press
 from tests.course import address_of
 from tests.lab_page import log_in
 

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from labs.runs import real_queue
 from labs.sandbox.jail import Availability
-from tests.browser.test_real_etcd import PATIENT, PHONE, check_height, press
+from tests.browser.real_labs import PATIENT, PHONE, check_height, press
 from tests.course import address_of
 from tests.lab_page import log_in
 

@@ -18,7 +18,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed, quiz_of
 

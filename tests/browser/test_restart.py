@@ -16,8 +16,7 @@ from academy.accounts.models import User
 from academy.operations.launch import site_programs
 from academy.quizzes.models import Attempt, State
 from academy.runtime.paths import ROOT
-from tests.browser.test_quizzes import answer_all, begin, saved
-from tests.browser.test_quizzes import scheduled as scheduled
+from tests.browser.quiz_page import answer_all, begin, saved
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -1,14 +1,10 @@
 """Single sign-on against a real OpenID Connect provider, which requires PKCE."""
 
 import logging
-import os
 import socket
-import subprocess
-import sys
 
 import pytest
 from allauth.socialaccount.models import SocialAccount, SocialToken
-from django.core.cache import cache
 from playwright.sync_api import expect
 
 from academy.accounts import guests
@@ -16,39 +12,11 @@ from academy.accounts.models import User
 from academy.audit.models import Entry
 from academy.runtime.log_masking import masked
 from labs import runs
+from tests.browser.school_login import SOON, at_the_provider
+from tests.browser.school_login import site as site
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-SOON = {"timeout": 30_000}
-
-
-@pytest.fixture(scope="module")
-def issuer(served, checkout, tmp_path_factory):
-    folder, callback = tmp_path_factory.mktemp("provider"), f"{served}/accounts/sso/callback/"
-    command = [sys.executable, "-P", checkout / "tests/oidc_provider.py", folder, callback]
-    environment = {name: os.environ[name] for name in os.environ if "DJANGO" not in name}
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment) as provider:
-        try:
-            address = provider.stdout.readline().strip()
-            assert address, "the provider did not start"
-            yield address
-        finally:
-            provider.kill()
-
-
-@pytest.fixture
-def site(served, issuer, settings, page):
-    settings.OIDC_ISSUER, settings.OIDC_NAME = issuer, "School ID"
-    settings.OIDC_CLIENT_ID, settings.OIDC_CLIENT_SECRET = "academy", "client-secret-1"
-    page.context.clear_cookies()
-    cache.delete(f"oidc:{issuer}")
-    return served
-
-
-def at_the_provider(page, name):
-    page.get_by_label("Username").fill(name)
-    page.get_by_label("Password").fill("school-password")
-    page.get_by_role("button", name="Sign in").click()
 
 
 def sign_on(page, site, name):

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from academy.oncall import shifts
-from tests.browser.test_axe import violations
+from tests.browser.axe import violations
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SIMULATED = {"timeout": 120_000}

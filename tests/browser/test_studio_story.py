@@ -11,8 +11,8 @@ from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
 from labs.catalog.studio.design import plain
 from labs.studio import library
-from tests.browser.test_axe import violations
-from tests.browser.test_board import item, press, start
+from tests.browser.axe import violations
+from tests.browser.board_steps import item, press, start
 from tests.lab_page import until
 from tests.studio_cases import lacking
 

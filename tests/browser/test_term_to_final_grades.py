@@ -24,8 +24,8 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules.placements import DATES
 from lessons.models import Lesson, Quiz
 from lessons.publishing import revisions
-from tests.browser.test_axe import violations
-from tests.browser.test_first_term import Person
+from tests.browser.axe import check_page
+from tests.browser.people import Person
 from tests.editor_page import press, ready, set_text
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed
@@ -138,13 +138,6 @@ def publish(page, site, text):
     set_text(page, text)
     press(page, "Publish")
     expect(page.get_by_text("is published.")).to_be_visible()
-
-
-def check_page(page, name):
-    page.set_viewport_size({"width": 320, "height": 900})
-    assert page.evaluate("() => document.documentElement.scrollWidth") <= 320, name
-    assert violations(page, name) == []
-    page.set_viewport_size({"width": 1440, "height": 900})
 
 
 def test_the_exported_final_grades_equal_an_independent_calculation(page, live_site, school):

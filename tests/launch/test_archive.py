@@ -28,6 +28,7 @@ from academy.operations.archive.restore import drop, keep_secret_key, list_unkno
 from academy.operations.upgrade.attempt import Upgrade
 from academy.runtime.paths import command_line
 from tests.launch.conftest import new_database
+from tests.launch.database_contents import everything
 
 pytestmark = pytest.mark.slow
 
@@ -47,22 +48,6 @@ AnswerFile.objects.create(item=attempt.items.first(), data=bytes(range(256)))
 call_command("backup", %r)
 """
 KEY = "the key of the first site" * 3
-
-
-def everything(url):
-    """Every row of every table, as text."""
-    with psycopg.connect(url) as server:
-        tables = [
-            name
-            for (name,) in server.execute(
-                "SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace AND "
-                "relkind = 'r'"
-            )
-        ]
-        return {
-            table: sorted(row for (row,) in server.execute(f'SELECT t::text FROM "{table}" t'))
-            for table in tables
-        }
 
 
 @pytest.fixture(scope="module")

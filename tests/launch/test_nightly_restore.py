@@ -13,8 +13,8 @@ from academy.backups.status import KEY, Status
 from academy.operations.launch.data_directory import DataDirectory
 from academy.runtime.paths import command_line
 from academy.runtime.redis_addresses import in_database
-from tests.launch.test_archive import everything
-from tests.launch.test_up import environment, manage, query, up
+from tests.launch.database_contents import everything
+from tests.launch.running_site import environment, manage, query, up
 
 WORK = """
 from academy.accounts.models import User
@@ -25,7 +25,7 @@ store.attachment(b"%PDF-" + bytes(range(256)), "slides.pdf")
 INSPECT = """
 import json, os
 from academy.accounts.models import User
-from tests.launch.test_archive import everything
+from tests.launch.database_contents import everything
 assert User.objects.get(username="alice").check_password("a long password")
 print(json.dumps(everything(os.environ["DATABASE_URL"])))
 """

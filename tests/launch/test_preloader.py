@@ -12,46 +12,20 @@ import pytest
 
 from academy.operations.launch.data_directory import alive
 from academy.operations.launch.errors import LaunchError
-from academy.operations.launch.processes import Program, Supervisor
+from academy.operations.launch.processes import Supervisor
 from academy.runtime.paths import ROOT
+from tests.launch.preloaded_programs import make_programs
 
-SHARED = """
-with open("imports", "a") as file:
-    file.write("x")
-
-def load():
-    print("a warning")
-"""
-CLOCK = """
-import os, signal, sys, shared
-print("running", sys.argv[1], os.environ["NAME"], flush=True)
-signal.pause()
-"""
 LAUNCHER = """
 import pathlib, signal, sys
 from academy.operations.launch.processes import Processes
-from tests.launch.test_preloader import make_programs
+from tests.launch.preloaded_programs import make_programs
 
 ours = Processes()
 children = ours.preload(make_programs(pathlib.Path(sys.argv[1])), "shared")()
 print(ours.watchdog.pid, *(child.pid for child in children), flush=True)
 signal.pause()
 """
-
-
-def make_programs(folder):
-    (folder / "shared.py").write_text(SHARED)
-    (folder / "clock.py").write_text(CLOCK)
-    return [
-        Program(
-            name=name,
-            command=[sys.executable, "-m", "clock", f"--{name}"],
-            environment={"PYTHONPATH": str(ROOT), "NAME": name},
-            log=folder / f"{name}.log",
-            directory=folder,
-        )
-        for name in ("first", "second")
-    ]
 
 
 def wait_until_running(eventually, folder, name, times=1):

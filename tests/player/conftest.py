@@ -38,6 +38,8 @@ from labs.pages.player import view_context
 from labs.pages.source import source
 from labs.pages.subjects import encode_subjects
 
+pytest.register_assert_rewrite("tests.player.guide_steps")
+
 ROOT = Path(__file__).resolve().parents[2]
 HOST = "player.test"  # tests/conftest.py sends the browser to this machine for it
 EMPTY = "/empty/"

@@ -17,7 +17,7 @@ from labs.pages.stills import FILE_NAME, Still, read_stills
 from tests.lab_page import player
 from tests.player.conftest import REPLAYS
 from tests.player.figure_page import figure_in
-from tests.player.test_lesson_guides import GUIDES, SteadyPace, play_steps
+from tests.player.guide_steps import GUIDES, SteadyPace, play_steps
 
 FIRST_GUIDES = {(case.values[1].lab, case.values[1].view.name): case for case in GUIDES[::-1]}
 

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.lab_page import show_panel
-from tests.player.test_busy_panels import a_run, field_at, player, scrub, until
+from tests.player.panel_page import a_run, field_at, player, scrub, until
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.player.test_busy_panels import a_run, scrub, tab
+from tests.player.panel_page import a_run, scrub, tab
 
 pytestmark = pytest.mark.slow
 

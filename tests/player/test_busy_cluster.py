@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from labs.catalog import find
-from tests.player.test_busy_panels import a_run, player, scrub, until
+from tests.player.panel_page import a_run, player, scrub, until
 
 pytestmark = pytest.mark.slow
 

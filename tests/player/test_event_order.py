@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.player.test_space_time import centre, player, scrub, until
+from tests.player.space_time_panel import centre, player, scrub, until
 
 pytestmark = pytest.mark.slow
 

@@ -7,21 +7,14 @@ With FIGURE_SHOTS=folder, the tests leave their screenshots there.
 
 import pytest
 
-from labs import catalog
 from tests.lab_page import player
+from tests.player.figure_cases import FIGURES, FOR_EACH_CONTROL, FOR_EACH_PICTURE
 from tests.player.figure_page import look_at, overlaps
 from tests.player.readers import BrowserReader
-from tests.tiers import choose_breadth, covering, sample
+from tests.tiers import choose_breadth, sample
 
 pytestmark = pytest.mark.slow
 
-FIGURES = [
-    pytest.param(slug, figure, id=f"{slug}-{figure['name']}")
-    for slug in catalog.slugs()
-    for figure in catalog.find(slug).info()["figures"]
-]
-FOR_EACH_PICTURE = covering(FIGURES, lambda slug, figure: {figure["picture"]})
-FOR_EACH_CONTROL = covering(FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]})
 ADJUSTED = {
     (figure["picture"], name, value): pytest.param(
         slug,

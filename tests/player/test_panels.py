@@ -10,36 +10,15 @@ from playwright.sync_api import expect
 
 from labs.catalog import find
 from tests.lab_page import player, scrub, show_panel, until
+from tests.player.raft_page import broken, shown
 from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
 
-def shown(
-    stage: Any, tab: str, moment_s: float = 3.0, scenario: str = "leader-crash", run: str = ""
-) -> Any:
-    """A panel of a paused run."""
-    stage.open(scenario=scenario, run=run)
-    page = stage.page
-    until(page, "p.playback.state && p.view.cluster.plan")
-    page.get_by_role("button", name="Pause", exact=True).click()
-    scrub(page, moment_s)
-    show_panel(page, tab)
-    return page
-
-
 def select(page: Any, which: str) -> None:
     """Selects the first event that fits, as a panel does."""
     player(page, f"p.view.selection.setEvent(p.session.store.events().find((event) => {which}))")
-
-
-def broken(stage: Any) -> Any:
-    """A run whose promise is broken, a little after."""
-    switch = next(one for one in find("raft").switches if one.name == "majority")
-    run = stage.make(*switch.script, seed=switch.seed, until_us=switch.until_us, majority=False)
-    page = shown(stage, "Checks", 7.9, run=run)
-    until(page, "Object.values(p.viewer.now.state.checks).some((check) => !check.holds)")
-    return page
 
 
 # State machine

@@ -2,28 +2,12 @@
 
 import pytest
 
-from labs.catalog import find
 from tests.lab_page import player, until
-from tests.player.figure_page import open_figure
+from tests.player.raft_page import CLICK_WITHOUT_FRAMES, open_raft
 
 pytestmark = pytest.mark.slow
 
-CLICK_WITHOUT_FRAMES = """(selectors) => {
-  const p = document.querySelector("lab-run");
-  window.acted = [];
-  p.viewer.on("acted", ({ name, args }) => acted.push(String(args.node ?? name)));
-  p.frames.draw = () => false;
-  for (const selector of selectors) p.querySelector(selector).click();
-}"""
 SERVERS = ["n5", "n4", "n3", "n2"]
-
-
-def open_raft(stage, name):
-    figure = next(figure for figure in find("raft").info()["figures"] if figure["name"] == name)
-    open_figure(stage, "raft", figure)
-    player(stage.page, "(p.viewer.engage(), p.transport.pause(), p.runs.make())")
-    until(stage.page, "p.session.greeted && p.view.isDrawn")
-    return stage.page
 
 
 @pytest.mark.parametrize(

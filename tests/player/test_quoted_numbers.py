@@ -6,7 +6,7 @@ from labs.catalog import find
 from lessons.content import guides
 from lessons.content.guide_quotes import list_quotes
 from tests.player.figure_page import figure_in
-from tests.player.test_lesson_guides import GUIDES, moves_in
+from tests.player.guide_steps import GUIDES, moves_in
 
 WINDOWED_SOURCES = ("operations", "notes")
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lab_page import player, until
-from tests.player.test_quick_actions import CLICK_WITHOUT_FRAMES, open_raft
+from tests.player.raft_page import CLICK_WITHOUT_FRAMES, open_raft
 
 pytestmark = pytest.mark.slow
 

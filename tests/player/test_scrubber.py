@@ -8,20 +8,21 @@ from labs.pages.challenge_figures import find_challenge_figure
 from labs.pages.figures import figure_of
 from tests.lab_page import player, until
 from tests.player.figure_page import overlaps
-from tests.player.test_lesson_guides import STRIP, go_back, open_guide, option_for, read_phase
+from tests.player.guide_steps import (
+    STEPS,
+    STRIP,
+    go_back,
+    open_guide,
+    option_for,
+    press,
+    read_phase,
+)
 
 pytestmark = pytest.mark.slow
-
-STEPS = "1. Slow it. {see: speed >= 4 then 3s}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}"
 
 
 def read_time(reader):
     return player(reader.page, "Math.floor(p.clock.t_us)")
-
-
-def press(reader, key):
-    reader.page.get_by_role("slider", name="Time in the run").press(key)
-    reader.advance(0)
 
 
 @pytest.fixture

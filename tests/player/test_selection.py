@@ -6,9 +6,9 @@ import pytest
 
 from labs import catalog
 from labs.engine.figures import Control
-from tests.browser import test_every_real_figure as real_figures
-from tests.player import test_every_figure as figures
-from tests.player import test_lesson_guides as guides
+from tests.browser import real_labs
+from tests.player import figure_cases as figures
+from tests.player import guide_steps as guides
 from tests.player.conftest import ROOT
 from tests.tiers import covering
 
@@ -29,7 +29,7 @@ def test_ci_draws_every_picture_once():
     files = (file for folder in folders for file in folder.glob("**/pictures/*.js"))
     modules = [file.stem for file in files if "export default" in file.read_text()]
     drawn = [figure["picture"] for _, figure in in_ci(figures.FOR_EACH_PICTURE)]
-    real = [figure.picture for _, figure in in_ci(real_figures.FOR_EACH_PICTURE)]
+    real = [figure.picture for _, figure in in_ci(real_labs.FOR_EACH_PICTURE)]
     free = [lab.free_play for lab in map(catalog.find, catalog.slugs()) if lab.free_play]
     drawn += [figure.picture for figure in free]  # by test_free_play.py
     assert sorted(drawn + real) == sorted(modules)

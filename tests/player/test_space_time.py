@@ -13,26 +13,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.lab_page import show_panel
+from tests.player.space_time_panel import centre, player, scrub, until
 
 pytestmark = pytest.mark.slow
-
-PANEL = "p.view.tabs.panels[p.view.tabs.names.indexOf('space-time')]"
-
-
-def player(page: Any, script: str) -> Any:
-    return page.evaluate(
-        f"() => {{ const p = document.querySelector('lab-run'); const panel = p?.view && {PANEL}; return {script}; }}"
-    )
-
-
-def until(page: Any, script: str) -> None:
-    found = f"const p = document.querySelector('lab-run'); const panel = p?.view && {PANEL};"
-    page.wait_for_function(f"() => {{ {found} return panel && ({script}); }}")
-
-
-def scrub(page: Any, moment_s: float) -> None:
-    player(page, f"p.transport.jump({round(moment_s * 1e6)})")
-    until(page, f"p.playback.here && p.viewer.now.t_us === {round(moment_s * 1e6)}")
 
 
 def shown(stage: Any, moment_s: float = 3.0, scenario: str = "leader-crash") -> Any:
@@ -54,16 +37,6 @@ def drawn(page: Any) -> list[dict[str, Any]]:
         "event.src, ...place })"
     )
     return player(page, f"panel.picture.drawn.map({told})")
-
-
-def centre(page: Any, one: dict[str, Any]) -> tuple[float, float]:
-    box = page.locator(".st-field").bounding_box()
-    x, y = (
-        (one["x"], one["y"])
-        if "x" in one
-        else ((one["x1"] + one["x2"]) / 2, (one["y1"] + one["y2"]) / 2)
-    )
-    return box["x"] + x, box["y"] + y
 
 
 # How far a message's line goes

@@ -4,8 +4,8 @@ import pytest
 
 from tests.lab_page import until
 from tests.player.figure_page import settle
+from tests.player.guide_steps import WITH_GOALS, play_guide
 from tests.player.readers import BrowserReader
-from tests.player.test_lesson_guides import WITH_GOALS, play_guide
 
 pytestmark = pytest.mark.full
 

@@ -3,17 +3,18 @@
 from playwright.sync_api import expect
 
 from tests.player.figure_page import figure_in
-from tests.player.solver import Solver
-from tests.player.test_lesson_guides import (
+from tests.player.guide_steps import (
     GUIDES,
     STEP_US_MAX,
+    STEPS,
     STRIP,
     open_course_guide,
     open_guide,
     option_for,
+    press,
     read_phase,
 )
-from tests.player.test_scrubber import STEPS, press
+from tests.player.solver import Solver
 
 
 def open_solver(reader, name):

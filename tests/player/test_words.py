@@ -15,8 +15,8 @@ from labs.engine import events as told
 from labs.engine.chunks import Run
 from labs.engine.commands import Command
 from labs.engine.simulation import Simulation
-from tests.player.test_busy_panels import a_run, scrub, tab
-from tests.player.test_panels import broken
+from tests.player.panel_page import a_run, scrub, tab
+from tests.player.raft_page import broken
 from tests.tiers import sample
 
 pytestmark = pytest.mark.slow

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.player import atlas_lab, conftest, test_busy_panels
-from tests.player.test_busy_panels import a_run, player, scrub, until
+from tests.player import atlas_lab, conftest, panel_page
+from tests.player.panel_page import a_run, player, scrub, until
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +20,7 @@ ON_LAND = """(() => {
 @pytest.fixture
 def catalogue(monkeypatch):
     """The lab that has a map, as if it were the only one."""
-    for module in (conftest, test_busy_panels):
+    for module in (conftest, panel_page):
         monkeypatch.setattr(module, "find", lambda _slug: atlas_lab.LAB)
 
 

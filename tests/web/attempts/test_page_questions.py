@@ -41,9 +41,7 @@ from tests.quiz_source import (
     quiz_of,
     write_inline,
 )
-from tests.web.attempts.test_practice_feedback import HTMX, WRONG
-
-PAGE = "/lessons/9.1/"
+from tests.web.attempts.practice_steps import PAGE, WRONG, Form
 
 
 @pytest.fixture
@@ -52,29 +50,6 @@ def publish(db, lesson_source):
         return revisions.take_file(lesson_source(number, extra="".join(blocks)))[0]
 
     return publish_blocks
-
-
-class Form:
-    """One question as a browser holds it."""
-
-    def __init__(self, client, slot=1):
-        self.client, self.slot = client, slot
-        self.html = client.get(PAGE).text.partition(f'id="q{slot}-here"')[2]
-
-    @property
-    def one_way(self):
-        calls, delay = re.search(r"do (\d+) calls take if one way takes (\d+)", self.html).groups()
-        return int(calls) * int(delay)
-
-    def post(self, check="", headers=HTMX, **answer):
-        stamp = re.search(r'name="stamp" value="(\w+)"', self.html)
-        fields = {f"q{self.slot}-here-{name}": value for name, value in answer.items()}
-        fields |= {"check": check, "stamp": stamp[1] if stamp else ""}
-        return self.client.post(f"/quizzes/here/{self.slot}/", fields, headers=headers)
-
-    def press(self, check="", **answer):
-        self.html = self.post(check, **answer).text
-        return self.html
 
 
 def list_shares(user):

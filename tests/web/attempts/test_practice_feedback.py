@@ -27,27 +27,11 @@ from tests.quiz_source import (
     WORD,
     quiz_of,
 )
+from tests.web.attempts.practice_steps import HTMX, WRONG, check, fields, reveal
 
 pytestmark = pytest.mark.slow
 
 ALL = (VOTES, WHICH, LONG, WORD, PAIRS, ORDER, CAUSE, PREDICT, ELECT)
-HTMX = {"HX-Request": "true"}
-# By question: a wrong answer as the form sends it, and what is right in words.
-WRONG = {
-    "q-votes": ({"choice": "a"}, "Correct answer"),
-    "q-which": ({"choice": ["a", "c"]}, "Missed: this is correct"),
-    "q-long": ({"value": "75"}, "Correct answer: <b>150</b>"),
-    "q-word": ({"value": "half"}, "Correct answer: <b>majority</b>"),
-    "q-pairs": ({"pair-raft": "keys", "pair-ring": "log"}, "Correct match:"),
-    "q-order": (
-        {"place-append": "2", "place-store": "1", "place-commit": "3"},
-        "Correct order:",
-    ),
-    "q-cause": (
-        {"place-send": "3", "place-receive": "1", "place-wait": "2"},
-        "One correct order:",
-    ),
-}
 
 
 @pytest.fixture
@@ -58,22 +42,6 @@ def practice(db, lesson_source, alice):
 
 def item_of(attempt, uid):
     return attempt.items.get(question_version__question__uid=uid)
-
-
-def fields(item, answer):
-    return {f"q{item.slot}-{name}": value for name, value in answer.items()}
-
-
-def check(client, item, answer, **how):
-    response = client.post(
-        f"/attempts/{item.attempt_id}/{item.slot}/check/", fields(item, answer), **how
-    )
-    return response.content.decode()
-
-
-def reveal(client, item, **how):
-    address = f"/attempts/{item.attempt_id}/{item.slot}/check/"
-    return client.post(address, {"check": "solution"}, **how).text
 
 
 def right_of(item):

@@ -16,25 +16,16 @@ from lessons.item_bank.purposes import Purpose
 from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import ESSAY, TRIPS, VOTES, WORD, quiz_of, write_inline
+from tests.web.classes.lesson_figures import GUIDED_FIGURE
 from tests.web.learning.small_course import write_lesson
-
-FIGURE = """
-:::{lab} raft
-:name: race
-:figure: timer-race
-:caption: Five timers.
-:::
-
-:::{guide} race
-1. Topple it. {see: crash}
-:::
-"""
 
 
 @pytest.fixture
 def school(taught, alice):
     hidden = write_inline(WORD, name="spare").replace("inline", "none")
-    source = write_lesson("9.1", a=FIGURE, b=quiz_of(VOTES, ESSAY), c=write_inline(TRIPS) + hidden)
+    source = write_lesson(
+        "9.1", a=GUIDED_FIGURE, b=quiz_of(VOTES, ESSAY), c=write_inline(TRIPS) + hidden
+    )
     revisions.take_file(source)
     return taught(alice)
 

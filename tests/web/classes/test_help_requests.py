@@ -24,11 +24,11 @@ from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from tests import exercise_cases, quiz_source
 from tests.quiz_source import TRIPS, VOTES, quiz_of, write_inline
-from tests.web.attempts.test_page_questions import PAGE, Form
-from tests.web.schedules.test_exam_notices import begin, hand_in
+from tests.web.attempts.practice_steps import PAGE, Form
+from tests.web.classes.lesson_figures import ELECTION_FIGURE
+from tests.web.schedules.quiz_steps import begin, hand_in
 
 ABOUT_PAGE = "/ask/?place=page:9.1:"
-FIGURE = "\n:::{lab} raft\n:name: votes\n:figure: election\n:caption: Votes.\nThey vote.\n:::\n"
 
 
 @pytest.fixture
@@ -202,7 +202,7 @@ def test_staff_can_open_each_type_of_question(hers, ines, alice, lesson_source):
 
 
 def test_only_her_own_run_is_attached_to_a_figure(hers, ines, alice, bob, lesson_source):
-    revisions.take_file(lesson_source(extra=FIGURE))
+    revisions.take_file(lesson_source(extra=ELECTION_FIGURE))
     link = find_link(hers, PAGE, "lab")
     for owner in (alice, bob):
         run = runs.create(owner, "raft")

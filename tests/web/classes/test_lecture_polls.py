@@ -9,7 +9,7 @@ from academy.quizzes.models import Attempt
 from lessons.item_bank import dealing
 from lessons.models import Question
 from lessons.questions.model import VARIANT
-from tests.web.question_bank.test_bank_pages import set_exam, write_question
+from tests.web.question_bank.bank_steps import set_exam, write_question
 
 
 class Hall:

@@ -20,7 +20,7 @@ from lessons.item_bank import dealing
 from lessons.models import Audience, Lesson, Question
 from lessons.publishing import revisions
 from tests.lecture_hall import LESSON
-from tests.web.question_bank.test_bank_pages import set_exam
+from tests.web.question_bank.bank_steps import set_exam
 
 FIGURE, QUESTION = "lab-first:1", "quiz-asked-1:1"
 

@@ -12,17 +12,16 @@ from django.utils import timezone
 
 from academy.classes.models import Role
 from academy.exams import editing, setting
-from academy.gradebook import cell_values
 from academy.quiz_management import releases, scheduling
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.quizzes.regrades import question_changes
 from lessons.models import Question, Quiz
 from tests.quiz_source import ESSAY, VOTES
+from tests.web.exams.exam_steps import SET, locate, part, read_grades, sit, store_alone
 from tests.web.exams.small_bank import publish, write_sum
-from tests.web.exams.test_exams import SET, locate, store_alone
+from tests.web.schedules.quiz_steps import begin
 
 pytestmark = pytest.mark.django_db
 HOUR = timedelta(hours=1)
@@ -61,29 +60,9 @@ def midterm(exam, ines):
     return QuizSchedule.objects.get()
 
 
-def part(schedule, name, *more):
-    return reverse(f"quiz_management:{name}", args=[schedule.school_class_id, schedule.pk, *more])
-
-
-def begin(schedule, student):
-    return lifecycle.begin(student, schedule.quiz, schedule.school_class)
-
-
-def sit(schedule, student, *answers):
-    attempt = begin(schedule, student)
-    sent = {n: lifecycle.Sent(answer=answer, base_rev=0) for n, answer in enumerate(answers, 1)}
-    lifecycle.submit(attempt.pk, student, attempt.submit_key, sent)
-    marks.grade(attempt.pk)
-    return attempt
-
-
 def list_asked(attempt):
     questions = (presentation.asked(item).question for item in attempt.items.order_by("slot"))
     return [(question.uid, question.points) for question in questions]
-
-
-def read_grades(school):
-    return {user: cell.points for (user, _), cell in cell_values.load_cells(school).items()}
 
 
 def read_settings(client, schedule):

@@ -44,11 +44,10 @@ from tests.rule_cases import (
     store_key,
     undo,
 )
+from tests.web.exams.exam_steps import SET, locate, part
 from tests.web.exams.small_bank import publish, write_sum
-from tests.web.exams.test_assessment_page import part
-from tests.web.exams.test_exams import SET, locate
 from tests.web.learning.small_course import write_lesson
-from tests.web.marking.test_rules import Desk
+from tests.web.marking.desk import Desk
 
 pytestmark = pytest.mark.django_db
 SUM, OTHER_SUM = (write_sum(uid, varies=False) for uid in ("q-sum", "q-other"))

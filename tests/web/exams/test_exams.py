@@ -30,19 +30,11 @@ from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
 from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD, write_puzzle
+from tests.web.exams.exam_steps import SET, locate, store_alone
 from tests.web.exams.small_bank import publish, publish_small_bank, write_sum
 from tests.web.learning.small_course import make_route
 
 pytestmark = pytest.mark.django_db
-SET = {
-    "opens_at": "2025-01-01T09:00",
-    "closes_at": f"{timezone.now().year + 1}-06-01T10:00",
-    "time_limit": 45,
-    "category": "new",
-    "category_name": "Papers",
-    "points": 50,
-    "weight": 30,
-}
 
 
 @pytest.fixture
@@ -67,10 +59,6 @@ def exam(school, instructor):
     return editing.create_exam(school, instructor, title="Midterm", minutes=6, parts=parts)
 
 
-def locate(exam, name="exam"):
-    return reverse(f"exams:{name}", args=[exam.school_class_id, exam.pk])
-
-
 def read(exam):
     exam.refresh_from_db()
     return load_draft(exam, exam.school_class.created_by)
@@ -83,12 +71,6 @@ def list_pools(exam):
 def copy_class(school):
     first_day = date(timezone.now().year + 1, 9, 1)
     return copies.copy(school, school.created_by, name="Next", opens_on=first_day, time_zone="UTC")
-
-
-def store_alone(uid, owner, **fields):
-    question_store.store_questions(None, [question_store.read_block(write_sum(uid))[0]])
-    alone = {"stands_alone": True, "is_private": True, "owner": owner, "pages": ["9.1/a"]}
-    Question.objects.filter(uid=uid).update(**alone | fields)
 
 
 def count_points(attempt):

@@ -17,8 +17,8 @@ from lessons.publishing import revisions
 from lessons.routes import files
 from tests.course import put_course
 from tests.quiz_source import RIGHT
+from tests.web.learning.final_steps import VARIED, begin, list_uids, write_quiz
 from tests.web.learning.small_course import END, make_route, write_lesson
-from tests.web.learning.test_finals import VARIED, begin, list_uids, write_quiz
 
 KNOWN = [Answer(lesson="known", share=n > 2, chance=0.25) for n in range(20)]
 

@@ -23,33 +23,12 @@ from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from lessons.routes import files
 from tests.course import put_course
-from tests.quiz_source import RIGHT, quiz_of
+from tests.quiz_source import RIGHT
+from tests.web.learning.final_steps import VARIED, begin, list_uids, write_quiz
 from tests.web.learning.small_course import END, make_route, next_on, write_lesson
-from tests.web.planning.test_student_plan import make_plan
+from tests.web.planning.plan_steps import make_plan
 
-QUESTION = """\
-:::{question} UID
-:type: single
-:points: 1
-VARIABLE
-How many votes make a leader in UID, which tolerates FAULTS crashes?
-
-- [ ] {a} As many | Too few.
-- [x] {b} VOTES | A majority.
-- [ ] {c} None | Too few.
-- [ ] {d} All | Too many.
-:::
-"""
-VARIED = {"VARIABLE": ":let-f: 2..1000000000", "FAULTS": "{{ f }}", "VOTES": "{{ f + 1 }}"}
 FIXED = {"VARIABLE\n": "", "FAULTS": "2", "VOTES": "3"}
-
-
-def write_quiz(name, words):
-    source = QUESTION
-    for word, text in words.items():
-        source = source.replace(word, text)
-    questions = (source.replace("UID", f"q-{name}-{number}") for number in range(5))
-    return quiz_of(*questions).replace("check-9-1", name)
 
 
 @pytest.fixture
@@ -69,15 +48,6 @@ def course(db, monkeypatch):
 @pytest.fixture
 def hers(course, as_user, alice):
     return as_user(alice)
-
-
-def begin(client, route=""):
-    address = client.post(f"{END}final/?route={route}")["Location"]
-    return Attempt.objects.get(pk=address.split("/")[2]) if "attempts" in address else None
-
-
-def list_uids(attempt):
-    return [item.question_version.question.uid for item in attempt.items.all()]
 
 
 def take_final(client, knows="q-", route=""):

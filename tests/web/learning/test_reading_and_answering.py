@@ -7,7 +7,7 @@ from lessons.content.reader_text import estimate_question_s, minutes_of
 from lessons.content.text import parse
 from lessons.publishing import revisions
 from tests.quiz_source import TRIPS, write_inline
-from tests.web.attempts.test_page_questions import PAGE, Form
+from tests.web.attempts.practice_steps import PAGE, Form
 from tests.web.learning.small_course import END, write_lesson
 
 

@@ -10,8 +10,7 @@ from academy.quizzes.models import PolicyOverride, QuizSchedule, SectionDates
 from lessons.access import readers
 from lessons.access.shared_rows import share_rows
 from lessons.models import Audience, Lesson, Quiz
-from tests.web.planning.test_student_plan import days, make_plan, set_quiz
-from tests.web.planning.test_student_plan import lessons as lessons
+from tests.web.planning.plan_steps import days, make_plan, set_quiz
 
 pytestmark = pytest.mark.usefixtures("lessons")
 

@@ -9,57 +9,24 @@ import pytest
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
-from django.utils import timezone
 
 from academy.classes import members
 from academy.classes.models import Membership
-from academy.planning.models import Item, ItemDates, Plan, Week
+from academy.planning.models import Item, ItemDates, Week
 from academy.quiz_management import graded_items
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import PolicyOverride, QuizSchedule, SectionDates
 from lessons.content.route_lines import Line
-from lessons.models import Audience, Lesson, Quiz
+from lessons.models import Audience, Lesson
 from lessons.progress import tracking
-from tests.web.learning.small_course import next_on, publish_small_course, submit_blank, walk
+from tests.web.learning.small_course import next_on, submit_blank, walk
+from tests.web.planning.plan_steps import days, make_plan, set_quiz
 
 pytestmark = pytest.mark.usefixtures("lessons")
-HOLIDAY = None
-WEEKS = (
-    ["page 9.2/a", "page 9.2/b", "exercise echo"],
-    ["page 9.1/a", "page 9.1/b optional", "page 9.1/c"],
-    HOLIDAY,
-    ["page 9.3/a", "date Report"],
-)
-
-
-@pytest.fixture
-def lessons(db, monkeypatch):
-    return publish_small_course(monkeypatch)
-
-
-def days(count):
-    return timezone.now() + timedelta(days=count)
 
 
 def address(name):
     return "/lessons/{}/page/{}/".format(*name.split("/"))
-
-
-def make_plan(school, weeks=WEEKS, began_days_ago=10, route="essentials"):
-    """By default, the class is in the middle of its second week."""
-    first_day = days(-began_days_ago).date()
-    plan = Plan.objects.create(school_class=school, first_day=first_day, route=route)
-    for n, lines in enumerate(weeks):
-        week = Week.objects.create(plan=plan, position=n, is_holiday=lines is HOLIDAY)
-        for position, (kind, name, *optional) in enumerate(map(str.split, lines or ())):
-            fields = {"kind": kind, "name": name, "is_optional": bool(optional)}
-            Item.objects.create(plan=plan, week=week, position=position, **fields)
-    return school
-
-
-def set_quiz(school, **dates):
-    quiz = Quiz.objects.get(name="check-9-1")
-    return QuizSchedule.objects.create(quiz=quiz, school_class=school, **dates)
 
 
 @pytest.fixture

@@ -28,10 +28,9 @@ from labs import runs
 from labs.models import Run
 from lessons.models import Quiz
 from tests.login_cases import age_login
-from tests.web.privacy import test_export_and_erasure as people
+from tests.web.privacy.personal_data import EXPORT, take
 
 pytestmark = pytest.mark.django_db
-quiz, scheduled, zebra = people.quiz, people.scheduled, people.zebra
 # These keys do not cascade, but their rows are deleted along another key.
 DELETED_OTHERWISE = {
     ("classes.Invitation", "section"),
@@ -46,7 +45,7 @@ DELETED_OTHERWISE = {
 @pytest.fixture
 def school(scheduled, alice, bob):
     schedule, _ = scheduled(alice, bob)
-    people.take(alice, schedule, {"q-votes": "b"})
+    take(alice, schedule, {"q-votes": "b"})
     members.archive(schedule.school_class)
     return SchoolClass.objects.get()
 
@@ -129,12 +128,12 @@ def test_a_class_goes_whole_with_one_entry_and_others_keep_theirs(zebra, as_user
     assert entry.changes["Uploaded answers"] == ["2", "0"]
     deletion.delete_class(first.pk)  # a double click
     assert Entry.objects.count() == entries + 1
-    assert as_user(zebra).post(people.EXPORT).status_code == 200
+    assert as_user(zebra).post(EXPORT).status_code == 200
 
 
 def test_a_pseudonym_goes_with_the_last_class_that_keeps_it(school, scheduled, alice):
     other, _ = scheduled(alice, name="Other")
-    people.take(alice, other, {})
+    take(alice, other, {})
     erasure.erase(alice.pk, "test")
     delete(school)
     assert list_stored([alice])

@@ -22,29 +22,11 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.authoring import checklist
 from lessons.item_bank import dealing, question_store, selection
 from lessons.media import store
-from lessons.models import Question, Quiz
+from lessons.models import Question
 from lessons.publishing import revisions
 from tests.quiz_source import ESSAY, QUIZ, TRUTH, UPLOAD, VOTES, quiz_of
 from tests.web.exams.small_bank import publish, write_sum
-
-PROMPT = "One way takes {{ ms }} ms. How long is a round trip?"
-
-
-def fill_form(prompt=PROMPT, key="{{ 2*ms }}", **options):
-    return json.dumps(
-        {
-            "options": {"type": "numeric", "points": "1", **options},
-            "prompt": prompt,
-            "rows": [{"mark": "x", "text": key}, {"text": "{{ ms }}", "feedback": "And back."}],
-            "variables": [{"name": "ms", "values": "10..90"}],
-        }
-    )
-
-
-def write_question(client, **fields):
-    saved = client.post("/bank/save/", {"question": fill_form(**fields)})
-    assert saved.status_code == 200, saved.text
-    return Question.objects.latest("pk")
+from tests.web.question_bank.bank_steps import PROMPT, fill_form, set_exam, write_question
 
 
 def locate(question):
@@ -57,12 +39,6 @@ def search(client, **query):
 
 def change(client, question, how):
     client.post("/bank/change/", {"uid": question.uid, "change": how})
-
-
-def set_exam(question, school_class):
-    slots = [{"pool": "one", "pick": 1, "of": [question.uid]}]
-    quiz = Quiz.objects.create(name="exam", title="Midterm", is_exam=True, slots=slots)
-    return QuizSchedule.objects.create(quiz=quiz, school_class=school_class)
 
 
 @pytest.fixture

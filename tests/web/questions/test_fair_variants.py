@@ -6,7 +6,6 @@ import pytest
 
 from academy.quizzes.regrades import question_changes
 from academy.quizzes.schedules.kept_questions import is_rewording
-from lessons.content.course_files import read_built_in_text
 from lessons.item_bank import dealing, question_store, ranking, variant_stock
 from lessons.item_bank.purposes import Purpose
 from lessons.models import Question
@@ -14,13 +13,9 @@ from lessons.questions import registry, trials
 from lessons.questions.model import VARIANT
 from lessons.questions.variants import survey
 from tests.web.exams.small_bank import write_sum
+from tests.web.questions.course_questions import find_block
 
 pytestmark = pytest.mark.django_db
-
-
-def find_block(uid, without="no-option"):
-    block = re.search(rf":::{{question}} {uid}\n.*?\n:::\n", read_built_in_text(), re.DOTALL)[0]
-    return re.sub(f":{without}:.*\n", "", block)
 
 
 def read(block):

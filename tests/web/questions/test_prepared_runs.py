@@ -2,12 +2,10 @@
 Most tests replace the simulation with arithmetic on the run's number.
 """
 
-import json
 import uuid
 
 import pytest
 from django.core.management import call_command
-from django.db import connection
 from django.db.models import F
 
 from academy.jobs.models import Job
@@ -15,7 +13,6 @@ from academy.management.commands import prepare
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.preparation import demand, tasks
-from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from labs.replay.predictions import Unclear
 from lessons.authoring import checklist
@@ -24,12 +21,11 @@ from lessons.item_bank.dealing import Purpose
 from lessons.item_bank.variant_stock import RUNS_MAX, derive_run_seed
 from lessons.models import PreparedVariant, Question, Quiz, VariantStock
 from lessons.publishing import revisions
-from lessons.questions import workers
-from lessons.questions.model import VARIANT
 from lessons.questions.trials import SURVEY_RUNS
-from lessons.questions.types.predict import TYPE
 from tests.job_cases import work_off
 from tests.quiz_source import PREDICT, quiz_of
+from tests.web.questions.fake_workers import fake_runs as fake_runs
+from tests.web.questions.fake_workers import site as site
 
 
 @pytest.fixture
@@ -45,54 +41,6 @@ def publish(db, lesson_source):
 @pytest.fixture
 def version(publish):
     return publish(PREDICT)
-
-
-@pytest.fixture
-def fake_runs(monkeypatch):
-    def fake(variants=1000, key=lambda number: number % 3, told=lambda number: 0, cases=1000):
-        def deal(question, seed):
-            assert workers.current.get() is None, "a request simulates"
-            number = int(seed.partition("/")[2] or 0) % variants
-            facts = {"measured": str(key(number)), "why": ""}
-            shown = {"kind": "number", "told": [["Release", str(told(number))]]}
-            shown["tables"] = [{"title": "", "rows": [[str(number % cases), f"{number} s"]]}]
-            return {**shown, "facts": facts, VARIANT: {"id": str(number)}}
-
-        monkeypatch.setattr(type(TYPE), "deal", staticmethod(deal))
-
-    fake()
-    return fake
-
-
-class Site(demand.CeleryWorkers):
-    """Its workers read their messages whenever a request pauses."""
-
-    def __init__(self):
-        self.messages, self.is_working, self.paused_at = [], True, None
-
-    def pause(self, seconds):
-        assert not connection.in_atomic_block
-        self.waited_s += seconds
-        if self.is_working:
-            self.work()
-        self.paused_at = policy.now()
-
-    def work(self):
-        token = workers.current.set(None)
-        while self.messages:
-            task, *arguments = self.messages.pop(0)
-            task(*json.loads(json.dumps(arguments)))
-        work_off("default")
-        workers.current.reset(token)
-
-
-@pytest.fixture
-def site(transactional_db, fake_runs, monkeypatch):
-    site = Site()
-    monkeypatch.setattr(demand, "send_once", lambda *message, **_: site.messages.append(message))
-    token = workers.current.set(site)
-    yield site
-    workers.current.reset(token)
 
 
 def fill(version, runs=SURVEY_RUNS):

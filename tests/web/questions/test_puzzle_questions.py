@@ -28,9 +28,9 @@ from lessons.questions.model import Unreadable
 from lessons.questions.pictures.scenes import draw_scene
 from lessons.questions.types.lab_puzzle import TYPE, list_solution
 from tests.quiz_source import quiz_of, write_inline, write_puzzle
-from tests.web.attempts.test_page_questions import Form
-from tests.web.attempts.test_practice_feedback import HTMX, check, reveal
-from tests.web.questions.test_prepared_runs import fake_runs, site  # noqa: F401
+from tests.web.attempts.practice_steps import HTMX, Form, check, reveal
+from tests.web.questions.fake_workers import fake_runs as fake_runs
+from tests.web.questions.fake_workers import site as site
 
 
 def deal(lab="raft", name="two-leaders"):
@@ -205,7 +205,7 @@ def test_the_words_of_a_scene_stay_text():
     assert "<b>" not in (html := draw_scene(scene.encode())) and "&lt;b&gt;</text>" in html
 
 
-def test_a_page_needs_a_worker_only_for_a_new_answer(lesson_source, site, alice, as_user):  # noqa: F811
+def test_a_page_needs_a_worker_only_for_a_new_answer(lesson_source, site, alice, as_user):
     revisions.take_file(lesson_source(extra=write_inline(write_puzzle())))
     form = Form(as_user(alice))
     form.press("show")

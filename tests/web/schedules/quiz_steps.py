@@ -46,3 +46,14 @@ def set_for_class(school_class, quiz, **rules):
     return scheduling.set_quiz(
         school_class, quiz, rules=rules, points=Decimal(1), weight=Decimal(1)
     )
+
+
+def begin(schedule, student):
+    return lifecycle.begin(student, schedule.quiz, schedule.school_class)
+
+
+def hand_in(attempt):
+    lifecycle.submit(attempt.pk, attempt.user, attempt.submit_key, {})
+    marks.grade(attempt.pk)
+    attempt.refresh_from_db()
+    return attempt

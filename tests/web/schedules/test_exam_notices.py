@@ -15,13 +15,14 @@ from academy.classes.models import JoinMethod, Membership, Role
 from academy.privacy import export
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import deadlines, lifecycle
-from academy.quizzes.marking import marks, reopening
+from academy.quizzes.marking import reopening
 from academy.quizzes.models import Attempt, Notice
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests import studio_cases
 from tests.quiz_source import TRUTH, VOTES, WORD, pooled, quiz_of
+from tests.web.schedules.quiz_steps import begin, hand_in
 
 pytestmark = pytest.mark.django_db
 ASKED = "How many votes make a leader of five?"
@@ -66,17 +67,6 @@ def poll(as_user):
         return reply.json().get("notices")
 
     return ask
-
-
-def begin(schedule, student):
-    return lifecycle.begin(student, schedule.quiz, schedule.school_class)
-
-
-def hand_in(attempt):
-    lifecycle.submit(attempt.pk, attempt.user, attempt.submit_key, {})
-    marks.grade(attempt.pk)
-    attempt.refresh_from_db()
-    return attempt
 
 
 def reword(client, base, text, do="send"):
