@@ -12,10 +12,15 @@ from academy.site.database.roles import grant_jail_rights
 call_command("migrate", verbosity=1)
 grant_jail_rights()
 """
-# Django then finds each squashed migration partly applied, as on a site that is upgraded.
+# Django then finds each squashed migration partly applied, as on a site that is upgraded. It also
+# rebuilds all its model classes, so the site's shortcut for that is compared too.
 WITH_ORIGINALS = """
 from django.db.migrations.graph import MigrationGraph
 MigrationGraph.remove_replaced_nodes = MigrationGraph.remove_replacement_node
+from django.db.migrations.state import ProjectState
+from academy.site.database.migration_state import ADDITIONS
+for name in ADDITIONS:
+    setattr(ProjectState, name, getattr(ProjectState, name).__wrapped__)
 """
 PUBLIC = "'public'::regnamespace"
 QUERIES = {
