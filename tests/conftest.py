@@ -2,7 +2,7 @@
 
 `live_site` is `academy.asgi:application` behind uvicorn in a thread of this process, on a socket
 bound here (no race for a port), on the test database; its worker is a Celery process on the same
-database and this process's own Redis databases. Nothing is eager or faked.
+database. Nothing is eager or faked. `tests/isolation.py` keeps the tests apart.
 """
 
 import os
@@ -11,7 +11,7 @@ import sys
 import threading
 import time
 import uuid
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from random import Random
 from urllib.parse import urlsplit
@@ -19,23 +19,21 @@ from urllib.parse import urlsplit
 import pytest
 import redis
 import uvicorn
+from celery import Celery
 from django.db.models.signals import pre_init
 from django.middleware import csrf
 from django.utils.crypto import get_random_string
 from playwright.sync_api import expect
 
-from academy.brand import memory
-from academy.jobs import broker as job_broker
-from academy.models import Brand
 from academy.operations.launch.processes import Program, last_lines, processes
 from academy.operations.launch.servers.private_postgresql import build_jail_url
 from academy.operations.launch.site_programs import WITH_JAILS, withhold_secrets
 from academy.operations.testing.browser import find_chromium
-from academy.operations.testing.pytest_durations import recorded_seconds
+from academy.operations.testing.pytest_site import list_needs
 from academy.runtime.paths import ROOT
 from academy.site.database.roles import grant_jail_rights
-from academy.web.credential_cache import credentials
 from labs.engine.garbage import collect_seldom
+from tests import isolation
 
 QUEUES = ["acts", "live", "default", "grading", "sandbox", "real"]
 ANSWER_S = 20
@@ -47,17 +45,6 @@ def pytest_configure(config):
     if not config.pluginmanager.has_plugin(PLUG_IN):
         raise pytest.UsageError(f"These tests need the options in pyproject.toml: -p {PLUG_IN}")
     expect.set_options(timeout=ANSWER_S * 1000)  # the default of 5 s is too short on a busy machine
-
-
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config, items):
-    """Files with a browser test come last: from the first such test on, Playwright's loop runs
-    in this thread, and no test can start its own. In both groups the longest files come first, so
-    that no process is left with one at the end. Whole files move, since CI hands out whole files.
-    """
-    with_browser = {item.path for item in items if "playwright" in item.fixturenames}
-    seconds = recorded_seconds(config.rootpath)
-    items.sort(key=lambda item: (item.path in with_browser, -seconds[item.nodeid.split("::")[0]]))
 
 
 def pytest_collection_finish(session):
@@ -90,30 +77,15 @@ def eventually():
 
 
 @pytest.fixture(autouse=True)
-def forget_credentials():
-    credentials.clear()
-
-
-@pytest.fixture(autouse=True)
-def keep_jobs_from_worker(request):
-    """The worker outlives the test that started it. It must not take the jobs of a later test that
-    runs them itself, or expects them to wait.
+def isolate(request):
+    """A test begins with empty queues, keys and caches, and only shares them with the workers if it
+    asks for those.
     """
-    wake = job_broker.wake
-
-    def wake_if_wanted(queue):
-        if "worker" in request.fixturenames or queue not in QUEUES:
-            wake(queue)
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(job_broker, "wake", wake_if_wanted)
+    isolation.empty_memory()
+    with isolation.use_workers_redis() if "worker" in request.fixturenames else nullcontext():
+        if "servers" in list_needs(request.node):
+            isolation.empty_redis()
         yield
-
-
-@pytest.fixture(autouse=True)
-def keep_default_brand():
-    """It never expires by itself, so the number of a page's queries does not depend on the time."""
-    memory.brand_memory.last, memory.brand_memory.loaded_s = Brand(), float("inf")
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -189,7 +161,7 @@ def served(django_db_setup):
 
 
 @pytest.fixture(scope="session")
-def worker(django_db_setup, tmp_path_factory):
+def workers_of_the_run(django_db_setup, tmp_path_factory):
     """Celery workers for all queues, on the test database. Gives a function to ask them. As on a
     real site, the one that holds jails has its own database role and no secrets.
     """
@@ -198,6 +170,7 @@ def worker(django_db_setup, tmp_path_factory):
     site = urlsplit(os.environ["DATABASE_URL"])
     url = site._replace(path=f"/{connection.settings_dict['NAME']}").geturl()
     environment = {**os.environ, "DATABASE_URL": url, "LTI_PRIVATE_HOSTS": "localhost"}
+    environment |= isolation.locate_workers_redis()
     restricted = withhold_secrets(environment | {"JAIL_DATABASE_URL": build_jail_url(url)})
     others, logs = (
         [one for one in QUEUES if one not in WITH_JAILS],
@@ -217,8 +190,7 @@ def worker(django_db_setup, tmp_path_factory):
 
 @contextmanager
 def run_worker(queues, environment, log):
-    from academy.celery import app
-
+    app = Celery(broker=environment["REDIS_BROKER_URL"], set_as_current=False)
     name = f"{log.stem}-{os.getpid()}@here"
     command = [
         sys.executable,
@@ -274,38 +246,46 @@ def run_worker(queues, environment, log):
 
 
 @pytest.fixture
-def live_site(served, worker, transactional_db, request, monkeypatch):
-    """The address of a site with the course in it. When the test ends the worker is left idle, so
-    that nothing leaks into the next. Only a test with the marker `searches` can rely on the search.
+def worker(workers_of_the_run, transactional_db, isolate):
+    """The workers take this test's tasks, and are left idle when it ends. Gives a function that
+    asks them with a method of Celery's `inspect`.
     """
-    from django.conf import settings
     from django.db.models import F
 
     from labs.live import sandbox_workers
     from labs.models import Recording, Run
     from labs.sandbox.jail import availability
     from lessons.models import VariantStock
+
+    sandbox_workers.announce(availability())  # Redis was emptied since their last heartbeat
+    yield workers_of_the_run
+    Recording.objects.filter(run__host="real", ending="").update(ending="The test is over.")
+
+    def is_idle():
+        broker.delete(*QUEUES)
+        VariantStock.objects.update(runs_wanted=0)
+        return workers_of_the_run("active") == [] and not broker.exists(*QUEUES)
+
+    with redis.Redis.from_url(os.environ["REDIS_WORKER_BROKER_URL"]) as broker:
+        wait_for("an idle worker", is_idle)
+    with redis.Redis.from_url(os.environ["REDIS_WORKER_CHUNKS_URL"]) as chunks:
+        chunks.flushdb()  # with the schedule of slices
+    # A slice may still be under way. One that is overtaken records no progress, so it cannot
+    # deadlock with the emptying of the tables.
+    Run.objects.update(revision=F("revision") + 1)
+
+
+@pytest.fixture
+def live_site(served, worker, request, monkeypatch):
+    """The address of a site with the course in it. Only a test with the marker `searches` can rely
+    on the search.
+    """
     from tests.course import put_course
 
     # A real site has its posters from `prepare`, so its pages come with them.
     monkeypatch.setattr("labs.runs.posters.PAGE_WAIT_S", ANSWER_S)
     put_course(searchable=bool(request.node.get_closest_marker("searches")))
-    sandbox_workers.announce(availability())  # Redis was emptied since the worker's last heartbeat
-    yield served
-    with redis.Redis.from_url(settings.REDIS_BROKER_URL) as broker:
-        broker.delete(*QUEUES)
-    Recording.objects.filter(run__host="real", ending="").update(ending="The test is over.")
-
-    def is_idle():
-        VariantStock.objects.update(runs_wanted=0)
-        return worker("active") == []
-
-    wait_for("an idle worker", is_idle)
-    with redis.Redis.from_url(settings.REDIS_CHUNKS_URL) as chunks:
-        chunks.flushdb()
-    # A slice may still be under way. One that is overtaken records no progress, so it cannot
-    # deadlock with the emptying of the tables.
-    Run.objects.update(revision=F("revision") + 1)
+    return served
 
 
 @pytest.fixture(scope="session")

@@ -6,13 +6,6 @@ import redis
 from django.conf import settings
 
 
-def forget():
-    """Broker, chunks and checkpoints are gone."""
-    for url in (settings.REDIS_BROKER_URL, settings.REDIS_CHUNKS_URL):
-        with redis.Redis.from_url(url) as server:
-            server.flushdb()
-
-
 def cut_connections():
     for url in (settings.REDIS_BROKER_URL, settings.REDIS_CHUNKS_URL):
         with redis.Redis.from_url(url) as server:

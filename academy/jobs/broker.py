@@ -16,11 +16,13 @@ LOOKED_AT = 100  # of the newest messages
 TIME_LIMITS_S = {"default": 300, "grading": 300, "live": 300, "sandbox": 1800}
 
 
-@cache
 def client() -> redis.Redis:
-    return redis.Redis.from_url(
-        settings.REDIS_BROKER_URL, socket_timeout=2, socket_connect_timeout=2
-    )
+    return connect(settings.REDIS_BROKER_URL)
+
+
+@cache
+def connect(url: str) -> redis.Redis:
+    return redis.Redis.from_url(url, socket_timeout=2, socket_connect_timeout=2)
 
 
 def wake(queue: str) -> None:

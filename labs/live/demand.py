@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import time
 import uuid
 from collections.abc import Callable
@@ -12,7 +11,7 @@ from typing import Any
 from labs.live import costs, processes, quotas, schedule, telemetry
 from labs.live.admission import Admission, Ticket
 from labs.live.batches import Batch
-from labs.live.hub import hub
+from labs.live.hub import Hub, hub
 from labs.live.schedule import Request
 from labs.live.threads import in_a_thread
 from labs.models import Run
@@ -37,7 +36,7 @@ class Demand:
         to_sandbox: Callable[..., None],
     ) -> None:
         self.run, self.gone, self.to_sandbox = run, gone, to_sandbox
-        self.shared = _shared(asyncio.get_running_loop())
+        self.shared = _shared(hub())
         self.ticket = Ticket(str(run.owner_id), costs.kind_of(run), run.pk.hex, tell, speed=0)
         self.live_until = 0.0  # until when this run is known to be played
 
@@ -77,16 +76,16 @@ class Demand:
 class _Shared:
     """By all sockets of an event loop."""
 
-    def __init__(self) -> None:
-        self.admission = Admission(hub().redis)
-        self.requests = Batch[Request](partial(schedule.ask, hub().redis), GATHER_SECONDS)
+    def __init__(self, of: Hub) -> None:
+        self.admission = Admission(of.redis)
+        self.requests = Batch[Request](partial(schedule.ask, of.redis), GATHER_SECONDS)
         self.look_ups = Batch(_tell_gone, LOOK_UP_SECONDS)
         telemetry.gauge("waiting_players", self.admission.waiting)
 
 
 @cache
-def _shared(loop: asyncio.AbstractEventLoop) -> _Shared:
-    return _Shared()
+def _shared(of: Hub) -> _Shared:
+    return _Shared(of)
 
 
 async def _tell_gone(demands: list[Demand]) -> None:

@@ -229,12 +229,12 @@ class Hub:
                 player.offer([entry])
 
 
-_hubs: dict[asyncio.AbstractEventLoop, Hub] = {}
+_hubs: dict[tuple[asyncio.AbstractEventLoop, str], Hub] = {}
 
 
 def hub() -> Hub:
     """The hub of this process (of this event loop, where a process has several)."""
-    loop = asyncio.get_running_loop()
-    if loop not in _hubs:
-        _hubs[loop] = Hub()
-    return _hubs[loop]
+    key = asyncio.get_running_loop(), settings.REDIS_CHUNKS_URL
+    if key not in _hubs:
+        _hubs[key] = Hub()
+    return _hubs[key]

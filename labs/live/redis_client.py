@@ -27,11 +27,11 @@ _pipeline: ContextVar[Pipeline | None] = ContextVar("pipeline", default=None)
 
 def connection() -> redis.Redis:
     """One pool of connections for each process."""
-    return _client(settings.REDIS_CHUNKS_URL)
+    return connect(settings.REDIS_CHUNKS_URL)
 
 
 @cache
-def _client(url: str) -> redis.Redis:
+def connect(url: str) -> redis.Redis:
     return redis.Redis.from_url(url, socket_timeout=5, socket_connect_timeout=2)
 
 

@@ -20,7 +20,6 @@ def test_a_student_waits_in_the_queue_and_the_lab_goes_on_by_itself(
     new_context, live_site, run, settings, monkeypatch, eventually
 ):
     settings.LIVE_SEATS = 1
-    stream.connection().flushdb()  # a player of an earlier test may still hold a seat
     page = new_context().new_page()  # a clock is installed for a whole context
     banner = page.locator("lab-run .banner")
     with open_socket(live_site, run.owner, run.pk) as playing:

@@ -6,16 +6,17 @@ import shutil
 import subprocess
 import sys
 from argparse import ArgumentTypeError, Namespace
+from collections import Counter
 from types import SimpleNamespace
 
 import pytest
 import yaml
 
+from academy.operations.testing.ci_report import describe_growth
 from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.operations.testing.pytest_parts import parse_part
 from academy.operations.testing.pytest_site import list_needs
 from academy.operations.testing.pytest_tiers import FLAGS, choose_tiers
-from tests.conftest import pytest_collection_modifyitems
 
 SAMPLE = """
 import pytest
@@ -164,7 +165,8 @@ def test_engine_tests_run_without_servers_or_a_browser(manage):
 def run_tiers(tmp_path, checkout):
     """Runs the sample with only the plug-ins that choose tests. Returns those, and the output."""
     (tmp_path / "test_sample.py").write_text(SAMPLE)
-    plug_ins = [f"-pacademy.operations.testing.pytest_{one}" for one in ("tiers", "parts", "cases")]
+    names = ("tiers", "durations", "order", "parts", "cases")
+    plug_ins = [f"-pacademy.operations.testing.pytest_{name}" for name in names]
 
     def run(tiers, *arguments):
         output = subprocess.check_output(
@@ -187,12 +189,23 @@ def test_a_test_is_in_ci_unless_it_asks_for_another_tier(run_tiers):
     assert len(run_tiers(FLAGS["--full"][0])[0]) == 7
 
 
-@pytest.mark.parametrize("arguments", [(), ("-pxdist.plugin", "-n2")])
-def test_a_run_says_what_the_other_tiers_hold(run_tiers, arguments):
-    passed, output = run_tiers("quick", *arguments)
+def test_a_quick_run_imports_only_files_with_quick_tests_and_names_the_other_tiers(
+    run_tiers, tmp_path
+):
+    (tmp_path / "test_other.py").write_text("raise ImportError")
+    passed, output = run_tiers("quick")
     assert passed == ["quick"]
-    assert " 3 more tests in CI: python3 manage.py test --slow\n" in output
-    assert " 3 more cases in the full tier: python3 manage.py test --full\n" in output
+    assert "the rest of CI: python3 manage.py test --slow\n" in output
+    assert "every further case: python3 manage.py test --full\n" in output
+
+
+def test_a_quick_test_that_a_quick_run_would_miss_is_refused(run_tiers, tmp_path):
+    (tmp_path / "test_other.py").write_text(
+        "from pytest import mark as m\n@m.quick\ndef test_a(): ..."
+    )
+    with pytest.raises(subprocess.CalledProcessError) as refusal:
+        run_tiers("slow")
+    assert refusal.value.returncode == pytest.ExitCode.USAGE_ERROR
 
 
 def test_the_full_cases_of_one_lab_can_join_a_run(run_tiers):
@@ -264,19 +277,52 @@ def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, chec
     assert recorded_seconds(tmp_path) == {"test_b.py": 21, "test_a.py": 15}
 
 
-def test_long_files_start_first_and_files_with_a_browser_last(tmp_path, monkeypatch):
-    monkeypatch.setenv("ACADEMY_TEST_TIERS", "slow")
+@pytest.mark.parametrize(
+    ("tiers", "arguments", "is_whole"),
+    [
+        ("slow", (), True),
+        ("slow", ("-k", "unmarked"), False),
+        ("slow", ("--part=1/2",), False),
+        ("slow", ("test_sample.py",), False),
+        ("quick slow full", (), False),
+    ],
+)
+def test_only_a_whole_tier_leaves_its_durations(run_tiers, tmp_path, tiers, arguments, is_whole):
+    assert run_tiers(tiers, *arguments)[0]
+    assert (tmp_path / ".durations/slow.txt").exists() == is_whole
+
+
+def test_a_slower_machine_does_not_count_as_growth():
+    recorded = Counter(same=90, grown=10, gone=50)
+    heading, *files = describe_growth(Counter(same=160, grown=40, added=30), recorded)
+    assert "2.00 of their recorded time" in heading
+    assert files == ["   +30 s, to 30 s  added (new)", "   +20 s, to 40 s  grown"]
+
+
+@pytest.fixture
+def files(tmp_path):
+    """Two tests in each file. The one that takes longest has a browser."""
+    (tmp_path / "test_sample.py").unlink()
+    (tmp_path / "conftest.py").write_text("import pytest\n@pytest.fixture\ndef playwright(): pass")
+    for name in ("a", "b", "c", "page"):
+        fixtures = "playwright" * (name == "page")
+        tests = (f"def test_{name}_{number}({fixtures}): pass" for number in (1, 2))
+        (tmp_path / f"test_{name}.py").write_text("\n".join(tests))
     (tmp_path / "tests/durations").mkdir(parents=True)
-    (tmp_path / "tests/durations/slow.txt").write_text("90 s page\n40 s long\n2 s short\n")
-    items = [
-        SimpleNamespace(path=file, nodeid=f"{file}::test", fixturenames=fixtures)
-        for file, fixtures in [
-            ("new-page", ["playwright"]),
-            ("page", ["playwright"]),
-            ("new", []),
-            ("short", []),
-            ("long", []),
-        ]
-    ]
-    pytest_collection_modifyitems(SimpleNamespace(rootpath=tmp_path), items)
-    assert [one.path for one in items] == ["long", "short", "new", "page", "new-page"]
+    (tmp_path / "tests/durations/slow.txt").write_text(
+        "90 s test_page.py\n40 s test_c.py\n2 s test_b.py\n"
+    )
+
+
+def test_long_files_start_first_and_files_with_a_browser_last(run_tiers, files):
+    assert " ".join(run_tiers("slow")[0]) == "c_1 c_2 b_1 b_2 a_1 a_2 page_1 page_2"
+
+
+def test_a_seed_shuffles_the_files_and_their_tests(run_tiers, files):
+    assert " ".join(run_tiers("slow", "--shuffle=3")[0]) == "b_2 b_1 a_1 a_2 c_1 c_2 page_2 page_1"
+
+
+def test_the_full_tier_is_shuffled_and_prints_the_seed_that_repeats_its_order(run_tiers, files):
+    passed, output = run_tiers("quick slow full", "-pxdist.plugin", "-n1")
+    seed = re.search(r"To repeat it, add: --shuffle (\d+)", output)[1]
+    assert len(passed) == 8 and run_tiers("slow", "--shuffle", seed)[0] == passed

@@ -20,7 +20,6 @@ import psutil
 import psycopg
 import pytest
 import redis
-from django.conf import settings
 from django.db import InterfaceError, OperationalError, connection, connections, transaction
 from django.test import Client
 from django.urls import reverse
@@ -63,12 +62,9 @@ def database():
 
 
 @pytest.fixture
-def grading(course, worker, eventually):
-    """The course with a real worker, which is left idle."""
-    yield course
-    with redis.Redis.from_url(settings.REDIS_BROKER_URL) as broker:
-        broker.delete(QUEUE)
-    eventually("an idle worker", lambda: worker("active") == [], ANSWER_S)
+def grading(course, worker):
+    """The course with a real worker."""
+    return course
 
 
 def kill(process):

@@ -12,18 +12,12 @@ from django.db import connections
 from django.test import Client
 
 from academy.accounts.models import User
-from labs.live import stream
 from tests.races.rounds import STUCK_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PASSWORD = "correct-horse-9"
 STUDENTS = 40
 GUESSES = 12
-
-
-@pytest.fixture(autouse=True)
-def uncounted():
-    stream.connection().flushdb()
 
 
 @pytest.fixture

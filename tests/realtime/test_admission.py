@@ -12,10 +12,11 @@ from labs.live.capacity import Report
 from labs.live.costs import Costs, Spent
 from labs.live.stream import Cursor
 from labs.models import Run
+from tests.isolation import empty_redis
 
 
 @pytest.fixture
-async def webs(empty_redis, settings, monkeypatch):
+async def webs(settings, monkeypatch):
     """They renew their tickets when the test says so."""
     settings.LIVE_SEATS = 1
     monkeypatch.setattr(admission, "RENEW_SECONDS", 3600)
@@ -73,7 +74,7 @@ async def test_a_lab_that_stands_still_gives_its_reservation_away(webs):
     assert bob.admitted and not await webs[0].admits(alice)
 
 
-async def test_reservations_and_order_outlast_an_empty_redis(webs, empty_redis):
+async def test_reservations_and_order_outlast_an_empty_redis(webs):
     one, two = webs
     alice, _ = await comes(one, "alice")
     bob, _ = await comes(two, "bob")

@@ -17,7 +17,7 @@ from websockets.exceptions import ConnectionClosed
 
 from labs import runs
 from labs.live import stream
-from tests import redis_outages
+from tests import isolation, redis_outages
 from tests.sockets import open_socket
 
 pytestmark = pytest.mark.slow
@@ -155,7 +155,7 @@ def test_redis_restarts_empty_under_a_player(live_site, alice, run, eventually):
     with Watcher(live_site, alice, run) as watcher:
         for until_us in (6 * SECOND, 14 * SECOND, 22 * SECOND):
             watcher.play_until(until_us, eventually)
-            redis_outages.forget()
+            isolation.empty_redis()
             redis_outages.cut_connections()
         watcher.play_until(30 * SECOND, eventually)
         assert watcher.events() == alone(run, 30 * SECOND)
@@ -203,7 +203,7 @@ def test_only_queues_have_no_expiry(live_site, alice, run, eventually):
 def test_a_command_while_redis_is_emptied(live_site, alice, run, eventually):
     with Watcher(live_site, alice, run) as watcher:
         watcher.play_until(10 * SECOND, eventually)
-        redis_outages.forget()
+        isolation.empty_redis()
         id = str(uuid.uuid4())
         watcher.say(
             "command",

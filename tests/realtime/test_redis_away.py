@@ -21,20 +21,20 @@ from academy.quizzes.attempts import challenges
 from academy.site import views
 from labs.live import stream
 from lessons.course import embeds
+from tests.isolation import use_broker
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PASSWORD = "correct-horse-9"
 
 
 @pytest.fixture
-def away(settings, monkeypatch):
+def away(settings):
     """Every address of Redis names a port at which nobody listens."""
     nowhere = f"redis://127.0.0.1:{free_port()}/0"
     settings.REDIS_BROKER_URL = settings.REDIS_CHUNKS_URL = nowhere
     settings.CACHES = {"default": settings.CACHES["default"] | {"LOCATION": [nowhere]}}
-    monkeypatch.setattr(app.conf, "broker_url", nowhere)
-    monkeypatch.setattr(app, "_pool", None)
-    monkeypatch.setattr(app.amqp, "_producer_pool", None)
+    with use_broker(nowhere):
+        yield
 
 
 @pytest.fixture

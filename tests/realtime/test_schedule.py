@@ -11,8 +11,9 @@ from labs.live import schedule, stream, warm_runs, worker, worker_loop
 from labs.live.schedule import Request
 from labs.live.stream import Cursor
 from labs.live.worker_loop import Loop
+from tests.isolation import empty_redis
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_redis")]
+pytestmark = pytest.mark.django_db
 SECOND = 1_000_000
 
 
@@ -141,7 +142,7 @@ def test_what_a_worker_remembers_yields_to_the_log(run):
     assert ends_as_its_log_says(run, 8)
 
 
-def test_workers_give_an_empty_redis_their_checkpoints_and_marks(run, begun, empty_redis):
+def test_workers_give_an_empty_redis_their_checkpoints_and_marks(run, begun):
     one = Loop()
     compute(one, request(run.pk, 20))
     marks = stream.markers(run.pk)

@@ -19,14 +19,6 @@ pytestmark = pytest.mark.django_db
 SECOND = 1_000_000
 
 
-@pytest.fixture(autouse=True)
-def empty_redis():
-    yield
-    for pattern in ("sweep*", "allowance:*"):
-        for key in stream.connection().scan_iter(pattern):
-            stream.connection().delete(key)
-
-
 @pytest.fixture
 def alice(django_user_model):
     return django_user_model.objects.create_user("alice")

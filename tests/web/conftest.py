@@ -25,10 +25,8 @@ See [above](#first).
 
 
 @pytest.fixture(autouse=True)
-def site_settings(settings):
-    """Limits begin to count anew; static files need no manifest; hashing a password takes
-    no time.
-    """
+def site_settings(isolate, settings):
+    """Static files need no manifest, and neither the cache nor hashing a password takes time."""
     settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
     settings.CACHES = settings.CACHES | {
         "default": {
@@ -39,10 +37,6 @@ def site_settings(settings):
     settings.STORAGES = settings.STORAGES | {
         "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
     }
-    from labs.live import stream
-
-    cache.clear()
-    stream.connection().flushdb()
 
 
 @pytest.fixture(autouse=True)

@@ -2,8 +2,11 @@
 
 from collections.abc import MutableMapping
 
-PER_PROCESS = 3  # broker, chunks, and one at which nobody listens
-DATABASES = 64
+from academy.operations.launch.servers.private_redis import DATABASES
+
+# A broker and chunks for the tests, the same for the workers, and one for a test's own worker.
+NAMES = ("BROKER", "CHUNKS", "WORKER_BROKER", "WORKER_CHUNKS", "SPARE")
+PER_PROCESS = len(NAMES)
 
 
 def choose(environment: MutableMapping[str, str]) -> None:
@@ -14,5 +17,5 @@ def choose(environment: MutableMapping[str, str]) -> None:
             f"At most {DATABASES // PER_PROCESS} test processes: the tests' Redis has {DATABASES} "
             f"databases."
         )
-    for offset, name in enumerate(("REDIS_BROKER_URL", "REDIS_CHUNKS_URL", "REDIS_SPARE_URL")):
-        environment[name] = f"{environment['REDIS_URL']}/{first + offset}"
+    for offset, name in enumerate(NAMES):
+        environment[f"REDIS_{name}_URL"] = f"{environment['REDIS_URL']}/{first + offset}"

@@ -1,12 +1,13 @@
 """A pytest plug-in that reports how long each file of tests and each fixture took.
 
-A run prints the longest of both, and leaves a list for each tier and one of the fixtures in
-`.durations/`. The copies of the tiers' lists in `tests/durations/` decide which files start first.
+A run prints the longest of both, and lists the fixtures in `.durations/`. Only a run of a whole
+tier leaves the list of its files there, so a copy in `tests/durations/` is never that of a partial
+run. Those copies decide which files start first.
 """
 
 import os
 from collections import Counter, defaultdict
-from collections.abc import Generator, Mapping
+from collections.abc import Generator, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from time import perf_counter
@@ -19,13 +20,21 @@ from academy.operations.testing.pytest_tiers import VARIABLE, tier_of
 LEFT = Path(".durations")
 RECORDED = Path("tests/durations")
 PRINTED_MAX = 10
+SELECTORS = (
+    *("file_or_dir", "keyword", "markexpr", "lf", "stepwise", "part"),
+    *("deselect", "ignore", "ignore_glob", "setuponly"),
+)
 
 
 def recorded_seconds(root: Path) -> Counter[str]:
     """The recorded duration of each file in the tiers that are running, or 0 if there is none."""
+    return read_seconds(root / RECORDED, os.environ.get(VARIABLE, "").split())
+
+
+def read_seconds(folder: Path, tiers: Iterable[str]) -> Counter[str]:
     seconds: Counter[str] = Counter()
-    for tier in os.environ.get(VARIABLE, "").split():
-        record = root / RECORDED / f"{tier}.txt"
+    for tier in tiers:
+        record = folder / f"{tier}.txt"
         for line in record.read_text().splitlines() if record.exists() else ():
             duration, _unit, file = line.split(maxsplit=2)
             seconds[file] += int(duration)
@@ -76,23 +85,35 @@ class Durations:
             for fixture, seconds in report.fixture_seconds:
                 self.lists["fixtures"][fixture] += seconds
 
+    def pytest_sessionfinish(self, session: pytest.Session, exitstatus: int) -> None:
+        names = ["fixtures"]
+        if is_whole(session, exitstatus):
+            # The full tier widens some sweeps of the other tiers, so it does not measure those.
+            names += os.environ.get(VARIABLE, "").split()[-1:]
+        folder = session.config.rootpath / LEFT
+        for name in self.lists.keys() & names:
+            with suppress(PermissionError):  # a run as root may have left it
+                folder.mkdir(exist_ok=True)
+                (folder / f"{name}.txt").write_text("\n".join([*format_list(self.lists[name]), ""]))
+
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
         for name, seconds in sorted(self.lists.items()):
-            report_list(terminalreporter, name, seconds)
+            if long_count := sum(duration >= 1 for duration in seconds.values()):
+                terminalreporter.section(f"durations: {name}")
+                for line in format_list(seconds)[: min(long_count, PRINTED_MAX)]:
+                    terminalreporter.line(line)
+                terminalreporter.line(f"{sum(seconds.values()):5.0f} s  in all")
 
 
-def report_list(terminal: pytest.TerminalReporter, name: str, seconds: Mapping[str, float]) -> None:
+def is_whole(session: pytest.Session, exitstatus: int) -> bool:
+    has_ended = exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED)
+    is_selection = any(session.config.getoption(name, None) for name in SELECTORS)
+    return has_ended and not (is_selection or session.shouldfail or session.shouldstop)
+
+
+def format_list(seconds: Mapping[str, float]) -> list[str]:
     longest_first = sorted(seconds, key=lambda entry: -seconds[entry])
-    lines = [f"{seconds[entry]:5.0f} s  {entry}" for entry in longest_first]
-    file = LEFT / f"{name}.txt"
-    with suppress(PermissionError):  # a run as root may have left it
-        (terminal.config.rootpath / LEFT).mkdir(exist_ok=True)
-        (terminal.config.rootpath / file).write_text("".join(f"{line}\n" for line in lines))
-    if long_count := sum(duration >= 1 for duration in seconds.values()):
-        terminal.section(f"durations: {name}")
-        for line in lines[: min(long_count, PRINTED_MAX)]:
-            terminal.line(line)
-        terminal.line(f"{sum(seconds.values()):5.0f} s  in all, listed in {file}")
+    return [f"{seconds[entry]:5.0f} s  {entry}" for entry in longest_first]
 
 
 def pytest_configure(config: pytest.Config) -> None:

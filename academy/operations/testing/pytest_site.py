@@ -15,6 +15,7 @@ from typing import Any
 
 import pytest
 from django.db import connection
+from hypothesis.internal.conjecture import providers
 
 from academy.operations.launch.errors import LaunchError
 from academy.operations.testing import pytest_databases, pytest_tiers
@@ -74,6 +75,9 @@ def is_worker() -> bool:
 def pytest_collection() -> None:
     os.chdir(ROOT)  # editors start pytest anywhere, and tests name files from the checkout's root
     collect_seldom()  # collecting makes millions of objects that stay
+    # Hypothesis would parse every loaded module for constants to try. That takes seconds, and makes
+    # a test's examples depend on what other tests have imported.
+    providers.is_local_module_file = lambda _: False  # type: ignore[assignment]
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -1,4 +1,4 @@
-"""A pytest plug-in that leaves out the tiers that were not asked for, and says what they hold.
+"""A pytest plug-in that leaves out the tiers that were not asked for, and names them.
 
 A test is quick, slow or full, and CI runs the first two. Soak has no tests of its own: it only
 raises the numbers of seeds and rounds in `tests/tiers.py`.
@@ -6,9 +6,8 @@ raises the numbers of seeds and rounds in `tests/tiers.py`.
 
 import argparse
 import os
-from collections import Counter
 from collections.abc import Generator
-from typing import Any
+from pathlib import Path
 
 import pytest
 
@@ -20,12 +19,13 @@ FLAGS = {
 }
 COMMAND = "python3 manage.py test"
 TIERS = {
-    "quick": f"quick tests: {COMMAND}",
-    "slow": f"more tests in CI: {COMMAND} --slow",
-    "full": f"more cases in the full tier: {COMMAND} --full",
+    "quick": f"the quick tests: {COMMAND}",
+    "slow": f"the rest of CI: {COMMAND} --slow",
+    "full": f"every further case: {COMMAND} --full",
 }
+SOAK = f"more seeds and rounds: {COMMAND} --soak"
+QUICK = b"mark.quick"
 IN_ANY_TIER = pytest.StashKey[bool]()  # on a test that another plug-in wants to run
-LEFT_OUT = pytest.StashKey[dict[str, int]]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -48,11 +48,26 @@ def tier_of(item: pytest.Item) -> str:
     return next((name for name in names if name in TIERS), "slow")
 
 
+def pytest_ignore_collect(collection_path: Path) -> bool | None:
+    """Most of the time of collecting goes into importing, so a quick run reads a file first."""
+    is_test_file = collection_path.match("test_*.py")
+    if is_test_file and os.environ[VARIABLE] == "quick" and not names_quick(collection_path):
+        return True
+    return None
+
+
+def names_quick(file: Path) -> bool:
+    return QUICK in file.read_bytes()
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(
     config: pytest.Config, items: list[pytest.Item]
 ) -> Generator[None]:
-    yield  # so that only the tests which `-k` and `-m` selected are counted
+    for file in {item.path for item in items if tier_of(item) == "quick"}:
+        if not names_quick(file):
+            raise pytest.UsageError(f"A quick run would miss {file}: write `mark.quick` in it.")
+    yield  # after the plug-in that sets IN_ANY_TIER
     wanted = os.environ[VARIABLE].split()
 
     def is_wanted(item: pytest.Item) -> bool:
@@ -61,24 +76,12 @@ def pytest_collection_modifyitems(
     left_out = [item for item in items if not is_wanted(item)]
     items[:] = filter(is_wanted, items)
     config.hook.pytest_deselected(items=left_out)
-    config.stash[LEFT_OUT] = dict(Counter(map(tier_of, left_out)))
-    if hasattr(config, "workeroutput"):  # xdist's controller collects nothing itself
-        config.workeroutput["left_out"] = config.stash[LEFT_OUT]
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_testnodedown(node: Any) -> None:
-    if counts := getattr(node, "workeroutput", {}).get("left_out"):
-        node.config.stash[LEFT_OUT] = counts
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    if "soak" in os.environ[VARIABLE]:
-        return
-    counts = terminalreporter.config.stash.get(LEFT_OUT, {})
-    terminalreporter.section("not in this run")
-    for tier, words in TIERS.items():
-        if tier in counts:
-            terminalreporter.line(f"{counts[tier]:6,} {words}")
-    terminalreporter.line(f"       more seeds and rounds: {COMMAND} --soak")
+    wanted = os.environ[VARIABLE].split()
+    if others := [words for tier, words in (TIERS | {"soak": SOAK}).items() if tier not in wanted]:
+        terminalreporter.section("not in this run")
+        for words in others:
+            terminalreporter.line(words)

@@ -9,15 +9,15 @@ import sys
 from pathlib import Path
 
 from academy.operations.launch.errors import LaunchError
-from academy.operations.testing import pytest_parts
+from academy.operations.testing import pytest_order, pytest_parts
 from academy.operations.testing.changed import run_changed
 from academy.operations.testing.pytest_tiers import FLAGS
 from academy.runtime.paths import COMMAND, INSTALLED, ROOT
 
 PYTEST = [sys.executable, "-m", "pytest"]
 TAKE_A_VALUE = ("-k", "-m", "--ignore", "--deselect")
-# Whole files go to a process, in the order that tests/conftest.py gives them.
-ALL_CORES = ["-n", "logical", "--maxprocesses=16", "--dist=loadfile", "--no-loadscope-reorder"]
+# Whole files go to a process, in the order that `pytest_order` gives them.
+BY_FILE = ["--maxprocesses=16", "--dist=loadfile", "--no-loadscope-reorder"]
 
 
 def main(arguments: list[str]) -> int:
@@ -29,13 +29,21 @@ def main(arguments: list[str]) -> int:
     options, for_pytest = parse(arguments[:end]), arguments[end + 1 :]
     if options.part:
         for_pytest.append("--part={}/{}".format(*options.part))
+    if options.shuffle is not None:
+        for_pytest.append(f"--shuffle={options.shuffle}")
     if options.changed is not None:
-        command = [*PYTEST, *options.tier, *ALL_CORES, *for_pytest]
+        command = [*PYTEST, *options.tier, *spread_over_cores(options.tier), *for_pytest]
         return run_changed(options.changed, command, options.dry_run)
-    cores = [] if named_paths(for_pytest) else ALL_CORES
+    cores = [] if named_paths(for_pytest) else spread_over_cores(options.tier)
     os.chdir(ROOT)
     command = [*PYTEST, *options.tier, *cores, *for_pytest]
     return os.execv(sys.executable, command)  # noqa: S606
+
+
+def spread_over_cores(tier: list[str]) -> list[str]:
+    """Beyond the quick tier, tests often wait for a server or a browser, so they get one more."""
+    cores = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    return ["-n", str(cores + bool(tier)), *BY_FILE]
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -52,6 +60,14 @@ def parse(arguments: list[str]) -> argparse.Namespace:
         )
     parser.add_argument(
         "--part", type=pytest_parts.parse_part, metavar="K/N", help=pytest_parts.HELP
+    )
+    parser.add_argument(
+        "--shuffle",
+        nargs="?",
+        type=int,
+        const=pytest_order.ANY_SEED,
+        metavar="SEED",
+        help=pytest_order.HELP,
     )
     parser.add_argument(
         "--changed",

@@ -60,10 +60,8 @@ def test_a_proof_that_crashes_leaves_the_worker_without_the_queue(monkeypatch):
 
 def test_one_ready_worker_is_enough(settings):
     settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
-    cache.clear()
     ready, refusing = Availability("A"), Availability(None, "No Landlock.", "Get it.")
     assert sandbox_workers.status() == sandbox_workers.NO_WORKER
     for announced, status in ((refusing, refusing), (ready, ready), (refusing, ready)):
         sandbox_workers.announce(announced)
         assert sandbox_workers.status() == status
-    cache.clear()

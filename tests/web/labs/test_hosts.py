@@ -61,7 +61,6 @@ def test_slices_keep_their_processes_and_a_lost_one_is_replaced(people, monkeypa
 
 
 def test_one_user_cannot_fill_the_sandbox_with_runs(people, monkeypatch):
-    stream.connection().flushdb()
     sandbox_workers.announce(Availability("A"))
     monkeypatch.setattr(quotas, "PROCESS_RUNS_MAX", 1)
     first, second = (runs.create(people[0], "raft", host=Run.Host.PROCESSES) for _ in range(2))

@@ -31,8 +31,8 @@ LOW, LOW_ENDED = "Warning: Disk space is low", "Resolved: Disk space is low"
 class Server:
     """A clock, a disk and workers that the test controls."""
 
-    def __init__(self, inbox, keys):
-        self.inbox, self.keys, self.redis = inbox, keys, stream.connection()
+    def __init__(self, inbox):
+        self.inbox, self.redis = inbox, stream.connection()
         self.now, self.free, self.total = timezone.now(), 50 * GB, 100 * GB
         self.workers, self.has_beat = {"all@a": list(workers.REQUIRED_QUEUES)}, True
 
@@ -51,12 +51,12 @@ class Server:
 
     def restart(self):
         state.memory.clear()
-        self.redis.delete(*self.keys)
+        self.redis.flushdb()
 
 
 @pytest.fixture
-def server(administrator, inbox, alert_keys, settings, monkeypatch):
-    server, settings.BACKUP_KEEP = Server(inbox, alert_keys), 0
+def server(administrator, inbox, settings, tmp_path, monkeypatch):
+    server, settings.BACKUP_KEEP, settings.LOCAL_DIR = Server(inbox), 0, tmp_path
     administrator.email = "root@example.org"
     administrator.save()
     monkeypatch.setattr(timezone, "now", lambda: server.now)

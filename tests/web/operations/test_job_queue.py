@@ -53,7 +53,6 @@ def kind(monkeypatch, ran):
 
     monkeypatch.setitem(broker.TIME_LIMITS_S, QUEUE, 1)
     yield make
-    broker.client().delete(QUEUE)
 
 
 def fails(job):

@@ -19,10 +19,9 @@ from labs.live.telemetry import flush
 
 BEARER = {"Authorization": "Bearer sesame"}
 FORKING_WORKER = """
-import os, sys
+import os
 from labs.live import telemetry
 
-telemetry.TOTALS, telemetry.GAUGES = sys.argv[1:]
 telemetry.FLUSH_SECONDS = 3600
 telemetry.observe("slice", 100)  # the children must not report it again
 telemetry.stream.connection().ping()
@@ -40,13 +39,11 @@ os._exit(0)
 
 @pytest.fixture(autouse=True)
 def unmeasured(db, settings, monkeypatch):
-    """Without what the server and the worker of other tests still have to tell."""
+    """Without what this process has measured before."""
     settings.METRICS_TOKEN = "sesame"
     flush()
     monkeypatch.setattr(telemetry, "flush", lambda: None)
     monkeypatch.setattr(telemetry._gathered, "gauges", {})
-    for key in ("TOTALS", "GAUGES", "SPANS"):
-        monkeypatch.setattr(telemetry, key, f"tested:{key}")
     stream.connection().flushdb()
 
 
@@ -56,7 +53,7 @@ def scraped(client):
 
 
 def test_processes_add_up_and_a_dead_one_leaves_only_its_counts(client, monkeypatch, checkout):
-    command = [sys.executable, "-c", FORKING_WORKER, telemetry.TOTALS, telemetry.GAUGES]
+    command = [sys.executable, "-c", FORKING_WORKER]
     subprocess.run(command, cwd=checkout, check=True, timeout=60)
     found = scraped(client)
     assert (found["academy_live_labs",], found["academy_players",]) == (3, 10)

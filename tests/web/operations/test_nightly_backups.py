@@ -28,7 +28,7 @@ GB = 1 << 30
 
 
 @pytest.fixture
-def machine(db, alert_keys, settings, tmp_path, monkeypatch):
+def machine(db, settings, tmp_path, monkeypatch):
     """A clock and a disk that the test sets, with empty backups that pass their check."""
     machine = SimpleNamespace(now=START, free=50 * GB, total=100 * GB)
     settings.LOCAL_DIR, settings.BACKUP_KEEP, settings.BACKUP_HOUR = tmp_path, 2, 4

@@ -21,11 +21,12 @@ from academy.operations.launch.processes.account import Account, own_directory
 from academy.operations.launch.servers import executables
 from academy.operations.launch.servers.executables import Fetcher
 
+DATABASES = 128  # a site needs two, and each test process five
 CONFIGURATION = """\
 bind 127.0.0.1
 port {port}
 requirepass {password}
-databases 64
+databases {databases}
 maxmemory 512mb
 maxmemory-policy volatile-lru
 save ""
@@ -66,9 +67,8 @@ class PrivateRedis:
     def start_on(self, port: int, server: Path, home: Path) -> str:
         password = self.password or secrets.token_urlsafe(24)
         configuration = home / "redis.conf"  # a file, since other people can read command lines
-        write_private(
-            configuration, CONFIGURATION.format(port=port, password=password), self.account
-        )
+        text = CONFIGURATION.format(port=port, password=password, databases=DATABASES)
+        write_private(configuration, text, self.account)
         program = Program(
             name="redis",
             command=[str(server), str(configuration)],
