@@ -102,7 +102,7 @@ INSTALLED_APPS = [
     "lessons",
     "labs",
     "unfold",
-    "django.contrib.admin",
+    "django.contrib.admin.apps.SimpleAdminConfig",  # its pages are found when the URLs are loaded
     "django.contrib.auth",
     "django.contrib.contenttypes",
     "django.contrib.sessions",

@@ -6,6 +6,8 @@ from academy.learning import views as learning
 from academy.planning.urls import admin_patterns
 from academy.site.dashboard import show_administration
 
+admin.autodiscover()
+
 urlpatterns = [
     path("", include("academy.quizzes.urls")),  # first, because most requests of an exam are saves
     path("admin/classes/classdate/", include(admin_patterns)),

@@ -10,9 +10,11 @@ from functools import cache
 from html import escape
 from importlib import import_module
 from pathlib import Path
+from typing import Any
 
+from django.conf import settings
 from django.template import TemplateDoesNotExist
-from django.template.loader import get_template, select_template
+from django.template.loader import select_template
 
 from lessons.content.problems import Problem, one_of
 from lessons.own_folders import lesson_folders
@@ -92,11 +94,9 @@ def own_type(module: str, path: Path) -> QuestionType:
 def preview_template(kind: str) -> str:
     """Types that were made for an earlier version have a template for the preview alone."""
     name = f"lessons/questions/{kind}.html"
-    try:
-        get_template(name)
-    except TemplateDoesNotExist:
-        return ""
-    return name
+    # Asking the template engine would import every library of tags, and with them most views.
+    folders: Any = settings.TEMPLATES[0]["DIRS"]
+    return name if any(Path(folder, name).is_file() for folder in folders) else ""
 
 
 def types() -> Mapping[str, QuestionType]:

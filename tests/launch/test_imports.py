@@ -8,7 +8,8 @@ import pytest
 from academy.runtime.paths import ROOT
 
 SITE = {"psycopg", "redis", "lessons.models", "academy.urls"}
-SELDOM_NEEDED = {"PIL", "bs4", "charset_normalizer", "mammoth", "xlsxwriter", "academy.urls"}
+SELDOM_NEEDED = {"PIL", "bs4", "charset_normalizer", "mammoth", "xlsxwriter"}
+PAGES = {"academy.urls", "lessons.admin", "academy.learning.templatetags.learning"}
 
 
 def run_and_list_modules(code):
@@ -39,7 +40,7 @@ def test_a_command_that_reads_a_file_does_not_load_the_site(tmp_path, command, c
 def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():
     _, modules = run_and_list_modules("import academy, django; django.setup()")
     assert "academy.celery" in modules
-    assert not modules & SELDOM_NEEDED
+    assert not modules & (SELDOM_NEEDED | PAGES)
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import admin
 from django.core import checks
 from django.core.management.commands import check
 
@@ -11,6 +12,7 @@ from academy.site.sandbox_check import check_sandbox
 
 class Command(check.Command):
     def handle(self, *app_labels: Any, **options: Any) -> None:
+        admin.autodiscover()  # or its pages might be checked before they are registered
         checks.register(check_sandbox, "sandbox")
         checks.register(check_roles, checks.Tags.security, deploy=True)
         super().handle(*app_labels, **options)
