@@ -4,6 +4,8 @@ import os
 
 import pytest
 
+MAIN_LABS = {"raft", "sharding", "caching"}
+
 
 def repeats(usually, in_soak):
     """A number of seeds or rounds, never of distinct cases. `--soak` gives the larger one."""
@@ -16,9 +18,10 @@ def choose_breadth(in_ci, in_full):
 
 
 def covering(cases, features_of):
-    """Leaves in CI a few of these `pytest.param`s that together have all their features, and moves
-    the others to the full tier. `features_of` takes the values of a case and returns a set.
+    """Leaves in CI a few cases that together have all their features, and moves the others to
+    the full tier. `features_of` takes the values of a case and returns a set.
     """
+    cases = list(map(wrap_case, cases))
     features = [features_of(*case.values) for case in cases]
     missing, kept = set().union(*features), set()
     while missing:
@@ -28,15 +31,27 @@ def covering(cases, features_of):
     return [case if at in kept else move_to_full(case) for at, case in enumerate(cases)]
 
 
+def covering_labs(cases, features_of, lab_of=lambda slug, *_: slug):
+    """The same for a sweep over labs, where CI also keeps a case of each of the `MAIN_LABS`."""
+    cases = list(map(wrap_case, cases))
+    absent = MAIN_LABS - {lab_of(*case.values) for case in cases}
+    assert not absent, f"The sweep has no case of {', '.join(sorted(absent))}."
+    return covering(cases, lambda *values: features_of(*values) | MAIN_LABS & {lab_of(*values)})
+
+
 def sample(cases, count=1):
-    """Leaves the first cases in CI, and moves the others to the full tier. A case is a value, a
-    tuple of values or a `pytest.param`.
-    """
+    """Leaves the first cases in CI, and moves the others to the full tier. It is not for labs."""
     cases = list(cases)
     return [*cases[:count], *map(move_to_full, cases[count:])]
 
 
 def move_to_full(case):
+    case = wrap_case(case)
+    return pytest.param(*case.values, id=case.id, marks=[*case.marks, pytest.mark.full])
+
+
+def wrap_case(case):
+    """A case is a value, a tuple of values or a `pytest.param`."""
     if hasattr(case, "marks"):
-        return pytest.param(*case.values, id=case.id, marks=[*case.marks, pytest.mark.full])
-    return pytest.param(*(case if isinstance(case, tuple) else [case]), marks=pytest.mark.full)
+        return case
+    return pytest.param(*(case if isinstance(case, tuple) else [case]))

@@ -19,7 +19,7 @@ from labs.engine.events import FaultEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of
 from tests.javascript.node import evaluate
-from tests.tiers import sample
+from tests.tiers import covering_labs
 
 pytestmark = pytest.mark.slow
 
@@ -90,7 +90,11 @@ def without_telling(run: Run) -> list[Any]:
     return [value for name, value in zip(fields, values, strict=True) if name not in told]
 
 
-@pytest.mark.parametrize("slug", sample(slugs(), 3))
+def list_field_types(slug: str) -> set[str]:
+    return {arg.type for action in find(slug).actions for arg in action.args}
+
+
+@pytest.mark.parametrize("slug", covering_labs(slugs(), list_field_types))
 def test_every_action_does_something_with_what_its_form_offers(slug: str) -> None:
     lab = find(slug)
     idle = {action.name for action in lab.actions} - NEED_A_SETUP.get(slug, set())

@@ -3,12 +3,14 @@
 import pytest
 
 from labs import catalog
-from tests.tiers import covering
+from tests.tiers import covering_labs
 
 FIGURES = [
     pytest.param(slug, figure, id=f"{slug}-{figure['name']}")
     for slug in catalog.slugs()
     for figure in catalog.find(slug).info()["figures"]
 ]
-FOR_EACH_PICTURE = covering(FIGURES, lambda slug, figure: {figure["picture"]})
-FOR_EACH_CONTROL = covering(FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]})
+FOR_EACH_PICTURE = covering_labs(FIGURES, lambda slug, figure: {figure["picture"]})
+FOR_EACH_CONTROL = covering_labs(
+    FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]}
+)

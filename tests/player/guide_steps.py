@@ -14,7 +14,7 @@ from lessons.content.text import parse
 from lessons.course import embeds
 from tests.player.figure_page import figure_in, look_at, overlaps
 from tests.player.solver import Solver, find_solutions
-from tests.tiers import covering
+from tests.tiers import covering_labs
 
 STEP_US_MAX = 45_000_000  # of watching: no reader waits longer for one term
 READS_US = 1_500_000  # of watching: a step that ends sooner cannot even be read
@@ -111,7 +111,11 @@ def kinds_of_steps(guide, block):
     return kinds | {"prediction" if step.choices else "no prediction" for step in guide.steps}
 
 
-FOR_EACH_KIND_OF_STEP = covering(GUIDES, kinds_of_steps)
+def find_lab(guide, block):
+    return block.lab
+
+
+FOR_EACH_KIND_OF_STEP = covering_labs(GUIDES, kinds_of_steps, find_lab)
 
 
 class Pace:

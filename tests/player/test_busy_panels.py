@@ -21,7 +21,6 @@ from tests.player.panel_page import (
     tab,
     until,
 )
-from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -77,16 +76,14 @@ MOMENTS = [400_000, 1_300_000, 2_050_000, 2_650_000, 3_500_001, 4_000_000, 5_270
 
 @pytest.mark.parametrize(
     ("lab", "scenario", "tabs"),
-    sample(
-        [
-            (
-                "sharding",
-                "tenth-ring",
-                ["Key space", "Load by shard", "Latency of reads", "Throughput", "Keys moved"],
-            ),
-            ("caching", "write-back", ["Cache content", "Hit ratio", "Requests", "One request"]),
-        ]
-    ),
+    [
+        (
+            "sharding",
+            "tenth-ring",
+            ["Key space", "Load by shard", "Latency of reads", "Throughput", "Keys moved"],
+        ),
+        ("caching", "write-back", ["Cache content", "Hit ratio", "Requests", "One request"]),
+    ],
 )
 def test_forward_backward_and_by_jump_every_panel_shows_the_same(
     stage: Any, lab: str, scenario: str, tabs: list[str]
@@ -148,7 +145,6 @@ def test_twelve_owners_of_128_points_each_can_be_told_apart_and_read(stage: Any)
     assert {name for name in lens if name} <= {*owners[-8:], *owners[:9]}
 
 
-@pytest.mark.full
 def test_pointing_and_keys_tell_owner_and_range(stage: Any) -> None:
     run = a_run(
         stage, "sharding", "steady", 1, shards=12, virtual_nodes=128, spares=0, rate_per_s=200

@@ -7,7 +7,7 @@ from labs.catalog import find
 from labs.pages.subjects import list_subjects
 from tests.lab_page import player, show_panel, show_picture, until
 from tests.player.figure_page import advance
-from tests.tiers import covering, sample
+from tests.tiers import covering
 
 S = 1_000_000
 WAIT_S = 60  # for the verdict, after the last command
@@ -89,7 +89,12 @@ def test_a_challenge_can_be_solved_in_the_workbench(stage, slug, challenge):
 SCENARIOS = sorted({(slug, one.scenario) for slug in LABS for one in find(slug).challenges})
 
 
-@pytest.mark.parametrize(("slug", "scenario"), sample(SCENARIOS, 2))
+def classify_pictures(slug, scenario):
+    """Whether the lab has a picture for free play, and whether it declares subjects."""
+    return {(bool(find(slug).free_play), bool(find(slug).subjects))}
+
+
+@pytest.mark.parametrize(("slug", "scenario"), covering(SCENARIOS, classify_pictures))
 def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenario):
     stage.lab, panel = slug, stage.page.locator(".free-play")
     asked = next(one.name for one in find(slug).challenges if one.scenario == scenario)

@@ -13,7 +13,7 @@ from labs import catalog
 from labs.pages.challenge_figures import find_challenge_figure
 from tests.lab_page import player, until
 from tests.player.figure_page import overlaps
-from tests.tiers import covering
+from tests.tiers import covering_labs
 
 pytestmark = pytest.mark.slow
 
@@ -22,7 +22,7 @@ CHALLENGES = [
     for slug in catalog.slugs()
     for challenge in catalog.find(slug).challenges
 ]
-SAMPLE = covering(CHALLENGES, lambda _, found: {(bool(found.figure), bool(found.panels))})
+SAMPLE = covering_labs(CHALLENGES, lambda _, found: {(bool(found.figure), bool(found.panels))})
 SEND = """([action, args]) => document.querySelector("lab-run").view.send({ action, args })"""
 
 

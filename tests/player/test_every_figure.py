@@ -11,7 +11,7 @@ from tests.lab_page import player
 from tests.player.figure_cases import FIGURES, FOR_EACH_CONTROL, FOR_EACH_PICTURE
 from tests.player.figure_page import look_at, overlaps
 from tests.player.readers import BrowserReader
-from tests.tiers import choose_breadth, sample
+from tests.tiers import choose_breadth, covering_labs
 
 pytestmark = pytest.mark.slow
 
@@ -65,7 +65,7 @@ def test_a_figure_is_tidy_and_its_controls_are_accepted(stage, slug, figure):
     check_figure(BrowserReader(stage), slug, figure)
 
 
-@pytest.mark.parametrize(("slug", "figure"), sample(ADJUSTED.values()))
+@pytest.mark.parametrize(("slug", "figure"), covering_labs(ADJUSTED.values(), lambda *_: set()))
 def test_a_picture_can_show_the_extremes_that_the_recorder_offers(
     engine_reader, slug, figure, request
 ):

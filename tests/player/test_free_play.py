@@ -271,13 +271,11 @@ def test_ten_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
 
 @pytest.mark.parametrize(
     ("slug", "name", "step"),
-    sample(
-        [
-            ("raft", "islands", "Write x=42"),
-            ("sharding", "alphabet", "Add a shard"),
-            ("caching", "old-price", "Empty the caches"),
-        ]
-    ),
+    [
+        ("raft", "islands", "Write x=42"),
+        ("sharding", "alphabet", "Add a shard"),
+        ("caching", "old-price", "Empty the caches"),
+    ],
 )
 def test_a_disabled_headline_action_leads_to_free_play_and_back(stage, slug, name, step):
     figure = next(figure for figure in find(slug).info()["figures"] if figure["name"] == name)
@@ -299,7 +297,7 @@ CROWDED = {
 }
 
 
-@pytest.mark.parametrize("slug", sample(CROWDED))
+@pytest.mark.parametrize("slug", CROWDED)
 def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage, slug):
     stage.lab, lab = slug, find(slug)
     parameters = lab.fill_parameters(lab.scenario("free-play").parameters | CROWDED[slug])

@@ -35,6 +35,7 @@ from tests.player.guide_steps import (
     WITH_GOALS,
     Pace,
     SteadyPace,
+    find_lab,
     go_back,
     is_playing,
     moves_in,
@@ -45,7 +46,7 @@ from tests.player.guide_steps import (
     read_phase,
 )
 from tests.player.readers import BrowserReader
-from tests.tiers import covering, repeats, sample
+from tests.tiers import covering, covering_labs, repeats
 
 pytestmark = pytest.mark.slow
 
@@ -79,11 +80,17 @@ def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
     play_guide(engine_reader, guide, block, Pace(number, guide))
 
 
+def list_control_kinds(guide, block):
+    return {control["kind"] for control in figure_in(block)["controls"]}
+
+
 @pytest.mark.parametrize(
     "pause_us", [pytest.param(FAST_US, marks=pytest.mark.full), SLOW_US], ids=["fast", "slow"]
 )
 @pytest.mark.parametrize("offset", range(SEEDS))
-@pytest.mark.parametrize(("guide", "block"), sample(WITH_GOALS, 3))
+@pytest.mark.parametrize(
+    ("guide", "block"), covering_labs(WITH_GOALS, list_control_kinds, find_lab)
+)
 def test_a_guide_with_a_goal_holds_on_any_seed(engine_reader, guide, block, offset, pause_us):
     """The slow reader also checks that waiting does not reach the goal."""
     REPLAYS.clear()

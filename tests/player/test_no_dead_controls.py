@@ -1,7 +1,7 @@
 """From every figure and scenario, the engine tries the controls that the workbench would offer.
 
-Each must work or be disabled, and work in the scenario that is offered instead. CI tries the
-headline actions everywhere, and the whole menu in Raft. The full tier tries every menu.
+Each must work or be disabled, and work in the scenario that is offered instead. The controls are
+the headline actions and the menu. CI tries them in labs that together have every kind of control.
 """
 
 import re
@@ -18,12 +18,13 @@ from labs.engine.errors import ParameterError
 from labs.engine.events import FaultEvent
 from labs.engine.testing import Played
 from labs.pages.subjects import describe_subjects
-from tests.tiers import sample
+from tests.tiers import covering_labs
 
 REFUSAL = re.compile(
     r"^(Nothing|No \w+ (added|removed|set)|There is no)|nothing to do"
     r"| not (added|removed|changed|split|spread|weighed)"
 )
+CONDITIONS = ("parameters", "node", "target", "target_not", "after")
 ENGINE_FAULTS = {action.name for action in faults.FAULTS}
 # Whether these work depends on what the player types, or on the design in the studio.
 TYPED = {
@@ -105,17 +106,21 @@ def list_menu(lab):
     ]
 
 
-@pytest.mark.parametrize("slug", sample(catalog.slugs(), 4))
-def test_a_headline_action_works_or_is_disabled_with_a_way_on(engine_reader, slug):
-    check_controls(engine_reader.page, catalog.find(slug), menu=[])
+def list_control_features(slug):
+    """The conditions that disable the lab's controls, and the targets and fields of its menu."""
+    lab = catalog.find(slug)
+    menu = [lab.action(name) for name in list_menu(lab)]
+    return (
+        {f"needs {kind}" for kind in CONDITIONS for one in lab.requirements if getattr(one, kind)}
+        | {"needs topic" for action in menu if action.topic}
+        | {f"aims at {action.target}" for action in menu}
+        | {f"asks for {arg.type}" for action in menu for arg in action.args}
+    )
 
 
-@pytest.mark.parametrize("slug", sample(sorted(catalog.slugs(), key=lambda slug: slug != "raft")))
-def test_every_action_of_the_menu_and_of_each_node_works_or_is_disabled(engine_reader, slug):
-    check_controls(engine_reader.page, catalog.find(slug), list_menu(catalog.find(slug)))
-
-
-def check_controls(page, lab, menu):
+@pytest.mark.parametrize("slug", covering_labs(catalog.slugs(), list_control_features))
+def test_a_headline_or_menu_action_works_or_is_disabled_with_a_way_on(engine_reader, slug):
+    page, lab = engine_reader.page, catalog.find(slug)
     starts = {scenario.name: Start(lab, scenario, {}) for scenario in lab.scenarios}
     for figure in (figure for figure in lab.figures if figure.parameters):
         starts[f"figure {figure.name}"] = Start(
@@ -124,7 +129,7 @@ def check_controls(page, lab, menu):
     question = {
         "lab": {**lab.info(), "subjects": describe_subjects(lab)},
         "starts": [start.situation for start in starts.values()],
-        "menu": menu,
+        "menu": list_menu(lab),
     }
     offered = page.evaluate(LIST_CONTROLS, msgspec.json.encode(question).decode())
     problems = []

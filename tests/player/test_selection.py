@@ -10,7 +10,7 @@ from tests.browser import real_labs
 from tests.player import figure_cases as figures
 from tests.player import guide_steps as guides
 from tests.player.conftest import ROOT
-from tests.tiers import covering
+from tests.tiers import covering, covering_labs
 
 
 def in_ci(cases):
@@ -22,6 +22,15 @@ def test_a_case_with_a_feature_of_its_own_stays_in_ci():
     chosen = covering(cases, set)
     assert in_ci(chosen) == [("abc",), ("bd",)]
     assert [(one.id, one.values) for one in chosen] == [(one.id, one.values) for one in cases]
+
+
+def test_a_sample_of_labs_has_the_main_labs_and_every_feature():
+    features = {"access": {"form"}, "caching": {"form"}, "geo": {"map"}, "locks": set()}
+    features |= {"raft": set(), "sharding": set()}
+    kept = in_ci(covering_labs(features, features.get))
+    assert kept == [("caching",), ("geo",), ("raft",), ("sharding",)]
+    with pytest.raises(AssertionError, match="no case of raft, sharding"):
+        covering_labs(["access", "caching"], features.get)
 
 
 def test_ci_draws_every_picture_once():

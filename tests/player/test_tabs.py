@@ -22,9 +22,7 @@ def opened(stage: Any, lab: str, width: int, height: int = 900) -> Any:
     return stage.page
 
 
-@pytest.mark.parametrize(
-    ("lab", "width"), [("raft", 1440), pytest.param("caching", 360, marks=pytest.mark.full)]
-)
+@pytest.mark.parametrize(("lab", "width"), [("raft", 1440), ("sharding", 768), ("caching", 360)])
 def test_every_panel_is_in_a_group_of_few(stage: Any, lab: str, width: int) -> None:
     page = opened(stage, lab, width)
     for panel in panels_of(find(lab)):

@@ -17,7 +17,7 @@ from labs.engine.commands import Command
 from labs.engine.simulation import Simulation
 from tests.player.panel_page import a_run, scrub, tab
 from tests.player.raft_page import broken
-from tests.tiers import sample
+from tests.tiers import covering_labs
 
 pytestmark = pytest.mark.slow
 
@@ -122,7 +122,13 @@ def every_event(slug: str) -> dict[tuple[str, str], dict[str, Any]]:
     return found
 
 
-@pytest.mark.parametrize("slug", sample(catalog.slugs(), 3))
+def list_description_keys(slug: str) -> set[str]:
+    """What the lab uses to say how its messages and notes are told."""
+    lab = catalog.find(slug)
+    return {key for told in (*lab.messages.values(), *lab.notes.values()) for key in told}
+
+
+@pytest.mark.parametrize("slug", covering_labs(catalog.slugs(), list_description_keys))
 def test_every_event_has_a_sentence_without_a_name_of_the_code(stage: Any, slug: str) -> None:
     found = every_event(slug)
     assert {kind for kind, _ in found} >= {"message", "state", "fault", "node", "operation"}

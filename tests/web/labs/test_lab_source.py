@@ -7,7 +7,7 @@ from django.test import Client
 
 from labs import catalog
 from labs.pages import source
-from tests.tiers import sample
+from tests.tiers import covering_labs
 
 pytestmark = pytest.mark.django_db
 
@@ -97,8 +97,13 @@ def test_a_note_leads_to_the_line_that_says_it(raft):
     assert spot["from"] <= spot["line"] <= spot["to"]
 
 
+def list_packages(slug):
+    """Those of `labs` that define the lab's messages, such as `catalog` and `parts`."""
+    return {message.__module__.split(".")[1] for message in catalog.find(slug).messages}
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", sample(catalog.slugs(), 3))
+@pytest.mark.parametrize("slug", covering_labs(catalog.slugs(), list_packages))
 def test_every_lab_tells_its_source_and_every_spot_is_in_it(client, slug):
     told = client.get(f"/labs/{slug}/source/").json()
     sizes = {file["name"]: len(file["lines"]) for file in told["files"]}
