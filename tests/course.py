@@ -3,6 +3,7 @@ fiftieth of the time.
 """
 
 import io
+from contextlib import contextmanager
 from functools import cache
 
 from django.core.management import call_command
@@ -44,7 +45,8 @@ def as_it_is():
     def restore(tries=5):
         try:
             with transaction.atomic():
-                connection.ops.execute_sql_flush(["; ".join(emptying)])
+                with skip_foreign_keys() as cursor:
+                    cursor.execute("; ".join(emptying))
                 put(kept)
         except OperationalError as error:  # the site may still be answering a closed page
             if tries == 1 or not isinstance(error.__cause__, DeadlockDetected):
@@ -65,8 +67,22 @@ def added_by(make):
     return {name: content for name, content in added.items() if content}
 
 
-def put(tables):
+@contextmanager
+def skip_foreign_keys():
+    """For rows that were valid when they were taken. PostgreSQL would look up each of their keys,
+    and for a deleted row it would search every table that can refer to it.
+    """
     with transaction.atomic(), connection.cursor() as cursor:
+        may_skip = connection.pg_version >= 150_000  # see `throwaway_servers.TUNING`
+        if may_skip:
+            cursor.execute("SET LOCAL session_replication_role = replica")
+        yield cursor
+        if may_skip:
+            cursor.execute("RESET session_replication_role")  # the test's transaction goes on
+
+
+def put(tables):
+    with skip_foreign_keys() as cursor:
         for table, content in tables.items():
             with cursor.copy(f'COPY "{table}" FROM STDIN') as copy:
                 copy.write(content)

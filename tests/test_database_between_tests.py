@@ -1,13 +1,17 @@
-"""What a test finds in the database after one that had real transactions."""
+"""What a test finds in the database, in Redis and in the caches after another one."""
 
 from contextlib import ExitStack
 
 import pytest
 from django.contrib.auth.models import Group
 from django.contrib.contenttypes.models import ContentType
+from django.core.cache import caches
 from django.db import connections
 
 from academy.accounts.models import User
+from academy.jobs import broker
+from academy.web.credential_cache import credentials
+from labs.live import redis_client
 from labs.live.threads import in_a_thread
 
 
@@ -38,3 +42,20 @@ async def test_a_socket_returns_its_connection_although_its_test_has_ended(djang
 
     with ExitStack() as between_tests:
         assert (await in_a_thread(outlast_the_test)).connection is None
+
+
+@pytest.mark.parametrize("turn", ["first", "second"])
+def test_no_task_key_or_cached_value_is_left(turn):
+    assert broker.client().dbsize() == 0
+    assert redis_client.connection().set("left", turn, nx=True)
+    broker.wake("default")
+    for cache in (*caches.all(), credentials):
+        assert cache.add("left", turn)
+
+
+def test_running_workers_leave_the_tasks_of_a_test_that_did_not_ask_for_them(
+    workers_of_the_run, eventually
+):
+    broker.wake("default")
+    eventually("the workers' answer", lambda: workers_of_the_run("active_queues"))
+    assert broker.client().llen("default") == 1

@@ -10,7 +10,7 @@ import secrets
 import socket
 import sys
 import tempfile
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import psycopg
@@ -23,6 +23,13 @@ from academy.operations.launch.servers import private_postgresql, private_redis
 from academy.runtime.paths import ROOT, command_line
 
 TEMPLATE = "migrated"
+TUNING = (
+    # Uncommitted rows have no statistics, and the planner would compile what it overestimates.
+    f"ALTER ROLE {private_postgresql.SITE} SET jit = off",
+    f"ALTER ROLE {private_postgresql.SITE} SET default_toast_compression = lz4",
+    # So that `tests/course.py` can put back rows without checking their foreign keys again.
+    f"GRANT SET ON PARAMETER session_replication_role TO {private_postgresql.SITE}",
+)
 
 
 class ThrowawayServers:
@@ -54,9 +61,12 @@ class ThrowawayServers:
         if sys.platform != "linux":  # only Linux lets a server bind a port that is held like this
             for held in self.reserved:
                 held.close()
-        private_postgresql.PrivatePostgreSQL(
+        database = private_postgresql.PrivatePostgreSQL(
             self.data, account, supervisor, True, self.database_port, self.password
-        ).start()
+        )
+        database.start()
+        password = database.passwords(self.data.servers(account) / "postgresql")["postgres"]
+        tune_database(private_postgresql.build_url(self.database_port, password, "postgres"))
         private_redis.PrivateRedis(
             self.data, account, supervisor, self.redis_port, self.password
         ).start()
@@ -77,6 +87,14 @@ class ThrowawayServers:
         code, output = self.children.run(migrate, environment, ROOT)
         if code:
             raise LaunchError(f"The migrations failed:\n{output}")
+
+
+def tune_database(superuser_url: str) -> None:
+    """A server that is too old for a setting, or was built without it, is only slower."""
+    with psycopg.connect(superuser_url, autocommit=True) as server:
+        for statement in TUNING:
+            with suppress(psycopg.ProgrammingError, psycopg.DataError):
+                server.execute(statement)
 
 
 def reserve_port() -> socket.socket:
