@@ -15,7 +15,7 @@ from academy.classes.models import SchoolClass
 from academy.classes.roster_headings import ColumnPositions
 from academy.gradebook import column_headings, grid, marks_table, numbers
 from academy.gradebook.cell_values import format_exact
-from academy.gradebook.marks_table import BLANK, LIMITS, Marks, Row
+from academy.gradebook.marks_table import BLANK, EXCUSED, LIMITS, Marks, Row
 from academy.gradebook.students import Students
 from academy.quiz_management.mark_sheet import OUT_OF, MarkSheet, join_scales
 from academy.tables import Problem, TableRefused
@@ -33,7 +33,9 @@ DECLARED = re.compile(  # "Total:20", "Total /20", "Total (out of 20)", "Total [
     r"(?P<points>\d{1,3}(?:[.,]\d+)?) ?(?:points|pts|marks)?[)\]]?",
     re.IGNORECASE,
 )
-BEFORE_MARK = re.compile(rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|-)?$)", re.IGNORECASE)
+BEFORE_MARK = re.compile(
+    rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|excused|exempt|-)?$)", re.IGNORECASE
+)
 EXAMPLE = "username,Total"
 
 
@@ -41,6 +43,10 @@ EXAMPLE = "username,Total"
 class Filling:
     values: dict[str, str] = field(default_factory=dict)  # by the name of the sheet's field
     notes: list[str] = field(default_factory=list)
+
+    @property
+    def total_count(self) -> int:
+        return sum(value != EXCUSED for value in self.values.values())
 
 
 class Candidates(Students):
@@ -105,11 +111,11 @@ def read_pairs(data: bytes) -> list[tables.Row]:
 
 
 def is_mark(text: str) -> bool:
-    return bool(readings(OUT_OF.split(text)[0])) or has_no_paper(text)
+    return bool(readings(OUT_OF.split(text)[0])) or is_absent(text) or marks_table.is_excused(text)
 
 
-def has_no_paper(text: str) -> bool:
-    return text.lower() in ABSENT or marks_table.is_excused(text)
+def is_absent(text: str) -> bool:
+    return text.lower() in ABSENT
 
 
 def split_heading(head: str) -> tuple[str, str]:
@@ -191,8 +197,10 @@ def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
         text = line.cells[at]
         if isinstance(student := students.match_row(line), Problem):
             problems.append(student)
-        elif (row := sheet.rows.get(student.enrolment.user_id)) is None or has_no_paper(text):
+        elif (row := sheet.rows.get(student.enrolment.user_id)) is None or is_absent(text):
             skipped.append(student.name)
+        elif marks_table.is_excused(text):
+            filling.values[row.name] = EXCUSED
         elif text not in BLANK:
             written = f"{text}/{scale}" if scale and not OUT_OF.search(text) else text
             try:
@@ -205,7 +213,5 @@ def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
     if len(table.heads) > 1:
         filling.notes.append(f"The totals come from the column “{table.heads[at]}”.")
     if skipped:
-        filling.notes.append(
-            f"Skipped as absent, excused or no longer enrolled: {listed(skipped)}."
-        )
+        filling.notes.append(f"Skipped as absent or no longer enrolled: {listed(skipped)}.")
     return filling

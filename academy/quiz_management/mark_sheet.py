@@ -1,4 +1,8 @@
-"""The sheet on which staff enter the marks of an exam on paper."""
+"""The sheet on which staff enter the marks of an exam on paper.
+
+`EX` in a field exempts its student, as it does in the gradebook's import. Only an instructor can
+decide that, and must confirm it where it would replace a mark.
+"""
 
 from __future__ import annotations
 
@@ -13,16 +17,28 @@ from django.db import transaction
 
 from academy.classes import members
 from academy.classes.access import access
+from academy.classes.models import Membership
 from academy.classes.names import by_last_name
-from academy.gradebook import bulk, cell_values, numbers, paper_marks
+from academy.gradebook import (
+    bulk,
+    cautions,
+    cell_values,
+    missing_work,
+    numbers,
+    paper_marks,
+    standings,
+)
 from academy.gradebook.cell_values import BY_HAND, State, format_exact
+from academy.gradebook.marks_table import EXCUSED, is_excused
 from academy.gradebook.models import GradebookEvent
 from academy.gradebook.paper_marks import Score
 from academy.quiz_management import overview, paper_totals, scheduling
 from academy.quizzes.models import Mode, QuizSchedule, RegradeRun
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
+from academy.tables.notes import listed
 from academy.tables.numbers import readings
+from lessons.models import sha256_of
 
 OUT_OF = re.compile(r"(?<=[\d ])(?:/|(?:out )?of\b)", re.IGNORECASE)
 
@@ -32,7 +48,7 @@ def join_scales(scales: Collection[Decimal]) -> str:
 
 
 class ScoreField(forms.CharField):
-    """Takes "14" or "14/18". A score that was entered keeps its scale unless another is named."""
+    """Takes "14", "14/18" or "EX". A saved score keeps its scale unless another is named."""
 
     def __init__(
         self, scales: Collection[Decimal], saved: Score | None, *, is_outdated: bool, **kwargs: Any
@@ -47,8 +63,11 @@ class ScoreField(forms.CharField):
         super().__init__(required=False, initial=initial, widget=widget, **kwargs)
 
     def clean(self, value: Any) -> Score | None:
+        """An exemption leaves the score as it is, so that lifting it brings the score back."""
+        if is_excused(text := super().clean(value)):
+            return self.current and self.current[:2]
         try:
-            return self.parse_score(text) if (text := super().clean(value)) else None
+            return self.parse_score(text) if text else None
         except numbers.Unreadable as error:
             raise forms.ValidationError(f"{error.what} Expected: {error.expected}.") from error
 
@@ -82,6 +101,7 @@ class MarkSheet(forms.Form):
     rules = forms.RegexField(r"^[0-9 ]*$", required=False, widget=forms.HiddenInput)
     keep = forms.BooleanField(label="The totals that I leave empty still hold", required=False)
     lift = forms.BooleanField(label="Lift them wherever a total is entered", required=False)
+    replace = forms.CharField(required=False)  # the `replaced_digest` that was confirmed
 
     def __init__(self, schedule: QuizSchedule, data: Any = None) -> None:
         newest, stamp = schedule.column.events.last(), paper_marks.stamp_rules(schedule)
@@ -95,15 +115,20 @@ class MarkSheet(forms.Form):
         self.students = by_last_name(overview.students(schedule.school_class))
         self.rows: dict[int, Any] = {}  # the bound ScoreField of each user
         overrides = cell_values.find_overrides(schedule)
+        exemptions = standings.load_decisions(column__schedule=schedule, state=State.EXEMPT)
+        self.exempt = {exemption.user_id for exemption in exemptions}
         for student in self.students:
             saved = self.scores.get(student.user_id)
             is_outdated = saved is not None and paper_marks.get_stamp(saved) != self.stamp
+            note = overrides.get(student.user_id, "")
+            if saved and student.user_id in self.exempt:
+                note = "The student is exempt, so this total does not count."
             self.fields[name := f"score-{student.pk}"] = ScoreField(
                 [max(self.scales)] if is_unstamped else self.scales,
                 saved,
                 is_outdated=is_outdated and not is_unstamped,
                 label=student.name,
-                help_text=overrides.get(student.user_id, ""),
+                help_text=note,
             )
             self.rows[student.user_id] = self[name]
 
@@ -148,6 +173,58 @@ class MarkSheet(forms.Form):
                     reason=reason,
                 )
 
+    def list_exempted(self) -> list[Membership]:
+        """The students with `EX` in their field who were not exempt yet."""
+        return [
+            student
+            for student in self.students
+            if is_excused(str(self.rows[student.user_id].value() or "").strip())
+            and student.user_id not in self.exempt
+        ]
+
+    def map_replaced_marks(self) -> dict[Membership, str]:
+        """The marks that the exemptions would replace now, even those that the sheet lacks."""
+        if not (students := self.list_exempted()):
+            return {}
+        scores, marks = paper_marks.load_scores(self.schedule), {}
+        for standing in standings.load_standings(self.schedule, students):
+            if standing.decision and not standing.is_excused:
+                marks[standing.enrolment] = cautions.name_decision(standing.decision)
+            elif score := scores.get(standing.enrolment.user_id):
+                marks[standing.enrolment] = f"total ({score[0]} of {score[1]})"
+        return marks
+
+    @property
+    def replaced_digest(self) -> str:
+        """The tick names the marks that were shown, so it never confirms a newer one."""
+        marks = self.map_replaced_marks()
+        return sha256_of(repr([(student.pk, mark) for student, mark in marks.items()]))
+
+    def describe_exemptions(self, *, may_exempt: bool, is_saved: bool) -> str:
+        """Empty if the sheet has none."""
+        if not (students := self.list_exempted()):
+            return ""
+        names = listed([student.name for student in students])
+        if may_exempt:
+            return f"Exempted {names}." if is_saved else f"Saving exempts {names}."
+        marked, sentences = self.map_replaced_marks(), [f"Only an instructor can exempt {names}."]
+        if marked:
+            sentences.append(f"The mark of {listed([one.name for one in marked])} still counts.")
+        unmarked = [student.name for student in students if student not in marked]
+        if unmarked and missing_work.is_counted(self.schedule.school_class):
+            verb = "count" if unmarked[1:] else "counts"
+            sentences.append(f"Until then, {listed(unmarked)} still {verb} as 0.")
+        return " ".join(sentences)
+
+    def save_exemptions(self, actor: Any) -> None:
+        """The caller holds the enrolments. Raises Refused."""
+        if self.map_replaced_marks() and self.cleaned_data["replace"] != self.replaced_digest:
+            raise Refused(f"{EXCUSED} would replace a mark. Confirm that, or enter the mark again.")
+        cells = [(student.user_id, self.schedule.column, None) for student in self.list_exempted()]
+        bulk.override_cells(
+            self.schedule.school_class, cells, actor=actor, reason="Excused on the mark sheet."
+        )
+
     def list_changes(self) -> dict[int, Score | None]:
         newest = paper_marks.load_scores(self.schedule)
         changes: dict[int, Score | None] = {}
@@ -186,6 +263,8 @@ class MarkSheet(forms.Form):
             for user, (points, why) in grades.items()
         ]
         count = cell_values.append_events(events)
-        if self.cleaned_data["lift"] and access(actor, school_class).manage:
-            self.lift_overrides(actor)
+        if access(actor, school_class).manage:
+            self.save_exemptions(actor)
+            if self.cleaned_data["lift"]:
+                self.lift_overrides(actor)
         return count

@@ -68,10 +68,14 @@ def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> Ht
             page["filling"] = filling = mark_files.fill_sheet(form, data)
             shown = {field.name: field.initial for field in form}
             form = MarkSheet(schedule, shown | request.POST.dict() | filling.values)
+            if note := form.describe_exemptions(may_exempt=may.manage, is_saved=False):
+                filling.notes.append(note)
         elif "fill" in request.POST:
             page["problems"] = ["Choose a file, or paste some rows."]
         elif form.is_valid():
             messages.success(request, f"Saved {counted(form.save(request.user), 'mark')}.")
+            if note := form.describe_exemptions(may_exempt=may.manage, is_saved=True):
+                (messages.success if may.manage else messages.warning)(request, note)
             return redirect(request.path)
     except TableRefused as refused:
         page |= {"problems": refused.problems, "pasted": pasted}
