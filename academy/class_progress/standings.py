@@ -15,14 +15,23 @@ from academy.class_progress import sharing
 from academy.classes import names
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook.section_filter import SectionFilter
-from academy.learning.completion import ALWAYS, Completion, Goal, find_excused
+from academy.gradebook.standings import ClassStandings, Outcome
+from academy.learning.completion import ALWAYS, Completion, Goal
 from academy.planning import terms
 from academy.planning.catalogue import Course, load_course
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quizzes.schedules import policy
 from lessons.course.outlines import Shape
 
-State = Literal["done", "overdue", "open", "optional", "excused"]
+State = Literal["done", "overdue", "open", "optional", "excused", "unmarked"]
+STATES: dict[Outcome, State] = {
+    Outcome.OPEN: "open",
+    Outcome.OVERDUE: "overdue",
+    Outcome.MISSED: "overdue",
+    Outcome.UNMARKED: "unmarked",
+    Outcome.DONE: "done",
+    Outcome.EXCUSED: "excused",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,8 +132,8 @@ class Demand:
 
     week: TermWeek
     entries: list[Entry]
-    goals: list[Goal]
-    undone: list[State]  # the state of an entry that is not done
+    goals: list[Goal | None]  # None for graded work, which the gradebook's standings decide
+    undone: list[State]  # the state of an ungraded entry that is not done
 
 
 class Assessor:
@@ -142,8 +151,8 @@ class Assessor:
         self.week_ids = {week.pk for week in weeks}
         self.completion = Completion(list(users))
         self.demands: dict[int, list[Demand]] = {}  # by the identity of a term, which many share
-        self.excused = find_excused(school_class)
         self.at = policy.now()
+        self.graded = ClassStandings(school_class.pk, users, self.at)
 
     def assess(self, enrolment: Membership, term: Term) -> Standing:
         """`term` has the student's own dates."""
@@ -152,9 +161,9 @@ class Assessor:
             self.demands[id(term)] = [self.read_week(week) for week in weeks]
         user, tallies, last = enrolment.user_id, [], ALWAYS
         for demand in self.demands[id(term)]:
-            times = [goal.reached_at(user) for goal in demand.goals]
-            tallies.append(self.count_week(user, demand, times))
-            last = max([last, *filter(None, times)])
+            tally, finished_at = self.count_week(user, demand)
+            tallies.append(tally)
+            last = max(last, finished_at)
         return Standing(
             enrolment=enrolment,
             is_shared=True,
@@ -172,10 +181,10 @@ class Assessor:
             undone=[self.describe_undone(entry) for entry in entries],
         )
 
-    def find_goal(self, entry: Entry) -> Goal:
+    def find_goal(self, entry: Entry) -> Goal | None:
         """Only a whole lesson has several steps, and they are all pages."""
         if entry.schedule:
-            return self.completion.find_graded_goal(entry.schedule)
+            return None
         goals = [self.completion.find_goal(step, self.shapes) for step in entry.steps]
         return Goal(goals[0].times, [part for goal in goals for part in goal.parts])
 
@@ -187,17 +196,23 @@ class Assessor:
         deadline = entry.due_at or entry.closes_at
         return "overdue" if deadline and deadline < self.at else "open"
 
-    def count_week(self, user: int, demand: Demand, times: Sequence[datetime | None]) -> Tally:
+    def count_week(self, user: int, demand: Demand) -> tuple[Tally, datetime]:
+        """Also returns when the student last finished one of its entries."""
         states: list[State] = []
-        counted = []
-        for entry, undone, at in zip(demand.entries, demand.undone, times, strict=True):
-            if not at and entry.schedule and user in self.excused[entry.schedule.pk]:
-                states.append("excused")
-                continue
-            states.append("done" if at else undone)
-            if undone not in ("optional", "excused"):
-                counted.append(states[-1])
-        return Tally(
+        counted, last = [], ALWAYS
+        for entry, goal, undone in zip(demand.entries, demand.goals, demand.undone, strict=True):
+            if entry.schedule:
+                standing = self.graded.summarise(entry.schedule, user)
+                state, at = STATES[standing.outcome], standing.worked_at
+            else:
+                at = goal.reached_at(user) if goal else None
+                state = "done" if at else undone
+            states.append(state)
+            if state != "excused" and undone not in ("optional", "excused"):
+                counted.append(state)
+            if at and at > last:
+                last = at
+        tally = Tally(
             week=demand.week,
             entries=demand.entries,
             states=states,
@@ -205,3 +220,4 @@ class Assessor:
             overdue=counted.count("overdue"),
             total=len(counted),
         )
+        return tally, last

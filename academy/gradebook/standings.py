@@ -4,11 +4,15 @@ A `Standing` says whether its student has yet to sit, is writing or has finished
 counts, and whether they could have seen the solutions. Live, the staff's actions, the release,
 "Needs you", a grade's explanation and finalising all ask here, and import contracts keep them from
 working it out again. The number of queries does not depend on the number of students.
+
+The home page, Next, Progress and catching up need all of a class's assessments at once. They ask
+`ClassStandings` for a `Summary`, which follows the same rules and says whether the work is done.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, auto
@@ -17,7 +21,7 @@ from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, Func, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, F, Func, Min, OuterRef, Q, QuerySet
 from django.utils.functional import cached_property
 
 from academy.classes.models import Membership, SchoolClass
@@ -30,10 +34,12 @@ from academy.quizzes.attempts import continuations
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
 from academy.quizzes.schedules import placements, policy
+from academy.quizzes.schedules.placements import Placement
 from academy.quizzes.schedules.policy import Policy
 from labs.queries import compile_once, match_any
 
 EXEMPT = GradebookEvent.State.EXEMPT
+Place = tuple[int, int]  # the ids of a schedule and a user
 PERSONAL = (
     "id",
     "user_id",
@@ -53,8 +59,97 @@ class Stage(Enum):
     EXCUSED = auto()
 
 
+class Outcome(Enum):
+    """What has become of a student's work. It never depends on the value of a mark."""
+
+    OPEN = auto()
+    OVERDUE = auto()  # it can still be submitted
+    MISSED = auto()
+    UNMARKED = auto()  # a paper whose total may be yet to be entered
+    DONE = auto()
+    EXCUSED = auto()
+
+
+@dataclass(slots=True)
+class AttemptRow:
+    """The columns of an attempt that a `Sitting` reads."""
+
+    state: str
+    submitted_at: datetime | None
+    grading_error: str
+    continues_id: UUID | None
+    is_used_up = Attempt.is_used_up
+
+
+class Sitting:
+    """Whether a student has sat an assessment, and whether they still can."""
+
+    schedule: QuizSchedule
+    rules: Policy
+    override: PolicyOverride | None
+    at: datetime
+    attempts: Sequence[Attempt | AttemptRow]
+    decision: GradebookEvent | None  # a mark by hand or an exemption, which outranks the attempts
+    paper_marked_at: datetime | None
+
+    @property
+    def used(self) -> int:
+        return sum(bool(attempt.is_used_up) for attempt in self.attempts)
+
+    @cached_property
+    def is_writing(self) -> bool:
+        return any(attempt.state == State.IN_PROGRESS for attempt in self.attempts)
+
+    @property
+    def submissions(self) -> list[datetime]:
+        """The times of those that count."""
+        return [
+            attempt.submitted_at
+            for attempt in self.attempts
+            if attempt.submitted_at and attempt.state != State.VOIDED
+        ]
+
+    @property
+    def finished_at(self) -> datetime | None:
+        return max(ends) if (ends := self.submissions) else self.paper_marked_at
+
+    @property
+    def is_excused(self) -> bool:
+        return self.decision is not None and self.decision.state == EXEMPT
+
+    @property
+    def can_begin(self) -> bool:
+        """Whether the rules allow another attempt, now or after they open."""
+        has_attempts = self.rules.attempts_max is None or self.used < self.rules.attempts_max
+        return has_attempts and self.rules.goes_on(self.at)
+
+    @property
+    def is_invited(self) -> bool:
+        """Whether the student was given new rules after a decision, and can begin under them."""
+        own, decision = self.override, self.decision
+        return bool(own and decision and own.created_at > decision.created_at) and self.can_begin
+
+    @property
+    def may_still_sit(self) -> bool:
+        """Nobody waits for an excused student, unless they were given new rules afterwards."""
+        if self.is_excused:
+            return self.is_invited
+        if self.schedule.mode == Mode.PAPER and (self.paper_marked_at or self.decision):
+            return self.make_up_at is not None
+        return self.can_begin
+
+    @property
+    def make_up_at(self) -> datetime | None:
+        """When the student's own sitting opens, if they have yet to begin it."""
+        own = self.override
+        if not (own and own.opens_at and own.opens_at == self.rules.opens_at):
+            return None
+        has_sat = self.finished_at and self.finished_at > max(own.opens_at, own.created_at)
+        return own.opens_at if self.can_begin and not (has_sat or self.is_writing) else None
+
+
 @dataclass(kw_only=True)
-class Standing:
+class Standing(Sitting):
     schedule: QuizSchedule
     enrolment: Membership
     rules: Policy
@@ -62,7 +157,7 @@ class Standing:
     at: datetime
     exposures: Exposures  # shared by the class
     attempts: list[Attempt] = field(default_factory=list)  # all of them, by number
-    decision: GradebookEvent | None = None  # a mark by hand or an exemption, which outranks them
+    decision: GradebookEvent | None = None
     paper_marked_at: datetime | None = None
 
     # --- The sitting ---
@@ -95,49 +190,7 @@ class Standing:
     def is_excluded(self, attempt: Attempt) -> bool:
         return not continuations.find_current(continuations.list_versions(attempt, self.attempts))
 
-    @property
-    def used(self) -> int:
-        return sum(attempt.is_used_up for attempt in self.attempts)
-
-    @cached_property
-    def is_writing(self) -> bool:
-        return any(attempt.state == State.IN_PROGRESS for attempt in self.attempts)
-
-    @property
-    def finished_at(self) -> datetime | None:
-        ends = (attempt.submitted_at for attempt in self.included)
-        return max(filter(None, ends), default=self.paper_marked_at)
-
-    @property
-    def can_begin(self) -> bool:
-        """Whether the rules allow another attempt, now or after they open."""
-        has_attempts = self.rules.attempts_max is None or self.used < self.rules.attempts_max
-        return has_attempts and self.rules.goes_on(self.at)
-
-    @property
-    def may_still_sit(self) -> bool:
-        """Nobody waits for an excused student, unless they were given new rules afterwards."""
-        if self.decision and self.is_excused:
-            is_invited = self.override and self.override.created_at > self.decision.created_at
-            return bool(is_invited) and self.can_begin
-        if self.schedule.mode == Mode.PAPER and (self.paper_marked_at or self.decision):
-            return self.make_up_at is not None
-        return self.can_begin
-
-    @property
-    def make_up_at(self) -> datetime | None:
-        """When the student's own sitting opens, if they have yet to begin it."""
-        own, opens_at = self.override, self.rules.opens_at
-        if not (own and opens_at and own.opens_at == opens_at):
-            return None
-        has_sat = self.finished_at and self.finished_at > max(opens_at, own.created_at)
-        return opens_at if self.can_begin and not (has_sat or self.is_writing) else None
-
     # --- The result ---
-
-    @property
-    def is_excused(self) -> bool:
-        return self.decision is not None and self.decision.state == EXEMPT
 
     @property
     def is_unmarked(self) -> bool:
@@ -209,7 +262,8 @@ def load_standings(
         standings[decision.user_id].decision = decision
         decision.user = enrolments[decision.user_id].user
     if schedule.mode == Mode.PAPER:
-        add_papers(schedule, standings)
+        for (_, user), marked_at in date_papers(_list_papers(schedule, users)).items():
+            standings[user].paper_marked_at = marked_at
     return list(standings.values())
 
 
@@ -251,31 +305,190 @@ def _list_decisions(schedule: QuizSchedule, users: str) -> QuerySet[GradebookEve
     return results.select_decisions(column__schedule=schedule).filter(match_users(users))
 
 
-def add_papers(schedule: QuizSchedule, standings: dict[int, Standing]) -> None:
+def select_papers(users: str, **where: Any) -> QuerySet[Any]:
+    events = GradebookEvent.objects.filter(match_users(users), why__has_key=PAPER, **where)
+    return events.order_by("pk").values_list("column__schedule", "user", "why", "created_at")
+
+
+@compile_once
+def _list_papers(schedule: QuizSchedule, users: str) -> QuerySet[Any]:
+    return select_papers(users, column__schedule=schedule)
+
+
+def date_papers(rows: Iterable[Any]) -> dict[Place, datetime | None]:
     """A curve logs every score again, so only a changed score counts as newly marked."""
-    events = GradebookEvent.objects.filter(
-        match_users(Value(encode_keys(standings))), column__schedule=schedule, why__has_key=PAPER
-    )
-    scores: dict[int, Any] = {}
-    for user, why, at in events.order_by("pk").values_list("user", "why", "created_at"):
-        if (score := why[PAPER] and why[PAPER][:2]) != scores.get(user):
-            scores[user] = score
-            standings[user].paper_marked_at = at if score else None
+    scores: dict[Place, Any] = {}
+    marked_at = {}
+    for schedule, user, why, at in rows:
+        if (score := why[PAPER] and why[PAPER][:2]) != scores.get((schedule, user)):
+            scores[schedule, user] = score
+            marked_at[schedule, user] = at if score else None
+    return marked_at
 
 
 # --- Across the assessments of a class ---
 
 
-def load_decisions(**where: Any) -> list[GradebookEvent]:
-    """The marks by hand and exemptions in force, with their columns."""
-    return list(results.select_decisions(**where).select_related("column", "user"))
+class Summary(Sitting):
+    """A standing without marks and solutions. Its rules are read only if they matter."""
+
+    def __init__(self, source: ClassStandings, schedule: QuizSchedule, user: int) -> None:
+        self.source, self.schedule, self.user, self.at = source, schedule, user, source.at
+        place = schedule.pk, user
+        self.attempts = source.attempts.get((schedule.quiz_id, user), ())
+        self.override, self.decision = source.overrides.get(place), source.decisions.get(place)
+        self.paper_marked_at = source.papers.get(place) if schedule.mode == Mode.PAPER else None
+
+    @cached_property
+    def rules(self) -> Policy:  # type: ignore[override]
+        return self.source.find_rules(self.schedule, self.user)
+
+    @property
+    def is_reopened(self) -> bool:
+        return any(own.continues_id and own.state == State.IN_PROGRESS for own in self.attempts)
+
+    @property
+    def has_own_result(self) -> bool:
+        """A reopened attempt keeps its result until the student submits again."""
+        return self.finished_at is not None or self.is_reopened
+
+    @property
+    def mark_by_hand(self) -> GradebookEvent | None:
+        return None if self.is_excused else self.decision
+
+    @property
+    def is_done(self) -> bool:
+        """Submitted or marked. A make-up takes that back, as does an extension after a mark by
+        hand, which is often a 0 for work that never came.
+        """
+        if self.finished_at:
+            return not self.make_up_at
+        if self.decision is None or self.is_excused:
+            return False
+        return not (self.is_writing or self.make_up_at or (self.is_invited and self.may_still_sit))
+
+    @property
+    def outcome(self) -> Outcome:
+        if self.is_excused:
+            return Outcome.EXCUSED
+        if self.is_done:
+            return Outcome.DONE
+        deadline = self.rules.due_at or self.rules.closes_at
+        if deadline is None or self.at < deadline or self.is_reopened:
+            return Outcome.OPEN
+        if self.schedule.mode == Mode.PAPER:
+            is_absent = self.source.has_released_marks(self.schedule, since=deadline)
+            return Outcome.MISSED if is_absent else Outcome.UNMARKED
+        return Outcome.OVERDUE if self.is_writing or self.rules.goes_on(self.at) else Outcome.MISSED
+
+    @property
+    def worked_at(self) -> datetime | None:
+        """When the student first finished it. The time at which staff gave a mark is not theirs."""
+        if marked_at := self.paper_marked_at:
+            return min(marked_at, self.rules.due_at or self.rules.closes_at or marked_at)
+        return min(ends) if (ends := self.submissions) else None
+
+
+class ClassStandings:
+    """Of some students in all the assessments of a class. Each table is read once, when needed."""
+
+    def __init__(self, school_class_id: int, users: Collection[int], at: datetime) -> None:
+        self.school_class_id, self.users, self.at = school_class_id, users, at
+        self.keys = encode_keys(users)
+        self.usual_rules: dict[tuple[int, int], Policy] = {}  # by the identity of a placement
+
+    def summarise(self, schedule: QuizSchedule, user: int) -> Summary:
+        return Summary(self, schedule, user)
+
+    @cached_property
+    def attempts(self) -> dict[tuple[int, int], list[AttemptRow]]:
+        """By quiz and user."""
+        found = defaultdict(list)
+        for quiz, user, *columns in _list_class_attempts(self.school_class_id, self.keys):
+            found[quiz, user].append(AttemptRow(*columns))
+        return found
+
+    @cached_property
+    def overrides(self) -> dict[Place, PolicyOverride]:
+        rows = _list_class_overrides(self.school_class_id, self.keys)
+        return {(override.schedule_id, override.user_id): override for override in rows}
+
+    @cached_property
+    def decisions(self) -> dict[Place, GradebookEvent]:
+        rows = _list_class_decisions(self.school_class_id, self.keys)
+        return {(decision.schedule_id, decision.user_id): decision for decision in rows}
+
+    @cached_property
+    def papers(self) -> dict[Place, datetime | None]:
+        return date_papers(_list_class_papers(self.school_class_id, self.keys))
+
+    @cached_property
+    def placed(self) -> dict[Place, Placement]:
+        return placements.of_class(self.school_class_id, self.users)
+
+    @cached_property
+    def first_marked_at(self) -> dict[int, datetime]:
+        """By schedule, for any student of the class."""
+        return dict(_list_first_marks(self.school_class_id))
+
+    def find_rules(self, schedule: QuizSchedule, user: int) -> Policy:
+        placement = self.placed.get((schedule.pk, user), placements.USUAL)
+        if override := self.overrides.get((schedule.pk, user)):
+            return policy.of_schedule(schedule, override, placement)
+        if (key := (schedule.pk, id(placement))) not in self.usual_rules:
+            self.usual_rules[key] = policy.of_schedule(schedule, None, placement)
+        return self.usual_rules[key]
+
+    def has_released_marks(self, schedule: QuizSchedule, *, since: datetime) -> bool:
+        """An empty field on the mark sheet may be a paper that is still in the pile. It means an
+        absence only if the staff entered marks and released them after the student's sitting.
+        """
+        releases = (schedule.released_at, schedule.marks_released_at)
+        released_at = max(filter(None, releases), default=None)
+        if released_at is None or released_at < since:
+            return False
+        marked_at = self.first_marked_at.get(schedule.pk)
+        return marked_at is not None and marked_at <= released_at
 
 
 @compile_once
-def list_excused(school_class: SchoolClass) -> QuerySet[Any]:
-    """Pairs of a schedule and a user."""
-    decisions = results.select_decisions(school_class=school_class, state=EXEMPT)
-    return decisions.values_list("column__schedule", "user")
+def _list_class_attempts(school_class: int, users: str) -> QuerySet[Any]:
+    attempts = Attempt.objects.filter(match_users(users), school_class=school_class).order_by()
+    return attempts.values_list(
+        "quiz", "user", "state", "submitted_at", "grading_error", "continues"
+    )
+
+
+@compile_once
+def _list_class_overrides(school_class: int, users: str) -> QuerySet[PolicyOverride]:
+    rows = PolicyOverride.objects.filter(match_users(users), schedule__school_class=school_class)
+    return rows.order_by("schedule_id", "user_id", "-pk").distinct("schedule_id", "user_id")
+
+
+@compile_once
+def _list_class_decisions(school_class: int, users: str) -> QuerySet[Any]:
+    decisions = results.select_decisions(school_class=school_class).filter(match_users(users))
+    return decisions.annotate(schedule_id=F("column__schedule"))
+
+
+@compile_once
+def _list_class_papers(school_class: int, users: str) -> QuerySet[Any]:
+    return select_papers(users, school_class=school_class)
+
+
+@compile_once
+def _list_first_marks(school_class: int) -> QuerySet[Any]:
+    marks = GradebookEvent.objects.filter(
+        Q(why__has_key=PAPER) | Q(state=GradebookEvent.State.OVERRIDE),
+        school_class=school_class,
+        column__schedule__mode=Mode.PAPER,
+    )
+    return marks.order_by().values_list("column__schedule").annotate(at=Min("created_at"))
+
+
+def load_decisions(**where: Any) -> list[GradebookEvent]:
+    """The marks by hand and exemptions in force, with their columns."""
+    return list(results.select_decisions(**where).select_related("column", "user"))
 
 
 def select_doubtful(school_class: SchoolClass, since: datetime) -> QuerySet[QuizSchedule]:

@@ -1,7 +1,8 @@
 """A student's work in one class: what is overdue, what is due this week and what is coming.
 
 The home page, the class page, a lesson's heading and the calendar all show an `Agenda`. It holds
-the entries of the class's plan, or the quizzes of a class that has none.
+the entries of the class's plan, or the quizzes of a class that has none. What has become of
+graded work is read from the student's standing.
 """
 
 from __future__ import annotations
@@ -16,13 +17,13 @@ from django.urls import reverse
 
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
+from academy.gradebook.standings import Outcome, Summary
 from academy.learning import plan_route
-from academy.learning.completion import find_excused
 from academy.learning.paths import Path
 from academy.planning import terms
 from academy.planning.models import Item
 from academy.planning.terms import WEEK, Entry, Term, TermWeek, has_weekly_work
-from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
 
@@ -57,26 +58,36 @@ class Assignment:
         return opens_at is not None and self.agenda.path.now < opens_at
 
     @cached_property
+    def standing(self) -> Summary | None:
+        """Only graded work has one."""
+        schedule = self.entry.schedule
+        return self.agenda.path.find_standing(schedule) if schedule else None
+
+    @cached_property
+    def outcome(self) -> Outcome | None:
+        return self.standing.outcome if self.standing else None
+
+    @cached_property
     def is_done(self) -> bool:
-        path, entry = self.agenda.path, self.entry
-        if entry.schedule:
-            return path.has_submitted(entry)
-        return bool(entry.steps) and all(map(path.is_done, entry.steps))
+        if self.standing:
+            return self.standing.is_done
+        return bool(self.entry.steps) and all(map(self.agenda.path.is_done, self.entry.steps))
 
     @property
     def is_running(self) -> bool:
-        schedule = self.entry.schedule
-        return schedule is not None and schedule.quiz_id in self.agenda.running
+        return self.standing is not None and self.standing.is_writing
 
     @property
-    def is_closed(self) -> bool:
-        closes_at = self.entry.closes_at
-        return closes_at is not None and closes_at <= self.agenda.path.now and not self.is_running
+    def is_missed(self) -> bool:
+        return self.outcome is Outcome.MISSED
+
+    @property
+    def is_unmarked(self) -> bool:
+        return self.outcome is Outcome.UNMARKED
 
     @property
     def is_excused(self) -> bool:
-        schedule = self.entry.schedule
-        return schedule.pk in self.agenda.excused if schedule else self.entry.is_excused
+        return self.standing.is_excused if self.standing else self.entry.is_excused
 
     @property
     def is_expected(self) -> bool:
@@ -87,8 +98,12 @@ class Assignment:
 
     @property
     def is_overdue(self) -> bool:
+        if self.agenda.is_over:
+            return False
+        if self.standing:
+            return self.outcome in (Outcome.OVERDUE, Outcome.MISSED)
         is_late = self.deadline is not None and self.deadline < self.agenda.path.now
-        return is_late and self.is_expected and not self.agenda.is_over and not self.is_done
+        return is_late and self.is_expected and not self.is_done
 
     @property
     def is_next(self) -> bool:
@@ -151,7 +166,7 @@ def list_graded_next(agendas: Iterable[Agenda]) -> list[Assignment]:
         for agenda in agendas
         for work in agenda.assignments
         if work.entry.schedule and work.deadline and not agenda.school_class.archived
-        if work.is_running or not (work.is_closed or work.is_done or work.is_excused)
+        if work.is_running or work.outcome in (Outcome.OPEN, Outcome.OVERDUE)
     ]
     waiting.sort(key=lambda work: (not work.is_running, work.is_overdue, work.deadline))
     exams = (work for work in waiting if work.entry.schedule and work.entry.schedule.quiz.is_exam)
@@ -163,12 +178,6 @@ def list_graded_next(agendas: Iterable[Agenda]) -> list[Assignment]:
 def _list_schedules(school_class: SchoolClass) -> QuerySet[QuizSchedule]:
     graded = QuizSchedule.objects.filter(school_class=school_class, ungraded_at=None)
     return graded.select_related("quiz")
-
-
-@compile_once
-def _list_running(user: int, school_class: SchoolClass) -> QuerySet[Attempt, int]:
-    own = Attempt.objects.filter(user=user, school_class=school_class)
-    return own.filter(state=State.IN_PROGRESS).values_list("quiz", flat=True)
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
@@ -231,17 +240,6 @@ class Agenda:
             return at is None, at or self.path.now
 
         return sorted(assignments, key=order)
-
-    @cached_property
-    def running(self) -> set[int]:
-        """The quizzes at which the student has an attempt in progress."""
-        return set(_list_running(self.path.user.pk, self.school_class))
-
-    @cached_property
-    def excused(self) -> set[int]:
-        """The schedules from which the gradebook exempts the student."""
-        exempt = find_excused(self.school_class)
-        return {schedule for schedule, users in exempt.items() if self.path.user.pk in users}
 
     @cached_property
     def weeks(self) -> list[WeekOfWork]:

@@ -3,6 +3,8 @@
 Each table is read once for all the students, and only when a step needs it, so a class costs as
 many queries as one student. Every time is that of the first success, which repeating a step does
 not move.
+
+Whether a class's graded work is done is for `gradebook.standings` to say. Practice never does it.
 """
 
 from collections import defaultdict
@@ -15,11 +17,9 @@ from typing import Any, NamedTuple
 from django.contrib.postgres.aggregates import ArrayAgg
 from django.db.models import FloatField, Func, Min, OuterRef, Q, QuerySet, Subquery, Value
 
-from academy.classes.models import SchoolClass
 from academy.exercises.models import Achievement
-from academy.gradebook import standings
 from academy.oncall.models import SOLVED, Shift
-from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule
+from academy.quizzes.models import OVER, Attempt, AttemptItem
 from academy.studio.models import Judgement
 from labs.models import ChallengePassed, LabTried
 from labs.queries import compile_once, match_any
@@ -34,15 +34,14 @@ from lessons.routes.steps import Step
 Times = defaultdict[int, dict[Any, datetime]]
 ALWAYS = datetime.min.replace(tzinfo=UTC)  # when a goal without any part was reached
 NEVER = datetime.max.replace(tzinfo=UTC)
-OVER_ATTEMPTS = Attempt.objects.filter(state__in=OVER)
 # Review brings a wrong answer back, but never a challenge, so practice needs one of these items.
 COUNTING_ITEMS = AttemptItem.objects.filter(
     ~Q(question_version__question__type="challenge") | Q(grades__points__gt=0),
     attempt=OuterRef("pk"),
 )
-FINISHED_QUIZZES = OVER_ATTEMPTS.alias(
+FINISHED_QUIZZES = Attempt.objects.alias(
     counting=Subquery(COUNTING_ITEMS.order_by().values("pk")[:1])
-).filter(Q(school_class__isnull=False) | Q(counting__isnull=False), is_review=False)
+).filter(Q(school_class__isnull=False) | Q(counting__isnull=False), state__in=OVER, is_review=False)
 
 
 class Goal(NamedTuple):
@@ -103,10 +102,6 @@ class Completion:
     # By the name of an inline quiz and the position of its question.
     checked = define_first_times(
         Attempt.objects.exclude(page_slot=None), "submitted_at", "quiz__name", "page_slot"
-    )
-    # By the ids of a class and a quiz.
-    submitted = define_first_times(
-        OVER_ATTEMPTS.exclude(school_class=None), "submitted_at", "school_class", "quiz"
     )
     tried = define_first_times(LabTried.objects.all(), "tried_at", "place", "lab")
     labs = define_first_times(LabTried.objects.all(), "tried_at", "lab")
@@ -184,19 +179,7 @@ class Completion:
             )
         return Goal(times, [name])
 
-    def find_graded_goal(self, schedule: QuizSchedule) -> Goal:
-        """Practising the same quiz does not reach it."""
-        return Goal(self.submitted, [(schedule.school_class_id, schedule.quiz_id)])
-
 
 def in_seconds(time: str | Min) -> Func:
     """A class has 100,000 timestamps, and Django's parser for them is written in Python."""
     return Func(Value("epoch"), time, function="date_part", output_field=FloatField())
-
-
-def find_excused(school_class: SchoolClass) -> defaultdict[int, set[int]]:
-    """By schedule, the users who are exempt from it in the gradebook."""
-    found = defaultdict(set)
-    for schedule, user in standings.list_excused(school_class):
-        found[schedule].add(user)
-    return found

@@ -5,7 +5,7 @@ A quiz is done once it is submitted, whatever the mark, because review brings wr
 
 Next on a step leads to the following step, done or not, so that the same button always goes to the
 same place. The home page has no step to start from, so `Path.next` looks at what has been done.
-Both pass over a quiz that is under embargo, and over graded work that is not open.
+Both pass over a quiz that is under embargo, and over graded work that is not open or is excused.
 
 The plan of a student's class is their route, unless they chose another while they had that plan.
 """
@@ -23,6 +23,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from academy.classes.models import Membership
+from academy.gradebook.standings import ClassStandings, Summary
 from academy.learning import choices
 from academy.learning.models import RouteChoice
 from academy.learning.plan_route import (
@@ -33,6 +34,7 @@ from academy.learning.plan_route import (
 )
 from academy.learning.results import Results
 from academy.planning.terms import Entry, Term, has_weekly_work, list_enrolments, list_terms
+from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.visibility import Viewer
@@ -95,6 +97,7 @@ class Path:
         self.results = Results(user)
         self.completion = self.results.completion
         self.practice: dict[str, bool] = {}  # by quiz, whether it is open
+        self.standings: dict[int, ClassStandings] = {}  # by class
 
     @cached_property
     def choice(self) -> RouteChoice | None:
@@ -223,11 +226,18 @@ class Path:
         """The entries for which the plans that the student follows grade this step."""
         return self.plan.graded.get(step.line, []) if self.plan else []
 
+    def find_standing(self, schedule: QuizSchedule) -> Summary:
+        pk = schedule.school_class_id
+        if pk not in self.standings:
+            self.standings[pk] = ClassStandings(pk, [self.user.pk], self.now)
+        return self.standings[pk].summarise(schedule, self.user.pk)
+
     def has_submitted(self, entry: Entry) -> bool:
-        schedule = entry.schedule
-        return bool(
-            schedule and self.completion.find_graded_goal(schedule).reached_at(self.user.pk)
-        )
+        """Or has a mark for it, and in both cases no make-up to sit."""
+        return entry.schedule is not None and self.find_standing(entry.schedule).is_done
+
+    def is_excused(self, entry: Entry) -> bool:
+        return self.find_standing(entry.schedule).is_excused if entry.schedule else entry.is_excused
 
     # --- what comes next ---
 
@@ -243,7 +253,7 @@ class Path:
 
     def is_open(self, step: Step) -> bool:
         if graded := self.list_graded(step):
-            return any(takes_attempts(entry, self.now) for entry in graded)
+            return any(takes_attempts(one, self.now) and not self.is_excused(one) for one in graded)
         return step.kind != "quiz" or self.may_practise(step.name)
 
     def find_open(self, steps: Iterable[Step]) -> Step | None:

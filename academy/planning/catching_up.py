@@ -7,7 +7,7 @@ Graded work gets ordinary exemptions and extensions, and other items an entry in
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Literal
 
@@ -16,12 +16,12 @@ from django.db import transaction
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import Membership, Role
-from academy.gradebook import bulk, cell_values, standings
-from academy.gradebook.models import Column, GradebookEvent
+from academy.gradebook import bulk, cell_values
+from academy.gradebook.standings import ClassStandings, Outcome, Summary
 from academy.planning import terms
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quiz_management import scheduling
-from academy.quizzes.models import OVER, Attempt, QuizSchedule
+from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.schedules import placements, policy
 from lessons.models import Question, QuestionVersion
 
@@ -35,10 +35,19 @@ class MissedWork:
     week: TermWeek
     is_excused: bool
     extended_to: datetime | None
-    has_mark: bool = False  # it was submitted or marked by hand, so no decision changes it
-    mark_by_hand: GradebookEvent | None = None  # for work that was never submitted
+    standing: Summary | None = None  # of graded work
     # Whether the class sees answers that are the same for everybody: "shown", "coming" or "".
     fixed_keys: str = ""
+
+    @property
+    def has_mark(self) -> bool:
+        """Whether it was submitted, or marked on paper or by hand, so no decision changes it."""
+        standing = self.standing
+        return standing is not None and (standing.has_own_result or bool(standing.mark_by_hand))
+
+    @property
+    def is_unmarked(self) -> bool:
+        return self.standing is not None and self.standing.outcome is Outcome.UNMARKED
 
 
 def find_due(entry: Entry) -> datetime | None:
@@ -65,30 +74,32 @@ def list_missed(term: Term, enrolment: Membership, first: date, last: date) -> l
     usual = terms.select_section(term, enrolment.section_id)
     own = {e.key: e for e in terms.personalise(term, [enrolment])[enrolment.user_id].entries}
     schedules = [entry.schedule for entry in usual.entries if entry.schedule]
-    where = {"school_class": enrolment.school_class_id, "user": enrolment.user_id}
-    decisions = {event.column.schedule_id: event for event in standings.load_decisions(**where)}
-    marks = {pk: event for pk, event in decisions.items() if event.points is not None}
-    exempt = decisions.keys() - marks.keys()
-    quizzes = set(Attempt.objects.filter(state__in=OVER, **where).values_list("quiz", flat=True))
-    submitted = {schedule.pk for schedule in schedules if schedule.quiz_id in quizzes}
+    graded = load_standings(enrolment)
     keys = find_fixed_keys(enrolment, schedules)
     missed = []
     for week in usual.weeks:
         for entry in week.entries:
             due_at, own_due_at = find_due(entry), find_due(own[entry.key])
             if due_at and first <= due_at.astimezone(term.school_class.zone).date() <= last:
-                pk = entry.schedule.pk if entry.schedule else 0
+                standing = find_standing(graded, entry, enrolment)
                 work = MissedWork(
                     entry=entry,
                     week=week,
-                    is_excused=pk in exempt or own[entry.key].is_excused,
+                    is_excused=standing.is_excused if standing else own[entry.key].is_excused,
                     extended_to=own_due_at if own_due_at and own_due_at > due_at else None,
-                    has_mark=pk in marks or pk in submitted,
-                    mark_by_hand=None if pk in submitted else marks.get(pk),
-                    fixed_keys=keys.get(pk, ""),
+                    standing=standing,
+                    fixed_keys=keys.get(entry.schedule.pk, "") if entry.schedule else "",
                 )
                 missed.append(work)
     return missed
+
+
+def load_standings(enrolment: Membership) -> ClassStandings:
+    return ClassStandings(enrolment.school_class_id, [enrolment.user_id], policy.now())
+
+
+def find_standing(graded: ClassStandings, entry: Entry, enrolment: Membership) -> Summary | None:
+    return graded.summarise(entry.schedule, enrolment.user_id) if entry.schedule else None
 
 
 def find_fixed_keys(enrolment: Membership, schedules: Sequence[QuizSchedule]) -> dict[int, str]:
@@ -128,6 +139,8 @@ def decide(
     list(school_class.quiz_schedules.select_for_update(no_key=True).order_by("pk"))
     enrolment.refresh_from_db(fields=["plan_exceptions"])
     exceptions = dict(enrolment.plan_exceptions or {})
+    graded = load_standings(enrolment)  # a mark may have come before the locks were taken
+    missed = [replace(one, standing=find_standing(graded, one.entry, enrolment)) for one in missed]
     missed = [work for work in missed if not work.has_mark]
     if decision != "extend":
         due_at = None
@@ -143,11 +156,11 @@ def decide(
             lifted += [schedule] if work.is_excused else []
         elif decision != "reset":
             exceptions[key] = due_at and due_at.isoformat()
-    columns = Column.objects.filter(removed_at=None)
+    columns = school_class.columns.filter(removed_at=None)
     by = {"actor": actor, "reason": reason}
     bulk.exempt_student(enrolment, list(columns.filter(schedule__in=exempt)), **by)
     for column in columns.filter(schedule__in=lifted):
-        cell_values.record_decision(column, enrolment.user, GradebookEvent.State.LIFTED, **by)
+        cell_values.record_decision(column, enrolment.user, cell_values.State.LIFTED, **by)
     enrolment.plan_exceptions = exceptions
     enrolment.save(update_fields=["plan_exceptions"])
     record(school_class, "decided about missed work", {decision: ["", str(len(missed))]})

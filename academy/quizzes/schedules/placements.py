@@ -35,13 +35,14 @@ SELECT s.id, s.school_class_id,
        ))::integer - s.time_limit_s END
 FROM quizzes_quizschedule s WHERE s.id = {schedules}
 )
-SELECT s.id, m.user_id, m.time_factor, m.extra_attempts,
+SELECT s.id, {users}, m.time_factor, m.extra_attempts,
        own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at,
        s.last_due_at, s.last_closes_at, s.extra_s_max
 FROM shared s
 JOIN classes_membership m ON m.school_class_id = s.class_id
 LEFT JOIN quizzes_sectiondates own ON own.schedule_id = s.id AND own.section_id = m.section_id
 """
+OF_CLASS = "ANY(SELECT id FROM quizzes_quizschedule WHERE school_class_id = %s)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,15 +97,29 @@ def of(
     schedules: Collection[QuizSchedule], users: Collection[int] | None = None
 ) -> dict[tuple[int, int], Placement]:
     """By schedule and user, from one query. Without `users`, of all members."""
-    sql, values = PLACEMENTS.format(schedules="ANY(%s)"), [[one.pk for one in schedules]]
+    return fetch_placements("ANY(%s)", [one.pk for one in schedules], users)
+
+
+def of_class(school_class_id: int, users: Collection[int]) -> dict[tuple[int, int], Placement]:
+    """Like `of`, for all the schedules of a class."""
+    return fetch_placements(OF_CLASS, school_class_id, users)
+
+
+def fetch_placements(
+    schedules_sql: str, parameter: int | list[int], users: Collection[int] | None
+) -> dict[tuple[int, int], Placement]:
+    """Students who are placed alike share one row, and one `Placement`."""
+    sql = PLACEMENTS.format(schedules=schedules_sql, users="array_agg(m.user_id)")
+    values = [parameter]
     if users is not None:
         sql, values = f"{sql} WHERE m.user_id = ANY(%s)", [*values, list(users)]
-    rows = fetch_rows(sql, given=values)
-    return {(schedule, user): Placement(*rest) for schedule, user, *rest in rows}
+    rows = fetch_rows(f"{sql} GROUP BY 1, 3, 4, 5, 6, 7, 8, 9, 10, 11", given=values)
+    groups = ((schedule, alike, Placement(*rest)) for schedule, alike, *rest in rows)
+    return {(schedule, user): shared for schedule, alike, shared in groups for user in alike}
 
 
 def of_user(schedule: QuizSchedule, user_id: int) -> Placement:
     """Every autosave asks this, and PostgreSQL would plan a statement with lists each time."""
-    sql = PLACEMENTS.format(schedules="%s") + "WHERE m.user_id = %s"
+    sql = PLACEMENTS.format(schedules="%s", users="m.user_id") + "WHERE m.user_id = %s"
     rows = fetch_rows(sql, given=[schedule.pk, user_id])
     return Placement(*rows[0][2:]) if rows else USUAL

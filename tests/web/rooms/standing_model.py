@@ -93,6 +93,25 @@ class Student:
         return "submitted" if self.counting and not self.has_make_up else "waiting"
 
     @property
+    def is_reopened(self):
+        return bool(self.running and self.running.earlier)
+
+    @property
+    def has_mark(self):
+        return bool(self.finished_at) or self.is_reopened or self.decision not in (None, "exempt")
+
+    @property
+    def outcome(self):
+        if self.decision == "exempt":
+            return "excused"
+        if self.finished_at and not self.has_make_up:
+            return "done"
+        is_invited = self.can_begin and self.rules[-1].since > self.decided_at
+        if self.decision is not None and not (self.running or self.has_make_up or is_invited):
+            return "done"
+        return "open" if self.is_open or self.running else "missed"
+
+    @property
     def grade(self):
         if self.decision is not None:
             return None if self.decision == "exempt" else self.decision

@@ -18,16 +18,24 @@ from academy.help_requests.models import HelpRequest
 from academy.invigilation.student_actions import ACTIONS
 from academy.lti import outbox
 from academy.lti.models import Identity, LineItem, Platform
+from academy.planning.terms import WEEK
 from academy.quiz_management import curving, releases
 from academy.quizzes.models import Outage
 from academy.quizzes.schedules.curves import Curve
 from tests.job_cases import work_off
 from tests.tiers import repeats, sample
+from tests.web.planning import graded_work
 from tests.web.rooms import room_steps as steps
 from tests.web.rooms.standing_model import Exam, Paper, Rules, Student
 
 STEPS_MIN, STEPS_MAX = 30, 200
 WEIGHTS = {"begin": 4, "submit": 3, "reopen": 3, "make_up": 2, "mark": 2, "release": 0.2}
+WORDS = {  # by outcome, on the home page and in Progress
+    "open": ("due next", "not done"),
+    "missed": ("missed", "overdue"),
+    "done": ("done", "done"),
+    "excused": ("excused", "excused"),
+}
 
 
 class Days:
@@ -339,6 +347,17 @@ class Days:
                 mark = BeautifulSoup(page.text, "html.parser").select_one(".mark-number")
                 assert read_number(mark.text) == shown
 
+    def check_progress(self):
+        """Of the student of this step. The home page of one who is writing leads to their exam."""
+        at_home, in_progress = WORDS[self.model.outcome]
+        assert graded_work.read_progress(self.staff, self.user) == in_progress
+        if not self.model.running:
+            assert graded_work.read_home(self.device) == at_home
+        today, url = timezone.now().date(), graded_work.locate_catching_up(self.user)
+        page = self.staff.post(url, {"first": today - WEEK, "last": today + WEEK})
+        [work] = page.context["graded"]
+        assert (work.has_mark, work.is_excused) == (self.model.has_mark, at_home == "excused")
+
 
 def read_number(text):
     return int(match[0]) if (match := re.match(r"\d+", text)) else None
@@ -355,6 +374,7 @@ def connect_lms(schedule, users):
 @pytest.mark.parametrize("seed", sample(range(repeats(4, 100)), 1))
 def test_every_page_agrees_with_the_model(sealed, ines, alice, bob, as_user, seed):
     connect_lms(sealed, [alice, bob])
+    graded_work.start_plan(sealed.school_class)
     days = Days(seed, sealed, ines, {user: as_user(user) for user in (alice, bob)})
     wanted = {name.removeprefix("do_") for name in dir(days) if name.startswith("do_")}
     assert ACTIONS.keys() <= wanted
@@ -364,6 +384,7 @@ def test_every_page_agrees_with_the_model(sealed, ines, alice, bob, as_user, see
         days.take_step()
         days.check_standings()
         days.check_grades()
+        days.check_progress()
         before, logged = logged, {*GradebookEvent.objects.all(), *sealed.room_events.all()}
         assert before <= logged
     assert consistency.check_class(sealed.school_class).differences == []

@@ -1,0 +1,244 @@
+"""The home page, Progress and catching up say of graded work what the gradebook says."""
+
+from datetime import timedelta
+
+import pytest
+from bs4 import BeautifulSoup
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.utils import timezone
+
+from academy.classes import members
+from academy.classes.models import JoinMethod, Membership, Role
+from academy.gradebook import bulk, cell_values, grid
+from academy.learning.paths import Path
+from academy.planning import catching_up, editing, terms
+from academy.quiz_management import scheduling
+from lessons.publishing import revisions
+from tests import rule_cases
+from tests.quiz_source import VOTES, WORD, quiz_of
+from tests.web.planning import graded_work
+from tests.web.planning.graded_work import read_home, read_progress
+from tests.web.rooms import room_steps as steps
+
+pytestmark = pytest.mark.django_db
+DAY = timedelta(days=1)
+
+
+@pytest.fixture
+def school(lesson_source, taught, alice, bob):
+    revisions.take_file(lesson_source(extra=quiz_of(WORD, VOTES)))
+    return graded_work.start_plan(taught(alice, bob, time_zone="UTC"))
+
+
+@pytest.fixture
+def paper(school):
+    """It was written yesterday."""
+    end = timezone.now() - DAY
+    dates = {"opens_at": end - DAY, "due_at": end, "closes_at": end}
+    return rule_cases.set_exam(school, mode="paper", holds_results=True, attempts_max=1, **dates)
+
+
+@pytest.fixture
+def ines(as_user, instructor):
+    return as_user(instructor)
+
+
+@pytest.fixture
+def read(as_user, ines):
+    """What the home page and Progress say of a student's only graded work."""
+    return lambda student: (read_home(as_user(student)), read_progress(ines, student))
+
+
+def locate_sheet(paper):
+    return f"/classes/{paper.school_class_id}/quizzes/{paper.pk}/questions/"
+
+
+def save_sheet(staff, paper, totals, **fields):
+    fields["last_event"] = staff.get(locate_sheet(paper)).context["form"].initial["last_event"]
+    fields |= {f"score-{user.memberships.get().pk}": total for user, total in totals.items()}
+    return staff.post(locate_sheet(paper), fields, follow=True)
+
+
+def save_shown_sheet(staff, paper, reply, *, confirms=False):
+    """Sends the sheet back as a browser would."""
+    kinds = "[type=text], [type=hidden]" + (", [name=replace]" if confirms else "")
+    inputs = BeautifulSoup(reply.text, "html.parser").select(f".mark-form input:is({kinds})")
+    fields = {field["name"]: field.get("value", "") for field in inputs}
+    return staff.post(locate_sheet(paper), fields, follow=True)
+
+
+def read_cell(schedule, student):
+    cell = grid.load_class_cells(schedule.school_class).cells[student.pk, schedule.column.pk]
+    return "exempt" if cell.exempt else cell.points
+
+
+def excuse_by_default(staff, student):
+    url = graded_work.locate_catching_up(student)
+    shown = staff.get(url).context
+    fields = shown["form"].initial | {"listed": shown["listed"], "reason": "Away", "save": 1}
+    return staff.post(url, fields, follow=True).text
+
+
+def test_excusing_an_absence_keeps_the_total_of_a_paper(paper, ines, alice, bob):
+    save_sheet(ines, paper, {alice: "1"})
+    grade = read_cell(paper, alice)
+    assert "stays as it is" in ines.get(graded_work.locate_catching_up(alice)).text
+    assert "excused from 0 items" in excuse_by_default(ines, alice)
+    assert read_cell(paper, alice) == grade > 0
+    assert "Not marked yet" in ines.get(graded_work.locate_catching_up(bob)).text
+    assert "excused from 1 item" in excuse_by_default(ines, bob)
+    assert read_cell(paper, bob) == "exempt"
+
+
+def test_catching_up_keeps_a_total_that_came_after_its_list(paper, ines, instructor, alice):
+    enrolment, today = alice.memberships.get(), timezone.now().date()
+    term = terms.load_term(paper.school_class)
+    missed = catching_up.list_missed(term, enrolment, today - 3 * DAY, today)
+    assert [work.has_mark for work in missed] == [False]
+    save_sheet(ines, paper, {alice: "1"})
+    assert catching_up.decide(enrolment, missed, "excuse", actor=instructor, reason="Away") == 0
+
+
+def test_a_paper_is_done_with_any_total_and_missed_only_after_the_release(
+    paper, ines, read, alice, bob
+):
+    assert read(alice) == read(bob) == ("not marked yet", "not marked yet")
+    save_sheet(ines, paper, {alice: "0"})
+    assert (read(alice), read(bob)) == (("done", "done"), ("not marked yet", "not marked yet"))
+    assert not ines.get(f"/classes/{paper.school_class_id}/progress/").context["progress"].behind
+    steps.release(ines, paper, "marks", sure=1)
+    assert (read(alice), read(bob)) == (("done", "done"), ("missed", "overdue"))
+    assert read_cell(paper, bob) == 0
+
+
+def test_solutions_that_are_released_before_the_marking_tell_nobody_missed(
+    paper, ines, read, alice, bob
+):
+    steps.release(ines, paper, "release", sure=1)
+    assert read(bob) == ("not marked yet", "not marked yet")
+    save_sheet(ines, paper, {alice: "1"})
+    assert read(bob) == ("not marked yet", "not marked yet")
+
+
+def test_a_make_up_on_paper_waits_for_its_own_mark(paper, ines, instructor, read, alice, bob):
+    save_sheet(ines, paper, {alice: "1"})
+    steps.release(ines, paper, "marks", sure=1)
+    steps.set_make_up(ines, paper, bob)
+    assert read(bob) == ("due next", "not done")
+    dates = dict.fromkeys(["due_at", "closes_at"], timezone.now())
+    scheduling.override(paper, bob, actor=instructor, reason="It is over.", **dates)
+    assert read(bob) == ("not marked yet", "not marked yet")
+
+
+@pytest.mark.parametrize("kind", ["exam", "exercise"])
+def test_a_mark_by_hand_is_done_whatever_its_value(
+    school, ines, instructor, read, alice, bob, kind
+):
+    if kind == "exam":
+        schedule = rule_cases.set_exam(school, holds_results=True)
+    else:
+        editing.add(school, school.plan.weeks.last().pk, ["exercise:echo"])
+        editing.set_status(school, ["exercise:echo"], "graded")
+        schedule = school.quiz_schedules.get()
+    end = timezone.now() - DAY
+    school.quiz_schedules.update(opens_at=None, due_at=end, closes_at=end)
+    assert read(alice) == ("missed", "overdue")
+    steps.decide_cell(ines, schedule, alice, "override", points=0)
+    imported = [(bob.pk, schedule.column, schedule.column.points)]
+    bulk.override_cells(school, imported, actor=instructor, reason="Imported.")
+    assert read(alice) == read(bob) == ("done", "done")
+    path = Path(alice)
+    assert path.has_submitted(path.terms[0].entries[0])
+    schedule.refresh_from_db()
+    dates = dict.fromkeys(["due_at", "closes_at"], timezone.now() + DAY)
+    scheduling.override(schedule, alice, actor=instructor, reason="More time.", **dates)
+    assert read(alice) == ("due next", "not done")
+
+
+def test_a_make_up_is_due_next_although_the_student_has_sat(school, ines, read, alice):
+    exam = rule_cases.set_exam(school, attempts_max=1, closes_at=timezone.now() + DAY)
+    rule_cases.finish(rule_cases.begin(exam, alice))
+    assert read(alice) == ("done", "done")
+    steps.set_make_up(ines, exam, alice)
+    assert read(alice) == ("due next", "not done")
+    rule_cases.finish(rule_cases.begin(exam, alice))
+    assert read(alice) == ("done", "done")
+
+
+def test_next_passes_over_excused_work(school, instructor, alice):
+    editing.add(school, school.plan.weeks.last().pk, ["page:9.1/first", "exercise:echo"])
+    editing.set_status(school, ["exercise:echo"], "graded")
+    school.quiz_schedules.update(opens_at=None)
+    page = Path(alice).steps[0].line
+    assert Path(alice).find_turn(page).next.name == "echo"
+    bulk.exempt_student(
+        alice.memberships.get(), school.columns.all(), actor=instructor, reason="Ill"
+    )
+    assert Path(alice).find_turn(page).next is None
+
+
+def test_more_students_and_assessments_need_no_more_queries(paper, ines, as_user, person, alice):
+    school, hers = paper.school_class, as_user(alice)
+
+    def count_queries():
+        with CaptureQueriesContext(connection) as queries:
+            ines.get(f"/classes/{school.pk}/progress/")
+            hers.get("/")
+        return len(queries)
+
+    count_queries()  # fills the caches
+    few = count_queries()
+    for n in range(3):
+        student = person(f"student-{n}")
+        members.note_progress_notice(members.enrol(school, student, JoinMethod.CODE)[0])
+        exam = rule_cases.set_exam(school, f"exam-{n}", closes_at=timezone.now() + DAY)
+        rule_cases.finish(rule_cases.begin(exam, student))
+        save_sheet(ines, paper, {student: "1"})
+    count_queries()
+    assert count_queries() <= few
+
+
+# --- EX under Marking ---
+
+
+def test_ex_exempts_once_an_instructor_saves_the_sheet(paper, ines, read, alice, bob):
+    filled = ines.post(locate_sheet(paper), {"pasted": "alice\t1\nbob\tEX"})
+    assert "Filled in 1 total." in filled.text and "Saving exempts bob." in filled.text
+    assert not cell_values.load_cells(paper.school_class)
+    assert "Exempted bob." in save_shown_sheet(ines, paper, filled).text
+    assert (read_cell(paper, bob), read(bob)) == ("exempt", ("excused", "excused"))
+    assert read_cell(paper, alice) > 0
+    save_sheet(ines, paper, {bob: "ex"})
+    assert paper.column.events.filter(user=bob).count() == 1
+
+
+def test_ex_asks_before_it_replaces_a_mark(paper, ines, alice, bob):
+    save_sheet(ines, paper, {alice: "1"})
+    grade = read_cell(paper, alice)
+    asked = save_sheet(ines, paper, {alice: "EX", bob: "EX"})
+    assert asked.status_code == 422 and "alice: total (1 of" in asked.text
+    assert (read_cell(paper, alice), read_cell(paper, bob)) == (grade, 0)
+    steps.decide_cell(ines, paper, bob, "override", points=70)
+    asked = save_shown_sheet(ines, paper, asked, confirms=True)
+    assert asked.status_code == 422 and "bob: mark by hand (70 of 100)" in asked.text
+    saved = save_shown_sheet(ines, paper, asked, confirms=True)
+    assert read_cell(paper, alice) == read_cell(paper, bob) == "exempt"
+    assert saved.text.count("exempt, so this total does not count") == 1
+    steps.act(ines, paper, alice, "unexcuse", reason="A mistake.")
+    assert read_cell(paper, alice) == grade
+
+
+def test_an_assistant_is_told_that_ex_still_counts_as_zero(paper, as_user, person, alice, bob):
+    user = person("tom")
+    members.enrol(paper.school_class, user, JoinMethod.CODE)
+    Membership.objects.filter(user=user).update(role=Role.ASSISTANT)
+    tom, told = (
+        as_user(user),
+        "Only an instructor can exempt bob. Until then, bob still counts as 0.",
+    )
+    filled = tom.post(locate_sheet(paper), {"pasted": "alice 1\nbob excused"})
+    assert told in filled.text and told in save_shown_sheet(tom, paper, filled).text
+    grade = read_cell(paper, alice)
+    assert "The mark of alice still counts." in save_sheet(tom, paper, {alice: "EX"}).text
+    assert read_cell(paper, alice) == grade > 0 == read_cell(paper, bob)
