@@ -14,9 +14,8 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.class_progress import topics
 from academy.class_progress.totals import GROUP_SIZE
-from academy.gradebook.views import find_class_for_staff
+from academy.classes.gates import require_staff, require_staff_member_of_open_class
 from academy.lectures import presenting
-from academy.lectures.access import taught
 from academy.planning import terms
 from academy.planning.catalogue import load_course
 from academy.quizzes.schedules import policy
@@ -33,7 +32,7 @@ GONE = "That figure is no longer in its lesson."
 
 def build_page(request: HttpRequest, pk: int) -> dict[str, Any]:
     """For the `week` in the address, or else for this week and the one before."""
-    found, may = find_class_for_staff(request, pk)
+    found, may = require_staff(request, pk)
     course, at = load_course(), policy.now()
     term = terms.load_term(found, course)
     page: dict[str, Any] = {"class": found, "may": may, "term": term, "group_size": GROUP_SIZE}
@@ -68,7 +67,7 @@ def show_panel(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def present(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = taught(request, pk)
+    school_class = require_staff_member_of_open_class(request, pk)
     block = find_block(request.user, request.POST.get("figure", ""), request.POST.get("topic", ""))
     try:
         if block is not None:

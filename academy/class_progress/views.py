@@ -17,13 +17,12 @@ from academy.audit.models import record
 from academy.class_progress import sharing, standings, table
 from academy.class_progress.forms import MessageForm
 from academy.classes import members
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
 from academy.gradebook import section_filter
 from academy.gradebook.section_filter import SectionFilter
-from academy.gradebook.views import find_class_for_staff
 from academy.mail import mailings, outbox
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
@@ -49,7 +48,7 @@ def choose_section(
 @require_safe
 @never_cache
 def show_class(request: HttpRequest, pk: int) -> HttpResponse:
-    found, may = find_class_for_staff(request, pk)
+    found, may = require_staff(request, pk)
     offered, section = choose_section(request, found)
     progress = standings.load_section(found, section)
     order = request.GET.get("sort", "")
@@ -69,7 +68,7 @@ def show_class(request: HttpRequest, pk: int) -> HttpResponse:
 @require_safe
 @never_cache
 def show_student(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
-    found, may = find_class_for_staff(request, pk)
+    found, may = require_staff(request, pk)
     student = get_object_or_404(sharing.list_students(found), pk=enrolment)
     progress = standings.load(found, [student])
     if progress is None:
@@ -82,7 +81,7 @@ def show_student(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
 @require_safe
 @never_cache
 def export(request: HttpRequest, pk: int) -> HttpResponse:
-    found, _ = find_class_for_staff(request, pk)
+    found, _ = require_staff(request, pk)
     progress = standings.load_section(found, choose_section(request, found)[1])
     if progress is None:
         return redirect("class_progress:class", pk)
@@ -96,7 +95,7 @@ def export(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def write(request: HttpRequest, pk: int) -> HttpResponse:
     """To those who are behind in a `section`, or to one `student`."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     only = request.GET.get("student", "")
     section = section_filter.EVERYBODY if only else choose_section(request, found)[1]
     progress = standings.load_section(found, section)
@@ -139,7 +138,7 @@ def send(request: HttpRequest, school_class: SchoolClass, form: MessageForm) -> 
 @login_required
 @require_POST
 def switch(request: HttpRequest, pk: int) -> HttpResponse:
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     on = request.POST.get("show") == "on"
     try:
         sharing.switch(found, on=on)

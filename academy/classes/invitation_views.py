@@ -15,8 +15,8 @@ from django.views.decorators.http import require_GET, require_POST
 
 from academy.audit.models import record
 from academy.classes import matching, member_details, members, names
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import Invitation, SchoolClass
-from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
@@ -38,7 +38,7 @@ def links(request: HttpRequest, pk: int) -> HttpResponse:
     """Links for one invitation, or for those that have none. They are on this page and nowhere
     else.
     """
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     waiting = matching.waiting(found)
     if chosen := request.POST.get("invitation", ""):
         asked = waiting.filter(pk=get_object_or_404(waiting, pk=number(chosen)).pk)
@@ -72,7 +72,7 @@ def export(request: HttpRequest, pk: int) -> HttpResponse:
     """A new link for every open invitation, as a file. Links that were given out before open
     nothing any more.
     """
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     made = members.make_links(found, matching.waiting(found))
     record(found, f"made {counted(len(made), 'invitation link')} as a file")
     rows = [
@@ -103,7 +103,7 @@ def number(typed: str) -> int:
 @require_GET
 def who(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
     """Which member of the class an open invitation is about, to choose by hand."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     line = get_object_or_404(matching.waiting(found), pk=invitation)
     enrolments = names.by_last_name(matching.unknown(found))
     return render(
@@ -118,7 +118,7 @@ def match(request: HttpRequest, pk: int) -> HttpResponse:
 
     `pair` is "12:34", or many of them with spaces between: a form has at most 1,000 fields.
     """
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     sent = request.POST.get("pair", "").split()[: members.MEMBERS_MAX]
     pairs = [
         (number(line), number(enrolment))
@@ -150,7 +150,7 @@ def match(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def withdraw(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     get_object_or_404(matching.waiting(found), pk=invitation).delete()
     messages.success(request, "Withdrew the invitation. Its link no longer works.")
     return redirect("classes:people", pk)

@@ -6,7 +6,6 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
@@ -14,10 +13,10 @@ from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.audit.models import record
 from academy.classes import matching, member_details, names, roster, roster_import, typed_roster
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.invitation_views import show_new_links
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed, report_closed_work
-from academy.classes.views import seen
+from academy.classes.staff_views import report_closed_work
 from academy.site.refusals import Refused
 from academy.tables.downloads import Cell, download
 
@@ -48,7 +47,7 @@ def upload(request: HttpRequest, pk: int) -> HttpResponse:
     """Previews a file or typed addresses line by line, and then applies them. The people go to the
     browser and back and are checked again.
     """
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     if request.method != "POST":
         return page_of(request, found)
     read = read_roster(request)
@@ -109,9 +108,7 @@ def apply(request: HttpRequest, found: SchoolClass, read: roster.Roster) -> Http
 @require_GET
 def export(request: HttpRequest, pk: int) -> HttpResponse:
     """The roster as it is. Emails for instructors only: an assistant needs none to help."""
-    found, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied
+    found, may = require_staff(request, pk)
     record(found, "exported the roster")
     return download(request, found.file_name, *build_table(found, emails=may.manage))
 

@@ -11,21 +11,22 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from academy.classes import matching, names, sections
 from academy.classes.forms import SectionForm, SectionNameForm
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.invitation_views import number
 from academy.classes.models import Role, Section
-from academy.classes.staff_views import managed, report_closed_work
+from academy.classes.staff_views import report_closed_work
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 
 
-def managed_section(request: HttpRequest, pk: int, section: int) -> Section:
-    return get_object_or_404(managed(request, pk).sections, pk=section)
+def find_section_to_change(request: HttpRequest, pk: int, section: int) -> Section:
+    return get_object_or_404(require_instructor_of_open_class(request, pk).sections, pk=section)
 
 
 @login_required
 @require_http_methods(["GET", "POST"])
 def section_list(request: HttpRequest, pk: int) -> HttpResponse:
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     form = SectionNameForm(request.POST or None)
     if form.is_valid():
         try:
@@ -48,7 +49,7 @@ def section_list(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def section(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     """Its name, its assistants and its students."""
-    held = managed_section(request, pk, section)
+    held = find_section_to_change(request, pk, section)
     form = SectionForm(held, request.POST or None)
     if form.is_valid():
         try:
@@ -73,7 +74,7 @@ def section(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 @login_required
 @require_POST
 def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
-    held, into = managed_section(request, pk, section), request.POST.get("do") == "in"
+    held, into = find_section_to_change(request, pk, section), request.POST.get("do") == "in"
     try:
         with report_closed_work(request, held.school_class):
             chosen = list(map(number, request.POST.getlist("student")))
@@ -89,7 +90,7 @@ def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 @login_required
 @require_POST
 def delete(request: HttpRequest, pk: int, section: int) -> HttpResponse:
-    held = managed_section(request, pk, section)
+    held = find_section_to_change(request, pk, section)
     try:
         with report_closed_work(request, held.school_class):
             sections.delete(held)

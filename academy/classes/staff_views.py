@@ -15,7 +15,7 @@ from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.db import transaction
 from django.db.models import Count
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
@@ -26,9 +26,16 @@ from academy.classes import matching, members, names, time_zones
 from academy.classes.access import may_open_classes
 from academy.classes.codes import spelled
 from academy.classes.forms import AddForm, ClassForm, CodeForm, DetailsForm, NameForm
+from academy.classes.gates import (
+    require_instructor,
+    require_instructor_of_open_class,
+    require_member_or_admin,
+    require_staff,
+    require_staff_member_of_open_class,
+)
 from academy.classes.member_details import KEPT_CLOSED
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
-from academy.classes.views import in_order, seen
+from academy.classes.views import in_order
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from labs.models import Run
@@ -36,18 +43,6 @@ from labs.pages.runs import titles
 
 RUNS_PER_PAGE = 30
 GUESSES_MAX = 200  # shown, and confirmed, at once
-
-
-def managed(request: HttpRequest, pk: int, *, archived: bool = False) -> SchoolClass:
-    """A class the asker manages. Members who do not are refused; to everybody else it does not
-    exist.
-    """
-    found, may = seen(request, pk)
-    if not may.manage:
-        raise PermissionDenied
-    if found.archived and not archived:
-        raise Http404("This class is archived. Unarchive it to change it.")
-    return found
 
 
 def first_error(form: Any) -> str:
@@ -91,7 +86,8 @@ def open_class(request: HttpRequest) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "POST"])
 def settings(request: HttpRequest, pk: int) -> HttpResponse:
-    found = managed(request, pk, archived=request.method == "GET")
+    require = require_instructor if request.method == "GET" else require_instructor_of_open_class
+    found = require(request, pk)
     # A form changes its instance even when it is invalid, and the header shows the stored name.
     form = ClassForm(request.POST or None, instance=copy(found))
     if request.method == "POST" and form.is_valid():
@@ -112,9 +108,7 @@ def settings(request: HttpRequest, pk: int) -> HttpResponse:
 @require_GET
 def people(request: HttpRequest, pk: int) -> HttpResponse:
     """The roster and the invitations. Instructors also get the join code and the roster matches."""
-    found, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied
+    found, may = require_staff(request, pk)
     enrolments = in_order(
         found.memberships.select_related("user", "section").prefetch_related("assists__section")
     )
@@ -143,7 +137,7 @@ def people(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def code(request: HttpRequest, pk: int) -> HttpResponse:
     """A new code in place of the old one, or none."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     if request.POST.get("do") == "off":
         members.switch_code_off(found)
         messages.success(request, "The code is disabled. Nobody can join with it any more.")
@@ -162,7 +156,7 @@ def code(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def archive(request: HttpRequest, pk: int) -> HttpResponse:
-    found = managed(request, pk, archived=True)
+    found = require_instructor(request, pk)
     if request.POST.get("do") == "back":
         members.take_out_of_archive(found)
         messages.success(request, f"{found} is open again. It has no code until you make one.")
@@ -180,7 +174,7 @@ def archive(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def add_member(request: HttpRequest, pk: int) -> HttpResponse:
     """One account by its name."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     form = AddForm(request.POST)
     if not form.is_valid():
         messages.error(request, first_error(form))
@@ -228,7 +222,7 @@ def rename_member(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse
     """What the class calls a member. All its staff correct the names of students, instructors those
     of the staff as well.
     """
-    found, may = seen(request, pk)
+    found, may = require_member_or_admin(request, pk)
     held = (
         get_object_or_404(found.memberships.select_related("user"), pk=enrolment)
         if may.roster
@@ -262,7 +256,7 @@ def student_of(school_class: SchoolClass, enrolment: int) -> Membership:
 @require_http_methods(["GET", "POST"])
 def details(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """One student's number, names and section, for those who came without a roster."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = student_of(found, enrolment)
     form = DetailsForm(held, request.POST or None)
     if form.is_valid():
@@ -282,7 +276,7 @@ def details(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
 @require_POST
 def change_member(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """Another role, out, or somebody else than the roster was taken to mean."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = get_object_or_404(found.memberships.select_related("user"), pk=enrolment)
     keeps_roles = held.role == Role.STUDENT and request.POST.get("do") in ("remove", "unmatch")
     if not keeps_roles and (question := ask_for_login(request)):
@@ -324,9 +318,7 @@ def removed(school_class: SchoolClass, enrolment: Membership) -> str:
 @require_GET
 def student_runs(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """The runs of a student, to watch. `labs.runs.rights` asks again for each one."""
-    found, may = seen(request, pk)
-    if not may.runs:
-        raise PermissionDenied
+    found = require_staff_member_of_open_class(request, pk)
     held = get_object_or_404(
         Membership.objects.agreed().select_related("user"),
         pk=enrolment,

@@ -13,31 +13,21 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.db.models import Count, F, Q
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.classes import matching, member_names, members, names
-from academy.classes.access import Access, access, may_open_classes
+from academy.classes.access import may_open_classes
 from academy.classes.codes import spelled
+from academy.classes.gates import require_member_or_admin
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.formats import collation
 from academy.site.refusals import Refused
 
 STAFF_FIRST: list[str] = [Role.INSTRUCTOR, Role.ASSISTANT, Role.STUDENT]
 CLASSES_PER_PAGE = 50
-
-
-def seen(request: HttpRequest, pk: int) -> tuple[SchoolClass, Access]:
-    """A class that the asker may see. A stranger's is not found: whether it exists is nobody else's
-    business.
-    """
-    found = get_object_or_404(SchoolClass, pk=pk)
-    may = access(request.user, found)
-    if not may.see:
-        raise Http404("This class does not exist, or you are not in it.")
-    return found, may
 
 
 @login_required
@@ -88,7 +78,7 @@ def list_other_classes(request: HttpRequest, own: list[int]) -> dict[str, Any]:
 @require_GET
 def school_class(request: HttpRequest, pk: int) -> HttpResponse:
     """The overview: what needs attention for the staff, and what is due for a student."""
-    found, may = seen(request, pk)
+    found, may = require_member_or_admin(request, pk)
     user: Any = request.user  # logged in
     people = found.memberships.agreed().select_related("user", "section")
     own = people.filter(user=user).first()
@@ -231,7 +221,7 @@ def answer(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def leave(request: HttpRequest, pk: int) -> HttpResponse:
-    found, _ = seen(request, pk)
+    found, _ = require_member_or_admin(request, pk)
     enrolment = get_object_or_404(Membership, school_class=found, user=request.user)
     try:
         members.leave(enrolment)

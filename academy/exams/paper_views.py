@@ -9,8 +9,8 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from academy.classes.gates import require_instructor
 from academy.classes.invitation_views import number
-from academy.classes.staff_views import managed
 from academy.exams import papers
 from academy.exams.drafts import load_draft
 from academy.exams.forms import PrintForm
@@ -94,7 +94,7 @@ def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> 
 @never_cache
 def print_quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """`?count=` versions of the quiz of a lesson, or with `?key` their keys."""
-    assessment = schedule_of(managed(request, pk, archived=True), schedule)
+    assessment = schedule_of(require_instructor(request, pk), schedule)
     count, show_key = number(request.GET.get("count", "1")), "key" in request.GET
     if not 1 <= count <= VERSIONS_MAX:
         raise Http404(f"You can print 1 to {VERSIONS_MAX} versions.")

@@ -11,10 +11,11 @@ from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from academy.classes.gates import require_staff
 from academy.classes.invitation_views import number
 from academy.exams import papers, sheets
 from academy.quiz_management.paper_totals import VERSIONS_MAX
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from lessons.questions import workers
@@ -45,7 +46,7 @@ def judge_letters(number: int, item: sheets.Item, letters: str) -> Verdict:
 @never_cache
 def check_puzzles(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """The puzzles of `?version=`, for all staff."""
-    assessment = schedule_of(taught(request, pk)[0], schedule)
+    assessment = schedule_of(require_staff(request, pk)[0], schedule)
     exam = assessment.school_class.exams.filter(quiz=assessment.quiz_id).first()
     numbers = exam.papers.values_list("number", flat=True) if exam else range(1, VERSIONS_MAX + 1)
     version = number(request.GET["version"]) if "version" in request.GET else None

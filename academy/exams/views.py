@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor, require_instructor_of_open_class
 from academy.exams import candidates, editing, setting
 from academy.exams.drafts import load_draft
 from academy.exams.forms import OutlineForm, SearchForm, SetForm
@@ -32,7 +32,8 @@ SLOT_ACTIONS = {
 
 
 def get_exam(request: HttpRequest, pk: int, exam_id: int, *, archived: bool = False) -> Exam:
-    return get_object_or_404(managed(request, pk, archived=archived).exams, pk=exam_id)
+    require = require_instructor if archived else require_instructor_of_open_class
+    return get_object_or_404(require(request, pk).exams, pk=exam_id)
 
 
 def render_exam(request: HttpRequest, name: str, exam: Exam, **page: Any) -> HttpResponse:
@@ -50,14 +51,14 @@ def return_to_exam(exam: Exam, slot_id: str = "") -> HttpResponse:
 @require_safe
 @never_cache
 def list_exams(request: HttpRequest, pk: int) -> HttpResponse:
-    managed(request, pk, archived=True)
+    require_instructor(request, pk)
     return redirect("quiz_management:quizzes", pk)
 
 
 @login_required
 @require_safe
 def find_exam(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    school_class = managed(request, pk, archived=True)
+    school_class = require_instructor(request, pk)
     quiz = schedule_of(school_class, schedule).quiz
     return return_to_exam(get_object_or_404(school_class.exams, quiz=quiz))
 
@@ -65,7 +66,7 @@ def find_exam(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_exam(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     form = OutlineForm(school_class, request.POST or None)
     try:
         if form.is_valid():

@@ -11,15 +11,15 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.gradebook import bulk, categories, grid, missing_work, total
 from academy.gradebook import columns as gradebook_columns
 from academy.gradebook.forms import ColumnForm
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
-from academy.gradebook.views import find_class_for_staff, get_column_or_404, may_change
+from academy.gradebook.views import get_column_or_404, may_change
 from academy.site.refusals import Refused
 
 PLACES_MAX = 1000
@@ -30,10 +30,10 @@ PLACES_MAX = 1000
 @never_cache
 def manage_columns(request: HttpRequest, pk: int) -> HttpResponse:
     """Lists all columns, including removed ones, and adds a column that is marked by hand."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     form = ColumnForm(school_class=school_class)
     if request.method == "POST":
-        managed(request, pk)
+        require_instructor_of_open_class(request, pk)
         form = ColumnForm(request.POST, school_class=school_class)
         if form.is_valid():
             try:
@@ -74,11 +74,11 @@ def manage_columns(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def manage_column(request: HttpRequest, pk: int, column: int) -> HttpResponse:
     """Shows a column's students and settings, and handles the actions on it."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     record = get_column_or_404(school_class, column)
     form = ColumnForm(column=record)
     if request.method == "POST":
-        managed(request, pk)
+        require_instructor_of_open_class(request, pk)
         form = ColumnForm(request.POST, column=record) if request.POST.get("do") == "save" else form
         try:
             message = perform_action(request, record, form)

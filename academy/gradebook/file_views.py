@@ -19,15 +19,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.audit.models import record
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.gradebook import bulk, csv_files, final_grades, grid, lms_files, section_filter
 from academy.gradebook.column_headings import make_heading
 from academy.gradebook.csv_files import Plan
 from academy.gradebook.forms import LmsFileForm, ReasonForm
 from academy.gradebook.marks_table import LIMITS
-from academy.gradebook.views import find_class_for_staff
 from academy.quizzes.models import Mode
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
@@ -54,7 +53,7 @@ class PlanChanged(Exception):
 @never_cache
 def export_grades(request: HttpRequest, pk: int) -> HttpResponse:
     """Downloads the grades of all students, or of one `section`. Only instructors get addresses."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
     section = section_filter.find_filter(filters, request.GET.get("section", section_filter.ALL))
     grades, form = grid.build_grid(school_class, section.ids), request.GET.get("as", "")
@@ -79,7 +78,7 @@ def export_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def show_lms_options(request: HttpRequest, pk: int) -> HttpResponse:
     """Shows the options and warnings for a Canvas or Moodle file before it is downloaded."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
     section = section_filter.find_filter(filters, request.GET.get("section", section_filter.ALL))
     lms = "canvas" if request.GET.get("as") == "canvas" else "moodle"
@@ -113,7 +112,7 @@ def find_linked_columns(school_class: SchoolClass) -> set[int]:
 @never_cache
 def import_grades(request: HttpRequest, pk: int) -> HttpResponse:
     """Previews an uploaded file, or applies a preview that the user has confirmed with a reason."""
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     if request.method != "POST":
         return render_import_page(request, school_class)
     upload = request.FILES.get("file")

@@ -11,12 +11,12 @@ from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.accounts.recent_login import require_recent_login
 from academy.audit.models import record
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.gradebook import csv_files, final_grades, finalising, grid, open_work, rule_changes
 from academy.gradebook.forms import FinalGradeForm, FinaliseForm, ReasonForm
-from academy.gradebook.views import find_class_for_staff, get_enrolment_or_404, may_change
+from academy.gradebook.views import get_enrolment_or_404, may_change
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
 
@@ -26,7 +26,7 @@ from academy.tables.downloads import download
 @never_cache
 def show_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     """Lists the open work and the grades, before and after they are finalised."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     table = grid.build_grid(school_class)
     standings = finalising.list_standings(school_class, table)
     checks = open_work.run_checks(school_class, table) if may_change(school_class, may) else []
@@ -58,7 +58,7 @@ def show_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @require_recent_login
 def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     """Finalises or updates the grades that the parameter `seen` identifies."""
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     is_final = final_grades.find_released_column(school_class) is not None
     outdated = [
         standing for standing in finalising.list_standings(school_class) if standing.is_outdated
@@ -102,7 +102,10 @@ def finalise_grades(request: HttpRequest, school_class: SchoolClass, reason: str
 @never_cache
 @require_recent_login
 def withdraw_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, form = managed(request, pk), ReasonForm(request.POST or None)
+    school_class, form = (
+        require_instructor_of_open_class(request, pk),
+        ReasonForm(request.POST or None),
+    )
     if form.is_valid():
         try:
             finalising.withdraw(school_class, **form.cleaned_data)
@@ -121,7 +124,7 @@ def withdraw_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @require_recent_login
 def change_final_grade(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """Overrides a student's grade, gives an Incomplete, or returns to the calculated grade."""
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     membership = get_enrolment_or_404(school_class, enrolment)
     standing = finalising.find_standing(school_class, membership)
     if standing is None:
@@ -152,7 +155,7 @@ def change_final_grade(request: HttpRequest, pk: int, enrolment: int) -> HttpRes
 @require_GET
 @never_cache
 def export_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, _ = find_class_for_staff(request, pk)
+    school_class, _ = require_staff(request, pk)
     table = grid.build_grid(school_class)
     if not table.is_final:
         raise Http404("The grades of this class are not final yet.")

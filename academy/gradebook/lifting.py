@@ -18,9 +18,9 @@ from django.utils.html import format_html
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.formats.plurals import counted
 from academy.gradebook import bulk, cautions, cell_values, standings
 from academy.gradebook.cell_values import State
@@ -82,7 +82,7 @@ def map_outranked_rules(school_class: SchoolClass) -> dict[GradebookEvent, Polic
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def lift_marks(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     back = keep_local(request.GET.get("next", "")) or reverse("gradebook:grid", args=[pk])
     form = ReasonForm(request.POST or None, initial={"reason": USUAL_REASON})
     offered = request.GET.get("marks", "").split()

@@ -14,8 +14,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
+from academy.classes.gates import require_member_or_admin
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.classes.views import seen
 from academy.gradebook import explanations, final_grades, grid, total_explanations
 from academy.gradebook.cell_values import EMPTY
 from academy.gradebook.final_grades import FinalGrade
@@ -50,7 +50,7 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
     """Shows the student's grades, their weights and the total of those shown. Staff are sent to the
     table.
     """
-    school_class, may = seen(request, pk)
+    school_class, may = require_member_or_admin(request, pk)
     if may.role != Role.STUDENT:
         return redirect("gradebook:grid", pk)
     enrolment = get_object_or_404(
@@ -137,7 +137,7 @@ def build_mark(
 @never_cache
 def show_mark(request: HttpRequest, pk: int, column: int) -> HttpResponse:
     """Explains one of the student's grades. A hidden column has no page."""
-    school_class, may = seen(request, pk)
+    school_class, may = require_member_or_admin(request, pk)
     columns = list_visible_columns(school_class)
     record = next((other for other in columns if other.pk == column), None)
     if may.role != Role.STUDENT or record is None:

@@ -9,11 +9,11 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.gradebook import categories, grid, letters, missing_work, rule_changes, total
 from academy.gradebook.forms import CategoryForm, ScaleForm
 from academy.gradebook.models import Category
-from academy.gradebook.views import find_class_for_staff, may_change
+from academy.gradebook.views import may_change
 from academy.site.refusals import Refused
 
 
@@ -22,11 +22,11 @@ from academy.site.refusals import Refused
 @never_cache
 def manage_scheme(request: HttpRequest, pk: int) -> HttpResponse:
     """Shows the scheme to all staff, and lets instructors replace the scale."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     scale = list(school_class.letter_grades.all())
     form = ScaleForm(initial={"scale": letters.format_scale(scale)})
     if request.method == "POST":
-        managed(request, pk)
+        require_instructor_of_open_class(request, pk)
         form = ScaleForm(request.POST)
     if form.is_valid():
         try:
@@ -67,7 +67,7 @@ def manage_scheme(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def manage_category(request: HttpRequest, pk: int, category: int | None = None) -> HttpResponse:
     """Creates, changes or deletes a category."""
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     record = (
         Category(school_class=school_class)
         if category is None
@@ -93,7 +93,7 @@ def manage_category(request: HttpRequest, pk: int, category: int | None = None) 
 @require_POST
 def change_rules(request: HttpRequest, pk: int) -> HttpResponse:
     """Changes how the class drops scores or treats missing work."""
-    school_class, action = managed(request, pk), request.POST.get("do")
+    school_class, action = require_instructor_of_open_class(request, pk), request.POST.get("do")
     try:
         if action == "best-drops":
             categories.adopt_best_drops(school_class)

@@ -13,16 +13,14 @@ from urllib.parse import urlencode
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.classes.access import Access
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import Membership, SchoolClass
-from academy.classes.staff_views import managed
-from academy.classes.views import seen
 from academy.gradebook import (
     categories,
     cell_values,
@@ -40,14 +38,6 @@ from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
 from academy.quizzes.models import RegradeRun
 from academy.site.refusals import Refused
-
-
-def find_class_for_staff(request: HttpRequest, pk: int) -> tuple[SchoolClass, Access]:
-    """Finds a class whose grades the user may see. Its students get 403, and strangers 404."""
-    school_class, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied
-    return school_class, may
 
 
 def may_change(school_class: SchoolClass, may: Access) -> bool:
@@ -77,7 +67,7 @@ def show_grid(request: HttpRequest, pk: int) -> HttpResponse:
     """Shows the table. `sort` names the total, a column or the name, with `-` for descending order,
     and `q` searches the students' details. A section's assistants start with their own `section`.
     """
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
     section = section_filter.find_filter(filters, request.GET.get("section", section_filter.MINE))
     grid = table.build_grid(school_class, section.ids)
@@ -147,7 +137,7 @@ def show_student(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """Lists a student's cells, which is the way to them without JavaScript and on a phone. An htmx
     request gets only the explanation of the total.
     """
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     membership = get_enrolment_or_404(school_class, enrolment)
     columns = table.list_columns(school_class)
     cells, scale = (
@@ -192,7 +182,7 @@ def list_cells(row: Row, columns: list[Column]) -> list[dict[str, Any]]:
 @never_cache
 def manage_cell(request: HttpRequest, pk: int, column: int, enrolment: int) -> HttpResponse:
     """Explains a cell, and lets instructors override it, exempt the student or lift a decision."""
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     record, membership = (
         get_column_or_404(school_class, column, removed_at=None),
         get_enrolment_or_404(school_class, enrolment),
@@ -200,7 +190,7 @@ def manage_cell(request: HttpRequest, pk: int, column: int, enrolment: int) -> H
     forms = make_decision_forms(record)
     if request.method != "POST":
         return render_cell_page(request, may, record, membership, forms)
-    managed(request, pk)
+    require_instructor_of_open_class(request, pk)
     action = request.POST.get("do", "")
     if action not in forms:
         return redirect("gradebook:cell", pk, column, enrolment)

@@ -8,9 +8,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_safe
 
+from academy.classes.gates import require_staff
 from academy.classes.invitation_views import number as read_number
 from academy.classes.models import SchoolClass
-from academy.classes.views import seen
 from academy.handouts.sections import Handout
 from academy.planning.class_reader import ClassReader
 from academy.runtime.site_address import is_loopback, read_host
@@ -52,11 +52,8 @@ def show_handout(request: HttpRequest, number: str) -> HttpResponse:
 
 def find_class(request: HttpRequest) -> SchoolClass | None:
     """Checks that the user teaches it. The site's staff can also print the public course."""
-    if not request.GET.get("class"):
-        school_class, is_allowed = None, request.user.is_staff
-    else:
-        school_class, may = seen(request, read_number(request.GET["class"]))
-        is_allowed = may.roster
-    if not is_allowed:
+    if request.GET.get("class"):
+        return require_staff(request, read_number(request.GET["class"]))[0]
+    if not request.user.is_staff:
         raise PermissionDenied
-    return school_class
+    return None

@@ -10,8 +10,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from academy.classes.gates import require_staff
 from academy.gradebook import section_filter, standings
-from academy.gradebook.views import find_class_for_staff
 from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
 from academy.quiz_management import scheduling
@@ -24,7 +24,7 @@ PAGE_SIZE = 50
 @require_safe
 @never_cache
 def show_inbox(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
     chosen = request.GET.get("section", inbox.choose_default_section(may))
     section = section_filter.find_filter(filters, chosen)
@@ -47,7 +47,7 @@ def show_inbox(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpResponse:
-    school_class, may = find_class_for_staff(request, pk)
+    school_class, may = require_staff(request, pk)
     requests = inbox.select_requests(school_class)
     asked = get_object_or_404(requests, pk=request_id)
     attempt = asked.graded_attempt

@@ -12,7 +12,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from academy.classes.views import seen
+from academy.classes.gates import require_member_or_admin
 from academy.help_requests import places, sending, status
 from academy.help_requests.forms import RequestForm
 from academy.help_requests.models import HelpRequest
@@ -69,7 +69,7 @@ def read_own(request: HttpRequest, requests: QuerySet[HelpRequest]) -> list[Help
 @require_safe
 @never_cache
 def list_own(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, _ = seen(request, pk)
+    school_class, _ = require_member_or_admin(request, pk)
     requests = read_own(request, HelpRequest.objects.filter(school_class=pk).order_by("-pk"))
     return render(request, "help_requests/own.html", {"class": school_class, "requests": requests})
 

@@ -7,26 +7,17 @@ from __future__ import annotations
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from academy.classes.models import SchoolClass
-from academy.classes.views import seen
+from academy.classes.gates import require_staff
 from academy.insight import charts, measures
 from academy.insight import overview as summary
 from academy.insight.measures import ConceptInsight
 from academy.insight.statistics import N_MIN
 from academy.quizzes.models import QuizSchedule
-
-
-def staffed(request: HttpRequest, pk: int) -> SchoolClass:
-    found, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied
-    return found
 
 
 def page_of(request: HttpRequest, name: str, **what: Any) -> HttpResponse:
@@ -46,7 +37,7 @@ def by_lesson(found: list[ConceptInsight]) -> dict[str, list[ConceptInsight]]:
 @never_cache
 def overview(request: HttpRequest, pk: int) -> HttpResponse:
     """All quizzes of the class, and how it does in each concept."""
-    found = staffed(request, pk)
+    found, _ = require_staff(request, pk)
     lines, concepts = summary.of_class(found)
     return page_of(
         request,
@@ -63,7 +54,7 @@ def overview(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """One quiz: its questions, what was answered to each, scores and times."""
-    found = staffed(request, pk)
+    found, _ = require_staff(request, pk)
     rows = QuizSchedule.objects.select_related("quiz__lesson", "school_class")
     held = get_object_or_404(rows, pk=schedule, school_class=found)
     insight = measures.of_quiz(held)
@@ -78,7 +69,7 @@ def quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def concepts(request: HttpRequest, pk: int) -> HttpResponse:
     """Each student beside each concept of one lesson."""
-    found = staffed(request, pk)
+    found, _ = require_staff(request, pk)
     _, every = summary.of_class(found)
     lessons = list(by_lesson(every))
     asked = request.GET.get("lesson", "")

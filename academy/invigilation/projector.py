@@ -14,11 +14,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from academy.audit.models import record
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.gradebook.standings import Stage
 from academy.invigilation import seats
 from academy.invigilation.seats import Seat
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.rooms import codes
 from academy.web.public_address import build_public_url
@@ -65,12 +65,12 @@ def show_code(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """A POST replaces the codes. The page refreshes with its own `sitting`, so one that is left on
     the projector never moves on to the code of the make-up.
     """
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     held = schedule_of(school_class, schedule)
     if held.mode != Mode.ROOM:
         raise Http404("This assessment is not taken in a room, so it has no code.")
     if request.method == "POST":
-        managed(request, pk)
+        require_instructor_of_open_class(request, pk)
         QuizSchedule.objects.filter(pk=held.pk).update(code_version=held.code_version + 1)
         record(held, "replaced the room's code")
         return redirect(request.get_full_path())

@@ -11,7 +11,6 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.db.models import Exists, F, OuterRef, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
@@ -24,7 +23,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.accounts.redirects import is_from_script
 from academy.classes.access import Access
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.formats.plurals import counted
 from academy.gradebook import cautions, standings
 from academy.invigilation import rows, seats
@@ -33,7 +32,7 @@ from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management import extra_time, lost_time, marking, notices, waiting
 from academy.quiz_management.actions.action import NO_LONGER
 from academy.quiz_management.fields import ReasonField, WholeField
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.marking import late_answers
 from academy.quizzes.models import OVER, Attempt, Outage, QuizSchedule, ResponseEvent, State
 from academy.quizzes.schedules import policy, rule_warnings
@@ -51,7 +50,7 @@ class TimeForAllForm(forms.Form):
 @require_safe
 @never_cache
 def show_live(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     held = schedule_of(school_class, schedule)
     page = {"class": school_class, "may": may, "schedule": held, "board": build_board(held, may)}
     return render(request, "invigilation/live.html", page)
@@ -62,7 +61,7 @@ def show_live(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 @gzip_page
 def refresh_live(request: HttpRequest, pk: int, schedule: int) -> JsonResponse:
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     return JsonResponse(build_board(schedule_of(school_class, schedule), may))
 
 
@@ -114,20 +113,20 @@ def render_alerts(schedule: QuizSchedule) -> str:
 @never_cache
 def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
     """`do` names the action that is unfolded, or that a POST carries out."""
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     held = schedule_of(school_class, schedule)
     found = seats.load_seats(held, seats.select_students(held).filter(pk=enrolment))
     if not found:
         raise Http404("This student is not in the class.")
     seat, key, data = found[0], request.GET.get("do", ""), read_data(request)
-    if data is not None and key in ACTIONS and not (may.manage or ACTIONS[key].is_for_assistants):
-        raise PermissionDenied
-    candidates = (
-        kind(seat, may, request.user, data if name == key else None)
+    candidates = {
+        name: kind(seat, may, request.user, data if name == key else None)
         for name, kind in ACTIONS.items()
-    )
-    actions = [action for action in candidates if action.is_offered]
+    }
+    actions = [action for action in candidates.values() if action.is_offered]
     chosen = next((action for action in actions if action.key == key), None)
+    if data is not None and key in candidates and not chosen:
+        candidates[key].check_right()  # a missing right is not reported as a change
     if chosen and (text := chosen.carry_out()):
         return report_success(request, held, text)
     page = {
@@ -146,7 +145,10 @@ def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    held, form = schedule_of(managed(request, pk), schedule), TimeForAllForm(read_data(request))
+    held, form = (
+        schedule_of(require_instructor_of_open_class(request, pk), schedule),
+        TimeForAllForm(read_data(request)),
+    )
 
     def give(data: dict[str, Any]) -> str:
         students = counted(extra_time.give_all(held, actor=request.user, **data), "student")
@@ -164,7 +166,7 @@ def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpRespon
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def send_notice(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     form = notices.NoticeForm(marking.published_versions(held), read_data(request))
 
     def send(data: dict[str, Any]) -> str:

@@ -11,9 +11,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from academy.classes.access import STAFF
+from academy.classes.gates import require_member, require_staff_member_of_open_class
 from academy.classes.models import SchoolClass
 from academy.lectures import polls
-from academy.lectures.access import require_member, taught
 from academy.lectures.poll_forms import PollForm
 from academy.planning.class_reader import ClassReader
 from academy.question_bank import tryouts
@@ -42,7 +42,7 @@ def show_poll(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def draw_question(request: HttpRequest, pk: int) -> HttpResponse:
     """The bank's page posts here too, and goes on to the lecture."""
-    taught(request, pk)
+    require_staff_member_of_open_class(request, pk)
     last, refusal = polls.load_poll(pk), ""
     try:
         form = PollForm(request.POST)
@@ -63,7 +63,7 @@ def draw_question(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def advance_poll(request: HttpRequest, pk: int) -> HttpResponse:
-    taught(request, pk)
+    require_staff_member_of_open_class(request, pk)
     poll = polls.load_poll(pk)
     if poll and poll.id == request.POST.get("poll"):
         if request.POST.get("stage") == "closed":

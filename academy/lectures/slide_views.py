@@ -11,8 +11,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
+from academy.classes.gates import require_staff_member_of_open_class
 from academy.lectures import decks, presenting, stepping
-from academy.lectures.access import taught
 from academy.lectures.models import Lecture
 from academy.lectures.poll_views import describe_poll
 from labs import runs
@@ -26,7 +26,7 @@ from lessons.course import embeds
 @login_required
 @require_POST
 def present_page(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = taught(request, pk)
+    school_class = require_staff_member_of_open_class(request, pk)
     if deck := decks.load_deck(school_class, request.POST.get("page", "")):
         stepping.begin_deck(request.user, school_class, deck)
     else:
@@ -38,7 +38,7 @@ def present_page(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def take_step(request: HttpRequest, pk: int) -> HttpResponse:
     """A step from a slide that is no longer shown only brings its window up to date."""
-    taught(request, pk)
+    require_staff_member_of_open_class(request, pk)
     lecture = presenting.lecture_of(pk)
     if lecture and str(lecture.pk) == request.POST.get("lecture"):
         if lecture.presenter_id != request.user.pk:

@@ -11,8 +11,8 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
+from academy.classes.gates import require_member, require_staff_member_of_open_class
 from academy.lectures import decks, presenting
-from academy.lectures.access import require_member, taught
 from academy.lectures.forms import PresentForm
 from academy.lectures.poll_forms import PollForm
 from academy.lectures.slide_views import describe_slide
@@ -55,7 +55,7 @@ def lecture(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_POST
 def begin(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class = taught(request, pk)
+    school_class = require_staff_member_of_open_class(request, pk)
     form = PresentForm(request.user, request.POST)
     try:
         if form.is_valid():
@@ -73,7 +73,7 @@ def begin(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def end(request: HttpRequest, pk: int) -> HttpResponse:
     """After slides, it leads back to their page."""
-    school_class, ended = taught(request, pk), presenting.lecture_of(pk)
+    school_class, ended = require_staff_member_of_open_class(request, pk), presenting.lecture_of(pk)
     presenting.end(school_class)
     deck = decks.load_deck(school_class, ended.page) if ended else None
     return redirect(deck.url) if deck else redirect("lectures:lecture", pk)
@@ -83,7 +83,7 @@ def end(request: HttpRequest, pk: int) -> HttpResponse:
 @require_GET
 def show_gallery(request: HttpRequest, pk: int) -> HttpResponse:
     """A lab without figures is listed too, because it can be presented whole."""
-    school_class = taught(request, pk)
+    school_class = require_staff_member_of_open_class(request, pk)
     groups = {group["lab"]["slug"]: group for group in figure_gallery.list_groups()}
     for lab in known_labs.listed():
         groups.setdefault(lab.slug, {"lab": lab})
@@ -95,5 +95,5 @@ def show_gallery(request: HttpRequest, pk: int) -> HttpResponse:
 @require_GET
 def show_thumbnail(request: HttpRequest, pk: int, slug: str, figure: str) -> HttpResponse:
     """The editor's address would refuse a teaching assistant."""
-    taught(request, pk)
+    require_staff_member_of_open_class(request, pk)
     return figure_gallery.render_thumbnail(request, slug, figure)

@@ -17,8 +17,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from academy.audit.models import record
-from academy.classes.staff_views import managed
-from academy.classes.views import seen
+from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
 from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
 from academy.mail import mailings, outbox
@@ -81,7 +80,7 @@ def preferences(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def invitations(request: HttpRequest, pk: int) -> HttpResponse:
     require_server()
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     if request.method == "POST":
         count = mailings.send_invitations(found, request.POST.get("invitation", ""))
         messages.success(request, f"{counted(count, 'invitation is', 'invitations are')} queued.")
@@ -98,7 +97,7 @@ def announcements(request: HttpRequest, pk: int) -> HttpResponse:
     """Every member reads theirs here. Instructors write them, and see what became of the mails.
     A site without a mail server has the page only for messages to single students.
     """
-    found, may = seen(request, pk)
+    found, may = require_member_or_admin(request, pk)
     own = Recipient.objects.filter(user=request.user.pk, announcement__school_class=found)
     everything = Announcement.objects.filter(school_class=found).select_related("author")
     if not may.manage:
@@ -110,7 +109,7 @@ def announcements(request: HttpRequest, pk: int) -> HttpResponse:
     own.filter(read_at=None).update(read_at=timezone.now())
     draft_key = f"announcement:{found.pk}"
     form = AnnouncementForm(request.POST if request.method == "POST" else None)
-    if form.is_bound and managed(request, pk) and form.is_valid():
+    if form.is_bound and require_instructor_of_open_class(request, pk) and form.is_valid():
         try:
             count = mailings.announce(found, request.user, **form.cleaned_data)
         except Refused as refused:

@@ -15,8 +15,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from academy.classes.forms import YEARS_OFF_MAX, DayField, check_printable
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import Membership, Role
-from academy.classes.staff_views import managed
 from academy.classes.time_zones import format_moment
 from academy.formats.plurals import counted
 from academy.planning import catching_up
@@ -89,7 +89,7 @@ def suggest_values(term: Term, enrolment: Membership, today: date) -> dict[str, 
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def decide(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     students = school_class.memberships.agreed().filter(role=Role.STUDENT)
     student = get_object_or_404(students.select_related("user"), pk=enrolment)
     term = load_term(school_class)

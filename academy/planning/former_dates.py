@@ -20,10 +20,10 @@ from django.shortcuts import redirect, render
 from academy.classes import holds, members, sections
 from academy.classes.access import managed_by
 from academy.classes.forms import check_printable, section_field
+from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
 from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
-from academy.classes.staff_views import first_error, managed
-from academy.classes.views import seen
+from academy.classes.staff_views import first_error
 from academy.planning import editing
 from academy.planning.models import NAME_MAX, WEEKS_MAX, Item, ItemDates, Plan
 from academy.planning.plan_views import describe_plan
@@ -62,8 +62,8 @@ class DateForm(OnTheClassClock):
 @login_required
 def dates(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method != "POST":
-        return redirect("planning:plan", seen(request, pk)[0].pk)
-    found = managed(request, pk)
+        return redirect("planning:plan", require_member_or_admin(request, pk)[0].pk)
+    found = require_instructor_of_open_class(request, pk)
     form = DateForm(found, request.POST)
     if form.is_valid():
         data = form.cleaned_data
@@ -82,8 +82,8 @@ def dates(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 def delete_date(request: HttpRequest, pk: int, date: int) -> HttpResponse:
     if request.method != "POST":
-        return redirect("planning:plan", seen(request, pk)[0].pk)
-    remove_date(managed(request, pk), date)
+        return redirect("planning:plan", require_member_or_admin(request, pk)[0].pk)
+    remove_date(require_instructor_of_open_class(request, pk), date)
     messages.success(request, "The date is deleted.")
     return redirect("planning:dates", pk)
 

@@ -17,8 +17,8 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.planning import added_pages, skipping
 from academy.planning.class_reader import ClassReader
 from academy.planning.terms import Term, has_weekly_work, load_term
@@ -50,7 +50,7 @@ def act_on_page(view: Callable[[HttpRequest, Target], HttpResponse]) -> Callable
     @never_cache
     @wraps(view)
     def answer(request: HttpRequest, pk: int) -> HttpResponse:
-        target = find_target(request, managed(request, pk))
+        target = find_target(request, require_instructor_of_open_class(request, pk))
         try:
             return view(request, target)
         except Refused as refused:

@@ -20,10 +20,9 @@ from django.views.decorators.http import require_http_methods
 from django_htmx.http import retarget
 
 from academy.classes import holds, sections
+from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
 from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
-from academy.classes.staff_views import managed
-from academy.classes.views import seen
 from academy.gradebook import lifting
 from academy.planning import actions, editing
 from academy.planning.added_pages import keep_added_pages
@@ -53,7 +52,7 @@ UNFOLDED_ITEMS_MAX = 100  # the weeks of a longer plan start folded
 @never_cache
 def plan(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST":
-        found = managed(request, pk)
+        found = require_instructor_of_open_class(request, pk)
         try:
             with lifting.offer_afterwards(request, found):
                 done = actions.perform(found, request.POST)
@@ -61,7 +60,7 @@ def plan(request: HttpRequest, pk: int) -> HttpResponse:
         except Refused as refused:
             messages.error(request, str(refused))
         return show_change(request, found)
-    found, may = seen(request, pk)
+    found, may = require_member_or_admin(request, pk)
     if not may.roster:
         return redirect("classes:class", pk)
     page = describe_plan(found, may_edit=may.manage and not found.archived)
@@ -117,7 +116,7 @@ def start(request: HttpRequest, pk: int) -> HttpResponse:
     its page as `?page=` and `?back=`.
     """
     onward, back = (keep_local(request.GET.get(name, "")) for name in ("next", "back"))
-    found, course = managed(request, pk), load_course()
+    found, course = require_instructor_of_open_class(request, pk), load_course()
     term, routes = load_term(found, course), list_routes()
     form = StartForm(found, term, request.POST or None)
     if form.is_valid():
@@ -154,7 +153,7 @@ def start_plan(school_class: SchoolClass, data: dict[str, Any], page_name: str) 
 @never_cache
 def add(request: HttpRequest, pk: int) -> HttpResponse:
     """To the week `?week=`."""
-    found, course = managed(request, pk), load_course()
+    found, course = require_instructor_of_open_class(request, pk), load_course()
     term, week_pk = load_term(found, course), number(request.GET.get("week", ""))
     week = next((one for one in term.weeks if one.pk == week_pk), None) if term else None
     if term is None or week is None:
@@ -182,7 +181,7 @@ def add(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 def item(request: HttpRequest, pk: int) -> HttpResponse:
     """The entry `?key=`, or its dates for the section `?section=`."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     term = load_term(found)
     entry = term.find(request.GET.get("key", "")) if term else None
     if term is None or entry is None:

@@ -14,10 +14,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.classes import matching, members, names, time_zones
+from academy.classes.gates import require_instructor, require_instructor_of_open_class
 from academy.classes.invitation_views import number
 from academy.classes.models import Role, RosterDetails, SchoolClass
-from academy.classes.section_views import managed_section
-from academy.classes.staff_views import managed, student_of
+from academy.classes.section_views import find_section_to_change
+from academy.classes.staff_views import student_of
 from academy.gradebook import lifting
 from academy.planning import copies, section_dates
 from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
@@ -35,7 +36,7 @@ INVITED = "invited-"  # before an invitation's id, in the choice of a student
 @require_http_methods(["GET", "POST"])
 def copy(request: HttpRequest, pk: int) -> HttpResponse:
     """First the preview of the dates, then the copy."""
-    found = managed(request, pk, archived=True)
+    found = require_instructor(request, pk)
     form = CopyForm(found, request.POST or None)
     page: dict[str, Any] = {"class": found, "form": form, "zones": time_zones.names()}
     if form.is_valid() and request.POST.get("do") == "copy" and not is_stale(request, form):
@@ -112,7 +113,7 @@ def preview(source: SchoolClass, data: dict[str, Any]) -> dict[str, Any]:
 @login_required
 @require_GET
 def section_quizzes(request: HttpRequest, pk: int, section: int) -> HttpResponse:
-    held = managed_section(request, pk, section)
+    held = find_section_to_change(request, pk, section)
     own = {one.schedule_id: one for one in held.quiz_dates.all()}
     schedules = held.school_class.quiz_schedules.select_related("quiz")
     rows = [(one, own.get(one.pk, one), one.pk in own) for one in schedules]
@@ -123,7 +124,7 @@ def section_quizzes(request: HttpRequest, pk: int, section: int) -> HttpResponse
 @login_required
 @require_http_methods(["GET", "POST"])
 def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> HttpResponse:
-    held = managed_section(request, pk, section)
+    held = find_section_to_change(request, pk, section)
     quiz = schedule_of(held.school_class, schedule)
     own, is_back = held.quiz_dates.filter(schedule=quiz).first(), request.POST.get("do") == "back"
     form = SectionDatesForm(quiz, own, None if is_back else request.POST or None)
@@ -150,7 +151,7 @@ def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> 
 @never_cache
 def accommodations(request: HttpRequest, pk: int) -> HttpResponse:
     """Who has one, and the choice of one more student."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     if chosen := request.GET.get("student"):
         if chosen.startswith(INVITED):
             return redirect("planning:invited", pk, number(chosen.removeprefix(INVITED)))
@@ -183,7 +184,7 @@ def with_accommodations(people: Iterable[RosterDetails]) -> list[tuple[RosterDet
 @never_cache
 def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     """One student's, and what it comes to in each quiz."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = student_of(found, enrolment)
     form = AccommodationForm(held, request.POST or None)
     if form.is_valid():
@@ -210,7 +211,7 @@ def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse
 @never_cache
 def invited_accommodation(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
     """The accommodation of a student who has not joined yet."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = get_object_or_404(found.invitations, pk=invitation)
     form = AccommodationForm(held, request.POST or None)
     if form.is_valid():

@@ -19,8 +19,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.access import Access
+from academy.classes.gates import require_staff, require_staff_of_open_class
 from academy.classes.models import Membership, SchoolClass
-from academy.classes.staff_views import managed
 from academy.gradebook import cautions, standings
 from academy.gradebook.standings import Standing
 from academy.quiz_management import overview, slow_periods
@@ -34,7 +34,7 @@ from academy.quiz_management.actions.attempts import (
     Reopen,
 )
 from academy.quiz_management.forms import MarkForm
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.attempts import endings
 from academy.quizzes.marking import interventions, late_answers, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
@@ -53,14 +53,6 @@ ROUTES: dict[type[AttemptAction], tuple[str, str]] = {
 }
 
 
-def markable(request: HttpRequest, pk: int) -> SchoolClass:
-    """A class in which the asker marks by hand: one of its staff, while it is not archived."""
-    found, _ = taught(request, pk)
-    if found.archived:
-        raise Http404("This class is archived. Unarchive it to change it.")
-    return found
-
-
 def attempt_of(school_class: SchoolClass, schedule: int, pk: uuid.UUID) -> Attempt:
     held = schedule_of(school_class, schedule)
     rows = Attempt.objects.select_related("quiz__lesson", "school_class", "user")
@@ -72,7 +64,7 @@ def attempt_of(school_class: SchoolClass, schedule: int, pk: uuid.UUID) -> Attem
 @never_cache
 def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """All at one quiz of the class, or those in one state, or of one student."""
-    found, may = taught(request, pk)
+    found, may = require_staff(request, pk)
     held = schedule_of(found, schedule)
     chosen = request.GET.get("show", "all")
     if chosen not in overview.FILTERS:
@@ -105,7 +97,7 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def attempt(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
     """One, with everything that is known of it."""
-    found, _ = taught(request, pk)
+    found, _ = require_staff(request, pk)
     held = attempt_of(found, schedule, attempt)
     if held.state == State.IN_PROGRESS and endings.finalize(held.pk):
         held = attempt_of(found, schedule, attempt)
@@ -121,7 +113,7 @@ def attempt_page(
     refused: AttemptAction | None = None,
 ) -> HttpResponse:
     """`typed` and `refused` have the forms that could not be taken, with what is wrong."""
-    found, may = taught(request, held.school_class_id or 0)
+    found, may = require_staff(request, held.school_class_id or 0)
     standing = standings.load_standing(schedule_of(found, schedule), held.user)
     looked, score = overview.looked_at(held)
     ending = overview.ended(held)
@@ -183,12 +175,11 @@ def mark(
     request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID, slot: int
 ) -> HttpResponse:
     """One question by hand: `do` is mark, excuse or clear."""
-    found = markable(request, pk)
+    found, may = require_staff_of_open_class(request, pk)
     held = attempt_of(found, schedule, attempt)
     item = get_object_or_404(
         AttemptItem.objects.select_related("question_version__question"), attempt=held, slot=slot
     )
-    _, may = taught(request, pk)
     do = request.POST.get("do", "mark")
     excused = (
         getattr(marks.effective(item.grades.order_by("pk")), "kind", "") == GradeEvent.Kind.EXCUSED
@@ -231,12 +222,12 @@ def act(
 ) -> HttpResponse:
     """Carries out the action that the address names, or else the field `do`."""
     kind = next((kind for kind in ROUTES if kind.key == (key or request.POST.get("do"))), None)
-    found = markable(request, pk) if kind and kind.is_for_assistants else managed(request, pk)
+    found, may = require_staff_of_open_class(request, pk)
     held = attempt_of(found, schedule, attempt)
     if kind is None:
         raise Http404("This action does not exist. Load the page again.")
     standing = standings.load_standing(schedule_of(found, schedule), held.user)
-    action = kind(standing, taught(request, pk)[1], request.user, request.POST, ROUTES[kind][1])
+    action = kind(standing, may, request.user, request.POST, ROUTES[kind][1])
     action.target = held
     if text := action.carry_out():
         messages.success(request, text)
@@ -248,7 +239,7 @@ def act(
 @require_POST
 def again(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
     """Let a worker try again what it could not mark."""
-    found = markable(request, pk)
+    found, _ = require_staff_of_open_class(request, pk)
     held = attempt_of(found, schedule, attempt)
     try:
         interventions.mark_again(held.pk, actor=request.user)

@@ -13,8 +13,9 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from academy.classes.gates import require_staff
 from academy.quiz_management import arranging, marking
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import corrections
 from academy.quizzes.schedules import layouts
@@ -52,7 +53,7 @@ def list_rows(schedule: QuizSchedule) -> list[Row]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def show_content(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     assessment = schedule_of(school_class, schedule)
     if may.manage and (exam := school_class.exams.filter(quiz=assessment.quiz).first()):
         return redirect("exams:exam", pk, exam.pk)

@@ -18,12 +18,12 @@ from django.template.defaultfilters import pluralize
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.gradebook import standings
 from academy.quiz_management import lost_time, slow_periods, waiting
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.forms import ReasonForm
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.marking import late_answers
 from academy.quizzes.marking.late_answers import Limit
 from academy.quizzes.models import Attempt, QuizSchedule
@@ -65,7 +65,7 @@ class GiveBackForm(forms.Form):
 @require_safe
 @never_cache
 def show(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    found, _ = taught(request, pk)
+    found, _ = require_staff(request, pk)
     minutes = next((n for n in WINDOWS if str(n) == request.GET.get("minutes")), USUAL_MINUTES)
     limit = Limit(within=timedelta(minutes=minutes), seen_at=policy.now())
     return render_page(request, schedule_of(found, schedule), limit)
@@ -75,7 +75,7 @@ def render_page(
     request: HttpRequest, schedule: QuizSchedule, limit: Limit, **refused: forms.Form
 ) -> HttpResponse:
     """`refused`: the form that has errors, by its name in the template."""
-    found, may = taught(request, schedule.school_class_id)
+    found, may = require_staff(request, schedule.school_class_id)
     late = late_answers.find(schedule, limit)
     widest = Limit(within=timedelta(minutes=max(WINDOWS)), seen_at=limit.seen_at)
     losses = lost_time.find(schedule, limit.seen_at)
@@ -108,7 +108,7 @@ def render_page(
 @never_cache
 def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """Each attempt is accepted in its own transaction, so the instructor can stop at any point."""
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     form = AcceptForm(request.POST)
     if set(form.errors) - {"reason"}:
         raise BadRequest
@@ -136,7 +136,7 @@ def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def give_back(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """In steps, like `accept`. An attempt that cannot get its time keeps no other from it."""
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     form, step = GiveBackForm(request.POST), StepForm(request.POST)
     if step.errors:
         raise BadRequest

@@ -12,15 +12,15 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.classes.access import Access
+from academy.classes.gates import require_staff, require_staff_of_open_class
 from academy.form_drafts import store as form_drafts
 from academy.formats.plurals import counted
 from academy.gradebook import final_grades
 from academy.gradebook.marks_table import LIMITS
 from academy.quiz_management import mark_files, marking, overview
-from academy.quiz_management.attempt_views import markable
 from academy.quiz_management.mark_sheet import MarkSheet
 from academy.quiz_management.marking import Answer, Progress, RubricForm
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.marking import interventions, marks
 from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
@@ -36,7 +36,7 @@ ANONYMOUS = "marks_without_names"  # in the session
 @never_cache
 def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """What is left to mark, and the way to each question's regrade. A post hides or shows names."""
-    found, may = taught(request, pk)
+    found, may = require_staff(request, pk)
     held = schedule_of(found, schedule)
     if held.mode == Mode.PAPER:
         return enter_marks(request, held, may)
@@ -102,7 +102,7 @@ def progress_of(schedule: QuizSchedule, uid: str) -> tuple[Progress, list[Answer
 @never_cache
 def begin(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
     """Leads to the first answer without a mark, or else to the first answer."""
-    _, answers = progress_of(schedule_of(taught(request, pk)[0], schedule), uid)
+    _, answers = progress_of(schedule_of(require_staff(request, pk)[0], schedule), uid)
     if not answers:
         messages.info(request, "Nobody has submitted an answer to this question yet.")
         return redirect("quiz_management:questions", pk, schedule)
@@ -115,7 +115,8 @@ def begin(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpRespons
 @never_cache
 def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) -> HttpResponse:
     """One answer beside its rubric. Saving leads to the next one that has no mark."""
-    found, _ = taught(request, pk)
+    require = require_staff_of_open_class if request.method == "POST" else require_staff
+    found, _ = require(request, pk)
     held = schedule_of(found, schedule)
     progress, answers = progress_of(held, uid)
     here = next((one for one in answers if one.item == item), None)
@@ -124,7 +125,7 @@ def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) ->
     following = marking.next_unmarked(answers, request.user, here.number)
     row, standing = looked_at(item)
     form = RubricForm(row.item, standing, request.POST if request.method == "POST" else None)
-    if form.is_bound and markable(request, pk) and saved(form, row.item, request.user):
+    if form.is_bound and saved(form, row.item, request.user):
         form_drafts.finish(request, draft_key(item))
         messages.success(request, f"Saved the mark for answer {here.number}.")
         if following is None:

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class
 from academy.form_drafts import store as form_drafts
 from academy.quiz_management import marking, notices, scheduling
 from academy.quiz_management.notices import NoticeForm, WordingForm
@@ -25,7 +25,7 @@ from lessons.models import QuestionVersion
 @never_cache
 def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """The sent notices, and the form for another notice."""
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     versions = marking.published_versions(held)
     form = NoticeForm(versions, request.POST if request.method == "POST" else None)
     draft_key = f"notice:{held.pk}"
@@ -49,7 +49,7 @@ def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def correct_wording(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     version = marking.published_versions(held).get(uid)
     if version is None:
         raise Http404("This quiz has no such question.")
@@ -72,7 +72,7 @@ def correct_wording(request: HttpRequest, pk: int, schedule: int, uid: str) -> H
 @login_required
 @require_POST
 def withdraw(request: HttpRequest, pk: int, schedule: int, notice: int) -> HttpResponse:
-    held = schedule_of(managed(request, pk), schedule)
+    held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     notices.withdraw(get_object_or_404(held.notices, pk=notice))
     messages.success(request, "Withdrawn. It disappears from open pages within seconds.")
     return redirect("quiz_management:notices", pk, schedule)

@@ -13,7 +13,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class
 from academy.quiz_management import confirmations, releases
 from academy.quiz_management.views import schedule_of, warn
 from academy.quizzes.models import QuizSchedule
@@ -62,7 +62,7 @@ STEPS = {
 @require_POST
 @never_cache
 def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     held = schedule_of(school_class, schedule)
     step = STEPS.get(request.POST.get("do", ""), STEPS["back"])
     if step.risk and held.is_sealed and not request.POST.get("sure"):

@@ -12,11 +12,11 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from academy.classes.staff_views import managed
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.gradebook import paper_marks
 from academy.quiz_management import curving
 from academy.quiz_management.fields import ExactField, ReasonField
-from academy.quiz_management.views import schedule_of, taught
+from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import RegradeRun
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.site.refusals import Refused
@@ -59,12 +59,12 @@ def show_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """The query string holds the curve to preview, or `remove`. A POST to it applies that."""
-    managed(request, pk)
+    require_instructor_of_open_class(request, pk)
     return render_results(request, pk, schedule)
 
 
 def render_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    school_class, may = taught(request, pk)
+    school_class, may = require_staff(request, pk)
     assessment = schedule_of(school_class, schedule)
     present = read_curve(assessment)
     initial = {"method": "full" if present and not present.added else "added"}

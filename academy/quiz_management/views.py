@@ -8,17 +8,14 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from academy.classes.access import Access
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
-from academy.classes.staff_views import managed
-from academy.classes.views import seen
 from academy.formats.plurals import counted
 from academy.gradebook import lifting, standings
 from academy.quiz_management import frame, overview, scheduling
@@ -30,16 +27,6 @@ from academy.quizzes.schedules import exposure, policy, rule_warnings
 from academy.site.refusals import Refused
 
 DIGITS_MAX = 15
-
-
-def taught(request: HttpRequest, pk: int) -> tuple[SchoolClass, Access]:
-    """A class of whose staff the asker is. Its students are refused; to everybody else it does not
-    exist.
-    """
-    found, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied
-    return found, may
 
 
 def schedule_of(school_class: SchoolClass, pk: int) -> QuizSchedule:
@@ -59,7 +46,7 @@ def warn(request: HttpRequest, schedule: QuizSchedule, notes: list[str]) -> None
 @require_safe
 @never_cache
 def quizzes(request: HttpRequest, pk: int) -> HttpResponse:
-    found, may = taught(request, pk)
+    found, may = require_staff(request, pk)
     sets = overview.sets(found)
     drafts = found.exams.exclude(quiz__in=[one.schedule.quiz_id for one in sets])
     page = {
@@ -76,7 +63,7 @@ def quizzes(request: HttpRequest, pk: int) -> HttpResponse:
 @require_safe
 @never_cache
 def open_assessment(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    assessment = schedule_of(taught(request, pk)[0], schedule)
+    assessment = schedule_of(require_staff(request, pk)[0], schedule)
     return redirect(frame.locate_part(assessment, frame.choose_part(assessment)))
 
 
@@ -84,7 +71,7 @@ def open_assessment(request: HttpRequest, pk: int, schedule: int) -> HttpRespons
 @require_http_methods(["GET", "HEAD", "POST"])
 def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
     """One more."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     form = ScheduleForm(found, request.POST or None, quiz=request.GET.get("quiz", ""))
     if request.method == "POST" and form.is_valid():
         data = form.cleaned_data
@@ -116,7 +103,7 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """Its rules. They hold for attempts in progress and for those handed in as well."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = schedule_of(found, schedule)
     form = ScheduleForm(
         found, request.POST or None, schedule=held, column=getattr(held, "column", None)
@@ -181,7 +168,7 @@ def rules_page(
 @login_required
 @require_POST
 def remove(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = schedule_of(found, schedule)
     try:
         scheduling.remove(held)
@@ -202,7 +189,7 @@ def remove(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def students(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """Whose rules differ, and the choice of one more student."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = schedule_of(found, schedule)
     chosen = request.GET.get("seat", "")
     if chosen:
@@ -229,10 +216,10 @@ def students(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @never_cache
 def student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
     """One student's rules, what they were before, and others from now on."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = schedule_of(found, schedule)
     sits = get_object_or_404(overview.students(found), pk=enrolment)
-    [standing], may = standings.load_standings(held, [sits]), taught(request, pk)[1]
+    [standing], may = standings.load_standings(held, [sits]), require_staff(request, pk)[1]
     data = request.POST if request.method == "POST" else None
     is_back = request.POST.get("do") == RemoveRules.key
     action = ChangeRules(standing, may, request.user, None if is_back else data)

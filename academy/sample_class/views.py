@@ -9,15 +9,15 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect
 
 from academy.classes.access import may_open_classes
+from academy.classes.gates import require_instructor
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.privacy.class_deletion import deletion
 from academy.sample_class import building
 from academy.site.refusals import Refused
 
 
 def find_managed_sample(request: HttpRequest, pk: int) -> SchoolClass:
-    sample = managed(request, pk, archived=True)
+    sample = require_instructor(request, pk)
     if not sample.is_sample:
         raise Http404("This is not a sample class.")
     return sample

@@ -1,10 +1,9 @@
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from academy.classes.views import seen
+from academy.classes.gates import require_staff
 from academy.student_view.middleware import SESSION_KEY
 from academy.web.local_addresses import keep_local
 
@@ -13,9 +12,7 @@ from academy.web.local_addresses import keep_local
 @require_POST
 def start(request: HttpRequest, pk: int) -> HttpResponse:
     """Begins the student view, or changes its section."""
-    school_class, may = seen(request, pk)
-    if not may.roster:
-        raise PermissionDenied("Only the staff of a class can view it as a student.")
+    school_class, _ = require_staff(request, pk)
     sections = {"": None} | {str(one.pk): one.pk for one in school_class.sections.all()}
     section = request.POST.get("section", "")
     if section not in sections:

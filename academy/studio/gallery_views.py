@@ -9,14 +9,13 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
-from academy.classes.access import access
-from academy.classes.models import SchoolClass
+from academy.classes.gates import require_member_or_admin
 from academy.quizzes.schedules import disclosures
 from academy.studio import board, briefs, gallery_entries
 from academy.studio.models import Exhibit
@@ -31,10 +30,7 @@ from labs.studio.judge import SEEDS
 
 
 def class_context(request: HttpRequest, pk: int) -> dict[str, Any]:
-    school_class = get_object_or_404(SchoolClass, pk=pk)
-    may = access(request.user, school_class)
-    if not may.see:
-        raise Http404("This class does not exist, or you are not in it.")
+    school_class, may = require_member_or_admin(request, pk)
     return {"class": school_class, "may_remove": may.manage and not school_class.archived}
 
 

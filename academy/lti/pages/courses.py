@@ -20,9 +20,9 @@ from academy.audit.models import record
 from academy.classes import members, time_zones
 from academy.classes.access import managed_by, may_open_classes
 from academy.classes.forms import ClassForm
+from academy.classes.gates import require_instructor
 from academy.classes.invitation_views import number
 from academy.classes.models import Role, SchoolClass
-from academy.classes.staff_views import managed
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_points
 from academy.lti import enrolment, grades, problems, rosters
@@ -76,7 +76,7 @@ def connect(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_safe
 def courses(request: HttpRequest, pk: int) -> HttpResponse:
-    found = managed(request, pk, archived=True)
+    found = require_instructor(request, pk)
     columns = list(select_columns(found))
     connected = Course.objects.filter(school_class=found).select_related("platform")
     page = {"class": found, "courses": [overview(found, one, columns) for one in connected]}
@@ -131,7 +131,7 @@ def overview(found: SchoolClass, course: Course, columns: list[Column]) -> dict[
 @login_required
 @require_POST
 def change(request: HttpRequest, pk: int, course: int) -> HttpResponse:
-    found = managed(request, pk, archived=True)
+    found = require_instructor(request, pk)
     chosen = get_object_or_404(Course, pk=course, school_class=found)
     columns, form = select_columns(found), request.POST
     if "send" in form:
@@ -157,7 +157,7 @@ def change(request: HttpRequest, pk: int, course: int) -> HttpResponse:
 @login_required
 @require_safe
 def scores(request: HttpRequest, pk: int, course: int, column: int) -> HttpResponse:
-    found = managed(request, pk, archived=True)
+    found = require_instructor(request, pk)
     chosen = get_object_or_404(Course, pk=course, school_class=found)
     graded = get_object_or_404(Column.with_final, school_class=found, pk=column)
     outbox = Score.objects.filter(line_item__course=chosen, line_item__column=graded)

@@ -6,15 +6,15 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.accounts.recent_login import ask_for_login
+from academy.classes.gates import require_instructor
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.privacy.class_deletion import deletion, export, records
 from academy.privacy.class_deletion.forms import ConfirmationForm
 from academy.site.refusals import Refused
 
 
 def find_archived_class(request: HttpRequest, pk: int) -> SchoolClass:
-    school_class = managed(request, pk, archived=True)
+    school_class = require_instructor(request, pk)
     if not school_class.archived:
         raise Http404(deletion.NOT_ARCHIVED)
     return school_class

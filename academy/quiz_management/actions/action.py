@@ -6,9 +6,11 @@ from functools import cached_property
 from typing import Any, ClassVar
 
 from django import forms
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
 
-from academy.classes.access import Access
+from academy.classes.access import Access, access
+from academy.classes.members import ARCHIVED
 from academy.gradebook import cautions, cell_values, standings
 from academy.gradebook.standings import Standing
 from academy.quiz_management.forms import ReasonForm
@@ -16,6 +18,7 @@ from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
 
 NO_LONGER = "This is no longer possible, because something has changed. Nothing was done."
+OWN_WORK = "This work is your own. Another member of the staff has to decide about it."
 
 
 class Action:
@@ -60,10 +63,24 @@ class Action:
         form.auto_id, form.prefix = f"{self.key}-%s", self.prefix
         return form
 
+    def is_allowed(self, may: Access) -> bool:
+        return may.roster if self.is_for_assistants else may.manage
+
+    def check_right(self) -> None:
+        """Raises PermissionDenied. It looks the actor up, whatever the caller says of them."""
+        if not self.is_allowed(access(self.actor, self.schedule.school_class)):
+            raise PermissionDenied
+
+    @property
+    def obstacle(self) -> str:
+        """Why even somebody with the right cannot do it. Empty if they can."""
+        if self.schedule.school_class.archived:
+            return ARCHIVED
+        return OWN_WORK if self.actor == self.student else ""
+
     @property
     def is_offered(self) -> bool:
-        is_allowed = (self.may.manage or self.is_for_assistants) and self.actor != self.student
-        return is_allowed and not self.schedule.school_class.archived and self.fits()
+        return self.is_allowed(self.may) and not self.obstacle and self.fits()
 
     @property
     def is_outranked(self) -> bool:
@@ -90,8 +107,11 @@ class Action:
 
     def carry_out(self) -> str:
         """Says what was done, or returns "" and leaves the reason in the form's errors. It repeats
-        the warnings, because the form may be older than their cause.
+        the warnings, because the form may be older than their cause. Raises PermissionDenied.
         """
+        self.check_right()
+        if self.form.is_bound and self.obstacle:
+            self.form.add_error(None, self.obstacle)
         if not self.form.is_valid():
             return ""
         data, warning = self.form.cleaned_data, self.warn()

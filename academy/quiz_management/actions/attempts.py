@@ -112,12 +112,10 @@ class Reopen(AttemptAction):
 
 
 class GoBack(AttemptAction):
-    key, title, button, restores_result = (
-        "go_back",
-        "Go back to the earlier attempt",
-        "Go back",
-        True,
-    )
+    key = "go_back"
+    title = "Go back to the earlier attempt"
+    button = "Go back"
+    restores_result = True
     undo = "To undo it, exclude the earlier attempt and include the later one again."
     template = "assessments/actions/go_back.html"
 

@@ -8,8 +8,8 @@ from typing import Any
 from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.models.regrades import IN_FORCE, KEY_MODES
 from academy.quizzes.regrades import class_keys, reach, requests
@@ -38,7 +38,7 @@ class Subject:
 
 def find_subject(request: HttpRequest, pk: int, uid: str) -> Subject:
     """Only for the instructors of the class."""
-    school_class = managed(request, pk)
+    school_class = require_instructor_of_open_class(request, pk)
     question = get_object_or_404(
         Question.objects.select_related("current__question", "lesson"), uid=uid
     )

@@ -19,8 +19,8 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import managed
 from academy.quizzes.marking import accepted_answers
 from academy.quizzes.models import RegradeRun
 from academy.quizzes.regrades import (
@@ -96,7 +96,7 @@ def run_of(school_class: SchoolClass, pk: int) -> RegradeRun:
 @never_cache
 def regrades(request: HttpRequest, pk: int) -> HttpResponse:
     """What is offered, and what there was."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     rows = RegradeRun.objects.filter(school_class=found).select_related(
         "question", "to_version__question", "actor", "schedule__quiz"
     )
@@ -222,7 +222,7 @@ def accept(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @never_cache
 def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
     """A dry run, or what was applied, student by student."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = run_of(found, run)
     rows = held.deltas.select_related("item__attempt__user", "item__attempt__quiz", "from_version")
     deltas = sorted(
@@ -315,7 +315,7 @@ def status(request: HttpRequest, pk: int, run: int) -> HttpResponse:
     """A piece of the page while workers are at it; the whole page is fetched anew when they are
     done.
     """
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = run_of(found, run)
     told = state_of(held)
     response = render(request, "quizzes/regrade/status.html", {"class": found, "run": held, **told})
@@ -330,7 +330,7 @@ def decide(
     request: HttpRequest, pk: int, run: int, does: Callable[..., RegradeRun]
 ) -> HttpResponse:
     """What `does` does to a regrade, for a reason: `requests.apply` or `requests.revert`."""
-    held = run_of(managed(request, pk), run)
+    held = run_of(require_instructor_of_open_class(request, pk), run)
     shown = request.POST.get("shown", "").split()
     previewed = {id for id in shown if not held.variants or id in held.variants}
     if previewed != set(request.POST.getlist("variants")):
@@ -350,7 +350,7 @@ def decide(
 @login_required
 @require_POST
 def discard(request: HttpRequest, pk: int, run: int) -> HttpResponse:
-    held = run_of(managed(request, pk), run)
+    held = run_of(require_instructor_of_open_class(request, pk), run)
     try:
         requests.discard(held.pk)
     except RegradeRun.DoesNotExist as error:
@@ -385,7 +385,7 @@ def correct_key(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @require_POST
 def change_scope(request: HttpRequest, pk: int, run: int) -> HttpResponse:
     """Replaces a dry run with one that covers another `version` too, or other `variants`."""
-    rule = run_of(managed(request, pk), run)
+    rule = run_of(require_instructor_of_open_class(request, pk), run)
     try:
         scope = read_scope(request, rule) | {"reason": request.POST.get("reason", rule.reason)}
         requests.discard(run)
@@ -418,7 +418,7 @@ def read_scope(request: HttpRequest, rule: RegradeRun) -> dict[str, Any]:
 @require_POST
 def extend(request: HttpRequest, pk: int, run: int) -> HttpResponse:
     """Previews a rule in another `assessment`, or adopts a batch as a rule of it."""
-    found = managed(request, pk)
+    found = require_instructor_of_open_class(request, pk)
     held = run_of(found, run)
     assessments = reach.list_assessments(found, held.question)
     schedule = pick_assessment(assessments, request.POST.get("assessment"))
