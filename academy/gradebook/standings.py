@@ -21,7 +21,7 @@ from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, F, Func, Min, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, Func, Min, OuterRef, Q, QuerySet, Value
 from django.utils.functional import cached_property
 
 from academy.classes.models import Membership, SchoolClass
@@ -277,8 +277,8 @@ def pick_alike(overrides: Iterable[PolicyOverride]) -> dict[int, PolicyOverride]
 
 
 def match_users(users: Any) -> Func:
-    """Takes an expression for the result of `encode_keys`."""
-    return match_any("user", users, "bigint")
+    """Takes the result of `encode_keys`, or the argument that stands for it in `compile_once`."""
+    return match_any("user", Value(users) if isinstance(users, str) else users, "bigint")
 
 
 def encode_keys(keys: Iterable[int]) -> str:

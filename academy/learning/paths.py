@@ -5,7 +5,7 @@ A quiz is done once it is submitted, whatever the mark, because review brings wr
 
 Next on a step leads to the following step, done or not, so that the same button always goes to the
 same place. The home page has no step to start from, so `Path.next` looks at what has been done.
-Both pass over a quiz that is under embargo, and over graded work that is not open or is excused.
+Both pass over a quiz that is under embargo, and over graded work that is not open.
 
 The plan of a student's class is their route, unless they chose another while they had that plan.
 """
@@ -252,6 +252,7 @@ class Path:
         return self.practice[name]
 
     def is_open(self, step: Step) -> bool:
+        """Graded work from which the student is excused counts as closed."""
         if graded := self.list_graded(step):
             return any(takes_attempts(one, self.now) and not self.is_excused(one) for one in graded)
         return step.kind != "quiz" or self.may_practise(step.name)
