@@ -33,6 +33,7 @@ from academy.gradebook.paper_marks import PAPER
 from academy.quizzes.attempts import continuations
 from academy.quizzes.marking.marks import Graded
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
+from academy.quizzes.models.attempts import uses_up_attempt
 from academy.quizzes.schedules import placements, policy
 from academy.quizzes.schedules.placements import Placement
 from academy.quizzes.schedules.policy import Policy
@@ -78,7 +79,10 @@ class AttemptRow:
     submitted_at: datetime | None
     grading_error: str
     continues_id: UUID | None
-    is_used_up = Attempt.is_used_up
+
+    @property
+    def is_used_up(self) -> bool:
+        return uses_up_attempt(self.state, self.grading_error)
 
 
 class Sitting:
@@ -94,7 +98,7 @@ class Sitting:
 
     @property
     def used(self) -> int:
-        return sum(bool(attempt.is_used_up) for attempt in self.attempts)
+        return sum(attempt.is_used_up for attempt in self.attempts)
 
     @cached_property
     def is_writing(self) -> bool:

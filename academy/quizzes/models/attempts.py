@@ -61,6 +61,10 @@ OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
 TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
 
 
+def uses_up_attempt(state: str, grading_error: str) -> bool:
+    return state != State.VOIDED and not grading_error.startswith(NOT_USED_UP)
+
+
 class Attempt(models.Model):
     """`school_class` none: practice, which counts for nothing. `deadline_at` none: no limit.
 
@@ -178,7 +182,7 @@ class Attempt(models.Model):
 
     @property
     def is_used_up(self) -> bool:
-        return self.state != State.VOIDED and not self.grading_error.startswith(NOT_USED_UP)
+        return uses_up_attempt(self.state, self.grading_error)
 
     @property
     def practice(self) -> bool:
