@@ -38,6 +38,7 @@ urlpatterns = [
     path("", include("academy.monitoring.urls")),
     path("", learning.home, name="home"),
     path("start/", learning.start, name="start"),
+    path("progress/", learning.show_progress, name="progress"),
     path("path/", include("academy.learning.urls")),
     path("", include("academy.site.urls")),
     path("", include("academy.exercises.urls")),

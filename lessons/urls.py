@@ -71,7 +71,6 @@ urlpatterns = [
     path("lessons/document/upload/", uploads.upload_document, name="document_upload"),
     re_path(r"^media/(?P<name>[a-z0-9._-]{1,90})$", media.file, name="media"),
     path("", include("lessons.authoring.question_urls")),
-    path("progress/", progress_views.show_progress, name="progress"),
     path("progress/read/", progress_views.receive_report, name="progress_read"),
     path("progress/reset/", progress_views.reset_progress, name="progress_reset"),
     path("search/", search_views.show_search, name="search"),

@@ -2,5 +2,6 @@
 
 `choices` remembers which route a student follows, `completion` says which steps are done, and
 `paths` what comes next. `results` collects what counts for mastery, and `reviews` schedules
-questions for repetition. Apart from the choice, all of it is computed from what others store.
+questions for repetition. `progress` puts these on one page. Apart from the choice, all of it is
+computed from what others store.
 """

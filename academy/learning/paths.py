@@ -1,10 +1,10 @@
-"""How far a student is on their route, and where Next leads.
+"""How far a student is on their route, and where Next and Continue lead.
 
 Progress belongs to pages, quizzes and tasks and never to a route, so changing routes loses nothing.
 A quiz is done once it is submitted, whatever the mark, because review brings wrong answers back.
 
 Next on a step leads to the following step, done or not, so that the same button always goes to the
-same place. The home page has no step to start from, so `Path.next` looks at what has been done.
+same place. Continue has no step to start from, so `Path.next` looks at what has been done.
 Both pass over a quiz that is under embargo, and over graded work that is not open.
 
 The plan of a student's class is their route, unless they chose another while they had that plan.
@@ -12,6 +12,7 @@ The plan of a student's class is their route, unless they chose another while th
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -21,6 +22,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.urls import reverse
 
 from academy.classes.models import Membership
 from academy.gradebook.standings import ClassStandings, Summary
@@ -44,6 +46,7 @@ from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 from lessons.content.front_matter import NUMBER
 from lessons.content.route_lines import Line
+from lessons.course.addresses import follow_anchor
 from lessons.course.outlines import Shape
 from lessons.item_bank.quiz_places import name_anchor
 from lessons.models import Lesson
@@ -63,6 +66,7 @@ from lessons.routes.steps import (
 # Reading a page moves the student's position there only after so many finished pages in a row,
 # which a look at a later lesson does not reach.
 PAGES_IN_A_ROW = 2
+BOOKMARK = re.compile(rf"(?P<number>{NUMBER.pattern})/(?P<section>[a-z0-9-]{{1,80}})")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,14 +76,20 @@ class Turn:
     previous: Step | None = None
     next: Step | None = None
     is_detour: bool = False  # the step is not on the route
+    is_resuming: bool = False  # `next` is where the student is, so its button says Continue
     deeper: Step | None = None
+
+    @property
+    def url(self) -> str:
+        return self.next.url if self.next else reverse("learning:end")
 
 
 def find_path(request: HttpRequest) -> Path:
     """The asker's, shared by everything that draws this request."""
     if "learning_path" not in request.__dict__:
         cookie = request.COOKIES.get(choices.COOKIE, "")
-        request.__dict__["learning_path"] = Path(request.user, cookie)
+        bookmark = request.COOKIES.get(tracking.SECTION_COOKIE, "")
+        request.__dict__["learning_path"] = Path(request.user, cookie, bookmark)
     return request.__dict__["learning_path"]
 
 
@@ -91,9 +101,10 @@ def _list_choices(user: int) -> QuerySet[RouteChoice]:
 class Path:
     """Of one student or visitor, for one request. Everything is read when first needed."""
 
-    def __init__(self, user: Any, cookie: str = "") -> None:
+    def __init__(self, user: Any, cookie: str = "", bookmark: str = "") -> None:
         self.user = user
         self.cookie = cookie
+        self.bookmark = bookmark  # a visitor's, such as "8.5/majority"
         self.results = Results(user)
         self.completion = self.results.completion
         self.practice: dict[str, bool] = {}  # by quiz, whether it is open
@@ -199,6 +210,15 @@ class Path:
             return True
         return any(NUMBER.match(place) for place, _ in done.tried[user])
 
+    @cached_property
+    def last_place(self) -> tuple[str, str] | None:
+        """The number of the lesson and the id of the section in which the reader stopped."""
+        if self.user.is_authenticated:
+            place = tracking.find_last_place(self.user)
+            return (place.lesson.number, place.section) if place else None
+        found = BOOKMARK.fullmatch(self.bookmark)
+        return (found["number"], found["section"]) if found else None
+
     def list_unread(self, step: Step) -> list[str]:
         missing = self.completion.find_goal(step, self.shapes).list_missing(self.user.pk)
         return [id for _, id in missing]
@@ -288,10 +308,10 @@ class Path:
         return position
 
     def is_reading(self, step: Step) -> bool:
-        place = tracking.find_last_place(self.user)
-        if place is None or step.page is None:
+        if self.last_place is None or step.page is None:
             return False
-        return place.lesson.number == step.lesson and place.section in step.page.anchors
+        number, section = self.last_place
+        return number == step.lesson and section in step.page.anchors
 
     @cached_property
     def next(self) -> Step | None:
@@ -300,13 +320,32 @@ class Path:
         that has not begun, a plan comes back to its unread pages.
         """
         if not self.user.is_authenticated:
-            return self.find_open(self.steps)
+            return self.follow_bookmark() or self.find_open(self.steps)
         behind, ahead = self.steps[: self.position], self.steps[self.position :]
         steps = [*ahead, *(step for step in behind if step.kind == "page")]
         if plan := self.plan:
             steps.sort(key=lambda one: not plan.has_begun(one, self.now))
         step = self.find_open(one for one in steps if not self.is_done(one))
         return self.resume_page(step) if step and step.kind == "page" else step
+
+    @property
+    def resumption(self) -> Turn:
+        """Where Continue leads, on whichever page it stands."""
+        return Turn(next=self.next, is_resuming=True)
+
+    def follow_bookmark(self) -> Step | None:
+        """The page on which a visitor stopped, or the step after it if the route leaves it out."""
+        if self.last_place is None:
+            return None
+        number, section = follow_anchor(self.shapes, *self.last_place)
+        shape = self.shapes.get(number)
+        if shape is None or (page := shape.page_of(section)) is None:
+            return None
+        line = name_page(number, page)
+        if step := next((step for step in self.steps if step.line == line), None):
+            return replace(step, url=shape.address(number, section))
+        turn = self.find_passing_turn(line)
+        return turn.next if turn else None
 
     def resume_page(self, step: Step) -> Step:
         """The same step, leading to its first unread section."""
@@ -331,17 +370,23 @@ class Path:
         """From a page or a quiz off the route, to where the route passes it. A task is often opened
         from a gallery, so it leads to wherever the student is, if the site knows that.
         """
+        is_located = self.user.is_authenticated or self.last_place is not None
+        follows_course = line.kind in ("page", "quiz") or not is_located
+        turn = self.find_passing_turn(line) if follows_course else None
+        return replace(turn or self.resumption, is_detour=True)
+
+    def find_passing_turn(self, line: Line) -> Turn | None:
+        """Between the route's steps before and after this line, in the order of the course."""
         everything = list_steps(EVERYTHING, self.course)
         order = {step.line: n for n, step in enumerate(everything)}
         if self.plan:  # it may take the lessons in any order, so only this lesson tells where it is
             lesson = everything[order[line]].lesson if line in order else None
             order = {step.line: order[step.line] for step in everything if step.lesson == lesson}
-        if line in order and (line.kind in ("page", "quiz") or not self.user.is_authenticated):
+        if line in order:
             for at, step in enumerate(self.steps):
                 if order.get(step.line, -1) > order[line]:
-                    turn = self.turn_between(self.steps[:at], self.steps[at:])
-                    return replace(turn, is_detour=True)
-        return Turn(next=self.next, is_detour=True)
+                    return self.turn_between(self.steps[:at], self.steps[at:])
+        return None
 
     def find_deeper(self, line: Line) -> Step | None:
         """The page after this one in its lesson, if the route leaves it out."""

@@ -1,11 +1,10 @@
-"""Sums up a student's progress on a route, for the home page, the choice of routes and the end."""
+"""Sums up a student's progress on a route, for Your progress, the choice of routes and the end."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import groupby
 
 from academy.learning.paths import Path
 from academy.quizzes.marking.mastery import LEVELS, MASTERED, Level
@@ -68,9 +67,9 @@ class Summary:
     def left(self) -> list[Step]:
         return [step for step, done in self.rows if not done]
 
-    @property
-    def rows_left(self) -> list[tuple[Step, bool]]:
-        return [(step, False) for step in self.left]
+    @cached_property
+    def rest(self) -> Summary:
+        return replace(self, steps=self.left)
 
     @property
     def has_next(self) -> bool:
@@ -111,6 +110,16 @@ class Summary:
         return self.count_steps("page")
 
     @cached_property
+    def tasks(self) -> Count:
+        """Every step that is not a page."""
+        states = [done for step, done in self.rows if step.kind != "page"]
+        return make_count(states, "task", "tasks", "done")
+
+    @property
+    def totals(self) -> list[Count]:
+        return [count for count in (self.reading, self.tasks) if count.total]
+
+    @cached_property
     def answering(self) -> Count:
         states = [done for page in self.questions.values() for done in page.values()]
         return make_count(states, "practice question", "practice questions", "answered")
@@ -145,19 +154,29 @@ class Summary:
 
     @cached_property
     def by_lesson(self) -> list[Summary]:
-        """Steps before the route's first page count for that page's lesson."""
+        """Each lesson once, although a plan may return to it. A step that has no readable lesson
+        goes with the step before it, or else with the first lesson.
+        """
         lessons = {lesson.number: lesson for lesson in self.path.lessons}
-        first = next((step.lesson for step in self.steps if step.lesson), next(iter(lessons), ""))
+        numbers = [
+            next((number for number in (step.host, step.lesson) if number in lessons), "")
+            for step in self.steps
+        ]
+        current = next(filter(None, [*numbers, *lessons]), "")
+        groups: dict[str, list[Step]] = {}
+        for step, number in zip(self.steps, numbers, strict=True):
+            current = number or current
+            groups.setdefault(current, []).append(step)
         return [
-            Summary(path=self.path, route=self.route, steps=list(steps), lesson=lessons[number])
-            for number, steps in groupby(self.steps, key=lambda step: step.lesson or first)
+            Summary(path=self.path, route=self.route, steps=steps, lesson=lessons[number])
+            for number, steps in groups.items()
             if number
         ]
 
     @property
     def other_lessons(self) -> list[Lesson]:
         """The published lessons that have no step here."""
-        numbers = {step.lesson for step in self.steps}
+        numbers = {step.listed_in for step in self.steps}
         others = (lesson for lesson in self.path.lessons if lesson.number not in numbers)
         return [lesson for lesson in others if not lesson.stores_added_pages]
 
@@ -166,7 +185,8 @@ class Summary:
         """How many pages of its lesson the route leaves out."""
         assert self.lesson is not None
         number = self.lesson.number
-        return len(self.path.shapes[number].pages) - len(self.path.list_pages(number))
+        taken = [step for step in self.path.list_pages(number) if step.lesson == number]
+        return len(self.path.shapes[number].pages) - len(taken)
 
 
 def sum_up_route(path: Path, route: Route) -> Summary:

@@ -6,7 +6,7 @@ from academy.learning.finals import views as finals
 app_name = "learning"
 
 urlpatterns = [
-    path("", views.path, name="path"),
+    path("", views.show_progress, name="path"),
     path("next/", views.next_step, name="next"),
     path("routes/", views.routes, name="routes"),
     path("class/", views.choose_class, name="choose_class"),

@@ -13,11 +13,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from academy.learning import choices, reviews, staff_menu
-from academy.learning.agendas import Agenda, list_agendas
 from academy.learning.finals.papers import find_current_final
 from academy.learning.finals.reports import map_subjects
-from academy.learning.paths import Path, find_path
-from academy.learning.summaries import sum_up_route, sum_up_routes
+from academy.learning.paths import find_path
+from academy.learning.progress import Progress
+from academy.learning.summaries import make_count, sum_up_route, sum_up_routes
 from academy.quizzes.pages import attempts
 from academy.site import views as site
 from academy.site.refusals import Refused
@@ -27,39 +27,35 @@ from lessons.routes.files import list_routes
 get_or_post = require_http_methods(["GET", "HEAD", "POST"])
 
 
-def list_current(mine: Path) -> list[Agenda]:
-    return [agenda for agenda in list_agendas(mine) if agenda.is_current]
-
-
 @require_safe
 def home(request: HttpRequest) -> HttpResponse:
-    """The path for a student who has begun a lesson or has work due, else the first story."""
+    """The progress of a student who has begun a lesson or has work, else the first story."""
     if request.user.is_authenticated:
-        mine = find_path(request)
-        agendas = list_current(mine)
-        if agendas or mine.has_begun or mine.plan:
-            return show_path(request, mine, agendas)
+        progress = Progress(find_path(request))
+        if progress.has_class_work or progress.path.has_begun or progress.path.plan:
+            return render_progress(request, progress)
     return site.home(request)
 
 
 @require_safe
-def path(request: HttpRequest) -> HttpResponse:
-    mine = find_path(request)
-    return show_path(request, mine, list_current(mine))
+def show_progress(request: HttpRequest) -> HttpResponse:
+    return render_progress(request, Progress(find_path(request)))
 
 
-def show_path(request: HttpRequest, mine: Path, agendas: list[Agenda]) -> HttpResponse:
+def render_progress(request: HttpRequest, progress: Progress) -> HttpResponse:
+    mine = progress.path
     subjects = map_subjects(find_current_final(mine)) if request.user.is_authenticated else {}
+    passed = [subject.is_shown for subject in subjects.values()]
     page = {
         "path": mine,
         "subjects": subjects,
-        "passed": sum(subject.is_shown for subject in subjects.values()),
+        "passed": make_count(passed, "subject", "subjects", "passed"),
         "undecided": sum(subject.is_undecided for subject in subjects.values()),
         "summary": sum_up_route(mine, mine.route),
-        "agendas": agendas,
+        "progress": progress,
         "review": reviews.offer(mine.results),
     }
-    response = render(request, "learning/path.html", page)
+    response = render(request, "learning/progress.html", page)
     add_never_cache_headers(response)
     return response
 
@@ -75,8 +71,8 @@ def start(request: HttpRequest) -> HttpResponse:
 @require_safe
 @never_cache
 def next_step(request: HttpRequest) -> HttpResponse:
-    step = find_path(request).next
-    return redirect(step.url if step else "learning:end")
+    """Continue in the bar leads here, so that no page pays for working out the next step."""
+    return redirect(find_path(request).resumption.url)
 
 
 @get_or_post

@@ -1,4 +1,4 @@
-"""A reader's progress through the lessons, and the pages that show it."""
+"""A reader's progress through the lessons, as it is stored."""
 
 from typing import TYPE_CHECKING
 

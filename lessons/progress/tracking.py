@@ -15,13 +15,10 @@ from django.db.models import Count, Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import Concat
 from django.utils import timezone
 
-from labs.models import ChallengePassed, LabTried, Run
+from labs.models import LabTried
 from labs.queries import compile_once, take_first
 from labs.runs import progress as lab_progress
 from lessons.access import readers
-from lessons.concepts import own_concepts
-from lessons.content.concepts import Concept
-from lessons.course import embeds
 from lessons.course.outlines import Shape, load_open_shape, load_shape
 from lessons.models import GuideDone, Lesson, LessonPlace, Prediction, SectionRead
 
@@ -36,23 +33,6 @@ class Part:
     title: str
     done: bool
     minutes: int = 0
-
-
-@dataclass(slots=True, kw_only=True)
-class LabPart:
-    """A lab block of a lesson. `run`: what the reader left there last, where there is one."""
-
-    name: str
-    title: str
-    tried: bool
-    run: Run | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ChallengePart:
-    lab: str
-    title: str
-    passed: ChallengePassed | None  # the first time
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,41 +56,6 @@ class Reading:
     @property
     def minutes_left(self) -> int:
         return sum(section.minutes for section in self.sections if not section.done)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Progress(Reading):
-    """A reader's progress in one lesson."""
-
-    labs: list[LabPart]
-    challenges: list[ChallengePart]
-    concepts: list[Concept]  # those of sections read
-
-    @property
-    def tried(self) -> int:
-        return sum(lab.tried for lab in self.labs)
-
-    @property
-    def finished(self) -> int:
-        return sum(guide.done for guide in self.guides)
-
-    @property
-    def passed(self) -> int:
-        return sum(challenge.passed is not None for challenge in self.challenges)
-
-    @property
-    def begun(self) -> bool:
-        return bool(self.read or self.optional or self.tried or self.finished or self.passed)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ReaderRecords:
-    """Everything that is stored about one reader's progress, indexed for lookups."""
-
-    sections: frozenset[tuple[int, str]]  # (lesson's key, id)
-    guides: frozenset[tuple[int, str]]
-    tried: frozenset[tuple[str, str]]  # (place, lab)
-    passed: list[ChallengePassed]  # earliest first, with their runs
 
 
 def record_reading(
@@ -260,12 +205,6 @@ def select_begun_places() -> QuerySet[LessonPlace]:
     )
 
 
-def has_read(user: Any, lesson: Lesson) -> bool:
-    """Whether every section that is not optional has been read."""
-    read = set(_list_sections(user.pk))
-    return all((lesson.pk, id) in read for id, _ in load_shape(lesson).sections)
-
-
 @transaction.atomic
 def reset_progress(user: Any) -> None:
     """Deletes the reader's progress. Their runs and submitted work stay."""
@@ -283,30 +222,9 @@ def list_published(numbers: Collection[str] | None = None) -> list[Lesson]:
     return [lesson for lesson in readers.list_published() if lesson.number in numbers]
 
 
-def load_progress(user: Any, lesson: Lesson) -> Progress:
-    return build_progress(
-        lesson, load_records(user), own_concepts.list_lesson_concepts(lesson.number), user
-    )
-
-
 def load_reading(user: Any, lesson: Lesson) -> Reading:
     shape = load_open_shape(user, lesson)
     return build_reading(lesson, shape, set(_list_sections(user.pk)), set(_list_guides(user.pk)))
-
-
-def load_course_progress(user: Any) -> list[Progress]:
-    """Loads the progress in every lesson that the user may read, in order."""
-    records, taught = load_records(user), own_concepts.list_concepts()
-    return [build_progress(lesson, records, taught, user) for lesson in readers.list_readable(user)]
-
-
-def load_records(user: Any) -> ReaderRecords:
-    return ReaderRecords(
-        sections=frozenset(_list_sections(user.pk)),
-        guides=frozenset(_list_guides(user.pk)),
-        tried=frozenset(_list_tried(user.pk)),
-        passed=list(_list_passed(user.pk)),
-    )
 
 
 @compile_once
@@ -317,15 +235,6 @@ def _list_sections(user: int) -> QuerySet[SectionRead, tuple[int, str]]:
 @compile_once
 def _list_guides(user: int) -> QuerySet[GuideDone, tuple[int, str]]:
     return GuideDone.objects.filter(user=user).values_list("lesson_id", "guide")
-
-
-def _list_tried(user: int) -> QuerySet[LabTried, tuple[str, str]]:
-    return LabTried.objects.filter(user=user).values_list("place", "lab")
-
-
-def _list_passed(user: int) -> QuerySet[ChallengePassed]:
-    passed = ChallengePassed.objects.filter(user=user, taken_on=True)
-    return passed.select_related("run").order_by("passed_at", "pk")
 
 
 def build_reading(
@@ -347,73 +256,3 @@ def build_reading(
         Part(id=key, title=words, done=(lesson.pk, key) in finished) for key, words in shape.guides
     ]
     return Reading(lesson=lesson, sections=sections, optional=optional, guides=guides)
-
-
-def build_progress(
-    lesson: Lesson, records: ReaderRecords, taught: Collection[Concept], user: Any = readers.VISITOR
-) -> Progress:
-    """`taught` includes the lesson's concepts, so that many lessons can share one query."""
-    shape = load_open_shape(user, lesson)
-    reading = build_reading(lesson, shape, records.sections, records.guides)
-    infos = {
-        slug: embeds.find_lab_info(slug) or {"title": slug, "challenges": []}
-        for _, slug in shape.labs
-    }
-    labs = [
-        LabPart(
-            name=name,
-            title=infos[slug]["title"],
-            tried=(embeds.name_place(lesson.number, name), slug) in records.tried,
-        )
-        for name, slug in shape.labs
-    ]
-    passed = {
-        (record.lab, record.challenge): record
-        for record in reversed(records.passed)
-        if counts_in_lesson(lesson, record)
-    }
-    challenges = [
-        ChallengePart(
-            lab=info["title"],
-            title=challenge["title"],
-            passed=passed.get((slug, challenge["name"])),
-        )
-        for slug, info in infos.items()
-        for challenge in info["challenges"]
-    ]
-    done = reading.done
-    learned = [
-        concept
-        for concept in taught
-        if concept.lesson == lesson.number and shape.within.get(concept.section) in done
-    ]
-    return Progress(
-        lesson=lesson,
-        sections=reading.sections,
-        optional=reading.optional,
-        labs=labs,
-        guides=reading.guides,
-        challenges=challenges,
-        concepts=learned,
-    )
-
-
-def counts_in_lesson(lesson: Lesson, passed: ChallengePassed) -> bool:
-    """A lab may stand in several lessons: a challenge counts in the one where it was met; in all of
-    them, where it was met in none.
-    """
-    page, block, _ = passed.run.place.partition("#") if passed.run else ("", "", "")
-    return not block or page == lesson.number
-
-
-def attach_runs(user: Any, progress: list[Progress]) -> list[Progress]:
-    """Gives each lab the run that the user left there last, and returns the same list."""
-    labs = {
-        embeds.name_place(entry.lesson.number, lab.name): lab
-        for entry in progress
-        for lab in entry.labs
-    }
-    runs = Run.objects.filter(owner=user, place__in=labs, share_key=None)
-    for run in runs.order_by("place", "-used_at").distinct("place"):
-        labs[run.place].run = run
-    return progress

@@ -1,5 +1,5 @@
-"""Progress as its owner sees it: what the browser reports, the page of it, and beginning anew.
-These views never show or touch anybody else's.
+"""Stores what a reader's browser reports, and resets it. These views never touch anybody else's
+progress. The page that shows it is in `academy.learning`.
 """
 
 from typing import Annotated, Any
@@ -12,7 +12,7 @@ from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST
 
 from lessons.access import readers
 from lessons.progress import tracking
@@ -102,22 +102,6 @@ def mark_as_read(request: HttpRequest, number: str) -> HttpResponse:
     tracking.mark_lesson_read(user, lesson)
     messages.success(request, f"Lesson {lesson} is marked as read.")
     return redirect("learning:next")
-
-
-@require_safe
-@never_cache
-def show_progress(request: HttpRequest) -> HttpResponse:
-    """Shows the reader's progress through the course."""
-    lessons = (
-        tracking.attach_runs(request.user, tracking.load_course_progress(request.user))
-        if request.user.is_authenticated
-        else []
-    )
-    return render(
-        request,
-        "lessons/progress.html",
-        {"begun": [progress for progress in lessons if progress.begun], "every": lessons},
-    )
 
 
 @login_required

@@ -124,7 +124,6 @@ def test_a_students_pages_have_no_grave_violation(page, site):
     paths = [
         "/runs/",
         "/progress/",
-        "/path/",
         "/classes/",
         "/classes/join/",
         "/accounts/password/change/",

@@ -112,7 +112,7 @@ def test_in_a_quiz_a_challenge_is_played_beside_its_question_and_graded(page, li
     roll_back("service-na", "was not the slow one")
     expect(page.locator("[data-count]")).to_have_text("1 of 1 answered")
     page.reload()
-    page.get_by_role("link", name="Continue", exact=True).click()
+    page.get_by_role("main").get_by_role("link", name="Continue", exact=True).click()
     page.get_by_role("button", name="Try again").click()
     roll_back("auth-na", "Challenge met.")
     expect(page.locator(".challenge-tries summary")).to_contain_text("Try 2 met", **SOON)

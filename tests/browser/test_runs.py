@@ -165,7 +165,7 @@ def test_a_way_to_start_that_is_asked_for_begins_though_a_run_was_left_here(lab,
     expect(lab.locator(".chip.scenario")).to_have_text("The leader stops")
     # the lab's page offers the run that was left, and it is called what it is
     lab.goto(f"{live_site}/labs/raft/")
-    lab.get_by_role("link", name="Continue your last run").click()
+    lab.get_by_role("link", name="Open your last run").click()
     until(lab, "p.session.run")
     expect(lab).to_have_url(left)
     expect(lab.locator(".chip.scenario")).to_have_text("A cluster at work")

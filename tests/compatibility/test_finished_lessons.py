@@ -20,7 +20,7 @@ def test_a_finished_lesson_stays_finished_when_an_optional_section_becomes_requi
     tracking.mark_lesson_read(alice, lesson)
     tracking.record_reading(bob, lesson, "bc")
     lesson, _ = revisions.take_file(write_lesson("9.1").replace("\noptional: d", ""))
-    assert tracking.has_read(alice, lesson)
+    assert tracking.load_reading(alice, lesson).done == set("abcd")
     assert tracking.load_reading(bob, lesson).done == {"b", "c"}
     assert tracking.apply_splits(lesson, "abc", applied=0) == set("abcd")  # in a visitor's browser
 

@@ -62,7 +62,7 @@ def routes_and_progress():
     def look(name):
         get(name, "/path/")
         path = paths.Path(user(name))
-        guides = tracking.load_progress(user(name), Lesson.objects.get()).guides
+        guides = tracking.load_reading(user(name), Lesson.objects.get()).guides
         return {
             "route": path.route.title,
             "steps": [f"{one.kind} {one.name}" + " done" * path.is_done(one) for one in path.steps],

@@ -182,10 +182,11 @@ def sections():
 
 def reading_progress():
     get("alice", "/progress/")
-    hers = tracking.load_progress(user("alice"), Lesson.objects.get())
+    hers = tracking.load_reading(user("alice"), Lesson.objects.get())
+    places = user("alice").labs_tried.order_by("place").values_list("place", flat=True)
     return {
         "done": [one.title for one in hers.sections + hers.guides if one.done],
-        "tried": [one.name for one in hers.labs if one.tried],
+        "tried": [place.partition("#")[2] for place in places if "#" in place],
         "place": tracking.find_last_place(user("alice")).section,
     }
 

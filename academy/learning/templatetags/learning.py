@@ -8,10 +8,11 @@ from django import template
 from academy.classes.models import SchoolClass
 from academy.learning import reviews
 from academy.learning.agendas import Agenda, Assignment, find_agenda, group_work, list_graded_next
+from academy.learning.finals.papers import find_current_final
 from academy.learning.page_list import PageList, build_page_list
-from academy.learning.paths import Turn, find_path
+from academy.learning.paths import Path, Turn, find_path
 from academy.learning.staff_menu import StaffMenu, build_menu, find_lesson_path
-from academy.learning.summaries import KINDS, Summary, sum_up_route
+from academy.learning.summaries import KINDS, Count, Summary, sum_up_route
 from academy.learning.taught import list_untaught
 from academy.quizzes.models import Attempt
 from academy.quizzes.pages.presentation import Row
@@ -31,6 +32,13 @@ def route_summary(context: Any) -> Summary:
 
 
 @register.simple_tag(takes_context=True)
+def can_continue(context: Any) -> bool:
+    """Whether the reader has begun a lesson. An error page may come before the user is known."""
+    request = context.get("request")
+    return hasattr(request, "user") and find_path(request).last_place is not None
+
+
+@register.simple_tag(takes_context=True)
 def step_turn(context: Any, kind: Kind, name: str) -> Turn:
     return find_path(context.request).find_turn(Line(kind, name))
 
@@ -41,8 +49,11 @@ def lesson_turn(context: Any, lesson: Lesson, page: Page | None, is_overview: bo
     path = find_lesson_path(context.request)
     if page:
         line = name_page(lesson.number, page)
-        return replace(path.find_turn(line), deeper=path.find_deeper(line))
-    return path.enter_lesson(lesson.number) if is_overview else path.leave_lesson(lesson.number)
+        turn = replace(path.find_turn(line), deeper=path.find_deeper(line))
+    else:
+        turn = path.enter_lesson(lesson.number) if is_overview else path.leave_lesson(lesson.number)
+    # Staff follow their class's plan here, while their Continue follows their own route.
+    return turn if path is find_path(context.request) else replace(turn, is_resuming=False)
 
 
 @register.simple_tag(takes_context=True)
@@ -87,7 +98,7 @@ def result_turn(context: Any, attempt: Attempt) -> Turn:
     """A review is no step, so it leads to wherever the student is."""
     path = find_path(context.request)
     if attempt.is_review:
-        return Turn(next=path.next)
+        return path.resumption
     return path.find_turn(attempt.quiz.line)
 
 
@@ -125,11 +136,36 @@ def duration(minutes: int) -> str:
 
 
 @register.filter
+def describe_size(counts: list[Count]) -> str:
+    """For example "12 pages and 1 task"."""
+    return " and ".join(f"{count.total} {count.noun}" for count in counts)
+
+
+@register.filter
 def step_label(step: Step, number: str = "") -> str:
     """Its title, with its kind if it is a task and its lesson if that is not lesson `number`."""
     if step.kind == "page":
         return step.title if step.listed_in == number else f"{step.listed_in} {step.title}"
     return step.title if step.kind == "quiz" else f"{step.title} ({KINDS[step.kind][0]})"
+
+
+@register.simple_tag(takes_context=True)
+def label_turn(context: Any, turn: Turn, number: str = "", is_start: bool = False) -> str:
+    """Continue always names the lesson, so that it reads the same on every page."""
+    word = "Start" if is_start else "Continue" if turn.is_resuming else "Next"
+    if turn.next is None:
+        return f"{word}: {label_end(find_path(context.request))}"
+    title = step_label(turn.next, "" if turn.is_resuming else number)
+    return f"{word}: {title}, {duration(turn.next.minutes)}"
+
+
+def label_end(path: Path) -> str:
+    final = find_current_final(path)
+    if final.submitted and not final.running:
+        return "Your results"
+    if final.has_unopened_pages or not final.size:
+        return "The end of your route"
+    return f"The final, {final.minutes} min"
 
 
 register.filter(group_work)

@@ -1,7 +1,6 @@
-"""A student's mastery, on the page of their progress and on the map of the course."""
+"""A student's mastery, on the map of the course."""
 
 from collections import Counter
-from itertools import groupby
 from typing import Any
 
 from django import template
@@ -10,12 +9,6 @@ from academy.learning.results import Results
 from academy.quizzes.marking.mastery import LEVELS, Level
 
 register = template.Library()
-
-
-@register.inclusion_tag("learning/parts/mastery.html")
-def mastery_of(user: Any) -> dict[str, Any]:
-    groups = groupby(Results(user).mastery.values(), key=lambda one: one.concept.lesson)
-    return {"lessons": [(number, list(group)) for number, group in groups]}
 
 
 @register.simple_tag

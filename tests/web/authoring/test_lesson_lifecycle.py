@@ -169,7 +169,7 @@ def test_progress_stays_while_a_lesson_is_withdrawn(lesson, alice, ines, as_user
     ines.post(page(lesson, "withdraw"), {"base": "1", "again": "1"})
     lesson.refresh_from_db()
     assert lesson.published.n == 1
-    assert tracking.load_progress(alice, lesson).read == 1
+    assert tracking.load_reading(alice, lesson).read == 1
 
 
 def test_an_import_does_not_bring_a_lesson_back_and_its_newest_file_is_shown_when_somebody_does(

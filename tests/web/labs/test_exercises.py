@@ -134,7 +134,7 @@ def test_a_syntax_error_is_shown_with_its_line_and_no_recording(student, test):
 def test_a_pass_leads_on_along_the_route_or_to_another_exercise(student, monkeypatch, is_detour):
     monkeypatch.setattr(paths.Path, "find_turn", lambda path, line: paths.Turn(is_detour=is_detour))
     page = judged(student, RIGHT)
-    assert ("Continue to" in page, 'rel="next"' in page) == (is_detour, not is_detour)
+    assert ("Another exercise" in page, 'rel="next"' in page) == (is_detour, not is_detour)
 
 
 def test_only_all_tests_pass_an_exercise_and_it_stays_passed(student):

@@ -54,6 +54,12 @@ def next_on(client, address):
     return link
 
 
+def follow_continue(client):
+    """Where Continue in the bar leads, or None if the bar has none."""
+    link = re.search('<a class="continue" href="([^"]*)"', client.get("/concepts/").text)
+    return client.get(link[1])["Location"] if link else None
+
+
 def walk(client, address="/"):
     """The addresses that Next leads to before the end of the route."""
     seen = []

@@ -1,5 +1,6 @@
 """One slip in a final leaves a subject undecided, and another question decides it."""
 
+import re
 from itertools import product
 from math import prod
 
@@ -64,7 +65,7 @@ def test_right_deciding_answers_pass_a_subject_and_every_answer_counts(hers):
     assert len(set(asked)) == report.questions == 12
     assert (len(report.abilities), report.subjects[0].percent, report.percent) == (5, 75, 92)
     assert (report.finals_taken, report.finals_counted, begin(hers).number) == (1, 1, 2)
-    assert "mastered" not in hers.get("/path/").text
+    assert not re.search("concepts? mastered", hers.get("/path/").text)
 
 
 @pytest.mark.quick

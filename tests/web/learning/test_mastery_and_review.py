@@ -108,17 +108,17 @@ def test_a_visitor_is_led_through_the_course_as_a_guest(client, quiz, long_quiz)
     assert next_of(client) == "/lessons/9.1/"
     client.post("/lessons/9.1/read/")
     assert next_of(client) == "/quizzes/check-9-1/"
-    assert "Next: Check yourself, 2 min" in client.get("/").text
+    assert "Continue: Check yourself, 2 min" in client.get("/").text
     attempt = client.post("/quizzes/check-9-1/begin/")["Location"]
     hand_in(Attempt.objects.get(), right=False)
     assert 'href="/lessons/9.2/" rel="next"' in client.get(attempt).text
     assert next_of(client) == "/lessons/9.2/"
     home = client.get("/").text
-    assert "2 of 4 steps done" in home and "Continue" not in home
+    assert "1 of 2 pages read, 1 of 2 tasks done" in home
     client.post("/lessons/9.2/read/")
     practise(Attempt.objects.get().user, long_quiz)
     assert next_of(client) == "/path/end/"
-    assert "Every step is done" in client.get("/").text
+    assert "Everything on your route is done" in client.get("/").text
 
 
 def test_a_quiz_under_embargo_is_due_for_its_class_and_passed_over_by_others(

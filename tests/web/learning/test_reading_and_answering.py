@@ -22,12 +22,12 @@ def test_reading_alone_does_not_finish_a_route(hers):
     hers.post("/lessons/9.1/read/")
     home = hers.get("/path/").text
     assert "1 of 1 page read" in home and "0 of 1 practice question answered" in home
-    assert "Every step is done" not in home and "path-chip done" not in home
+    assert "route is done" not in home and "path-chip done" not in home
     assert "#q1-here" in home and "#q1-here" in hers.get(END).text
     assert 'id="q1-here"' in hers.get(PAGE).text
     Form(hers).press(value=1)
     home = hers.get("/path/").text
-    assert "1 of 1 practice question answered" in home and "Every step is done" in home
+    assert "1 of 1 practice question answered" in home and "route is done" in home
 
 
 def test_a_right_answer_is_confirmed_once(hers):

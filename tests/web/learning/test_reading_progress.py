@@ -12,6 +12,8 @@ from django.urls import reverse
 
 from academy.accounts import guests
 from academy.accounts.models import User
+from academy.learning.paths import Path
+from academy.learning.progress import Progress
 from labs import runs
 from labs.engine.events import GoalEvent
 from labs.live import worker
@@ -22,6 +24,7 @@ from labs.runs import progress as lab_progress
 from lessons.models import GuideDone, Lesson, LessonPlace, Prediction, SectionRead
 from lessons.progress import tracking
 from lessons.publishing import revisions
+from tests.web.learning.small_course import follow_continue
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 PASSWORD = "correct-horse-9"
@@ -192,32 +195,28 @@ def test_one_continues_where_one_was_on_another_device(as_user, alice, lesson, l
     revisions.take_file(lesson_source("9.2", "Queues"))
     desk, phone = as_user(alice), as_user(alice)
     desk.get("/lessons/9.1/")
+    assert follow_continue(phone) is None  # opening a lesson does not begin it
     report(desk, ["first"], at="second-idea")
-    assert phone.get("/").context["continue_at"]["url"] == "/lessons/9.1/#second-idea"
-    assert 'href="/lessons/9.1/#second-idea"' in phone.get("/progress/").content.decode()
-    phone.get("/lessons/9.2/")  # opening a lesson does not begin it
-    assert desk.get("/").context["continue_at"]["number"] == "9.1"
-    LabTried.objects.create(user=alice, lab="raft", place="9.2#first")
-    assert desk.get("/").context["continue_at"]["url"] == "/lessons/9.2/"
-    Lesson.objects.filter(number="9.2").update(published=None)
-    assert desk.get("/").context["continue_at"]["number"] == "9.1"
+    assert follow_continue(phone) == "/lessons/9.1/#second-idea"
+    desk.post("/lessons/9.1/read/")
+    assert follow_continue(phone) == "/lessons/9.2/"
 
 
-def test_nobody_continues_in_a_lesson_that_they_have_read(as_user, alice, lesson):
-    client = as_user(alice)
-    client.post("/lessons/9.1/read/")
-    assert not client.get("/").context["continue_at"]
+def test_playing_a_figure_begins_its_lesson(as_user, alice, lesson):
+    hers = as_user(alice)
+    hers.get("/lessons/9.1/")
+    LabTried.objects.create(user=alice, lab="raft", place="9.1#first")
+    assert follow_continue(hers) == "/lessons/9.1/"
 
 
 def test_a_visitor_continues_where_this_browser_was(client, lesson):
-    assert not client.get("/").context["continue_at"]
     client.get("/lessons/9.1/")
-    assert not client.get("/").context["continue_at"]
+    assert follow_continue(client) is None
     client.cookies["section"] = "9.1/first"
-    assert client.get("/").context["continue_at"]["url"] == "/lessons/9.1/#first"
+    assert follow_continue(client) == "/lessons/9.1/#first"
     assert not LessonPlace.objects.exists()
     client.cookies["section"] = "//evil.example"
-    assert not client.get("/").context["continue_at"]
+    assert follow_continue(client) is None
 
 
 def test_looking_at_the_head_of_a_page_moves_nobody(as_user, alice, lesson):
@@ -274,15 +273,11 @@ def taken_on(user):
 def test_only_the_challenge_that_was_taken_on_counts(alice, lesson):
     other = goal(challenge="three-split-votes")
     lab_progress.record(runs.create(alice, "raft", place="9.1#first"), [goal(), other])
-    assert tracking.load_progress(alice, lesson).passed == 0
+    assert Progress(Path(alice)).labs == []
     branch = creation.copy_of(taken_on(alice), alice, Run.Origin.BRANCH, 0)
     lab_progress.record(branch, [goal(), other])
-    passed = [
-        one.passed.challenge
-        for one in tracking.load_progress(alice, lesson).challenges
-        if one.passed
-    ]
-    assert passed == ["change-membership"]
+    [raft] = Progress(Path(alice)).labs
+    assert [record.challenge for _, record in raft.passed] == ["change-membership"]
 
 
 @pytest.mark.parametrize(
@@ -295,15 +290,16 @@ def test_a_run_is_started_for_a_challenge_that_the_lab_has(as_user, alice, chall
     assert [run.challenge for run in Run.objects.all()] == [challenge] * (status == 201)
 
 
-def test_a_lab_is_tried_when_a_run_is_made_there_and_stays_so(as_user, alice, lesson):
+def test_a_lab_is_listed_once_it_is_played_on_its_own_page_and_stays_so(as_user, alice, lesson):
+    hers = as_user(alice)
     runs.create(alice, "raft", place="9.1#first")
-    newest = runs.create(alice, "raft", place="9.1#first")
-    assert tracking.load_progress(alice, lesson).tried == 1
-    assert f'"/runs/{newest.pk}/"' in as_user(alice).get("/progress/").content.decode()
+    assert 'href="/labs/raft/"' not in hers.get("/progress/").text  # that was a figure
+    runs.create(alice, "raft", place="lab:raft")
+    newest = runs.create(alice, "raft", place="lab:raft")
+    assert re.findall(r'"/runs/([\w-]+)/"', hers.get("/progress/").text) == [str(newest.pk)]
     Run.objects.all().delete()
-    page = as_user(alice).get("/progress/").content.decode()
-    assert "1 of 1 lab tried" in page
-    assert "your last run" not in page
+    page = hers.get("/progress/").text
+    assert 'href="/labs/raft/"' in page and "Your last run" not in page
 
 
 def test_a_challenge_met_is_written_down_once_with_its_moment(as_user, alice, lesson):
@@ -370,19 +366,19 @@ def test_everybody_sees_their_own(as_user, alice, bob, lesson):
     report(as_user(alice), ["first"])
     lab_progress.record(taken_on(alice), [goal()])
     page = as_user(bob).get("/progress/").content.decode()
-    assert "You have no progress yet" in page
+    assert "0 of 1 page read" in page and "Reset your progress" not in page
     assert not re.search(r"/runs/\w", page)
     assert '<li class="done">' not in as_user(bob).get("/lessons/9.1/").content.decode()
     assert "#second-idea" not in as_user(bob).get("/").content.decode()
     mine = as_user(alice)
     assert '#second-idea" rel="next"' in mine.get("/").content.decode()
-    assert "1 challenge passed" in mine.get("/progress/").content.decode()
+    assert re.search(r"1 of \d+ challenges passed", mine.get("/progress/").text)
 
 
 def test_a_stranger_is_told_what_the_page_is_for(client, lesson):
     response = client.get("/progress/")
     assert response.status_code == 200
-    assert "Continue as a guest" in response.content.decode()
+    assert "Keep it as a guest" in response.text and "page read" not in response.text
     assert client.post("/progress/").status_code == 405
 
 
@@ -398,7 +394,7 @@ def test_reset_asks_first_and_forgets_ones_own_alone(as_user, alice, bob, lesson
     assert [model.objects.filter(user=alice).count() for model in models] == [0] * 5
     assert [model.objects.filter(user=bob).count() for model in models] == [1] * 5
     assert Run.objects.filter(owner=alice).exists()
-    assert not client.get("/").context["continue_at"]
+    assert follow_continue(client) is None
 
 
 def test_a_stranger_resets_nothing(client, alice, lesson):
@@ -412,14 +408,15 @@ def test_a_renamed_section_stays_read_and_one_that_is_gone_counts_no_more(
 ):
     tracking.record_reading(alice, lesson, {"first", "second-idea"})
     lesson = revisions.take_file(lesson_source().replace("{#first}", "{#begin}"))[0]
-    mine = tracking.load_progress(alice, lesson)
+    mine = tracking.load_reading(alice, lesson)
     assert (mine.read, [part.id for part in mine.sections]) == (2, ["begin", "second-idea"])
     lesson = revisions.take_file(lesson.published.source.partition("## Second idea")[0])[0]
-    assert tracking.load_progress(alice, lesson).read == 1
+    assert tracking.load_reading(alice, lesson).read == 1
 
 
 def test_another_client_is_another_reader(lesson):
     one, other = Client(), Client()
     one.post("/lessons/9.1/read/")
     other.post("/accounts/guest/")
-    assert "You have no progress yet" in other.get("/progress/").content.decode()
+    assert "1 of 1 page read" in one.get("/progress/").text
+    assert "0 of 1 page read" in other.get("/progress/").text

@@ -9,6 +9,7 @@ from lessons.content.reader_text import minutes_of
 from lessons.content.text import parse
 from lessons.models import Lesson
 from lessons.publishing import importing, revisions
+from tests.web.learning.small_course import follow_continue, next_on
 
 pytestmark = pytest.mark.django_db
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
@@ -54,8 +55,7 @@ def test_a_lesson_is_read_without_its_optional_sections(as_user, alice):
     revisions.take_file(f"{head}## One\n\n## Two\n\n## Three\n\n## Four\n\n## Five\n")
     client = as_user(alice)
     leave(client, "two", read=["one", "two", "five"])
-    page = client.get("/progress/").content.decode()
-    assert "2 of 2 sections read" in page and "#five" in page and "#four" not in page
+    assert "1 of 1 page read" in client.get("/progress/").text
 
 
 def test_an_import_calculates_the_minutes_of_older_lessons(lesson):
@@ -72,7 +72,7 @@ def test_whoever_comes_back_is_offered_to_go_on(as_user, alice, lesson):
     leave(desk, "second-idea", read=["first"])
     assert stopped_at(phone) == "second-idea"
     assert "About 1 minute of this lesson is left" in phone.get("/lessons/9.1/").content.decode()
-    assert "Continue with 9.1: Second idea" in phone.get("/progress/").content.decode()
+    assert next_on(phone, "/progress/") == "/lessons/9.1/#second-idea"
     leave(desk, "second-idea", read=["first", "second-idea"])
     assert stopped_at(phone) is None
 
@@ -90,11 +90,11 @@ def test_a_renamed_section_is_offered_until_it_is_gone(as_user, alice, lesson, l
     ("cookie", "url"),
     [
         ("9.1/second-idea", "/lessons/9.1/#second-idea"),
-        ("9.2/second-idea", "/lessons/9.2/#second-idea"),
+        ("9.2/second-idea", "/lessons/9.1/"),  # there is no such lesson
         ('9.1/"><script>', None),
     ],
 )
 def test_a_visitor_goes_on_at_the_section(client, lesson, cookie, url):
     client.get("/lessons/9.1/")
     client.cookies["section"] = cookie
-    assert client.get("/").context["continue_at"].get("url") == url
+    assert follow_continue(client) == url

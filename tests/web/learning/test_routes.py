@@ -147,7 +147,7 @@ def test_the_route_costs_a_page_few_queries(as_user, alice, lessons, monkeypatch
     count = len(asked)
     known = Path(alice)
     assert list(filter(known.is_open, known.steps))
-    monkeypatch.setattr("academy.learning.paths.Path", lambda user, cookie: known)
+    monkeypatch.setattr("academy.learning.paths.Path", lambda user, cookie, bookmark: known)
     with CaptureQueriesContext(connection) as asked:
         client.get(address)
     assert count - len(asked) == queries
@@ -225,7 +225,7 @@ def test_whoever_read_the_former_pages_stays_finished(as_user, alice, bob, lesso
     monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": route}, ()))
     for user, lesson, section in (alice, 0, "c"), (alice, 1, "a"), (bob, 1, "a"):
         tracking.record_reading(user, lessons[lesson], sections={section})
-    assert "1 of 4 steps done" in as_user(bob).get("/").text
+    assert "1 of 3 pages read, 0 of 1 task done" in as_user(bob).get("/").text
     assert next_on(as_user(alice), "/") == END
     tracking.record_reading(alice, lessons[1], sections={"b"})
     assert [step.name for step in Path(alice).steps] == ["9.2/a", "9.2/b"]
@@ -274,11 +274,11 @@ def test_a_new_route_keeps_the_progress_and_begins_at_its_first_open_step(
     for lesson in lessons[:2]:
         tracking.mark_lesson_read(alice, lesson)
     choose(client, "build")
-    assert "3 of 5 steps done" in client.get("/").text
+    assert "2 of 2 pages read, 1 of 3 tasks done" in client.get("/").text
     assert next_on(client, "/") == "/exercises/echo/"
     assert Path(bob).route == ESSENTIALS
     choose(client, "essentials")
-    assert "5 of 11 steps done" in client.get("/").text
+    assert "4 of 6 pages read, 1 of 5 tasks done" in client.get("/").text
 
 
 def test_an_unknown_route_and_a_foreign_address_are_ignored(client, lessons):

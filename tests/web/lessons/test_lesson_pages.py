@@ -249,8 +249,8 @@ def test_a_page_is_ticked_when_its_sections_are_read(as_user, alice, paged):
 def test_continue_leads_to_the_page(client, as_user, alice, paged):
     tracking.record_reading(alice, paged, {"skew"}, at="vectors")
     client.cookies["section"] = "9.1/vectors"
-    for reader in (client, as_user(alice)):
-        assert reader.get("/labs/").context["continue_at"]["url"].endswith("/page/order/#vectors")
+    assert client.get("/path/next/").url == "/lessons/9.1/page/order/#vectors"
+    assert as_user(alice).get("/path/next/").url == "/lessons/9.1/page/order/"
     assert (
         'at <a href="/lessons/9.1/page/order/#vectors"' in as_user(alice).get("/lessons/9.1/").text
     )

@@ -222,7 +222,7 @@ def test_an_added_page_is_part_of_the_lesson_for_its_class_alone(
     assert select(student, "/search/?q=zebras", ".found-kind") == ["Lesson 9.1"]
     tracking.record_reading(alice, Lesson.objects.get(number="9.99"), ["added-1"])
     assert select(student, B, ".page-list .done a") == ["Zebras"]
-    assert "1 of 4 steps done" in student.get("/").text
+    assert "1 of 4 pages read" in student.get("/").text
     for stranger in (as_user(bob), client):
         assert stranger.get(ADDED).status_code == 404
         for address in ("/", A, "/search/?q=river"):

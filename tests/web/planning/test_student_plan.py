@@ -59,7 +59,7 @@ def test_the_home_page_says_what_is_overdue_due_and_coming(school, hers, alice):
         "Then": [address("9.3/a")],
     }
     home = hers.get("/").text
-    assert "Week 2 of 3" in home and "Holiday" in home and "1 of 6 steps done" in home
+    assert "Week 2 of 3" in home and "Holiday" in home and "1 of 5 pages read" in home
     assert list_due(hers, "/calendar/") == {"Overdue": [address("9.2/b"), "/exercises/echo/"]}
     plan = hers.get(f"/classes/{school.pk}/").text
     assert "2 overdue" in plan and "Week 2, now" in plan and "Report" in plan

@@ -1,0 +1,148 @@
+"""What the page "Your progress" shows beside the summary of the route: the student's classes, what
+they have done off the route, their labs and their mastery.
+
+Only its owner sees the page. Whether something is done is decided by `Path` and `Assignment`, and
+never here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from uuid import UUID
+
+from academy.classes.models import SchoolClass
+from academy.learning.agendas import UNFOLDED_MAX, Agenda, Group, list_agendas
+from academy.learning.paths import Path
+from academy.learning.summaries import Summary
+from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
+from labs.models import ChallengePassed, Run
+from labs.pages.cards import Card
+from labs.runs import known_labs
+from lessons.content.concepts import Concept
+from lessons.routes.steps import EVERYTHING, drop_cardless, list_cards, list_steps, make_card_step
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GradedWork(Group):
+    """All of one class, by deadline."""
+
+    agenda: Agenda
+
+    @property
+    def school_class(self) -> SchoolClass:
+        return self.agenda.school_class
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LabWork:
+    """What the student has done in one of the labs of the gallery."""
+
+    card: Card
+    challenge_count: int
+    passed: Sequence[tuple[str, ChallengePassed]]  # each challenge's title, and its first pass
+    last_run: UUID | None
+
+
+@dataclass(frozen=True)
+class Progress:
+    path: Path
+
+    # --- classes ---
+
+    @cached_property
+    def agendas(self) -> list[Agenda]:
+        return list_agendas(self.path)
+
+    @cached_property
+    def current_agendas(self) -> list[Agenda]:
+        return [agenda for agenda in self.agendas if agenda.is_current]
+
+    @cached_property
+    def graded(self) -> list[GradedWork]:
+        """Unlike the lists of what is due, this keeps past work until the class is archived."""
+        return [
+            GradedWork(agenda=agenda, assignments=own, is_open=len(own) <= UNFOLDED_MAX)
+            for agenda in self.agendas
+            if (own := agenda.sort(work for work in agenda.assignments if work.entry.schedule))
+        ]
+
+    @property
+    def has_class_work(self) -> bool:
+        return bool(self.current_agendas or self.graded)
+
+    # --- the course ---
+
+    @cached_property
+    def off_route(self) -> Summary:
+        """The pages and tasks that are done although the route leaves them out. Labs are listed
+        apart, with their challenges.
+        """
+        path = self.path
+        on_route = {step.line for step in path.steps}
+        in_pages = (
+            step for step in drop_cardless(list_steps(EVERYTHING, path.course)) if step.page
+        )
+        # Any solved incident stands in for the introductory one, which is not listed for that.
+        solved = path.completion.incidents[path.user.pk]
+        incidents = (card for card in list_cards("incident").values() if card.slug in solved)
+        cards = [*list_cards("exercise").values(), *list_cards("brief").values(), *incidents]
+        others = (
+            one for one in (*in_pages, *map(make_card_step, cards)) if one.line not in on_route
+        )
+        return Summary(path=path, route=EVERYTHING, steps=list(filter(path.is_done, others)))
+
+    @cached_property
+    def labs(self) -> list[LabWork]:
+        """Those that the student has played on their own page, or whose challenge they have passed.
+        A figure runs a lab too, but it belongs to its page, which never names that lab.
+        """
+        user = self.path.user
+        if not user.is_authenticated:
+            return []
+        tried = self.path.completion.tried[user.pk]
+        played = {lab: place for place, lab in tried if place == f"lab:{lab}"}
+        passes = ChallengePassed.objects.filter(user=user, taken_on=True)
+        first = {(one.lab, one.challenge): one for one in passes.order_by("-passed_at", "-pk")}
+        runs = Run.objects.filter(owner=user, place__in=played.values(), share_key=None)
+        last_runs = dict(runs.order_by("lab", "-used_at").distinct("lab").values_list("lab", "pk"))
+        begun = {*played, *(lab for lab, _ in first)}
+
+        def describe_lab(card: Card) -> LabWork:
+            challenges = known_labs.find(card.slug).challenges
+            passed = ((one.title, first.get((card.slug, one.name))) for one in challenges)
+            return LabWork(
+                card=card,
+                challenge_count=len(challenges),
+                passed=[(title, record) for title, record in passed if record],
+                last_run=last_runs.get(card.slug),
+            )
+
+        return [describe_lab(card) for card in list_cards("lab").values() if card.slug in begun]
+
+    @property
+    def can_be_reset(self) -> bool:
+        done, user = self.path.completion, self.path.user.pk
+        return bool(self.path.read or done.tried[user] or done.challenges[user])
+
+    # --- mastery ---
+
+    @cached_property
+    def levels(self) -> list[tuple[Level, list[Mastery]]]:
+        """The concepts of the whole course that have a result, without the empty levels."""
+        known = self.path.results.mastery.values()
+        groups = ((level, [one for one in known if one.level == level]) for level in LEVELS)
+        return [(level, group) for level, group in groups if group]
+
+    @cached_property
+    def unpractised(self) -> list[Concept]:
+        """The concepts that the student has read about, but has no result in."""
+        path = self.path
+        return [
+            concept
+            for concept in path.concepts
+            if concept.slug not in path.results.mastery
+            and (shape := path.shapes.get(concept.lesson))
+            and (concept.lesson, shape.within.get(concept.section)) in path.read
+        ]
