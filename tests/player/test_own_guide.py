@@ -60,7 +60,7 @@ def test_the_reader_breaks_the_cluster_in_each_step_and_reads_what_came_of_it(pa
     expect(act).to_be_visible()
     expect(page.locator(".chip.scenario")).to_have_text("Custom set-up")
     expect(page.locator("table.fields td", has_text="stopped")).to_have_count(1)
-    press(page, "Reset the guide")
+    press(page, "Reset the steps")
     expect(act).to_be_hidden()
     expect(page.locator("[data-node=s2]")).to_be_hidden()
 

@@ -39,8 +39,8 @@ export class Guide {
     adaptToTouch(element);
     this.title = element.querySelector(".guide-title")?.textContent.trim() || "Guided steps";
     this.words = element.querySelector(".guide-state");
-    this.follow = link("Follow this guide in the lab", () => on.choose(this));
-    this.again = link("Reset the guide", () => this.beginAgain());
+    this.follow = link("Follow these steps in the figure", () => on.choose(this));
+    this.again = link("Reset the steps", () => this.beginAgain());
     this.words.after(this.follow, this.again);
     this.storage = new TabStorage(`guide ${location.pathname} ${element.dataset.key}`);
     this.solved = []; // the later steps that the reader has solved early

@@ -2,10 +2,10 @@
 import { button, el, setText } from "../../player/dom.js";
 
 const FOCUS_MARGIN_PX = 8;
-const BEFORE_START = "Start the figure, and this guide will tell you what to do.";
+const BEFORE_START = "Start the figure to see what to do.";
 const STRAYED = " With your changes, the figure may show something else.";
-const DETOUR = "The guide waits while you explore. Going back to it undoes your changes.";
-const FINISHED = "You have finished the guide, so experiment as you like.";
+const DETOUR = "The steps wait while you explore. Going back to them undoes your changes.";
+const FINISHED = "You have finished the steps, so experiment as you like.";
 const PAST = "You are looking at an earlier moment of the run.";
 
 export class GuideStrip {
@@ -168,11 +168,11 @@ const PHASES = {
     return [words, [guide.isOverdue ? skip : hint, ...ask, ...retry(guide)]];
   },
   detour(guide) {
-    const back = el("button", { type: "button", class: "primary" }, "Back to the guide");
+    const back = el("button", { type: "button", class: "primary" }, "Back to the steps");
     back.addEventListener("click", () => guide.undoDetour(), { once: true });
     return [[DETOUR], [back, button("Keep my changes", () => guide.keepDetour(), "link")]];
   },
-  past: (guide) => [[PAST], [button("Back to the guide", () => guide.leavePast(), "primary")]],
+  past: (guide) => [[PAST], [button("Back to the steps", () => guide.leavePast(), "primary")]],
   early(guide) {
     const { index } = guide.early;
     const lead = el("b", {}, `You have solved step ${index + 1} already. `);

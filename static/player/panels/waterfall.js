@@ -49,7 +49,7 @@ class Waterfall {
       "p",
       { class: "empty" },
       "This run has no sampled request yet. " +
-        "The lab follows a small sample of the requests; “Any request” finds the others.",
+        "This panel follows a small sample of the requests; “Any request” finds the others.",
     );
     this.key = el(
       "p",

@@ -83,7 +83,7 @@ export class Head {
     if (session.run) return session.ending;
     const recorded = "This run was recorded on real servers.";
     if (page.whyNot) return `${page.whyNot} ${recorded}`;
-    if (isUntouched) return "The guide starts real servers for you.";
+    if (isUntouched) return "The first step starts real servers for you.";
     return `${recorded} Start your own to take part.`;
   }
 

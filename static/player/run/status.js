@@ -51,7 +51,7 @@ export class Status {
 function whatIsMissing({ creating, busy, unconfirmed }) {
   if (creating) return "Starting…";
   if (unconfirmed.length) return "Waiting for the site to confirm your action…";
-  if (busy) return "The site is busy. The lab will continue in a moment.";
+  if (busy) return "The site is busy. The run will continue in a moment.";
   return "Loading…";
 }
 
@@ -70,7 +70,7 @@ function describePlace({ position, eta_ms }) {
 function queued(session) {
   const text =
     `The labs are full. ${describePlace(session.queued)} ` +
-    "Keep this page open: the lab continues automatically.";
+    "Keep this page open: the run continues automatically.";
   return { banner: { kind: "offline", text }, line: session.awaitsEffect() ? ACTION_WAITS : "" };
 }
 
@@ -96,7 +96,7 @@ function offline(session, clock) {
   return {
     banner: {
       kind: "offline",
-      text: `You are offline. ${have} The lab reconnects by itself${then}.`,
+      text: `You are offline. ${have} The page reconnects by itself${then}.`,
       button: ["Connect now", () => session.connection.retryNow()],
     },
   };

@@ -120,7 +120,7 @@ def test_a_lab_that_cannot_be_imported_is_named_and_its_block_says_so(
     assert f"{tmp_path}/catalog/ownlab/__init__.py, line 1: ZeroDivisionError" in said
     assert "raft" in catalog.slugs() and "ownlab" not in catalog.slugs()
     page = client.get("/lessons/9.1/").content.decode()
-    assert "This lab cannot be shown at the moment" in page and "Instead of the lab." in page
+    assert "This figure cannot be shown at the moment" in page and "Instead of the lab." in page
     assert client.get("/labs/ownlab/").status_code == 404
 
 

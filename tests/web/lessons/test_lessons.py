@@ -45,7 +45,7 @@ def test_the_lesson_of_the_course_shows_its_lab(client):
     page = client.get(address_of("8.5", "lab-raft-first")).content.decode()
     assert 'id="lab-raft-first"' in page
     assert 'data-step="crash-leader"' in page
-    assert "This lab cannot be shown" not in page
+    assert "This figure cannot be shown" not in page
 
 
 @pytest.mark.quick
@@ -53,7 +53,7 @@ def test_a_lab_that_fails_leaves_its_words(client, monkeypatch):
     put_course()
     monkeypatch.setattr(embeds, "player_context", lambda *args, **options: {}["gone"])
     page = client.get(address_of("8.5", "lab-raft-first")).content.decode()
-    assert "This lab cannot be shown at the moment" in page
+    assert "This figure cannot be shown at the moment" in page
     assert "One server sends heartbeats" in page
 
 
