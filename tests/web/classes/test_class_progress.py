@@ -138,7 +138,7 @@ def test_a_lesson_without_headings_is_done_once_it_was_opened(
     Item.objects.update(kind="lesson", name="9.3")
     assert export(staff, school)["alice"][-2] == "1"
     student = as_user(alice)
-    assert "Next: 9.3 A note" in student.get("/").text
+    assert "Continue: 9.3 A note" in student.get("/").text
     student.get("/lessons/9.3/")
     overdue = {name: row[-2] for name, row in export(staff, school).items()}
     assert overdue == {"alice": "0", "bob": "1"}
