@@ -155,7 +155,8 @@ class Summary:
     @cached_property
     def by_lesson(self) -> list[Summary]:
         """Each lesson once, although a plan may return to it. A step that has no readable lesson
-        goes with the step before it, or else with the first lesson.
+        goes with the step before it, or else with the first lesson. If it is graded, as an exam
+        is, it is listed only with its class's work.
         """
         lessons = {lesson.number: lesson for lesson in self.path.lessons}
         numbers = [
@@ -166,7 +167,8 @@ class Summary:
         groups: dict[str, list[Step]] = {}
         for step, number in zip(self.steps, numbers, strict=True):
             current = number or current
-            groups.setdefault(current, []).append(step)
+            if number or not self.path.list_graded(step):
+                groups.setdefault(current, []).append(step)
         return [
             Summary(path=self.path, route=self.route, steps=steps, lesson=lessons[number])
             for number, steps in groups.items()
@@ -176,7 +178,7 @@ class Summary:
     @property
     def other_lessons(self) -> list[Lesson]:
         """The published lessons that have no step here."""
-        numbers = {step.listed_in for step in self.steps}
+        numbers = {one.lesson.number for one in self.by_lesson if one.lesson}
         others = (lesson for lesson in self.path.lessons if lesson.number not in numbers)
         return [lesson for lesson in others if not lesson.stores_added_pages]
 

@@ -96,12 +96,17 @@ def test_work_outside_the_route_is_listed_apart(hers, alice, lessons):
 
 
 def test_a_plan_lists_each_lesson_once_with_what_is_done(hers, alice, taught, lessons):
-    make_plan(taught(alice), ["page 9.2/a", "exercise echo", "page 9.1/a"], ["page 9.2/b"])
+    school = make_plan(taught(alice), ["page 9.2/a", "exercise echo", "page 9.1/a"], ["page 9.2/b"])
+    slots = Quiz.objects.get(name="check-9-1").slots
+    exam = Quiz.objects.create(name="exam", title="Midterm", is_exam=True, slots=slots)
+    QuizSchedule.objects.create(quiz=exam, school_class=school, due_at=timezone.now())
     tracking.record_reading(alice, lessons[1], ["a"])
     assert select(hers, "#course summary") == [
         "9.2 Lesson 9.2 1 of 2 pages read 0 of 1 task done",
         "9.1 Lesson 9.1 1 min",
     ]
+    assert select(hers, "#next") == ["1 of 3 pages read, 0 of 2 tasks done"]
+    assert select(hers, ".path-others a") == ["9.3 Lesson 9.3"]
 
 
 def test_graded_work_stays_listed_and_only_for_its_student(hers, as_user, alice, bob, taught):
