@@ -74,14 +74,14 @@ def test_continue_is_the_same_everywhere(hers, alice, taught, lessons):
 
 
 @pytest.mark.parametrize(
-    ("bookmark", "page"),
+    ("bookmark", "url"),
     [("9.2/c", "/lessons/9.2/page/c/"), ("9.2/d", "/lessons/9.3/page/a/")],
     ids=["on the route", "off the route"],
 )
-def test_a_visitor_has_one_continue_too(client, lessons, bookmark, page):
+def test_a_visitor_has_one_continue_too(client, lessons, bookmark, url):
     client.cookies["section"] = bookmark
-    assert follow_continue(client) == page
-    assert {next_on(client, address) for address in ("/progress/", "/labs/raft/")} == {page}
+    assert follow_continue(client) == url
+    assert {next_on(client, address) for address in ("/progress/", "/labs/raft/")} == {url}
 
 
 def test_work_outside_the_route_is_listed_apart(hers, alice, lessons):
