@@ -127,6 +127,7 @@ def describe_poll(request: HttpRequest, pk: int) -> dict[str, Any]:
         "poll": poll,
         "tryout": tryout,
         "question": tryout.question,
+        "version": version,
         "view": tryout.view,
         "vote": vote,
         "votes": len(votes),
