@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time
 from decimal import Decimal
+from itertools import zip_longest
 
 from fsrs import Card, Rating, Scheduler
 
@@ -65,13 +66,8 @@ def schedule_topics(answers: Iterable[Result]) -> dict[str, date]:
     return {topic: card.due.date() for topic, card in cards.items()}
 
 
-def draw_questions(
-    days: Mapping[str, date], candidates: Iterable[Candidate], answers: Iterable[Result]
-) -> list[Due]:
-    """A question for each topic that has one, the earliest first. It also serves its other topics.
-
-    The least recently seen is drawn, except that a fixed key which the student knew comes last.
-    """
+def rank_candidates(candidates: Iterable[Candidate], answers: Iterable[Result]) -> list[Candidate]:
+    """The least recently seen first, except that a fixed key which the student knew comes last."""
     newest = {answer.task: answer for answer in answers}
 
     def rank(candidate: Candidate) -> tuple[bool, date, bool]:
@@ -80,8 +76,24 @@ def draw_questions(
             return False, date.min, is_fixed
         return is_fixed and last.share >= MASTERED_FROM, last.day, is_fixed
 
+    return sorted(candidates, key=rank)
+
+
+def draw_in_turns(
+    concepts: Sequence[str], candidates: Iterable[Candidate], answers: Iterable[Result]
+) -> list[str]:
+    """Orders the ids of the questions so that the concepts take turns, each with its best first."""
+    ranked = rank_candidates(candidates, answers)
+    queues = ([one.uid for one in ranked if slug in one.concepts] for slug in concepts)
+    return list(dict.fromkeys(uid for turn in zip_longest(*queues) for uid in turn if uid))
+
+
+def draw_questions(
+    days: Mapping[str, date], candidates: Iterable[Candidate], answers: Iterable[Result]
+) -> list[Due]:
+    """A question for each topic that has one, the earliest first. It serves its others too."""
     best: dict[str, Candidate] = {}
-    for candidate in sorted(candidates, key=rank):
+    for candidate in rank_candidates(candidates, answers):
         for topic in list_topics(candidate.uid, candidate.concepts):
             best.setdefault(topic, candidate)
     drawn, served = [], set[str]()

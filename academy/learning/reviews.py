@@ -59,9 +59,13 @@ def _list_running(user: int) -> QuerySet[Attempt]:
     return select_reviews(user).filter(state=State.IN_PROGRESS)[:1]
 
 
+def find_running(user: Any) -> Attempt | None:
+    return take_first(_list_running(user.pk))
+
+
 def offer(results: Results) -> Offer:
     """Questions about the topics that have been due for longest."""
-    if running := take_first(_list_running(results.user.pk)):
+    if running := find_running(results.user):
         return Offer(running=running)
     if not results.answers:
         return Offer()
@@ -159,22 +163,24 @@ def list_wrong(attempt: Attempt, rows: Iterable[Row]) -> list[str]:
 
 
 def begin_retry(attempt: Attempt) -> Attempt:
-    """A review of an attempt's wrong answers. A student has one review at a time, so it replaces
-    one without answers. Raises Refused.
-    """
+    """A review of an attempt's wrong answers. Raises Refused."""
     shows = presentation.releases(attempt)
     rows = presentation.looked_back(attempt, shows)[0] if attempt.is_over else []
     wrong = list_wrong(attempt, rows)
     if not wrong:
         raise Refused("This attempt has no wrong answers that you can practise now.")
-    user = attempt.user
-    if running := Attempt.objects.filter(
-        user=user, is_review=True, final_of="", state=State.IN_PROGRESS
-    ).first():
+    return replace_running(attempt.user, wrong, is_retry=True)
+
+
+def replace_running(user: Any, uids: Sequence[str], is_retry: bool = False) -> Attempt:
+    """A review of these questions. A student has one review at a time, so it replaces one without
+    answers. Raises Refused.
+    """
+    if running := find_running(user):
         drafts = dict(running.items.values_list("question_version__question__uid", "draft"))
-        if drafts.keys() == set(wrong):
+        if drafts.keys() == set(uids):
             return running
         if any(draft is not None for draft in drafts.values()):
             raise Refused("You have a review in progress. Finish it first, and then try again.")
         lifecycle.abandon(running.pk, user)
-    return ask_questions(user, wrong, is_retry=True)
+    return ask_questions(user, uids, is_retry)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from django.db import transaction
@@ -77,8 +78,17 @@ def skip_page(school_class: SchoolClass, page: CoursePage, *, keeps_graded: bool
 def find_skip(plan: Plan, name: str) -> Removal | None:
     """The latest removal of this page, unless it took more along than the page's quizzes."""
     removal = plan.removals.filter(items__contains=[{"kind": "page", "name": name}]).first()
-    is_alone = removal and sum(item["kind"] != "quiz" for item in removal.items) == 1
-    return removal if is_alone else None
+    return removal if removal and is_skip(removal) else None
+
+
+def is_skip(removal: Removal) -> bool:
+    return sum(item["kind"] != "quiz" for item in removal.items) == 1
+
+
+def list_skipped(plans: Sequence[Plan]) -> set[str]:
+    """The names of the pages that have been skipped in any of these plans."""
+    skips = filter(is_skip, Removal.objects.filter(plan__in=plans))
+    return {item["name"] for skip in skips for item in skip.items if item["kind"] == "page"}
 
 
 @transaction.atomic

@@ -9,6 +9,7 @@ from functools import cache
 from lessons.concepts import prerequisites
 from lessons.content.concepts import FOLDER, Concept
 from lessons.content.text import Text
+from lessons.content.topics import Topic
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,6 +134,21 @@ def check_front_matter(concepts: Sequence[Concept], texts: Mapping[str, Text]) -
             f"The front matter of {number}.md and {number}.yaml differ: "
             f"{', '.join(different) or 'the order of the concepts'}."
         )
+
+
+def check_topics(
+    topics: Iterable[Topic], concepts: Sequence[Concept], texts: Mapping[str, Text]
+) -> Iterator[str]:
+    """Reports the concepts and figures that a topic names and the course no longer has."""
+    lessons = {concept.slug: concept.lesson for concept in concepts}
+    for topic in topics:
+        for slug in topic.concepts:
+            if slug not in lessons:
+                yield f"The topic {topic.slug} has {slug}, which is not a concept."
+        numbers = {lessons.get(slug) for slug in topic.concepts}
+        blocks = (block for n, text in texts.items() if n in numbers for block in text.labs)
+        if topic.figure and not any(map(topic.prefers, blocks)):
+            yield f"The topic {topic.slug} has the figure {topic.figure}, but its lessons do not."
 
 
 def find_problems(

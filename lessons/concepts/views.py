@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 
 from lessons.concepts import concept_map, published_concepts
 from lessons.concepts.glossary import group_by_letter
+from lessons.content.topics import list_topics_about
 from lessons.item_bank import question_store
 
 
@@ -27,6 +28,7 @@ def show_concept(request: HttpRequest, slug: str) -> HttpResponse:
         "sights": published_concepts.list_concept_labs(taught.concept, text),
         "needs": concept_map.list_prerequisites(taught, shown),
         "builds": [node.taught for node in concept_map.list_dependants(taught, shown)],
+        "topics": list_topics_about([slug]),
         "quizzes": question_store.find_concept_quizzes(slug, request.user),
     }
     return render(request, "lessons/concept.html", page)
@@ -34,7 +36,7 @@ def show_concept(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_safe
 def show_glossary(request: HttpRequest) -> HttpResponse:
-    """Lists all concepts by letter, or those of one lesson: `?lesson=8.5`."""
+    """Lists all topics, and all concepts by letter, or those of one lesson: `?lesson=8.5`."""
     shown = list(published_concepts.load_readable_concepts(request.user).values())
     lessons = list({taught.lesson.number: taught.lesson for taught in shown}.values())
     number = request.GET.get("lesson", "")
@@ -47,6 +49,7 @@ def show_glossary(request: HttpRequest) -> HttpResponse:
         "lessons": lessons,
         "chosen": chosen,
         "count": len(listed),
+        "topics": list_topics_about({taught.concept.slug for taught in listed}),
     }
     return render(request, "lessons/glossary.html", page)
 

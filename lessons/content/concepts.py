@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, TypeVar
 
 import msgspec
 import yaml
@@ -19,6 +19,9 @@ LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)  # ten times as quick whe
 FOLDER = Path(__file__).resolve().parent.parent / "concepts"
 EXPECTED = "a list of concepts, as docs/extending/authoring.md shows one."
 EXAMPLE = "- slug: majority"
+TOPICS_FILE = "topics.yaml"  # beside the files of concepts; `lessons.content.topics` reads it
+Slug = Annotated[str, msgspec.Meta(pattern=r"^[a-z][a-z0-9-]{0,60}$")]  # as in its page's address
+Item = TypeVar("Item")
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -26,8 +29,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     circles.
     """
 
-    # as in the address of its page
-    slug: Annotated[str, msgspec.Meta(pattern=r"^[a-z][a-z0-9-]{0,60}$")]
+    slug: Slug
     name: str
     section: str  # heading id in the lesson
     definition: str  # CommonMark, inline
@@ -54,6 +56,10 @@ def order(number: str) -> tuple[int, ...]:
     return tuple(int(part) for part in number.split("."))
 
 
+def list_folders() -> list[Path]:
+    return [FOLDER, *(folder / "concepts" for folder in lesson_folders())]
+
+
 @cache
 def _found() -> tuple[tuple[Concept, ...], tuple[ConceptError, ...]]:
     """All concepts, in the order of the course, and what is wrong with files that cannot be
@@ -61,8 +67,8 @@ def _found() -> tuple[tuple[Concept, ...], tuple[ConceptError, ...]]:
     """
     concepts: list[Concept] = []
     wrong = []
-    folders = (FOLDER, *(folder / "concepts" for folder in lesson_folders()))
-    for path in sorted(path for folder in folders for path in folder.glob("*.yaml")):
+    paths = (path for folder in list_folders() for path in folder.glob("*.yaml"))
+    for path in sorted(path for path in paths if path.name != TOPICS_FILE):
         try:
             concepts += read(path)
         except ConceptError as error:
@@ -139,9 +145,15 @@ def read(path: Path) -> list[Concept]:
             "one file for each lesson.",
             "8.5.yaml",
         )
+    entries = read_entries(path, Entry)
+    return [Concept(lesson=path.stem, **msgspec.structs.asdict(entry)) for entry in entries]
+
+
+def read_entries(path: Path, kind: type[Item]) -> list[Item]:
+    """Reads a list in YAML. Raises ConceptError."""
     try:
         data = loaded(path.read_text(encoding="utf-8-sig"))
-        entries = msgspec.convert(data, list[Entry])
+        return msgspec.convert(data, list[kind])  # type: ignore[valid-type]
     except OSError as error:
         raise ConceptError(
             path.name,
@@ -160,4 +172,3 @@ def read(path: Path) -> list[Concept]:
         raise ConceptError(path.name, 1, f"{error}.") from error
     except (ValueError, RecursionError) as error:  # not UTF-8; dates that there are none of
         raise ConceptError(path.name, 1, f"This is not YAML in UTF-8: {error}.") from error
-    return [Concept(lesson=path.stem, **msgspec.structs.asdict(entry)) for entry in entries]

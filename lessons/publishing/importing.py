@@ -9,7 +9,7 @@ from django.db import transaction
 
 from labs import catalog
 from lessons.concepts import own_concepts
-from lessons.content import concepts, course_files
+from lessons.content import concepts, course_files, topics
 from lessons.content.front_matter import NUMBER
 from lessons.content.problems import Problem
 from lessons.content.quizzes import Names
@@ -58,7 +58,7 @@ def find_faults(
         ),
         *(
             Fault(name=f"lessons/concepts/{error.name}", problems=error.problems)
-            for error in concepts.faults()
+            for error in (*concepts.faults(), *topics.list_faults())
         ),
         *(make_lab_fault(slug, *fault) for slug, fault in catalog.faults().items()),
         *(make_folder_fault(folder) for folder in lesson_folders() if not folder.is_dir()),

@@ -26,13 +26,17 @@ from django.utils.safestring import SafeString, mark_safe
 
 from lessons.access import readers
 from lessons.concepts import own_concepts
+from lessons.concepts.published_concepts import load_readable_concepts
+from lessons.content.topics import list_topics
 from lessons.course.outlines import list_hidden_anchors, load_shape
 from lessons.models import SearchEntry
 from lessons.search.english import FILLERS, SYNONYMS, replace_idioms
 from lessons.search.spellings import find_respelled, remove_accents
+from lessons.search.topic_names import REVISING, match_topics
 
 LENGTH_MAX = 200  # characters asked for
 SHOWN_MAX = 30
+TOPICS_MAX = 3
 TERMS_MAX = 25  # words that are searched for
 CORRECTED_MAX = 5  # words; each is held against every word of the course
 ALIKE = 0.82  # from 0 to 1, a word and what it is taken for
@@ -75,6 +79,7 @@ class Result:
     url: str
     title: SafeString  # escaped, what was found in <mark>
     text: SafeString
+    is_topic: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,18 +112,44 @@ def search_entries(words: str, user: Any = readers.VISITOR) -> SearchResults:
     terms, unknown = parse_terms(words, entries)
     if meant := correct_spelling(words, unknown) if unknown else "":
         terms, _ = parse_terms(meant, entries)
+    topics = find_topics(meant or words, user)
     if not terms:
-        return SearchResults(words=words)
+        return SearchResults(words=words, count=len(topics), results=topics)
     any_term = reduce(or_, (term.wider for term in terms))
-    return build_results(
-        words, meant, any_term, rank_entries(terms, any_term, meant or words, entries)
+    ranked = rank_entries(terms, any_term, meant or words, entries)
+    return build_results(words, meant, any_term, ranked, topics)
+
+
+def build_results(
+    words: str, meant: str, query: SearchQuery, chosen: list[int], topics: tuple[Result, ...] = ()
+) -> SearchResults:
+    entries = load_highlighted(chosen[: SHOWN_MAX - len(topics)], query)
+    results = (*topics, *(build_result(entry, split_words(meant or words)) for entry in entries))
+    return SearchResults(words=words, meant=meant, count=len(topics) + len(chosen), results=results)
+
+
+def find_topics(words: str, user: Any) -> tuple[Result, ...]:
+    """The topics that these words ask for, if the user may read one of their concepts."""
+    topics = list_topics()
+    names = (REVISING, *(name for topic in topics for name in (topic.name, *topic.search)))
+    stemmed = stem_words(sorted(split_words(words) - FILLERS))
+    asked = {stem for stems in stemmed.values() for stem in stems}
+    return tuple(
+        Result(
+            kind="Topic",
+            url=reverse("topic", args=[topic.slug]),
+            title=escape(topic.name),
+            text=escape(f"{topic.summary} Revise it in one place, and test yourself."),
+            is_topic=True,
+        )
+        for topic in match_topics(topics, asked, stem_phrases(names))[:TOPICS_MAX]
+        if load_readable_concepts(user, topic.concepts)
     )
 
 
-def build_results(words: str, meant: str, query: SearchQuery, chosen: list[int]) -> SearchResults:
-    entries = load_highlighted(chosen[:SHOWN_MAX], query)
-    results = tuple(build_result(entry, split_words(meant or words)) for entry in entries)
-    return SearchResults(words=words, meant=meant, count=len(chosen), results=results)
+@lru_cache(maxsize=1)
+def stem_phrases(phrases: tuple[str, ...]) -> dict[str, set[str]]:
+    return {phrase: set(stems) for phrase, stems in stem_words(list(phrases)).items()}
 
 
 def select_readable(user: Any) -> QuerySet[SearchEntry]:

@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from labs.runs import known_labs
 from lessons.concepts import coverage
-from lessons.content import concepts, course_files
+from lessons.content import concepts, course_files, topics
 from lessons.content.problems import ContentError
 from lessons.routes.checks import check_routes
 
@@ -31,6 +31,8 @@ class Command(BaseCommand):
             texts = {file.number: file.text for file in course_files.read_all()}
             rows = coverage.build_rows(concepts.every(), texts, known_labs.slugs())
             problems = coverage.find_problems(concepts.every(), texts, known_labs.slugs())
+            problems += map(str, topics.list_faults())
+            problems += coverage.check_topics(topics.list_topics(), concepts.every(), texts)
             problems += check_routes(concepts.every(), texts)
         except (concepts.ConceptError, ContentError) as error:
             raise CommandError(str(error)) from error
