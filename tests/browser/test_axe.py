@@ -40,6 +40,7 @@ PUBLIC = [
     "/concepts/map/",
     "/concepts/map/?concept=raft-partition",
     "/concepts/majority/",
+    "/topics/caching/",
     "/search/?q=leader",
     "/accounts/signup/",
     "/accounts/login/",

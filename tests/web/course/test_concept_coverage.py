@@ -195,4 +195,5 @@ def test_the_command_tells_readers_and_checks(monkeypatch):
         call_command("concepts", "--check", stdout=out, stderr=err)
     assert "stray: lesson 8.5 has no section 'nowhere'." in err.getvalue()
     assert "stray: there is no lab 'rafft'." in err.getvalue()
+    assert f"has {whole[-1].slug}, which is not a concept." in err.getvalue(), "a topic has it"
     assert "stray: lesson 8.5 does not show the lab 'queries'." in err.getvalue()

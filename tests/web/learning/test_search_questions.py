@@ -5,7 +5,7 @@ import pytest
 from lessons.content import concepts
 from lessons.course import addresses, outlines
 from lessons.search import queries
-from tests.course import put_course
+from tests.course import address_of, put_course
 
 pytestmark = pytest.mark.django_db
 FIRST = 3  # results in which an answer has to be
@@ -221,6 +221,17 @@ def test_a_question_in_other_words_than_the_course_finds_its_concept():
 def test_authors_do_not_write_the_questions_of_this_test_beside_a_concept():
     phrases = {phrase.lower() for one in concepts.every() for phrase in one.search}
     assert not {question for question in QUESTIONS if len(question.split()) > 3} & phrases
+
+
+def test_one_search_leads_to_everything_about_caching(client):
+    put_course()
+    html = client.get(queries.search_entries("caching").results[0].url).text
+    assert "Review this topic" in html and "<lab-run" in html
+    assert "<summary>You put Redis in front of a database" in html
+    assert "Leave an old price in the cache" in html
+    for slug in ("cache-invalidation", "cache-eviction", "cache-stampede"):
+        concept = concepts.by_slug()[slug]
+        assert f'href="{address_of(concept.lesson, concept.section).partition("#")[0]}' in html
 
 
 def test_a_short_name_finds_its_concept_first():
