@@ -1,6 +1,7 @@
 """Runs axe-core on a page, and reports its serious and critical violations."""
 
 from importlib.resources import files
+from urllib.parse import urljoin
 
 from tests.tiers import choose_breadth
 
@@ -56,10 +57,12 @@ RUN_AXE = """async (options) => {
   for (const lab of waiting) lab.frames.frame(performance.now());
   return violations;
 }"""
-SET_THEME = """(theme) => {
+SET_THEME = """async (theme) => {
   document.documentElement.dataset.theme = theme;
+  await null; // the admin's skin follows in a microtask
   for (const one of document.getAnimations()) if (one instanceof CSSTransition) one.finish();
 }"""
+PHONE, DESKTOP = 320, 1280
 ABOUT_COLOUR = ["color-contrast", "link-in-text-block"]
 READY = (
     "() => { const p = document.querySelector('lab-run'); return p.view && p.viewer.now?.state; }"
@@ -89,20 +92,36 @@ def violations(page, path, **options):
     ]
 
 
-def look(page, site, paths, theme):
+def set_view(page, width, theme):
+    page.set_viewport_size({"width": width, "height": 740})
     page.emulate_media(color_scheme=theme, reduced_motion="reduce")
-    page.context.add_cookies([{"name": "theme", "value": theme, "url": site["address"]}])
-    found = []
-    for path in paths:
-        assert page.goto(site["address"] + path).status < 500, path
-        if page.locator("lab-run").count():
-            page.locator("lab-run").first.scroll_into_view_if_needed()  # out of sight nothing runs
-            page.wait_for_function(READY)
-            page.evaluate(PLAY)
-            page.wait_for_function(PLAYING)
-        assert page.evaluate("document.documentElement.dataset.theme") == theme
-        found += violations(page, path)
-    return found
+
+
+def change_view(page, width, theme):
+    """Of the open page, which is cheaper than loading it and axe again."""
+    set_view(page, width, theme)
+    page.evaluate("() => new Promise(requestAnimationFrame)")  # pictures follow the width
+    page.evaluate(SET_THEME, theme)
+
+
+def visit(page, address, width, theme):
+    """Loads a page and starts its lab, if it has one. Returns the status."""
+    set_view(page, width, theme)
+    page.context.add_cookies([{"name": "theme", "value": theme, "url": urljoin(address, "/")}])
+    status = page.goto(address).status
+    if page.locator("lab-run").count():
+        page.locator("lab-run").first.scroll_into_view_if_needed()  # out of sight nothing runs
+        page.wait_for_function(READY)
+        page.evaluate(PLAY)
+        page.wait_for_function(PLAYING)
+    assert page.evaluate("document.documentElement.dataset.theme") == theme
+    return status
+
+
+def find_overflow(page, path):
+    width = page.viewport_size["width"]
+    wide = page.evaluate("document.documentElement.scrollWidth")
+    return [f"{path} is {wide} px wide at {width} px"] if wide > width else []
 
 
 def in_the_dark(page, path):

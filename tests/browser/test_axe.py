@@ -13,11 +13,13 @@ from labs import runs
 from labs.runs import copies
 from lessons.models import Lesson
 from tests.browser.axe import (
-    ABOUT_COLOUR,
-    SET_THEME,
+    DESKTOP,
+    PHONE,
+    change_view,
+    find_overflow,
     in_the_dark,
-    look,
     violations,
+    visit,
 )
 from tests.lab_page import log_in
 
@@ -58,6 +60,15 @@ NARROW = [
     "/lessons/8.5/page/lab-raft-first/",
 ]
 
+STUDENT = [
+    "/runs/",
+    "/progress/",
+    "/classes/",
+    "/classes/join/",
+    "/accounts/password/change/",
+    "/accounts/logout/",
+]
+
 
 @pytest.fixture
 def site(live_site):
@@ -78,13 +89,6 @@ def site(live_site):
 
 def permissions():
     return Permission.objects.filter(content_type__app_label__in=("accounts", "lessons", "labs"))
-
-
-def look_in_both_themes(page, site, paths):
-    found = []
-    for path in paths:
-        found += look(page, site, [path], "light") + in_the_dark(page, path)
-    return found
 
 
 def test_one_faint_text_among_many_is_found_and_so_is_a_button_without_a_name(page):
@@ -115,71 +119,46 @@ def test_a_text_that_is_faint_only_in_the_dark_is_found(page):
     assert [line.split(": ")[1] for line in in_the_dark(page, "texts")] == ["['#faint']"]
 
 
-def test_the_public_pages_have_no_grave_violation(page, site):
-    assert look_in_both_themes(page, site, [*PUBLIC, site["shared"]]) == []
-
-
-@pytest.mark.full
-def test_a_students_pages_have_no_grave_violation(page, site):
-    log_in(page, site["address"], site["alice"])
-    paths = [
-        "/runs/",
-        "/progress/",
-        "/classes/",
-        "/classes/join/",
-        "/accounts/password/change/",
-        "/accounts/logout/",
-    ]
-    assert look_in_both_themes(page, site, paths) == []
-
-
-@pytest.mark.full
-@pytest.mark.parametrize("theme", ["light", "dark"])
-def test_the_instructors_pages_have_no_grave_violation(page, site, theme):
-    log_in(page, site["address"], site["ines"])
+def test_no_page_has_a_grave_violation_or_is_wider_than_a_phone(page, site):
+    address = site["address"]
+    found = check_pages(page, address, wide=[*PUBLIC, site["shared"]], narrow=NARROW)
+    change_view(page, PHONE, "light")
+    open_menu(page)
+    found += check_both_themes(page, "the open menu")
+    log_in(page, address, site["alice"])
+    found += check_pages(page, address, wide=STUDENT)
+    log_in(page, address, site["ines"])
     lesson = f"/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/"
-    assert (
-        look(
-            page,
-            site,
-            [
-                "/admin/",
-                "/admin/lessons/lesson/",
-                lesson,
-                "/admin/accounts/user/",
-                "/admin/labs/run/",
-            ],
-            theme,
-        )
-        == []
-    )
+    authoring = ["/admin/", "/admin/lessons/lesson/", lesson]
+    staff = [*authoring, "/admin/accounts/user/", "/admin/labs/run/"]
+    assert found + check_pages(page, address, wide=staff, fitting=authoring) == []
 
 
-@pytest.mark.full
-def test_on_a_phone_with_its_menu_open_there_is_none_either_and_nothing_is_wider_than_the_screen(
-    page, site
-):
-    page.set_viewport_size({"width": 320, "height": 740})
+def check_pages(page, address, wide, narrow=(), fitting=()):
+    """Loads each page once. Axe sees the `wide` ones on a desktop and the `narrow` ones on a phone,
+    in both themes. Those that are `fitting` only have to fit a phone.
+    """
     found = []
-    for path in NARROW:
-        found += look_in_both_themes(page, site, [path])
-        page.locator(".bar details.menu summary").click()
-        for name in ("Labs", "Log in", "Sign up"):
-            assert page.locator(".bar .menu-list").get_by_role("link", name=name).is_visible()
-        assert page.evaluate("document.documentElement.scrollWidth") <= 320, path
-    found += violations(page, "the open menu in the dark")
-    page.evaluate(SET_THEME, "light")
-    assert found + violations(page, "the open menu", runOnly=ABOUT_COLOUR) == []
+    for path in dict.fromkeys([*wide, *narrow]):
+        width = PHONE if path in (*narrow, *fitting) else DESKTOP
+        assert visit(page, address + path, width, "light") < 500, path
+        found += find_overflow(page, path)
+        if path in narrow:
+            found += check_both_themes(page, f"{path} on a phone")
+            open_menu(page)
+            found += find_overflow(page, f"{path} with its menu")
+            page.keyboard.press("Escape")
+        if path in wide:
+            change_view(page, DESKTOP, "light")
+            found += check_both_themes(page, path)
+    return found
 
 
-@pytest.mark.full
-def test_the_instructors_pages_fit_a_phone(page, site):
-    log_in(page, site["address"], site["ines"])
-    page.set_viewport_size({"width": 320, "height": 740})
-    for path in (
-        "/admin/",
-        "/admin/lessons/lesson/",
-        f"/admin/lessons/lesson/{Lesson.objects.get(number='8.5').pk}/change/",
-    ):
-        page.goto(site["address"] + path)
-        assert page.evaluate("document.documentElement.scrollWidth") <= 320, path
+def check_both_themes(page, name):
+    return violations(page, name) + in_the_dark(page, name)
+
+
+def open_menu(page):
+    page.locator(".bar details.menu summary").click()
+    for name in ("Labs", "Log in", "Sign up"):
+        assert page.locator(".bar .menu-list").get_by_role("link", name=name).is_visible()

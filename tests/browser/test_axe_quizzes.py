@@ -12,7 +12,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
-from tests.browser.axe import violations
+from tests.browser.axe import DESKTOP, PHONE, change_view, find_overflow, set_view, violations
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -82,17 +82,14 @@ def site(live_site):
     }
 
 
-@pytest.mark.parametrize(("who", "pages"), [("student", "student pages"), ("ines", "staff pages")])
-@pytest.mark.full
-def test_quizzes_have_no_grave_violation_and_fit_a_phone(page, site, who, pages):
-    log_in(page, site["address"], site[who])
+def test_quizzes_have_no_grave_violation_and_fit_a_phone(page, site):
     found = []
-    for path in site[pages]:
-        for theme, width in (("light", 1280), ("dark", 320)):
-            page.emulate_media(color_scheme=theme, reduced_motion="reduce")
-            page.set_viewport_size({"width": width, "height": 900})
+    for who, pages in (("student", "student pages"), ("ines", "staff pages")):
+        log_in(page, site["address"], site[who])
+        for path in site[pages]:
+            set_view(page, PHONE, "dark")
             assert page.goto(site["address"] + path).status == 200, path
-            found += violations(page, f"{path} {theme}")
-            wide = page.evaluate("document.documentElement.scrollWidth")
-            found += [f"{path} is {wide} wide at {width}"] if wide > width else []
+            found += violations(page, f"{path} on a phone") + find_overflow(page, path)
+            change_view(page, DESKTOP, "light")
+            found += violations(page, path) + find_overflow(page, path)
     assert found == []

@@ -11,9 +11,7 @@ from playwright.sync_api import expect
 from academy.accounts.models import User
 from academy.manual import pages
 from tests.browser.axe import violations
-from tests.browser.first_term import (
-    walk,
-)
+from tests.browser.first_term import walk
 from tests.browser.people import Person
 from tests.lab_page import log_in
 from tests.tiers import sample
@@ -21,7 +19,6 @@ from tests.tiers import sample
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-@pytest.mark.full
 def test_the_first_term_works_as_written(live_site, new_context):
     labels = set()
     people = [Person(new_context().new_page(), labels) for _ in range(3)]
@@ -30,7 +27,6 @@ def test_the_first_term_works_as_written(live_site, new_context):
     assert set(re.findall(r"\*\*(.+?)\*\*", text)) - labels == set()
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(("width", "theme"), sample([(1440, "light"), (390, "dark")]))
 def test_the_manual_is_accessible_and_fits_the_window(live_site, page, width, theme):
     page.emulate_media(color_scheme=theme)

@@ -13,7 +13,6 @@ SIMULATED_MS = 180_000
 JUDGED_MS = 600_000  # the judge simulates ten nights
 
 
-@pytest.mark.full
 def test_the_first_night_needs_neither_eyes_nor_a_mouse(live_site, new_context, monkeypatch):
     monkeypatch.setattr(shifts, "draw_seed", lambda: 1)
     page = new_context().new_page()

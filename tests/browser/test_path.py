@@ -8,7 +8,7 @@ from django.db.models import F
 from playwright.sync_api import expect
 
 from academy.quizzes.models import Attempt
-from tests.browser.axe import look
+from tests.browser.axe import find_overflow, violations, visit
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 STEPS_MAX = 20
@@ -69,10 +69,9 @@ def test_next_leads_a_newcomer_through_pages_a_question_and_an_exercise(page, li
 
     Attempt.objects.update(submitted_at=F("submitted_at") - datetime.timedelta(days=3))
     for theme, width in (("light", 1440), ("dark", 390)):
-        page.set_viewport_size({"width": width, "height": 900})
         for path in ("/concepts/map/", "/path/routes/", "/path/end/", "/path/review/", "/"):
-            assert look(page, {"address": live_site}, [path], theme) == []
-            assert page.evaluate("document.documentElement.scrollWidth") <= width
+            assert visit(page, live_site + path, width, theme) < 500
+            assert violations(page, path) + find_overflow(page, path) == []
     page.get_by_role("button", name="Review").click()
     submit_blank(page)
     page.goto(live_site)

@@ -61,7 +61,6 @@ def test_a_finger_moves_an_item_and_a_move_that_fails_is_taken_back(live_site, n
     expect(page.locator("#week-2 .plan-item").first).to_be_visible()
 
 
-@pytest.mark.full
 def test_a_running_term_on_a_phone(live_site, new_context):
     ines, bob = User.objects.create_superuser("ines"), User.objects.create_user("bob")
     phone = {"viewport": {"width": 390, "height": 844}, "timezone_id": "Asia/Tokyo"}

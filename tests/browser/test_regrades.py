@@ -18,7 +18,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
-from tests.browser.axe import violations
+from tests.browser.axe import find_overflow, violations
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed, quiz_of
 
@@ -109,7 +109,6 @@ def test_it_works_without_javascript(browser, live_site, school):
     context.close()
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, school, theme):
     page.emulate_media(color_scheme=theme)
@@ -117,20 +116,20 @@ def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, s
     choose(page, live_site, school)
     base, run = f"/classes/{school.pk}/regrades/", re.search(r"/(\d+)/$", page.url)[1]
     found = []
-    for width in (1440, 768, 360):
-        page.set_viewport_size({"width": width, "height": 900})
-        for path in (
-            base,
-            f"{base}questions/q-votes/",
-            f"{base}questions/q-votes/new/",
-            f"{base}questions/q-votes/key/",
-            f"{base}{run}/",
-            f"{base}../quizzes/{school.quiz_schedules.get().pk}/curve/?method=added&amount=15",
-        ):
-            page.goto(live_site + path)
-            for summary in page.locator("main details > summary").all():
-                summary.click()
-            found += violations(page, path) if width == 360 else []
-            wide = page.evaluate("() => document.documentElement.scrollWidth - innerWidth")
-            found += [f"{path} is {wide} px too wide at {width} px"] if wide > 0 else []
+    for path in (
+        base,
+        f"{base}questions/q-votes/",
+        f"{base}questions/q-votes/new/",
+        f"{base}questions/q-votes/key/",
+        f"{base}{run}/",
+        f"{base}../quizzes/{school.quiz_schedules.get().pk}/curve/?method=added&amount=15",
+    ):
+        page.set_viewport_size({"width": 360, "height": 900})
+        page.goto(live_site + path)
+        for summary in page.locator("main details > summary").all():
+            summary.click()
+        found += violations(page, path)
+        for width in (360, 768, 1440):
+            page.set_viewport_size({"width": width, "height": 900})
+            found += find_overflow(page, path)
     assert found == []

@@ -78,7 +78,6 @@ def test_a_visitor_who_follows_a_link_and_does_nothing_leaves_nothing(lab, brows
     visitor.context.close()
 
 
-@pytest.mark.full
 def test_a_hundred_seeds_and_one_of_them_opened_by_keyboard(lab):
     lab.get_by_role("button", name="Run again with other seeds").click()
     lab.get_by_label("Seconds per run").fill("3")

@@ -132,7 +132,6 @@ def test_acting_in_the_past_makes_a_branch_and_the_first_run_stays(lesson):
     assert [c.action for c in branch.commands.all()] == ["partition"]
 
 
-@pytest.mark.full
 def test_the_keyboard_alone_stops_a_node(lesson):
     until(lesson, LEADER)
     lesson.locator('.target[data-target="node n2"]').first.press("Enter")

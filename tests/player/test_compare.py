@@ -432,7 +432,6 @@ def test_that_they_part_and_meet_is_said_in_words(pair: Any) -> None:
     )
 
 
-@pytest.mark.full
 def test_keys_are_those_of_the_player_in_use_and_o_and_d_of_the_page(pair: Any) -> None:
     page = pair.page
     page.keyboard.press("3")

@@ -334,7 +334,6 @@ def test_progress_is_shown_and_a_goal_met_says_so_and_leads_to_its_moment(stage:
 # Jumps
 
 
-@pytest.mark.full
 def test_one_jumps_from_election_to_election_by_buttons_and_by_keys(stage: Any) -> None:
     page = shown(stage, "Log", 5.0)
     page.get_by_role("combobox", name="Jump to").select_option("election")

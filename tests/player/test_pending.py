@@ -264,7 +264,6 @@ def test_pointing_at_a_timer_lights_its_node(stage: Any) -> None:
     )
 
 
-@pytest.mark.full
 def test_the_keyboard_reaches_everything_in_the_tray_by_one_stop_and_the_arrows(stage: Any) -> None:
     page = pending(stage)
     player(page, "p.querySelector('.player').focus()")
@@ -446,7 +445,6 @@ def test_a_link_offers_each_way_alone_and_what_fits_how_it_is(stage: Any) -> Non
     )
 
 
-@pytest.mark.full
 def test_links_are_reached_by_keys_both_ways_round_and_are_wide_enough_for_a_finger(
     stage: Any,
 ) -> None:

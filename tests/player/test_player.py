@@ -674,7 +674,6 @@ def test_what_happens_is_told_to_ears(stage: Any) -> None:
     )
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("width", sample([360, 768, 1440]))
 @pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_nothing_is_wider_than_the_screen(stage: Any, width: int, theme: str) -> None:

@@ -180,7 +180,6 @@ def test_what_was_seen_stays_after_going_back_and_the_window_follows(stage: Any)
 # Moving in it
 
 
-@pytest.mark.full
 def test_it_scales_by_buttons_keys_and_wheel_around_what_is_looked_at(stage: Any) -> None:
     page = shown(stage, 2.4)
     span = player(page, "panel.window.span_us")
@@ -284,7 +283,6 @@ def test_what_is_selected_elsewhere_comes_into_the_window(stage: Any) -> None:
     expect(page.locator(".st-words")).to_contain_text("became leader of term 1")
 
 
-@pytest.mark.full
 def test_by_keyboard_one_goes_along_a_line_and_from_line_to_line_and_selects(stage: Any) -> None:
     page = shown(stage, 2.4)
     page.locator(".st-field").focus()

@@ -7,7 +7,7 @@ from tests.player.figure_page import settle
 from tests.player.guide_steps import WITH_GOALS, play_guide
 from tests.player.readers import BrowserReader
 
-pytestmark = pytest.mark.full
+pytestmark = pytest.mark.slow
 
 TABS_MAX = 60
 LABS = ("access", "autoscale", "capacity", "resilience", "pipeline", "streams", "tradeoffs")
