@@ -222,7 +222,6 @@ class Stage:
         self.lab = "raft"
         self.seed: int | None = None  # in place of the scenario's
         self.more_panels: list[dict[str, Any]] = []  # beside those that the lab declares
-        self.requested: list[str] = []  # addresses, also those that the browser had in its cache
 
     @property
     def online(self) -> bool:
@@ -662,7 +661,6 @@ def open_tab(browser: Any, browser_context_args: dict[str, Any], server: Server)
     tab = browser.new_page(**browser_context_args)
     tab.on("pageerror", lambda error: server.stage.errors.append(str(error)))
     tab.on("console", lambda message: server.stage.complained(message))
-    tab.on("request", lambda request: server.stage.requested.append(request.url))
     tab.route_web_socket(re.compile(r"/ws/runs/"), lambda socket: server.stage.connected(socket))
     return tab
 
@@ -692,6 +690,21 @@ def stage(tab: Any, server: Server, settings: Any) -> Iterator[Stage]:
     tab.set_viewport_size(size)
     tab.mouse.move(0, 0)
     assert errors == []
+
+
+@pytest.fixture
+def requested(tab: Any) -> Iterator[list[str]]:
+    """The addresses that the tab asks for, also those in its cache. Only some tests listen, because
+    a page has over a hundred modules, and Playwright reports each of them to this process.
+    """
+    addresses: list[str] = []
+
+    def record(request: Any) -> None:
+        addresses.append(request.url)
+
+    tab.on("request", record)
+    yield addresses
+    tab.remove_listener("request", record)
 
 
 @pytest.fixture(scope="module")

@@ -230,15 +230,15 @@ def test_heat_shows_the_numbers_nodes_told_at_the_end_of_each_half_second(
 
 
 def test_a_chart_is_loaded_when_it_is_looked_at_and_its_lines_are_the_metric_rows(
-    stage: Any,
+    stage: Any, requested: Any
 ) -> None:
     run = a_run(stage, "sharding", "tenth-ring", 6)
     page = stage.page
     scrub(page, 5.2)
-    assert not any("plotly.min" in url for url in stage.requested)
+    assert not any("plotly.min" in url for url in requested)
     tab(page, "Latency of reads")
     drawn(page)
-    assert sum("plotly.min" in url for url in stage.requested) == 1
+    assert sum("plotly.min" in url for url in requested) == 1
     for i, name in enumerate(("p50", "p95", "p99")):
         rows = [
             row
@@ -263,7 +263,7 @@ def test_a_chart_is_loaded_when_it_is_looked_at_and_its_lines_are_the_metric_row
     expect(line).to_have_attribute("d", re.compile(f"^M[^L]+(L[^L]+){{{len(told)},}}$"))
     tab(page, "Throughput")
     drawn(page)
-    assert sum("plotly.min" in url for url in stage.requested) == 1
+    assert sum("plotly.min" in url for url in requested) == 1
     assert (
         player(
             page, "shown.box.data[2].y.every((value) => value === 0) && shown.box.data[2].y.length"

@@ -74,8 +74,9 @@ def test_a_control_follows_the_log_back_in_time_and_over_a_reload(page: Any) -> 
     expect(page.get_by_role("radio", name="Round robin")).to_be_checked()
 
 
-def test_the_workbench_opens_with_the_same_run_and_moment(stage: Any, page: Any) -> None:
-    loaded = {url.partition("/static/")[2] for url in stage.requested if url.endswith(".js")}
+def test_the_workbench_opens_with_the_same_run_and_moment(stage: Any, requested: Any) -> None:
+    page = open_figure(stage, "balancing", SLOW_SERVER)
+    loaded = {url.partition("/static/")[2] for url in requested if url.endswith(".js")}
     assert loaded == {
         *with_imports(FIGURE),
         *with_imports("labs/catalog/balancing/pictures/balancer.js"),

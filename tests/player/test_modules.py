@@ -27,14 +27,14 @@ def blank(stage: Any) -> Any:
 
 @pytest.mark.parametrize("slug", ["raft", "caching", "sharding"])
 def test_a_page_names_every_module_that_the_browser_loads_for_its_lab(
-    stage: Any, slug: str
+    stage: Any, requested: Any, slug: str
 ) -> None:
     """Otherwise the browser finds out about a module only when another one imports it."""
     stage.lab = slug
     named = set(with_imports(PLAYER)) | set(panel_modules(find(slug)))
     stage.open(find(slug).scenarios[0].name)
     until(stage.page, "p.view.tabs.panels.every(Boolean)")
-    modules = {url.partition("/static/")[2] for url in stage.requested if url.endswith(".js")}
+    modules = {url.partition("/static/")[2] for url in requested if url.endswith(".js")}
     assert modules - {"plotly/plotly.min.js"} == named
 
 
