@@ -120,7 +120,7 @@ def test_graded_work_stays_listed_and_only_for_its_student(hers, as_user, alice,
     graded = f"[aria-labelledby=graded-{school.pk}]"
     assert select(hers, f"{graded} summary b", "/") == ["1 of 2 done"]
     assert select(hers, f"{graded} .done a") == [str(attempt.quiz)]
-    assert select(hers, f"{graded} li .late") == ["missed"]
+    assert select(hers, f"{graded} li .work-chip") == select(hers, f"{graded} .late") == ["missed"]
     assert select(as_user(bob), f"{graded} summary b") == ["0 of 2 done"]
     assert select(as_user(school.created_by), graded) == []
 

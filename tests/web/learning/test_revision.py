@@ -167,6 +167,8 @@ def test_the_concepts_lead_to_their_topics(course, client):
     for address in ("/concepts/", "/concepts/majority/"):
         assert list_links(client.get(address).text, "topics") == [TOPIC]
     assert TOPIC not in client.get("/concepts/clock/").text
+    assert TOPIC in client.get("/lessons/9.1/page/a/").text
+    assert TOPIC not in client.get("/lessons/9.1/page/c/").text
     assert client.get("/topics/nothing/").status_code == 404
     assert client.get(REVIEW).status_code == 405
 
