@@ -54,9 +54,11 @@ def use_broker(url):
 
 
 def empty_redis():
-    """Empties the broker, the chunks and the cache that the site uses at this moment."""
-    for name in URLS:
-        redis_client.connect(getattr(settings, name)).flushdb()
+    """Empties the broker, the chunks and the cache that the site uses at this moment, and the
+    database for a worker that a test starts itself.
+    """
+    for url in (*(getattr(settings, name) for name in URLS), os.environ["REDIS_SPARE_URL"]):
+        redis_client.connect(url).flushdb()
 
 
 def empty_memory():

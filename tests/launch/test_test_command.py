@@ -46,6 +46,7 @@ def test_without_servers():
     with pytest.raises(psycopg.OperationalError, match="refused"):
         psycopg.connect(os.environ["DATABASE_URL"])
     assert settings.REDIS_CHUNKS_URL != os.environ["OUTER_REDIS"]
+    assert "CELERY_BROKER_URL" not in os.environ
     assert not os.environ.get("FAIL")
 
 @pytest.mark.needs("servers")
@@ -63,6 +64,7 @@ def run_pytest(tmp_path, checkout):
     outer = {
         "OUTER_DATABASE": os.environ["DATABASE_URL"],
         "OUTER_REDIS": os.environ["REDIS_CHUNKS_URL"],
+        "CELERY_BROKER_URL": os.environ["REDIS_BROKER_URL"],
     }
 
     def run(source, *arguments, **environment):

@@ -19,7 +19,6 @@ from urllib.parse import urlencode, urlsplit
 import psutil
 import psycopg
 import pytest
-import redis
 from django.db import InterfaceError, OperationalError, connection, connections, transaction
 from django.test import Client
 from django.urls import reverse
@@ -179,10 +178,6 @@ def doomed(course, database, tmp_path, eventually):
         )
         assert child.poll() is None, last_lines(log, 20)
         yield url, child
-    with redis.Redis.from_url(url) as broker:
-        broker.delete(
-            QUEUE, "unacked", "unacked_index", "unacked_mutex", *broker.keys("_kombu.binding.*")
-        )
 
 
 def test_a_whole_worker_is_killed_and_its_job_stays(course, asked, doomed, eventually):

@@ -36,7 +36,7 @@ WITHOUT_SERVERS = (
 CONTROLLER = "ACADEMY_TEST_CONTROLLER"  # the id of the process that owns the servers
 # What a running site, or a pytest that started this one, may have left in the environment.
 FOREIGN = (
-    *("REDIS_", "STATIC_ROOT", "SITE_URL", "EMAIL_URL"),
+    *("REDIS_", "CELERY_", "STATIC_ROOT", "SITE_URL", "EMAIL_URL"),
     *("PYTEST_XDIST_WORKER", "PYTEST_XDIST_TESTRUNUID"),
 )
 SERVERS = pytest.StashKey[ThrowawayServers]()
