@@ -1,4 +1,4 @@
-"""What a test finds in the database, in Redis and in the caches after another one."""
+"""A test leaves nothing behind in the database, in Redis or in the caches."""
 
 from contextlib import ExitStack
 

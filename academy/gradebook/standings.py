@@ -61,7 +61,7 @@ class Stage(Enum):
 
 
 class Outcome(Enum):
-    """What has become of a student's work. It never depends on the value of a mark."""
+    """The status of a student's graded work. It never depends on the value of a mark."""
 
     OPEN = auto()
     OVERDUE = auto()  # it can still be submitted

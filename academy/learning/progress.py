@@ -1,5 +1,5 @@
-"""What the page "Your progress" shows beside the summary of the route: the student's classes, what
-they have done off the route, their labs and their mastery.
+"""The data of the page "Your progress", apart from the summary of the route: the student's classes,
+their work off the route, their labs and their mastery.
 
 Only its owner sees the page. Whether something is done is decided by `Path` and `Assignment`, and
 never here.
@@ -37,7 +37,7 @@ class GradedWork(Group):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabWork:
-    """What the student has done in one of the labs of the gallery."""
+    """The student's progress in one of the labs under Labs."""
 
     card: Card
     challenge_count: int

@@ -1,4 +1,4 @@
-"""What the home page and Progress say of the only graded work of a class."""
+"""Reads the status of a class's only assessment from the home page and from Progress."""
 
 from datetime import timedelta
 

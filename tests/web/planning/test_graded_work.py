@@ -46,7 +46,7 @@ def ines(as_user, instructor):
 
 @pytest.fixture
 def read(as_user, ines):
-    """What the home page and Progress say of a student's only graded work."""
+    """Reads the status of a student's only assessment from the home page and from Progress."""
     return lambda student: (read_home(as_user(student)), read_progress(ines, student))
 
 
