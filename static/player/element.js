@@ -258,6 +258,7 @@ export class LabRun extends HTMLElement {
       marksKey: `${session.run} ${session.store.version} ${session.revision}`,
       settings: runs.settings,
       awaited: viewer.awaited,
+      goal: viewer.goal,
       objective: runs.scenario.objective,
       status: this.parts.status.now(),
       // whether the moment knows of every command, or is about to be replaced

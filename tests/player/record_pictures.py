@@ -45,7 +45,7 @@ def test_record_the_first_figure(stage: Any, slug: str) -> None:
     lab = catalog.find(slug)
     width = FREE_PLAY_WIDTH if lab.free_play else WIDTH
     page = open_figure(stage, slug, asdict(lab.free_play or lab.figures[0]))
-    player(page, f"void (p.view.picture.style.width = '{width}px')")
+    player(page, f"void (p.view.picture.style.cssText = 'width: {width}px; --zoom-max: 1')")
     until(page, f"p.view.width === {width}")
     player(page, "p.viewer.engage()")
     advance(page, WATCHED_S * 1_000_000)

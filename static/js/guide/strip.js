@@ -88,6 +88,7 @@ export class GuideStrip {
     classList.toggle("goal-reached", isReached && guide.tense === "present");
     const step = guide?.steps[guide.early?.index ?? guide.done];
     viewer.awaited = step?.dataset.see.split(/ then | & /) ?? [];
+    viewer.goal = step && "goal" in step.dataset ? viewer.awaited : [];
     viewer.invalidate();
   }
 

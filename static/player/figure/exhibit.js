@@ -8,9 +8,11 @@ import { Verdict } from "../widgets/verdict.js";
 import { Controls, hasParameters } from "./controls.js";
 import { PictureDescription } from "./description.js";
 import { Readout } from "./numbers.js";
+import { CustomerStrip } from "./pieces/customers.js";
 import { Scene } from "./scene.js";
 import { transcribePicture } from "./transcript.js";
 import { viewOf } from "./view.js";
+import { fitPicture } from "./zoom.js";
 
 const NARROW = 520; // a picture narrower than this is laid out for a phone
 
@@ -33,6 +35,8 @@ export class Exhibit {
     this.scene.svg.setAttribute("translate", "no");
     this.description = new PictureDescription();
     this.readouts = figure.numbers.map((number) => new Readout(number, figure, pace));
+    const failures = figure.numbers.find(({ of }) => of === "failed_percent");
+    if (failures?.source === "operations") this.customers = new CustomerStrip(failures);
     this.controls = new Controls(figure.controls, (option) => this.send(option));
     const clicks = figure.controls.filter(({ kind }) => kind === "node" || kind === "link");
     this.stage = el(
@@ -85,7 +89,20 @@ export class Exhibit {
   }
 
   drawPicture(moment) {
-    const { figure, scene, width, pace } = this;
+    if (this.fittedWidth === this.width) return this.paint(moment);
+    const parts = [this.stage, this.controls.element].filter(
+      (part) => part === this.stage || !this.stage.contains(part),
+    );
+    return fitPicture(this.picture, parts, (zoom) => {
+      this.scene.setZoom(zoom);
+      this.width = this.fittedWidth = this.picture.clientWidth || this.width;
+      this.paint(moment);
+    });
+  }
+
+  paint(moment) {
+    const { figure, scene, pace } = this;
+    const width = Math.round(this.width / scene.zoom);
     const view = {
       ...viewOf(moment, figure),
       width,
@@ -97,7 +114,10 @@ export class Exhibit {
       clickable: (...target) => this.clickable(moment.state, ...target),
     };
     scene.repaint = () => this.drawPicture({ ...moment, settled: false });
-    scene.redraw(width, () => find(figure.module).draw(scene, view));
+    scene.redraw(width, () => {
+      const height = find(figure.module).draw(scene, view);
+      return height + (this.customers?.draw(scene, view, height) ?? 0);
+    });
   }
 
   /** Makes an area of the picture a button, if a control has an action for the thing as it is. */

@@ -66,8 +66,8 @@ export class Figure extends Exhibit {
   }
 
   listen(signal) {
-    const size = new ResizeObserver(([{ contentRect }]) => {
-      this.width = Math.floor(contentRect.width);
+    const size = new ResizeObserver(() => {
+      this.width = this.picture.clientWidth;
       this.viewer.invalidate();
     });
     size.observe(this.picture);

@@ -80,3 +80,15 @@ export function recentOperations({ store, t_us }, span_us) {
   }
   return ended;
 }
+
+/**
+ * Like `recentOperations`, but only those with a name or a client in `only`, unless that is empty.
+ * @param {Pick<View, "store" | "t_us">} view
+ * @param {number} span_us
+ * @param {string[]} only
+ */
+export function listOperations(view, span_us, only) {
+  return recentOperations(view, span_us).filter(
+    ({ invoke }) => !only.length || only.includes(invoke.f) || only.includes(invoke.process),
+  );
+}

@@ -2,7 +2,8 @@
 import { el, setAttribute, setText, svg } from "../dom.js";
 import { find } from "../page/registry.js";
 import { lastWindow, metricPoints } from "../series.js";
-import { recentNotes, recentOperations } from "./history.js";
+import { listOperations, recentNotes } from "./history.js";
+import { judgeNumber } from "./targets.js";
 import { viewOf } from "./view.js";
 
 const STEP_US = 250_000; // of watching: nobody reads faster
@@ -20,9 +21,7 @@ const COMBINE = {
 
 const SOURCES = {
   operations({ of, only, span_s }, moment) {
-    const ended = recentOperations(moment, span_s * 1e6).filter(
-      ({ invoke }) => !only.length || only.includes(invoke.f) || only.includes(invoke.process),
-    );
+    const ended = listOperations(moment, span_s * 1e6, only);
     const took = ended
       .filter(({ type }) => type === "ok")
       .map(({ t_us, invoke }) => (t_us - invoke.t_us) / 1000)
@@ -77,6 +76,8 @@ export class Readout {
     this.unit = number.unit === "$" ? "" : number.unit;
     this.trend = []; // [step, value]
     this.value = el("b");
+    this.target = el("span");
+    this.verdict = el("strong");
     this.line = svg("path", { "vector-effect": "non-scaling-stroke" });
     const box = { viewBox: `0 0 ${TREND_STEPS} 20`, preserveAspectRatio: "none" };
     this.element = el(
@@ -89,6 +90,7 @@ export class Readout {
         el("span", {}, this.value, " ", el("small", {}, this.unit)),
         number.trend ? svg("svg", { ...box, "aria-hidden": "true" }, this.line) : null,
       ),
+      el("dd", { class: "figure-target" }, this.verdict, " ", this.target),
     );
   }
 
@@ -100,6 +102,14 @@ export class Readout {
       return { kind: "recovered", label: `${label} OK`, text: `${label}: within the limit again` };
     const [word, side] = this.isAbove ? ["up", "above"] : ["down", "below"];
     return { kind: "failing", label: `${label} ${word}`, text: `${label}: ${side} the limit` };
+  }
+
+  showTarget(value, goal) {
+    const format = (limit) => `${formatNumber({ unit: this.number.unit }, limit)} ${this.unit}`;
+    const { kind, verdict, target } = judgeNumber(this.number, value, goal, format);
+    setAttribute(this.element, "data-target-is", kind);
+    setText(this.verdict, verdict);
+    setText(this.target, target);
   }
 
   update(moment) {
@@ -117,6 +127,7 @@ export class Readout {
     this.isAbove = most !== null && value > most;
     const bad = isOutside(this.number, value);
     this.element.classList.toggle("bad", bad);
+    this.showTarget(value, moment.goal ?? []);
     this.alarm = bad ? `${label}: ${this.reading}` : "";
     this.trend = this.trend.filter(([at]) => at < step && at > step - TREND_STEPS);
     if (value !== null) this.trend.push([step, value]);

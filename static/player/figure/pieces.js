@@ -1,8 +1,11 @@
 // @ts-check
 // The pieces that pictures share: servers, links with their messages, queues, gauges and logs.
 import { messagesIn } from "./history.js";
+import { drawPowerSymbol } from "./input/power.js";
 import { drawCrown } from "./pieces/crown.js";
+import { drawIcon } from "./pieces/icons.js";
 
+/** @import { Icon } from "./pieces/icons.js" */
 /** @import { Area, DrawingView, Look, Message, Node, Point, Scene, Style, TextStyle, Tone } from "./types.js" */
 import {
   around,
@@ -22,41 +25,64 @@ import {
 /** @typedef {TextStyle & {text: string}} Line */
 /** @typedef {{square?: true | string, cross?: boolean, line?: boolean, gauge?: boolean, crown?: boolean}} LegendMark */
 
-/** @type {Record<string, {text: string, tone: Tone}>} */
+/** @type {Record<string, Line & {tone: Tone}>} */
 const STATUS = {
-  down: { text: "stopped", tone: "muted" },
-  paused: { text: "paused", tone: "warn" },
+  down: { text: "stopped", tone: "bad", strong: true },
+  paused: { text: "paused", tone: "warn", strong: true },
 };
+/** @type {Record<string, Icon>} */
+const ICONS = { server: "server", client: "person" };
+const ICON_ROOM = 20;
+const POWER_ACTIONS = ["crash", "restart"];
 const TRAVEL_US = 300_000; // of watching: a quicker message could not be followed
 const LOST_AT = 0.5; // of its way
 
 /**
  * A box with a title and lines of text, each a string or {text, ...style}. With a `node`, it shows
- * that the node is stopped or paused, and takes the clicks that the figure offers for it. `level`
- * (0 to 1) adds a gauge at its foot.
+ * that the node is stopped or paused, and takes the clicks that the figure offers for it. `icon`
+ * stands before the title if there is room, and follows the node's kind by default. `level` (0 to
+ * 1) adds a gauge at its foot.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} area
- * @param {Style & {node?: Node, title: string, lines?: (string | Line)[], level?: number}} options
+ * @param {Style & {node?: Node, title: string, icon?: Icon | false, lines?: (string | Line)[], level?: number}} options
  */
-export function server(scene, view, area, { node, title, lines = [], level, ...style }) {
+export function server(scene, view, area, { node, title, icon, lines = [], level, ...style }) {
   const stopped = STATUS[node?.status ?? "up"];
   const tone = stopped?.tone ?? style.tone ?? "info";
   rect(scene, area, { radius: 8, ...style, tone, dashed: Boolean(stopped) || style.dashed });
   const said = stopped ? [stopped, ...lines.slice(1)] : lines;
-  /** @type {(string | Line)[]} */
-  const rows = [{ text: title, strong: true, size: "normal" }, ...said];
   const { x, y } = centre(area);
-  const top = y - ((rows.length - 1) * LINE) / 2 - (level === undefined ? 0 : 6);
-  for (const [i, row] of rows.entries()) {
+  const top = y - (said.length * LINE) / 2 - (level === undefined ? 0 : 6);
+  const room = area.width - 8;
+  const sign = node?.status === "down" ? "cross" : (icon ?? ICONS[node?.kind ?? ""]);
+  drawTitle(scene, { x, y: top }, title, { icon: sign, tone, room });
+  for (const [i, row] of said.entries()) {
     const given = typeof row === "string" ? { text: row } : row;
-    text(scene, x, top + i * LINE, given.text, { size: "small", room: area.width - 8, ...given });
+    text(scene, x, top + (i + 1) * LINE, given.text, { size: "small", room, ...given });
   }
   if (level !== undefined) {
     const foot = { x: area.x + 10, y: area.y + area.height - 14, width: area.width - 20 };
     gauge(scene, { ...foot, height: 7 }, stopped ? 0 : level, { tone });
   }
-  if (node) view.clickable({ type: "node", id: node.id }, area, title);
+  const button = node && view.clickable({ type: "node", id: node.id }, area, title);
+  if (POWER_ACTIONS.includes(button?.dataset.action ?? ""))
+    drawPowerSymbol(scene, { x: area.x + area.width - 3, y: area.y + 1 });
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Point} middle
+ * @param {string} title
+ * @param {{icon?: Icon | "cross" | false, tone: Tone, room: number}} options
+ */
+function drawTitle(scene, { x, y }, title, { icon, tone, room }) {
+  const width = widthOf(title, { strong: true }) + ICON_ROOM;
+  if (!icon || width > room - 6) return text(scene, x, y, title, { strong: true, room });
+  const point = { x: x - width / 2 + 7, y };
+  if (icon === "cross") cross(scene, point, { r: 4.5 });
+  else drawIcon(scene, point, icon, 16, tone);
+  return text(scene, x + ICON_ROOM / 2, y, title, { strong: true });
 }
 
 /**

@@ -2,7 +2,7 @@
 // moment, which keeps it right when the reader goes back in time. The scene reuses the elements of
 // the last frame in the order of the calls, and writes only the attributes that changed.
 //
-// Coordinates are CSS pixels, so text has the same size on a phone as on a desk.
+// A unit is a CSS pixel times the zoom. That is never below 1, so text stays readable on a phone.
 import { el, setAttribute, setText, svg } from "../dom.js";
 import { centre } from "./shapes.js";
 
@@ -23,6 +23,8 @@ export class Scene {
     /** @type {{label: string, thing?: string} | null} What the reader is operating right now. */
     this.operated = null;
     this.frame = 0;
+    this.width = 0;
+    this.zoom = 1;
     this.repaint = () => {}; // draws the same moment again
     this.loan = null; // {key, holder}: whose focus another control holds
     for (const type of ["click", "change"])
@@ -40,6 +42,11 @@ export class Scene {
     });
   }
 
+  setZoom(zoom) {
+    this.zoom = zoom;
+    this.element.style.setProperty("--zoom", zoom);
+  }
+
   /** `draw()` describes the picture and returns its height. */
   redraw(width, draw) {
     cancelAnimationFrame(this.frame);
@@ -53,10 +60,9 @@ export class Scene {
         this.overlays.delete(key);
       }
     this.returnFocus();
-    if (this.size === `${width} ${height}`) return;
-    this.size = `${width} ${height}`;
-    this.svg.setAttribute("viewBox", `0 0 ${this.size}`);
-    this.svg.setAttribute("height", height);
+    this.width = width;
+    setAttribute(this.svg, "viewBox", `0 0 ${width} ${height}`);
+    setAttribute(this.svg, "height", String(Math.ceil(height * this.zoom)));
   }
 
   /** A control that disappears lends the focus to the nearest one that stays. */
@@ -143,7 +149,7 @@ export function placeElement(element, { x, y, width, height }) {
   if (element.place === place) return;
   element.place = place;
   for (const [name, value] of Object.entries({ left: x, top: y, width, height }))
-    element.style.setProperty(name, `${value}px`);
+    element.style.setProperty(name, `calc(${value}px * var(--zoom, 1))`);
 }
 
 class Layer {

@@ -4,7 +4,7 @@
 /** @import { Shape } from "./named.js" */
 
 /** @typedef {import("./scene.js").Scene} Scene */
-/** @typedef {{x: number, y: number}} Point In CSS pixels, from the top left of the picture. */
+/** @typedef {{x: number, y: number}} Point From the top left of the picture. */
 /** @typedef {Point & {width: number, height: number}} Area */
 /** @typedef {Record<string, any>} Fields Values that the lab names. */
 
@@ -88,6 +88,7 @@
  * @property {boolean} playing
  * @property {number} seen_us The latest moment that the reader has watched.
  * @property {string[]} awaited The terms of the step that a guide shows.
+ * @property {string[]} goal The same, if that step is a goal.
  * @property {boolean} reduced Whether the reader asks for reduced motion.
  * @property {() => {t_us: number, action?: string, args?: Fields}[]} marks
  */
@@ -112,13 +113,13 @@
  */
 /**
  * @typedef {object} Stage
- * @property {number} width In CSS pixels.
+ * @property {number} width In the units of the picture, which the frame may enlarge.
  * @property {boolean} narrow Whether to lay the picture out for a phone.
  * @property {number} pace The speed of the figure's scenario.
  * @property {(action: string, args: Fields) => unknown} send Sends a command.
  * @property {boolean} isSending Whether the run has yet to answer a move.
  * @property {(name: string) => DrawnControl | undefined} findControl
- * @property {(thing: Record<string, string>, area: Area, name: string) => void} clickable
+ * @property {(thing: Record<string, string>, area: Area, name: string) => HTMLElement | undefined} clickable
  */
 
 /** @typedef {{label: string, value: any}} Option */

@@ -24,6 +24,7 @@ export class Viewer extends EventTarget {
   jumped = false; // the next frame does not follow on from the last, so nothing is animated
   reduced = false; // prefers reduced motion
   awaited = []; // the terms of the step that a guide shows
+  goal = []; // the same, if that step is a goal
   now = null; // what the last frame showed: {state, t_us, now_ms, jumped, seen_us, reduced}
 
   get isReviewing() {

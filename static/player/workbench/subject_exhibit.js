@@ -8,9 +8,6 @@ import { find } from "../page/registry.js";
 
 /** @import { Fields, Moment } from "../figure/types.js" */
 
-const SCALE_MAX = 1.45;
-const SURROUNDINGS_PX = 480; // of the window, for everything above and below the picture
-
 export class SubjectExhibit extends Exhibit {
   /**
    * @param {Fields} subject
@@ -29,8 +26,6 @@ export class SubjectExhibit extends Exhibit {
     this.acting = acting;
     this.isFixed = isFixed;
     this.width = 0;
-    this.height = 0;
-    this.scale = 1;
     // Controls come before numbers, so that a phone shows them together with the picture.
     this.stage.firstElementChild.after(this.controls.element);
     /** @type {Map<Fields, HTMLElement>} */
@@ -51,14 +46,10 @@ export class SubjectExhibit extends Exhibit {
     for (const element of this.baselines.values()) setText(element, "");
   }
 
-  /** A picture keeps the width that it has in a lesson, and is enlarged to fill a larger stage. */
+  /** The stage can change while the picture keeps its width, so the next frame fits it again. */
   measure() {
-    const { clientWidth, clientHeight, parentElement } = this.picture;
-    const across = parentElement.clientWidth / clientWidth;
-    const down = (innerHeight - SURROUNDINGS_PX) / clientHeight;
-    this.width = clientWidth;
-    this.height = clientHeight;
-    this.scale = Math.max(1, Math.min(across, down, SCALE_MAX));
+    this.width = this.picture.clientWidth;
+    this.fittedWidth = 0;
   }
 
   /** @param {Fields} option */
@@ -77,8 +68,6 @@ export class SubjectExhibit extends Exhibit {
   update(moment) {
     super.update(moment);
     if (moment.settled) this.updateStatus(moment);
-    this.picture.style.scale = this.scale;
-    this.picture.style.marginBottom = `${(this.scale - 1) * this.height}px`;
     this.alarm = find(this.figure.module).findAlarm?.(viewOf(moment, this.figure));
     for (const { control, element } of this.controls.widgets)
       if (element) this.markObstacles(control.options, element);

@@ -24,7 +24,7 @@ export function followPointer(scene, element, gestures) {
   let hasMoved = false;
   const locate = (/** @type {PointerEvent} */ { clientX, clientY }) => {
     const { left, top, width } = scene.element.getBoundingClientRect();
-    const scale = scene.element.offsetWidth / width; // a slide may be enlarged
+    const scale = scene.width / width; // the picture and its slide may both be enlarged
     return { x: (clientX - left) * scale, y: (clientY - top) * scale };
   };
   const cancel = () => {

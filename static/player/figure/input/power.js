@@ -7,6 +7,17 @@ import { offerTap } from "./taps.js";
 
 /**
  * @param {Scene} scene
+ * @param {Point} point
+ */
+export function drawPowerSymbol(scene, point) {
+  const { x, y } = point;
+  const symbol = `M${x - 3.2} ${y - 2.8}a4.6 4.6 0 1 0 6.4 0M${x} ${y - 5.2}v4.6`;
+  circle(scene, point, 9.5, { tone: "ink", fill: "solid" });
+  path(scene, symbol, { tone: "inverse", layer: "shapes" });
+}
+
+/**
+ * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Node} node
  * @param {Point} point
@@ -14,11 +25,8 @@ import { offerTap } from "./taps.js";
  * @param {Partial<import("./taps.js").Tap>} [changes] A larger area, or another command.
  */
 export function drawPowerButton(scene, view, node, point, name, changes = {}) {
-  const { x, y } = point;
-  const symbol = `M${x - 3.2} ${y - 2.8}a4.6 4.6 0 1 0 6.4 0M${x} ${y - 5.2}v4.6`;
   const [verb, action] = node.status === "down" ? ["Start", "restart"] : ["Stop", "crash"];
-  circle(scene, point, 9.5, { tone: "ink", fill: "solid" });
-  path(scene, symbol, { tone: "inverse", layer: "shapes" });
+  drawPowerSymbol(scene, point);
   const tap = { area: around(point, 0, 0), label: `${verb} ${name}`, action };
   offerTap(scene, view, `node ${node.id}`, { ...tap, args: { node: node.id }, ...changes });
 }
