@@ -42,8 +42,18 @@ def figure_page(stage):
 
 
 def point_at(page, x, y):
-    box = page.locator(".figure-picture").bounding_box()
-    page.mouse.move(box["x"] + x, box["y"] + y)
+    """In the units of the picture, which is enlarged at this width."""
+    box, zoom = page.locator(".figure-picture").bounding_box(), player(page, "p.view.scene.zoom")
+    assert zoom > 1.1
+    page.mouse.move(box["x"] + x * zoom, box["y"] + y * zoom)
+
+
+def expect_box_at(page, x):
+    """Both its drawing and its button are there."""
+    selector = ".layer-lifted .tone-plain[width='80']"
+    until(page, f'Math.abs(p.querySelector("{selector}").x.baseVal.value - {x}) < 1')
+    drawn, button = page.locator(selector), page.get_by_role("button", name="Box")
+    assert button.bounding_box() == pytest.approx(drawn.bounding_box(), abs=3)
 
 
 def carry(page, selector, x, y):
@@ -88,9 +98,9 @@ def test_a_thing_reaches_a_zone_by_drag_taps_or_keys(figure_page):
     page.evaluate(SAMPLER)
     assert overlaps(page) == []
     carry(page, ".draggable", 260, 280)  # beside every zone
-    expect(thing).to_have_css("left", "220px")
+    expect_box_at(page, 220)
     page.mouse.up()
-    expect(thing).to_have_css("left", "10px")
+    expect_box_at(page, 10)
     expect(thing).to_have_attribute("aria-pressed", "false")
 
     carry(page, ".draggable", 260, 200)
