@@ -3,8 +3,12 @@
 import pytest
 
 from labs.catalog import find
+from labs.pages.figures import figure_of
 from lessons.content import course_files
+from lessons.content.text import parse
 from tests.player.figure_page import figure_in
+from tests.player.guide_steps import go_back, read_phase
+from tests.tiers import covering
 
 pytestmark = pytest.mark.slow
 
@@ -15,6 +19,13 @@ BLOCKED_AT = """() => {
   const distance = (title) => Math.abs(title.getAttribute("x") - cross.getAttribute("cx"));
   const titles = [...picture.querySelectorAll("text.strong[text-anchor=middle]")];
   return cross && titles.sort((a, b) => distance(a) - distance(b))[0].textContent;
+}"""
+
+# The value of a control's widget, which follows the run's log.
+VALUE_OF = """(name) => {
+  const { widgets } = document.querySelector("lab-run").view.controls;
+  const { control, index } = widgets.find((widget) => widget.control.name === name);
+  return control.options[index].value;
 }"""
 
 
@@ -58,6 +69,61 @@ def test_a_refusal_is_cleared_when_its_check_is_turned_off(engine_reader):
     assert play(engine_reader, "access", "layers", attack).page.evaluate(BLOCKED_AT) == "Gateway"
     picture = play(engine_reader, "access", "layers", attack, ("gateway_checks", "Off"))
     assert picture.page.evaluate(BLOCKED_AT) is None
+
+
+GATES = [
+    ("access", "injection", "queries", "filtered"),
+    ("access", "xss", "page_headers CSP", "csp"),
+    ("access", "ssrf", "redirects", "off"),
+    ("access", "stride", "gateway_checks", "login"),
+    ("access", "webhooks", "webhooks", "signed"),
+    ("access", "restart", "kept", "store"),
+    ("access", "cors", "cors", "allowlist"),
+    ("access", "csrf", "csrf Token", "token"),
+    ("identity", "factors", "method", "totp"),
+    ("identity", "audience", "audience", "on"),
+    ("identity", "labels", "model", "mac"),
+    ("crypto", "at-rest", "at_rest Data key", "envelope"),
+    ("crypto", "certificates", "revocation", "on"),
+]
+
+
+@pytest.mark.parametrize(
+    ("slug", "name", "gate", "value"),
+    covering(GATES, lambda slug, *_: {slug}),
+)
+def test_a_tap_on_a_gate_moves_its_control(engine_reader, slug, name, gate, value):
+    page, target = engine_reader.page, f'[data-target="gate {gate}"]'
+    play(engine_reader, slug, name)
+    engine_reader.resize(390, 800)
+    box = page.locator(target).bounding_box()
+    assert min(box["width"], box["height"]) >= 44
+    label = page.locator(target).get_attribute("aria-label")
+    engine_reader.click(target)
+    engine_reader.advance(500_000)
+    assert page.evaluate(VALUE_OF, gate.split()[0]) == value
+    assert page.locator(target).get_attribute("aria-label") != label
+
+
+def test_a_gate_is_no_button_if_the_lesson_leaves_its_control_out(engine_reader):
+    engine_reader.open("access", figure_of(find("access").info(), "stride", controls=["threat"]))
+    assert not engine_reader.page.locator('[data-target^="gate"]').count()
+
+
+def test_a_gate_counts_as_its_control_in_a_guide_and_works_by_keyboard(engine_reader):
+    text = parse(
+        '---\nid: "9.1"\ntitle: Gates\n---\n# Gates\n\n'
+        ":::{lab} access\n:name: one\n:figure: stride\n:::\n\n"
+        ":::{guide} one\n1. Check all. {see: gateway_checks = all}\n\n   Done.\n:::\n"
+    )
+    page = engine_reader.page
+    engine_reader.open("access", figure_in(text.labs[0]), text.parts[-1], name="one")
+    engine_reader.click('[data-target="gate service_checks"]')
+    go_back(engine_reader)
+    for phase in ("watch", "result"):
+        page.locator('[data-target="gate gateway_checks"]').press("Enter")
+        engine_reader.advance(500_000)
+        assert read_phase(page) == phase
 
 
 def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):

@@ -143,10 +143,13 @@ export class Controls {
     return this.choose({ control: { options: [option] } }, 0);
   }
 
-  /** A control that the picture draws, as a `DrawnControl`. `onChoice()` follows each move. */
-  findDrawn(name, moment, onChoice) {
-    const widget = this.widgets.find(({ control }) => control.drawn && control.name === name);
-    if (!widget) return undefined;
+  /**
+   * A control that the picture draws, as a `DrawnControl`, or with `orBelow` also one that stands
+   * below the picture. `onChoice()` follows each move.
+   */
+  findDrawn(name, moment, onChoice, orBelow = false) {
+    const widget = this.widgets.find(({ control }) => control.name === name);
+    if (!widget || !(widget.control.drawn || orBelow)) return undefined;
     if (widget.index === undefined || (moment.settled && !this.sending))
       widget.index = positionOf(widget.control, moment);
     const choose = (index) => {

@@ -110,7 +110,8 @@ export class Exhibit {
       narrow: width < NARROW,
       send: (action, args) => this.controls.enqueue({ action, args, operated: scene.operated }),
       isSending: this.controls.sending,
-      findControl: (name) => this.controls.findDrawn(name, moment, () => scene.invalidate()),
+      findControl: (name, { orBelow } = {}) =>
+        this.controls.findDrawn(name, moment, () => scene.invalidate(), orBelow),
       clickable: (...target) => this.clickable(moment.state, ...target),
     };
     scene.repaint = () => this.drawPicture({ ...moment, settled: false });

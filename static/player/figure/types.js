@@ -118,7 +118,7 @@
  * @property {number} pace The speed of the figure's scenario.
  * @property {(action: string, args: Fields) => unknown} send Sends a command.
  * @property {boolean} isSending Whether the run has yet to answer a move.
- * @property {(name: string) => DrawnControl | undefined} findControl
+ * @property {(name: string, options?: {orBelow?: boolean}) => DrawnControl | undefined} findControl
  * @property {(thing: Record<string, string>, area: Area, name: string) => HTMLElement | undefined} clickable
  */
 

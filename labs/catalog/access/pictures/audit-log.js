@@ -29,6 +29,11 @@ const PLACES = {
   Alice: 3,
   Mallory: 3,
 };
+const ISOLATE = {
+  label: "Network gate: isolate the service",
+  action: "isolate",
+  args: { service: "invoices" },
+};
 const RESPONSES = ["isolate", "patch", "restore"];
 
 const hasResponded = (view) => commandsSoFar(view).some(({ action }) => RESPONSES.includes(action));
@@ -50,6 +55,7 @@ function drawService(scene, view) {
       title: "Network",
       lines: [isIsolated ? "isolated" : "connected"],
       opening: isIsolated ? 0 : 1,
+      tap: !isIsolated && ISOLATE,
     },
     { title: "Internet", icon: "page" },
   ];

@@ -77,6 +77,8 @@ function drawForm(scene, view) {
       title: "Token",
       lines: csrf === "token" ? ["needs a", "secret"] : ["no check"],
       isOff: csrf !== "token",
+      control: "csrf",
+      next: csrf === "token" ? "none" : "token",
     },
     { title: "Shop", icon: "server" },
   ];
@@ -153,7 +155,7 @@ function drawScript(scene, view) {
   const page = exchange ? exchange.page : "shop";
   const stops = [
     describePage(page),
-    { title: "CORS check", lines: ["Is this origin", "allowed?"] },
+    { title: "CORS check", lines: ["Is this origin", "allowed?"], control: "cors" },
     {
       title: "Shop's API",
       icon: "server",

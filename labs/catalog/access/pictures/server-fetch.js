@@ -77,7 +77,7 @@ function offerUrl(scene, view, point, url, label) {
 /** A second road leaves the first behind the service, and leads back out to the image host. */
 function drawWayOut(scene, view, road, { out, wasOut, ...request }, isFollowing) {
   const fork = road.pointAt(2.5);
-  const y = road.bottom + (view.narrow ? 30 : 50);
+  const y = road.bottom + (view.narrow ? 34 : 54);
   const [corner, gate, host] = [fork.x, road.pointAt(CHECK).x, road.pointAt(0).x].map((x) => ({
     x,
     y,
@@ -92,6 +92,7 @@ function drawWayOut(scene, view, road, { out, wasOut, ...request }, isFollowing)
   drawStop(scene, view, gate, {
     title,
     isOff: isFollowing,
+    control: "redirects",
     blocked: out !== undefined && request.blocked,
   });
   const bottom = y + (view.narrow ? 50 : 70);
@@ -115,7 +116,7 @@ function draw(scene, view) {
   const isOut = trace.out !== undefined;
   const stops = [
     CALLERS.Mallory,
-    { ...describeGate("URL check", check), ...(isOut && { opening: 1 }) },
+    { ...describeGate("URL check", check, "url_check"), ...(isOut && { opening: 1 }) },
     { title: "Shop", icon: "server" },
     { title: "Invoices", icon: "server", tone: token ? "bad" : "plain", lines: [internal_address] },
   ];

@@ -109,7 +109,7 @@ function draw(scene, view) {
   const who = show.alone ? "Alice" : "Mallory";
   const stops = [
     { ...CALLERS[who], lines: show.alone ? [aliceLine(state)] : [] },
-    { title: "Gateway", lines: [CHECKS[sessions]] },
+    { title: "Gateway", lines: [CHECKS[sessions]], control: show.alone ? "kept" : "sessions" },
     { title: "Alice's", icon: "ticket", lines: ["account"] },
   ];
   const road = drawRoad(scene, view, stops, traceRequest(view, who, isToken), {

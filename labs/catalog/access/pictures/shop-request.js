@@ -34,6 +34,9 @@ function describeOrderRequest(_view, settings, exchange) {
   return {
     gateway: isInService ? LOGIN : policy,
     service: isInService && policy,
+    controls: isInService
+      ? { service: "authorisation" }
+      : { gateway: "authorisation", service: "checked_at" },
     cargo: [
       [code(exchange?.request ?? "GET /orders/?")],
       [{ icon: "cookie", text: "logged in as Mallory", tone: "token" }],
@@ -45,7 +48,8 @@ function describeOrderRequest(_view, settings, exchange) {
 
 /** From the service on, the card shows the query, with the caller's own text in a box. */
 function describeSearch(view, settings, exchange, trace) {
-  const gates = { gateway: LOGIN, service: QUERIES[settings.queries] };
+  const controls = { service: "queries" };
+  const gates = { gateway: LOGIN, service: QUERIES[settings.queries], controls };
   const typed = exchange?.request.split(" q=")[1];
   const query = trace.query ?? trace.response?.statement;
   const tone = exchange?.who === "Alice" ? "info" : "accent";
@@ -68,13 +72,15 @@ function describeTampering(view, { validation, webhooks }, exchange) {
   ];
   const [first, ...others] = checks.filter(Boolean);
   const gateway = !view.show.anonymous && LOGIN;
+  const isWebhook = exchange?.request.includes("/webhook");
   const gates = {
     gateway,
+    controls: { service: view.show.anonymous || isWebhook ? "webhooks" : "validation" },
     service: first && [`checks ${first}`, others.map((one) => `+ ${one}`).join(" ")],
   };
   if (!exchange) return { ...gates, cargo: [[{ text: "Mallory's next request" }]] };
   const [method, path, ...fields] = exchange.request.split(" ");
-  if (path !== "/webhook") {
+  if (!isWebhook) {
     const marked = fields.map((field, i) => code(field, i ? "accent" : "plain"));
     return { ...gates, cargo: [[code(`${method} ${path}`)], marked] };
   }

@@ -31,22 +31,25 @@ export function traceExchange(view, exchange) {
 }
 
 /** A gate with these lines under its name, or an empty frame if there are none. */
-export function describeGate(title, lines) {
-  return lines ? { title, lines } : { title, lines: ["no check"], isOff: true };
+export function describeGate(title, lines, control) {
+  return lines ? { title, lines, control } : { title, lines: ["no check"], isOff: true, control };
 }
 
-/** `gateway` and `service` say what each checks. The other options are those of the request. */
+/**
+ * `gateway` and `service` say what each checks, and `controls` names the control of each. The other
+ * options are those of the request.
+ */
 export function drawShop(
   scene,
   view,
   trace,
-  { who, gateway, service, database, detour, ...request },
+  { who, gateway, service, controls, database, detour, ...request },
 ) {
   const caller = CALLERS[who];
   const stops = [
     caller,
-    describeGate("Gateway", gateway),
-    describeGate("Service", service),
+    describeGate("Gateway", gateway, controls.gateway),
+    describeGate("Service", service, controls.service),
     { title: "Database", icon: "database", ...database },
   ];
   const blocked = trace.response?.status >= 400 && (who === "Mallory" ? "ok" : "bad");

@@ -19,6 +19,7 @@ const ENCODINGS = {
   blocklist: ["strips", "<script>"],
   escaped: ["escapes", "the text"],
 };
+const WITH_OTHER_POLICY = { none: "csp", csp: "none", httponly: "both", both: "httponly" };
 const RECENT_US = 10_000_000;
 
 const describeText = (words, html) => [
@@ -76,8 +77,19 @@ function draw(scene, view) {
   const stops = [
     CALLERS.Mallory,
     { title: view.narrow ? "DB" : "Database", icon: "database" },
-    { title: "Service", lines: ENCODINGS[encoding], isOff: encoding === "raw" },
-    { title: "CSP", lines: hasPolicy ? ["no inline", "scripts"] : ["none"], isOff: !hasPolicy },
+    {
+      title: "Service",
+      lines: ENCODINGS[encoding],
+      isOff: encoding === "raw",
+      control: "encoding",
+    },
+    {
+      title: "CSP",
+      lines: hasPolicy ? ["no inline", "scripts"] : ["none"],
+      isOff: !hasPolicy,
+      control: "page_headers",
+      next: WITH_OTHER_POLICY[page_headers],
+    },
     {
       title: "Alice",
       icon: "page",

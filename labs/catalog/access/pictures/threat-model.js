@@ -135,6 +135,7 @@ function readAttack(view) {
     who: "Mallory",
     gateway: gateway_checks === "all" ? check : login,
     service: service_checks === "on" && check,
+    controls: { gateway: "gateway_checks", service: "service_checks" },
     database: busy === workers && { tone: "bad", lines: [{ text: "full", tone: "bad" }] },
     cargo: describeCargo(exchange, threat),
   };

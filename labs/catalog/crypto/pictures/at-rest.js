@@ -102,11 +102,19 @@ function draw(scene, view) {
   const isUnlocking = inFlight(view).some(({ type }) => type === "DataKey");
   const stops = [
     { title: "Drive", icon: "drive" },
-    { title: "Disk key", isOff: !isDisk, lines: isDisk ? ["in the", "server"] : ["not used"] },
+    {
+      title: "Disk key",
+      isOff: !isDisk,
+      lines: isDisk ? ["in the", "server"] : ["not used"],
+      control: "at_rest",
+      next: isDisk ? "none" : "disk",
+    },
     { title: view.narrow ? "DB" : "Database", icon: "database" },
     {
       title: "Data key",
       isOff: !isEnvelope,
+      control: "at_rest",
+      next: isEnvelope ? "none" : "envelope",
       opening: Number(isUnlocking),
       blocked: isEnvelope && Mallory.state.is_denied && "ok",
       lines: isEnvelope ? ["key service,", `master v${KMS.state.master_key}`] : ["not used"],

@@ -93,6 +93,7 @@ function draw(scene, view) {
     return {
       title: isTight ? short : title,
       isOff,
+      control: name === "revocation" ? name : undefined,
       lines: isOff ? ["off"] : isTight ? [] : [question],
     };
   });

@@ -52,7 +52,12 @@ function draw(scene, view) {
       tone: "accent",
       lines: [sees, attack === "tamper" ? "flips a bit" : "passes it on"],
     },
-    { title: "Tag", isOff: !isEncrypted, lines: [isEncrypted ? "does it fit?" : "no check"] },
+    {
+      title: "Tag",
+      isOff: !isEncrypted,
+      lines: [isEncrypted ? "does it fit?" : "no check"],
+      control: "tls",
+    },
     { title: "Shop", icon: "server", lines: key },
   ];
   const road = drawRoad(scene, view, stops, traceOrder(view, known, isEncrypted));

@@ -42,6 +42,7 @@ function draw(scene, view) {
     {
       title: "Client certificate",
       isOff: !isMutual,
+      control: "mutual",
       lines: [isMutual ? "required" : "not required"],
     },
     { title: "Shop", icon: "server", lines: ["has a", "certificate"] },

@@ -17,6 +17,7 @@ const FILE = { title: "Customers", icon: "file", tone: "token", lines: ["Carla's
 const describeLabels = (isMandatory, rule) => ({
   title: "Labels",
   isOff: !isMandatory,
+  control: "model",
   lines: isMandatory ? rule : ["not used"],
 });
 const describeData = (words, content) => [

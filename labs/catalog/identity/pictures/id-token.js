@@ -71,6 +71,7 @@ function draw(scene, view) {
     return {
       title: view.narrow ? short : title,
       isOff,
+      control: name === "audience" ? name : undefined,
       lines: isOff ? ["no check"] : view.narrow ? [] : [question],
     };
   });

@@ -100,7 +100,7 @@ function draw(scene, view) {
       isOff: method === "passkey",
       lines: method === "passkey" ? ["not used"] : [],
     },
-    second[method],
+    { ...second[method], control: "method" },
     { title: "Shop", icon: "server", lines: view.narrow ? [] : [origins.shop] },
   ];
   const road = drawRoad(scene, view, stops, traceCredentials(view, known), {

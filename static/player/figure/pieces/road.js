@@ -16,7 +16,7 @@ import {
 import { chooseFont, drawIcon, drawTag, measureTag } from "./icons.js";
 import { verdictStrip } from "./verdict-strip.js";
 
-/** @import { DrawingView, Point, Scene, Tone } from "../types.js" */
+/** @import { DrawingView, Fields, Point, Scene, Tone } from "../types.js" */
 /** @import { Icon, Tag } from "./icons.js" */
 
 /**
@@ -28,6 +28,11 @@ import { verdictStrip } from "./verdict-strip.js";
  * @property {Tone} [tone]
  * @property {boolean} [isOff]
  * @property {number} [opening] From 0 to 1, for a gate that does not open for the request.
+ * @property {string} [control] The figure's control that a tap on the gate moves to its next option.
+ * @property {unknown} [next] The value that the tap chooses instead, if the gate shows only a part
+ *   of that control.
+ * @property {{label: string, action: string, args?: Fields} | false} [tap] A command that the tap
+ *   sends, for a gate without a `control`.
  */
 
 /**
@@ -41,6 +46,8 @@ import { verdictStrip } from "./verdict-strip.js";
  * @property {Tone | false} [blocked] Set if the gate at `at` has refused it.
  * @property {boolean} [takesDetour]
  */
+
+const FINGER = 44;
 
 /** @param {DrawingView} view */
 function measure({ narrow }) {
@@ -85,6 +92,55 @@ export function drawGate(scene, centre, half, { opening = 0, isOff, blocked, isL
 }
 
 /**
+ * What a tap on a gate does, and where the knob of its switch stands, from 0 to 1. Returns nothing
+ * if the lesson or the challenge does not offer the gate's control.
+ * @param {DrawingView} view
+ * @param {Stop} stop
+ */
+function describeTap(view, { title, isOff, control: name, next, tap }) {
+  if (tap) {
+    const onclick = () => view.send(tap.action, tap.args ?? {});
+    return { key: tap.action, label: tap.label, knob: 0, onclick };
+  }
+  const control = name && view.findControl(name, { orBelow: true });
+  if (!control) return undefined;
+  const { options, index } = control;
+  const target =
+    next === undefined
+      ? (index + 1) % options.length
+      : options.findIndex(({ value }) => value === next);
+  if (target < 0 || target === index) return undefined;
+  const isTwoWay = next !== undefined || options.length === 2;
+  return {
+    key: next === undefined ? name : `${name} ${title}`,
+    label: `${title} gate: change from “${options[index].label}” to “${options[target].label}”`,
+    knob: isTwoWay ? Number(!isOff) : index / (options.length - 1),
+    onclick: () => control.choose(target),
+  };
+}
+
+/**
+ * Frames a gate as a button, with a switch at its foot.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Point} centre
+ * @param {Stop} stop
+ */
+function offerGate(scene, view, centre, stop) {
+  const tap = describeTap(view, stop);
+  if (!tap) return;
+  const { wall } = measure(view);
+  const area = around(centre, view.narrow ? FINGER : 56, 2 * wall + 8);
+  rect(scene, area, { tone: "wire", fill: "none", layer: "back", radius: 10 });
+  const foot = { x: centre.x, y: centre.y + wall - 7 };
+  const isOn = tap.knob > 0;
+  rect(scene, around(foot, 34, 16), { tone: "ink", fill: isOn ? "solid" : "soft", radius: 8 });
+  const knob = { x: foot.x - 9 + 18 * tap.knob, y: foot.y };
+  circle(scene, knob, 5.5, { tone: isOn ? "inverse" : "ink", fill: "solid" });
+  scene.target(`gate ${tap.key}`, area, { label: tap.label, action: "", onclick: tap.onclick });
+}
+
+/**
  * An actor or a gate, with its name below it.
  * @param {Scene} scene
  * @param {DrawingView} view
@@ -94,7 +150,10 @@ export function drawGate(scene, centre, half, { opening = 0, isOff, blocked, isL
 export function drawStop(scene, view, centre, stop) {
   const size = measure(view);
   if (stop.icon) drawIcon(scene, centre, stop.icon, size.icon, stop.tone);
-  else drawGate(scene, centre, size.wall, stop);
+  else {
+    drawGate(scene, centre, size.wall, stop);
+    offerGate(scene, view, centre, stop);
+  }
   const rows = [{ text: stop.title, strong: true }, ...(stop.lines ?? [])];
   for (const [i, row] of rows.entries()) {
     const { text: words, ...given } = typeof row === "string" ? { text: row } : row;
