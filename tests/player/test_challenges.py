@@ -1,5 +1,7 @@
 """Each challenge's solution, entered in the workbench's menu and forms as a student would."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -138,7 +140,9 @@ def test_a_challenge_is_met_with_the_controls_of_its_figure(stage):
 
 @pytest.mark.slow
 def test_a_figures_slider_keeps_its_keys_in_the_workbench(stage):
-    stage.lab = "failover"
+    """It works even before its picture has loaded."""
+    stage.lab, held = "failover", []
+    stage.page.route(re.compile("/failover/pictures/"), lambda route: held.append(route))
     stage.open("flaky")
     until(stage.page, "true")
     show_picture(stage.page)
@@ -146,3 +150,6 @@ def test_a_figures_slider_keeps_its_keys_in_the_workbench(stage):
     until(stage.page, "p.session.marks().some((one) => one.action)")
     [command] = list(stage.runs.values())[-1].log
     assert (command.action, command.args) == ("set_threshold", {"value": 6})
+    assert held
+    for route in held:
+        route.continue_()

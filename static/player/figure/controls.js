@@ -112,6 +112,9 @@ export class Controls {
       .map((control) => {
         if (control.drawn) return { control };
         const widget = KINDS[control.kind](control, (index) => this.choose(widget, index));
+        // Otherwise a slider would stand at its end until the first frame.
+        const start = control.options.findIndex(({ value }) => value === control.start);
+        if (start >= 0) widget.show?.(start);
         const attributes = { class: `figure-${control.kind}`, "data-control": control.name };
         return Object.assign(widget, { control, element: el("div", attributes, ...widget.parts) });
       });
