@@ -179,3 +179,39 @@ def test_a_quick_reader_does_not_cancel_the_script_that_prepares_a_figure(stage:
     settle(page)
     played = sorted(list(stage.runs.values())[-1].log, key=lambda one: one.at_us)
     assert [one.action for one in played] == ["wipe_replica", "wipe", "restore_from"]
+
+
+def test_a_picture_is_enlarged_as_far_as_its_figure_fits_the_window(page: Any) -> None:
+    label = "p.querySelector('text.small').getScreenCTM().a * 12"
+    page.set_viewport_size({"width": 1440, "height": 900})
+    until(page, f"Math.round({label}) === 15")
+    page.set_viewport_size({"width": 1366, "height": 600})
+    page.reload()
+    until(page, "p.view.isDrawn")
+    assert 12 <= round(player(page, label)) < 15
+    assert player(page, "p.offsetHeight") <= 600
+
+
+def test_failures_show_among_the_customers_and_as_a_word(page: Any) -> None:
+    crosses, errors = page.locator("path.tone-bad.thick"), page.locator("[data-number=errors]")
+    player(page, "p.viewer.engage()")
+    advance(page, 3_000_000)
+    assert set(player(page, "p.view.customers.outcomes")) == {"s"}
+    assert "target" in errors.inner_text() and "too high" not in errors.inner_text()
+    page.get_by_role("slider", name="Server 1").press("End")
+    settle(page)
+    advance(page, 15_000_000)
+    expect(errors).to_contain_text("too high")
+    assert set(player(page, "p.view.customers.outcomes")) == {"s", "l"}
+    assert crosses.count()
+
+
+def test_a_server_has_a_power_button_only_where_it_can_be_stopped(stage: Any, page: Any) -> None:
+    power = ".figure-picture circle.tone-ink"
+    assert not page.locator(power).count()
+    open_figure(stage, "tickets", asdict(find("tickets").figures[0]))
+    servers = page.locator(".target[data-action=crash]")
+    expect(page.locator(power)).to_have_count(servers.count())
+    box = page.locator(power).first.bounding_box()
+    page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    expect(page.locator("text.tone-bad", has_text="stopped")).to_have_count(1)
