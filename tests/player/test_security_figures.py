@@ -139,6 +139,26 @@ def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):
     assert picture.page.locator("[data-number=leaving] b").text_content() == "0"
 
 
+def test_the_refused_part_of_a_burst_is_in_plain_sight_on_a_phone(engine_reader):
+    picture = play(engine_reader, "ratelimit", "token-bucket")
+    engine_reader.resize(390, 800)
+    engine_reader.click('[data-control="send"] button')
+    engine_reader.advance(100_000)
+    for _ in range(4):
+        engine_reader.advance(100_000)
+        crosses = [one.bounding_box() for one in picture.locator(".layer-marks path").all()]
+        client = picture.locator("text:text-is('Client')").bounding_box()
+        assert len(crosses) == 4
+        assert min(cross["x"] for cross in crosses) > client["x"] + client["width"] / 2 + 30
+
+
+def test_no_common_position_of_the_sliders_reaches_zero_trust():
+    figure = next(one for one in find("access").figures if one.name == "intruder")
+    solution = {"encryption": "wires", "grant": "one", "callers": "orders"}
+    places = [[one.value for one in c.options].index(solution[c.name]) for c in figure.controls]
+    assert places == [2, 1, 2]
+
+
 def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
     picture = play(engine_reader, "access", "stride", ("gateway_checks", "Login"))
     for threat in ("spoofing", "disclosure"):

@@ -21,7 +21,12 @@ from labs.catalog.access.shop import (
 )
 
 EXPLOIT = "(exploit)"
-REVIEWS = {"script": "<script>steal()</script>", "handler": "<img src=x onerror=steal()>"}
+REVIEWS = {
+    "script": "<script>steal()</script>",
+    "capitals": "<SCRIPT>steal()</SCRIPT>",
+    "handler": "<img src=x onerror=steal()>",
+    "bold": "<b>steal()</b>",
+}
 THREATS = {
     "spoofing": "Spoofing",
     "tampering": "Tampering",

@@ -17,6 +17,7 @@ LEAKS = (
     readout("leaving", "Customer addresses leaking", "every 2 s", most=1),
     readout("stolen", "Stolen so far", source="field", of="addresses"),
 )
+STATUS = readout("code", "Status of the response", drawn=True)
 CREDIT = shop.CREDIT.format(shop.MALLORY)
 WEBHOOK_ATTACKS = (
     option("Forge webhook", "webhook", kind="forged"),
@@ -60,6 +61,11 @@ FIGURES = (
             ),
             shop.QUERIES.control(),
         ),
+        numbers=(
+            readout("rows", "Orders returned", drawn=True),
+            readout("bobs", "Bob's orders returned", drawn=True),
+            STATUS,
+        ),
         show={"topic": "search"},
     ),
     Figure(
@@ -76,6 +82,7 @@ FIGURES = (
             shop.ENCODING.control(),
             shop.PAGE_HEADERS.control(),
         ),
+        numbers=(readout("taken", "Secrets stolen", drawn=True),),
     ),
     Figure(
         name="ssrf",
@@ -91,6 +98,7 @@ FIGURES = (
             shop.URL_CHECK.control(),
             shop.REDIRECTS.control(),
         ),
+        numbers=(STATUS,),
     ),
     Figure(
         name="stride",
@@ -162,6 +170,7 @@ FIGURES = (
         status="none",
         parameters=QUIET,
         controls=(buttons("webhook", "", *WEBHOOK_ATTACKS), shop.WEBHOOKS.control()),
+        numbers=(STATUS,),
         show={"topic": "records", "records": [CREDIT], "anonymous": True},
     ),
     Figure(
@@ -243,6 +252,7 @@ FIGURES = (
             ),
             shop.CSRF.control(label="Defence"),
         ),
+        numbers=(STATUS,),
         show={"forms": True},
     ),
     Figure(
@@ -278,7 +288,11 @@ FIGURES = (
                 "rules", "link", "Click a connection's circle or a scope to change it.", "set_rule"
             ),
         ),
-        numbers=LEAKS,
+        numbers=(
+            LEAKS[0],
+            readout("broken", "Features that fail for Alice", drawn=True),
+            readout("quiet", "No leak for", "s", least=5),
+        ),
         show={"editable": True},
     ),
     Figure(
@@ -314,7 +328,7 @@ FIGURES = (
             ),
             click("restore", "node", "Click a backup to restore it.", "restore"),
         ),
-        numbers=LEAKS,
+        numbers=(*LEAKS, readout("backup", "Restored backup", "s", drawn=True)),
     ),
 )
 SUBJECTS = (

@@ -10,7 +10,7 @@ from labs.catalog.access.actions import ACTIONS, STEPS
 from labs.catalog.access.attacker import Attacker, Attempt, Threat
 from labs.catalog.access.browser import Browser, Page
 from labs.catalog.access.caller import Caller, Exchange, LoginRow
-from labs.catalog.access.calls import THREATS
+from labs.catalog.access.calls import REVIEWS, THREATS
 from labs.catalog.access.challenges import CHALLENGES
 from labs.catalog.access.database import Database, Load, Read, Review
 from labs.catalog.access.egress import EgressProxy, Websites
@@ -185,6 +185,7 @@ LAB = Lab(
         "records": shop.RECORDS,
         "delivery": shop.DELIVERY,
         "threats": THREATS,
+        "reviews": REVIEWS,
         "flow_steps": FLOW_STEPS,
         "bulk_paths": tuple(network.BULK),
         "round_us": ROUND_US,

@@ -28,7 +28,6 @@ lateral:
   step: 1
   at_us: 2800000
 layers:
-  step: 1
   at_us: 1800001
   moves:
     - [1000001, "launch", {"threat": "disclosure"}]
@@ -76,7 +75,6 @@ webhooks:
   moves:
     - [1000001, "webhook", {"kind": "forged"}]
 xss:
-  step: 1
   at_us: 3700001
   moves:
     - [1000001, "post_review", {"payload": "handler"}]

@@ -169,6 +169,7 @@ STEPS = (
     step("validate", "Validate certificates", "set_validation", value="on"),
     step("steal", "Steal the password table", "steal"),
     step("wait", f"Let {WAIT_DAYS} days pass", "wait"),
+    step("renew", "Renew the certificate", "renew"),
     step("revoke", "Revoke the certificate", "revoke"),
     step("steal-access", "Steal the app's access", "steal_credentials"),
     step("revoke-access", "Revoke the app's access", "revoke_access"),

@@ -3,3 +3,4 @@ position: 3
 difficulty: medium
 minutes: 25
 group: security
+replaced_figures: [mutual]

@@ -117,6 +117,7 @@ FIGURES = (
                 span_s=2.5,
                 most=500,
             ),
+            readout("guessing", "Mallory has been guessing for", "s", drawn=True),
         ),
     ),
     Figure(
@@ -138,6 +139,7 @@ FIGURES = (
             ),
             button("keys", "Revoke the app's access", "revoke_access"),
         ),
+        numbers=(readout("read", "Addresses that she has read", drawn=True),),
     ),
 )
 SUBJECTS = (

@@ -5,13 +5,11 @@ at-rest:
     - [1000001, "set_at_rest", {"value": "disk"}]
     - [2500002, "steal_drive", {}]
 certificates:
-  step: 1
   at_us: 4500002
   moves:
     - [1000001, "wait", {}]
     - [2000002, "connect", {}]
 cipher:
-  step: 1
   at_us: 3100001
   moves:
     - [1250001, "set_attack", {"value": "tamper"}]
@@ -19,7 +17,6 @@ handshake:
   step: 1
   at_us: 3100000
 mutual:
-  step: 1
   at_us: 2500001
   moves:
     - [1000001, "pose", {}]

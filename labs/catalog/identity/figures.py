@@ -86,15 +86,22 @@ FIGURES = (
         task="A function stores invoices with this role. Narrow the policy until it allows the "
         "function's calls and none of Mallory's.",
         picture="iam-policy",
-        alt="Each call of the function and of Mallory has a door, which the policy opens or shuts.",
+        alt="Each call of the function and of Mallory has a gate, which the policy opens or shuts.",
         scenario="role",
         status="none",
         controls=(
-            names.ACTION.control(label="1. Allow", kind="slider"),
-            names.RESOURCE.control(label="on resource", kind="slider"),
+            names.ACTION.control(
+                label="1. Allow", options=("all", "objects", "put", "get"), kind="slider"
+            ),
+            names.RESOURCE.control(
+                label="on resource", options=("any", "invoices", "bucket"), kind="slider"
+            ),
             names.DENY.control(label="3. Deny"),
         ),
-        numbers=(readout("stolen", "Mallory's calls allowed", source="field", most=0),),
+        numbers=(
+            readout("stolen", "Mallory's calls allowed", source="field", most=0),
+            readout("denied", "Function's calls denied", most=0),
+        ),
     ),
 )
 SUBJECTS = (

@@ -8,7 +8,7 @@ from labs.engine.figures import Control, Figure, Number, button
 from labs.engine.settings import Setting
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate
-from labs.parts.rate_limits.actions import ALGORITHM, BUCKET, LIMIT_KEY
+from labs.parts.rate_limits.actions import ALGORITHM, BUCKET, LIMIT, LIMIT_KEY
 
 
 def rate(setting: Setting, label: str, stops: range, start: int) -> Control:
@@ -22,6 +22,7 @@ def counted(options: dict[str, str]) -> Control:
 
 WINDOWS = {"fixed-window": "Fixed window", "sliding-window": "Sliding window"}
 TOKENS = {tokens: f"{tokens} tokens" for tokens in (2, 5, 10, 15)}
+LIMITS = {per_s: f"{per_s} per second" for per_s in (1, 2, 5, 10, 15, 20, 30)}
 REFUSED = Number(name="refused", label="Refused in the last 5 s")
 CUSTOMERS_FAILED = make_error_rate("Failed customer requests", most=10, only=(GOOD,))
 
@@ -89,8 +90,12 @@ FIGURES = (
         controls=(
             rate(FLOOD_RATE, "Botnet", range(0, 25, 2), 2),
             counted({"address": "Per IP address", "user": "Per account"}),
+            LIMIT.control("refill", "Refill", LIMITS, restarts=False, start=2),
         ),
-        numbers=(CUSTOMERS_FAILED,),
+        numbers=(
+            CUSTOMERS_FAILED,
+            Number(name="guests", label="Guests let in", unit="/s", trend=False),
+        ),
         show={"client": FLOOD, "title": "Botnet"},
     ),
 )

@@ -19,7 +19,6 @@ token-bucket:
   moves:
     - [1000001, "burst", {"client": "good", "requests": 14}]
 window:
-  step: 2
   at_us: 4700001
   moves:
     - [2200001, "straddle", {"requests": 10}]

@@ -19,12 +19,14 @@ POLICIES = tuple(
     )
     for role, label in permissions.ROLES.items()
 )
+# Only three labels fit on a phone. The right one is not in the middle, as it is for the grant.
+CALLERS = {name: words for name, words in intruder.CALLERS.items() if name != "none"}
 DEFENCES = tuple(
     slider(name, label, stops, intruder.PRESET[name], action=action, arg=name)
     for name, label, stops, action in (
         ("encryption", "Encryption", intruder.ENCRYPTION, "encrypt"),
         ("grant", "Invoices may read", intruder.GRANTS, "guard_orders"),
-        ("callers", "Database admits", intruder.CALLERS, "guard_database"),
+        ("callers", "Database admits", CALLERS, "guard_database"),
     )
 )
 EXPERIMENT_FIGURES = (

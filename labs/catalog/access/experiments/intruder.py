@@ -43,7 +43,7 @@ TARGETS = {
 }
 ENCRYPTION = {"none": "None", "edge": "To gateway", "wires": "Every wire", "owner": "End to end"}
 GRANTS = {"all": "Anything", "one": "One order", "none": "Nothing"}
-CALLERS = {"all": "Anyone", ORDERS: "Orders", "none": "Nobody"}
+CALLERS = {"all": "Anyone", INVOICES: "Invoices", ORDERS: "Orders", "none": "Nobody"}
 
 
 class Haul(NamedTuple):

@@ -11,6 +11,7 @@ import {
   drawRoad,
   drawTag,
   inFlight,
+  lastArgs,
   messagesIn,
   path,
   rect,
@@ -37,6 +38,8 @@ const ISOLATE = {
 const RESPONSES = ["isolate", "patch", "restore"];
 
 const hasResponded = (view) => commandsSoFar(view).some(({ action }) => RESPONSES.includes(action));
+
+const findRestored = (view) => lastArgs(view, "restore")?.second;
 
 function drawService(scene, view) {
   const { links, nodes } = view.state;
@@ -116,7 +119,13 @@ function drawReads(scene, view, top) {
   const { backups } = view.state.nodes.invoices.state;
   for (const second of backups) {
     if (second > HALF_S && second < since_s + 3) continue;
-    drawIcon(scene, { x: xOf(second), y: floor + 15 }, "drive", 20, "token");
+    drawIcon(
+      scene,
+      { x: xOf(second), y: floor + 15 },
+      "drive",
+      24,
+      second === findRestored(view) ? "ok" : "token",
+    );
     const x = Math.min(xOf(second), view.width - 18);
     scene.target(`backup ${second}`, around({ x, y: floor + 23 }, 36, 42), {
       label: `Restore the backup made at ${second} s`,
@@ -156,6 +165,7 @@ function describe(view) {
 export default definePicture(
   draw,
   {
+    backup: findRestored,
     leaving: (view) => (hasResponded(view) ? leaving(view) : null),
   },
   describe,

@@ -10,7 +10,14 @@ import {
   slideTag,
   text,
 } from "/static/player/drawing.js";
-import { askedExchange, exchangeOf, followExchange, positionOf, VERDICTS } from "./exchange.js";
+import {
+  askedExchange,
+  exchangeOf,
+  followExchange,
+  positionOf,
+  readStatus,
+  VERDICTS,
+} from "./exchange.js";
 
 const PAGES = { shop: "Shop's page", blog: "Blog", fans: "Fan page" };
 const POLICIES = {
@@ -170,6 +177,7 @@ function drawScript(scene, view) {
   return drawOutcome(scene, view, bottom + 4, ...outcome);
 }
 
-export default definePicture((scene, view) =>
-  (view.show.forms ? drawForm : drawScript)(scene, view),
+export default definePicture(
+  (scene, view) => (view.show.forms ? drawForm : drawScript)(scene, view),
+  { code: readStatus },
 );

@@ -56,6 +56,11 @@ export function describeOutcome(exchange, idle) {
   return [`${status || "Timeout"}: ${text}`, VERDICTS[verdict]];
 }
 
+/** A figure's number: the status of the response to the reader's last request. */
+export function readStatus(view) {
+  return askedExchange(view, ["Alice", "Mallory"])?.status || null;
+}
+
 /** How Alice's regular requests fare, as a line for her box. */
 export function aliceLine(state) {
   const { words, tone } = VERDICTS[exchangeOf(state, "Alice", "routine")?.verdict ?? "waiting"];

@@ -7,8 +7,10 @@ import {
   CAPTION,
   centre,
   circle,
+  commandsSoFar,
   cross,
   definePicture,
+  eventsIn,
   LABEL,
   legend,
   link,
@@ -31,6 +33,7 @@ const ZONES = { Internet: [42, 34], DMZ: [110, 34], Internal: [182, 50], Data: [
 const [USES_Y, SCOPES_Y, LEGEND_Y] = [11, 289, 313];
 const USES = { "/orders/1041": "orders", "/invoices": "invoices", "/picture": "pictures" };
 const REQUESTS_US = 8_000_000;
+const QUIET_US_MAX = 8_000_000;
 const LEAK = { tone: "bad", thick: true };
 
 const shifted = ({ x, y }, dx, dy = 0) => ({ x: x + dx, y: y + dy });
@@ -109,7 +112,7 @@ function stuckPaths(view) {
 }
 
 /** An open rule has an arrow in the direction in which it lets connections through. */
-function gate(scene, point, towards, tone, r = 9) {
+function gate(scene, point, towards, tone, r = 12) {
   const angle = Math.atan2(towards.y - point.y, towards.x - point.x);
   const at = (turn, far) =>
     shifted(point, far * r * Math.cos(angle + turn), far * r * Math.sin(angle + turn));
@@ -122,8 +125,8 @@ function rule(scene, view, point, towards, { label, state, connection }, tone = 
   const blocked = state === "blocked";
   if (!blocked && !view.show.editable) return;
   if (blocked) {
-    circle(scene, point, 9, { tone: "warn", thick: true });
-    cross(scene, point, { r: 4, tone: "warn" });
+    circle(scene, point, 12, { tone: "warn", thick: true });
+    cross(scene, point, { r: 5, tone: "warn" });
   } else gate(scene, point, towards, tone);
   if (!view.show.editable) return;
   scene.target(`link ${connection}`, around(point, 34, 34), {
@@ -312,4 +315,23 @@ function describe(view) {
   };
 }
 
-export default definePicture(draw, { leaving }, describe);
+function countBroken(view) {
+  const stuck = stuckPaths(view);
+  return view.state.nodes.Alice.state.working.filter(
+    ([path, verdict]) => path in USES && (verdict !== "served" || stuck.get(path)),
+  ).length;
+}
+
+/** The seconds since the last leak or the last change, after which she may find another way. */
+function countQuiet(view) {
+  const { store, t_us } = view;
+  const leaks = eventsIn(store, "note", t_us - QUIET_US_MAX, t_us).filter(
+    ({ fields }) => fields.addresses > 1,
+  );
+  const change = commandsSoFar(view).at(-1);
+  if (!change) return null;
+  const since_us = Math.max(t_us - QUIET_US_MAX, change.t_us, leaks.at(-1)?.t_us ?? 0);
+  return Math.floor((t_us - since_us) / 1e6);
+}
+
+export default definePicture(draw, { leaving, broken: countBroken, quiet: countQuiet }, describe);

@@ -14,7 +14,13 @@ import {
   slideTag,
   text,
 } from "/static/player/drawing.js";
-import { askedExchange, describeOutcome, followExchange, positionOf } from "./exchange.js";
+import {
+  askedExchange,
+  describeOutcome,
+  followExchange,
+  positionOf,
+  readStatus,
+} from "./exchange.js";
 import { CALLERS, describeGate } from "./shop-route.js";
 
 const [CHECK, SERVICE, INVOICES] = [1, 2, 3];
@@ -149,4 +155,4 @@ function draw(scene, view) {
   );
 }
 
-export default definePicture(draw);
+export default definePicture(draw, { code: readStatus });

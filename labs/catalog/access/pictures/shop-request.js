@@ -8,7 +8,14 @@ import {
   settingsOf,
   slideTag,
 } from "/static/player/drawing.js";
-import { aliceLine, askedExchange, describeOutcome, followExchange } from "./exchange.js";
+import {
+  aliceLine,
+  askedExchange,
+  describeOutcome,
+  followExchange,
+  readStatus,
+} from "./exchange.js";
+import { drawSearchBox } from "./search-box.js";
 import { describeShop, drawShop, traceExchange } from "./shop-route.js";
 
 const LANES = 3;
@@ -161,7 +168,8 @@ function draw(scene, view) {
     if (!trace.response?.rows.includes(1041))
       drawTag(scene, view, { x: 0, y: road.bottom + road.row / 2 }, tag);
   }
-  return drawOutcome(scene, view, bottom, said, verdict);
+  const end = drawOutcome(scene, view, bottom, said, verdict);
+  return topic === "search" ? drawSearchBox(scene, view, end + 6) : end;
 }
 
 function describe(view) {
@@ -184,4 +192,17 @@ function describe(view) {
   };
 }
 
-export default definePicture(draw, {}, describe);
+function countRows(view, isCounted) {
+  const exchange = askedExchange(view, ["Alice", "Mallory"]);
+  return exchange?.status ? exchange.rows.filter(isCounted).length : null;
+}
+
+export default definePicture(
+  draw,
+  {
+    rows: (view) => countRows(view, () => true),
+    bobs: (view) => countRows(view, (id) => id === BOBS_ORDER),
+    code: readStatus,
+  },
+  describe,
+);

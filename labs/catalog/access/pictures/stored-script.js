@@ -1,6 +1,7 @@
 // A review on its way from Mallory into Alice's page, and what its script sends back to Mallory.
 import {
   definePicture,
+  drawButton,
   drawOutcome,
   drawRoad,
   inFlight,
@@ -66,14 +67,40 @@ function drawSecrets(scene, view, road, loot, isHidden) {
   }
 }
 
-function draw(scene, view) {
+/** Mallory's review on its way, or else the page in which Alice has got it. */
+function readReview(view) {
+  const { shown } = view.state.nodes.Alice.state;
+  const post = askedExchange(view, ["Mallory"]);
+  const moving = post?.request.includes(" text=") && traceReview(view, post);
+  return { moving, page: !moving && shown?.author === "Mallory" && shown };
+}
+
+/** A button for each review that Mallory can post. */
+function offerReviews(scene, view, top) {
+  const reviews = Object.entries(view.constants.reviews);
+  const columns = view.width < 600 ? 2 : reviews.length;
+  const width = view.width / columns;
+  for (const [i, [payload, html]] of reviews.entries()) {
+    const [x, y] = [(i % columns) * width + 2, top + Math.floor(i / columns) * 42];
+    drawButton(scene, view, `review ${payload}`, {
+      area: { x, y, width: width - 4, height: 38 },
+      label: html
+        .replace("src=x ", "")
+        .replace(/(=?)steal\(\).*/, "$1")
+        .replace("=", ">"),
+      action: "post_review",
+      args: { payload },
+    });
+  }
+  return top + (reviews.length / columns) * 42;
+}
+
+function drawReview(scene, view) {
   const { nodes } = view.state;
   const { encoding, page_headers } = settingsOf(nodes.gateway);
   const hasPolicy = ["csp", "both"].includes(page_headers);
   const isHidden = ["httponly", "both"].includes(page_headers);
-  const post = askedExchange(view, ["Mallory"]);
-  const moving = post?.request.includes(" text=") && traceReview(view, post);
-  const page = !moving && nodes.Alice.state.shown?.author === "Mallory" && nodes.Alice.state.shown;
+  const { moving, page } = readReview(view);
   const stops = [
     CALLERS.Mallory,
     { title: view.narrow ? "DB" : "Database", icon: "database" },
@@ -118,6 +145,10 @@ function draw(scene, view) {
     : drawOutcome(scene, view, y, "No script runs", VERDICTS.foiled);
 }
 
+function draw(scene, view) {
+  return offerReviews(scene, view, drawReview(scene, view) + 6);
+}
+
 function describe({ state }) {
   const loot = state.nodes.Alice.state.shown?.loot ?? [];
   return {
@@ -125,4 +156,8 @@ function describe({ state }) {
   };
 }
 
-export default definePicture(draw, {}, describe);
+export default definePicture(
+  draw,
+  { taken: (view) => readReview(view).page.loot?.length },
+  describe,
+);

@@ -64,8 +64,8 @@ def test_tls_stops_only_the_listener_and_zero_trust_only_the_intruder(choices):
         at(0.7, "guard_database", callers=callers),
         at(2.9, "encrypt", encryption=encryption),
     )
-    is_served = encryption != "owner" and "none" not in (grant, callers)
-    has_open_way = callers == "all" or (grant == "all" and callers != "none")
+    is_served = encryption != "owner" and grant != "none" and callers in ("all", "orders")
+    has_open_way = callers in ("all", "invoices") or (grant == "all" and callers == "orders")
     assert read_scores(played) == {
         "wires": is_served * {"none": 2, "edge": 1}.get(encryption, 0),
         "copied": 0 if encryption == "owner" else 500 * has_open_way,

@@ -83,12 +83,13 @@ function drawThief(scene, view, road) {
   const top = thief.y + size / 2 + 11;
   text(scene, thief.x, top, "Mallory has", { ...chooseFont(view), strong: true });
   const { customers } = view.constants;
+  const { drive } = view.state.nodes.database.state;
   const columns = view.narrow ? 2 : customers;
   for (let i = 0; i < customers; i++) {
     const { value, is_plain } = haul[i] ?? {};
     const tag = value
       ? describeRecord(value, is_plain, is_plain ? "bad" : "token")
-      : { text: "nothing", tone: "empty", dashed: true };
+      : { text: `${drive[i]?.user ?? "Record"}: safe`, tone: "empty", dashed: true };
     const x = thief.x + ((i % columns) - (columns - 1) / 2) * (view.narrow ? 100 : 120);
     drawTag(scene, view, { x, y: top + 8 + (Math.floor(i / columns) + 0.5) * road.row }, tag);
   }
@@ -133,4 +134,9 @@ function draw(scene, view) {
   );
 }
 
-export default definePicture(draw);
+function countRead({ state }) {
+  const { haul } = state.nodes.Mallory.state;
+  return haul.length ? haul.filter((row) => row.is_plain).length : null;
+}
+
+export default definePicture(draw, { read: countRead });

@@ -2,6 +2,7 @@
 // hashes a guess once for all users, and with a salt once for each.
 import {
   chooseFont,
+  commandsSoFar,
   definePicture,
   drawIcon,
   drawTag,
@@ -24,6 +25,12 @@ function drawLock(scene, view, { x, y }, size, { user, hash, cracked }, isShared
     text(scene, x, y + size / 2 + 10 + 17 * i, words, { ...font, ...style });
 }
 
+/** The whole seconds since she stole the table as it is now. */
+function countSeconds(view) {
+  const last = commandsSoFar(view).at(-1);
+  return last?.action === "steal" ? Math.floor((view.t_us - last.t_us) / 1e6) : null;
+}
+
 function draw(scene, view) {
   const { state, constants, width, narrow } = view;
   const { table } = state.nodes.accounts.state;
@@ -32,13 +39,17 @@ function draw(scene, view) {
   const rows = isStolen ? loot : table.map((row) => ({ ...row, cracked: "" }));
   const [done, work] = isStolen ? [tried, hashes] : [0, 0];
   const font = chooseFont(view);
+  const seconds = countSeconds(view);
   const size = narrow ? 36 : 60;
   const [guessY, hashY, lockY] = narrow ? [52, 98, 148] : [60, 124, 200];
   text(scene, 0, 9, `${count(done)} of ${count(constants.dictionary_size)} words tried`, {
     ...font,
     anchor: "start",
   });
-  text(scene, width, 9, `${count(work)} hashes`, { ...font, anchor: "end" });
+  text(scene, width, 9, `${count(work)} hashes${seconds === null ? "" : `, ${seconds} s`}`, {
+    ...font,
+    anchor: "end",
+  });
   gauge(scene, { x: 0, y: 21, width, height: 10 }, done / constants.dictionary_size, {
     tone: "accent",
   });
@@ -74,4 +85,4 @@ function draw(scene, view) {
   return y + 10;
 }
 
-export default definePicture(draw);
+export default definePicture(draw, { guessing: countSeconds });

@@ -1,4 +1,4 @@
-// Each call that is made with the role has a door into a bucket, and the policy opens or shuts it.
+// Each call that is made with the role has a gate before its file, and the policy opens or shuts it.
 import {
   between,
   chooseFont,
@@ -9,8 +9,6 @@ import {
   drawTag,
   inFlight,
   path,
-  rect,
-  SMALL,
   text,
 } from "/static/player/drawing.js";
 
@@ -19,9 +17,6 @@ const CALLERS = {
   thief: { title: "Mallory, with its key", icon: "attacker", tone: "accent" },
 };
 const VERBS = { GetObject: "Get", PutObject: "Put", DeleteObject: "Delete", ListBucket: "List" };
-const WIDTHS = { templates: 1.55, backups: 1.35 }; // so that their names fit on a phone
-
-const bucketOf = ({ resource }) => resource.split("/")[0].replace("shop-", "");
 
 function drawPolicy(scene, view, policy, row) {
   for (let i = 0; i < 3; i++) {
@@ -38,80 +33,58 @@ function drawPolicy(scene, view, policy, row) {
   return 3 * row + 6;
 }
 
-/** Gives each call its left edge, its width and its middle. */
-function placeDoors(decisions, width) {
-  const shares = decisions.map((call) => WIDTHS[bucketOf(call)] ?? 1);
-  const unit = width / shares.reduce((sum, share) => sum + share);
-  let left = 0;
-  return decisions.map((call, i) => {
-    const door = { ...call, left, width: shares[i] * unit, x: left + (shares[i] * unit) / 2 };
-    left += door.width;
-    return door;
-  });
+function describeDecision({ result, statement }) {
+  if (!result) return "";
+  if (!statement) return "no match";
+  return `${result === "allowed" ? "allowed" : "denied"} by ${statement}`;
 }
 
-function drawBuckets(scene, view, doors, y, height) {
-  for (const name of new Set(doors.map(bucketOf))) {
-    const own = doors.filter((door) => bucketOf(door) === name);
-    const width = own.reduce((sum, door) => sum + door.width, 0);
-    rect(
-      scene,
-      { x: own[0].left + 1, y, width: width - 2, height },
-      { tone: "wire", fill: "tint", layer: "back" },
-    );
-    text(scene, own[0].left + width / 2, y + height - 11, name, chooseFont(view));
-  }
-}
-
-/** The caller's line ends at a shut door, and goes on to the file behind an open one. */
-function drawCall(scene, view, door, from, wall) {
-  const { caller, action, resource, result, statement, x } = door;
+/** The caller's line ends at a shut gate, and goes on to the file behind an open one. */
+function drawCall(scene, view, call, y, row) {
+  const { caller, action, resource, result } = call;
   const { tone } = CALLERS[caller];
+  const font = chooseFont(view);
   const isAllowed = result === "allowed";
-  const isWrong = Boolean(result) && isAllowed !== (caller === "lambda");
-  const size = view.narrow ? 22 : 34;
-  const [bend, file] = [
-    { x, y: wall - 26 },
-    { x, y: wall + size + 8 },
-  ];
-  path(scene, [from, bend, isAllowed ? file : { x, y: wall }], { tone, thick: isAllowed });
-  const call = inFlight(view).find(
+  const verdict = isAllowed === (caller === "lambda") ? "ok" : "bad";
+  const [left, right] = view.narrow ? [132, 106] : [170, 130];
+  const [from, file] = [left, view.width - right].map((x) => ({ x, y }));
+  const gate = between(from, file, 0.45);
+  const words = `${VERBS[action.slice(3)]} ${resource.replace("shop-", "")}`;
+  text(scene, 2, y, words, { ...font, anchor: "start" });
+  path(scene, [from, file], { tone: "empty" });
+  path(scene, [from, isAllowed ? file : gate], { tone, thick: true });
+  const hop = inFlight(view).find(
     ({ src, fields }) => src === caller && fields.action === action && fields.resource === resource,
   );
-  if (call)
-    circle(scene, between(from, bend, call.part), 5, { tone, fill: "solid", layer: "marks" });
+  if (hop) circle(scene, between(from, gate, hop.part), 5, { tone, fill: "solid", layer: "marks" });
   const blocked = result === "explicit deny" && "warn";
-  drawGate(scene, { x, y: wall }, door.width / 2, {
-    opening: Number(isAllowed),
-    blocked,
-    isLevel: true,
-  });
-  drawIcon(scene, file, "file", size, isWrong ? "bad" : isAllowed ? "ok" : "plain");
-  const y = file.y + size / 2 + 11;
-  text(scene, x, y, VERBS[action.slice(3)], {
-    ...chooseFont(view),
-    tone: isWrong ? "bad" : undefined,
-  });
-  if (statement) text(scene, x + 11, wall - 17, statement, { ...SMALL, strong: true });
+  drawGate(scene, gate, row / 2 - 2, { isOff: isAllowed, blocked });
+  drawIcon(scene, file, "file", row - 6, isAllowed ? verdict : "plain");
+  if (!result) return;
+  const said = `${verdict === "ok" ? "✓" : "✕"} ${describeDecision(call)}`;
+  text(scene, file.x + 15, y, said, { ...font, anchor: "start", tone: verdict });
 }
 
 function draw(scene, view) {
   const { policy, decisions } = view.state.nodes.cloud.state;
-  const { narrow } = view;
-  const top = drawPolicy(scene, view, policy, narrow ? 24 : 30);
-  const doors = placeDoors(decisions, view.width);
-  const size = narrow ? 28 : 44;
-  const wall = top + size + (narrow ? 76 : 104);
-  const height = narrow ? 76 : 98;
-  drawBuckets(scene, view, doors, wall + 8, height);
+  const row = view.narrow ? 23 : 30;
+  let y = drawPolicy(scene, view, policy, row) - 4;
   for (const [id, { title, icon, tone }] of Object.entries(CALLERS)) {
-    const own = doors.filter(({ caller }) => caller === id);
-    const x = (own[0].x + own.at(-1).x) / 2;
-    for (const door of own) drawCall(scene, view, door, { x, y: top + 24 + size }, wall);
-    text(scene, x, top + 12, title, { ...chooseFont(view), strong: true });
-    drawIcon(scene, { x, y: top + 23 + size / 2 }, icon, size, tone);
+    drawIcon(scene, { x: 11, y: y + row / 2 }, icon, row - 5, tone);
+    text(scene, 28, y + row / 2, title, { ...chooseFont(view), anchor: "start", strong: true });
+    for (const call of decisions.filter(({ caller }) => caller === id)) {
+      y += row;
+      drawCall(scene, view, call, y + row / 2, row);
+    }
+    y += row;
   }
-  return wall + height + 10;
+  return y;
+}
+
+function countDenied({ state }) {
+  const own = state.nodes.cloud.state.decisions.filter(({ caller }) => caller === "lambda");
+  if (own.some(({ result }) => !result)) return null;
+  return own.filter(({ result }) => result !== "allowed").length;
 }
 
 function describe({ state }) {
@@ -134,4 +107,4 @@ function describe({ state }) {
   };
 }
 
-export default definePicture(draw, {}, describe);
+export default definePicture(draw, { denied: countDenied }, describe);

@@ -16,7 +16,7 @@ import {
   waitingLine,
   wire,
 } from "/static/player/drawing.js";
-import { bucket, isRefusal, tokensAt } from "./rate-limiter.js";
+import { bucket, decisions, isRefusal, RECENT_US, tokensAt } from "./rate-limiter.js";
 
 const CUSTOMER = { tone: "info", fill: "solid" };
 const OTHER = { tone: "accent", fill: "soft", thick: true };
@@ -127,4 +127,10 @@ function downwards(width) {
   return { limiter, service, clients, tail, exit, bend: "x", out: "bottom", height: 316 };
 }
 
-export default definePicture(draw);
+/** Per second. Only the botnet sends requests without an account. */
+function countGuests(view) {
+  const recent = decisions(view, view.t_us - RECENT_US, view.t_us);
+  return (recent.filter(({ src, passed }) => passed && src === "flood").length * 1e6) / RECENT_US;
+}
+
+export default definePicture(draw, { guests: countGuests });

@@ -13,7 +13,7 @@ import {
 export const RECENT_US = 5_000_000;
 const PITCH = 10; // between two marks of the timeline
 
-/** The requests that reach the gateway in this time: {t_us, passed}. */
+/** The requests that reach the gateway in this time: {t_us, src, passed}. */
 export function decisions(view, from_us, to_us) {
   const messages = messagesIn(view, from_us, to_us);
   const refused = new Set(messages.filter(isRefusal).map(({ fields }) => fields.trace));
@@ -21,7 +21,11 @@ export function decisions(view, from_us, to_us) {
     .filter(
       ({ dst, type, arrives_us }) => dst === "gateway" && type === "Request" && arrives_us <= to_us,
     )
-    .map(({ fields, arrives_us }) => ({ t_us: arrives_us, passed: !refused.has(fields.trace) }))
+    .map(({ src, fields, arrives_us }) => ({
+      t_us: arrives_us,
+      src,
+      passed: !refused.has(fields.trace),
+    }))
     .sort((a, b) => a.t_us - b.t_us);
 }
 

@@ -1,5 +1,14 @@
 // Requests on a moving timeline, under the windows in which the rate limiter counts them.
-import { CAPTION, clamp, definePicture, gauge, path, rect, text } from "/static/player/drawing.js";
+import {
+  CAPTION,
+  clamp,
+  definePicture,
+  drawButton,
+  gauge,
+  path,
+  rect,
+  text,
+} from "/static/player/drawing.js";
 import { counter, decisions, RECENT_US, timeline, timelineLegend } from "./rate-limiter.js";
 
 const AHEAD_US = 2_000_000;
@@ -45,8 +54,14 @@ function draw(scene, view) {
     const x = clamp((left + right) / 2, 90, width - 90);
     text(scene, x, FLOOR + 42, `${peak.length} passed within 2 s`, { tone, strong: true });
   }
-  timelineLegend(scene, 2, FLOOR + 64);
-  return FLOOR + 74;
+  timelineLegend(scene, 2, FLOOR + 72);
+  drawButton(scene, view, "send", {
+    area: { x: width - 102, y: FLOOR + 52, width: 100, height: 40 },
+    label: "Send 5",
+    action: "burst",
+    args: { client: "greedy", requests: 5 },
+  });
+  return FLOOR + 94;
 }
 
 /** A window with its counter. */

@@ -5,6 +5,7 @@ import {
   CAPTION,
   circle,
   definePicture,
+  drawButton,
   HEADING,
   LABEL,
   NOTE,
@@ -28,6 +29,8 @@ import {
 const TRAVEL_US = 600_000;
 const BURST_US = 30_000; // requests that are closer together travel side by side
 const ROAD = 172;
+const PITCH = 15;
+const LANES = [0, -PITCH, PITCH, 2 * PITCH];
 
 function draw(scene, view) {
   const { width, t_us } = view;
@@ -42,6 +45,12 @@ function draw(scene, view) {
   server(scene, view, client, { title: "Client", tone: "plain", radius: 20 });
   server(scene, view, limiter, { title: view.narrow ? "Limiter" : "Rate limiter", tone: "accent" });
   server(scene, view, service, { title: "Service" });
+  drawButton(scene, view, "send", {
+    area: { x: 2, y: 104, width: 80, height: 38 },
+    label: "Send 4",
+    action: "burst",
+    args: { client: "good", requests: 4 },
+  });
   if (!view.reduced) travel(scene, view, before, after);
 
   const area = { x: 2, y: 214, width: width - 4, height: 62 };
@@ -73,18 +82,37 @@ function supply(scene, view, x) {
   text(scene, x - 72, 88, "Token bucket", { anchor: "end", strong: true });
 }
 
+/** A burst travels in a block, which stays in the gap between two boxes. */
 function travel(scene, view, before, after) {
   const { t_us } = view;
-  let [last_us, rank] = [-Infinity, 0];
+  const bursts = [];
   for (const request of decisions(view, t_us - TRAVEL_US, t_us + TRAVEL_US)) {
-    rank = request.t_us - last_us < BURST_US ? rank + 1 : 0;
-    last_us = request.t_us;
-    const part = (t_us - request.t_us) / TRAVEL_US;
-    const hasToken = part >= 0 && request.passed;
-    const { x, y } = hasToken ? after(part) : before(1 - Math.abs(part));
-    const point = { x: x - 15 * Math.floor((rank % 15) / 3), y: y + [0, -15, 15][rank % 3] };
+    if (request.t_us - (bursts.at(-1)?.at(-1).t_us ?? -Infinity) >= BURST_US) bursts.push([]);
+    bursts.at(-1).push({ ...request, part: (t_us - request.t_us) / TRAVEL_US });
+  }
+  for (const burst of bursts) {
+    const hasToken = ({ part, passed }) => part >= 0 && passed;
+    drawBlock(scene, after, burst.filter(hasToken), true);
+    drawBlock(
+      scene,
+      before,
+      burst.filter((one) => !hasToken(one)),
+      false,
+    );
+  }
+}
+
+function drawBlock(scene, way, requests, hasToken) {
+  const [left, right] = [way(0).x + PITCH / 2, way(1).x - PITCH / 2];
+  const columns = Math.ceil(requests.length / LANES.length);
+  const pitch = Math.min(PITCH, (right - left) / Math.max(1, columns - 1));
+  const slack = right - left - (columns - 1) * pitch;
+  for (const [rank, { part, passed }] of requests.entries()) {
+    const column = columns - 1 - Math.floor(rank / LANES.length);
+    const x = left + column * pitch + slack * (hasToken ? part : 1 - Math.abs(part));
+    const point = { x, y: ROAD + LANES[rank % LANES.length] };
     if (hasToken) circle(scene, point, 7.5, { tone: "token", fill: "solid", layer: "marks" });
-    mark(scene, point, part < 0 || request.passed, { layer: "marks", r: 5, thick: true });
+    mark(scene, point, part < 0 || passed, { layer: "marks", r: 5, thick: true });
   }
 }
 
