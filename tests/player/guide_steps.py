@@ -1,6 +1,7 @@
 """The guides of the course, and how a reader plays their steps."""
 
 import re
+from dataclasses import replace
 from random import Random
 
 import pytest
@@ -242,10 +243,15 @@ def play_steps(reader, guide, block, pace):
     page.set_viewport_size({"width": 390, "height": 800})
     reader.open(block.lab, figure, guide, name=block.name)
     assert overlaps(page) == []
+    # Such a stored guide has other steps than the one for which the solutions were written.
+    has_former_controls = figure != figure_in(
+        replace(block, view=replace(block.view, asked=frozenset()))
+    )
     for number, step in enumerate(guide.steps, 1):
         print(f"{number}. {step.see}")
         assert step.result, f"Step {number} does not say what happened."
-        if solve := find_solutions(block.lab, figure).get(number):
+        solve = find_solutions(block.lab, figure).get(number)
+        if solve and (step.is_goal or not has_former_controls):
             pause_us = min(pace.choose_pause_us(), SLOW_US) if pace else READS_US
             Solver(reader, figure, pause_us / 1e6).play_step(step, solve, idles=pause_us > FAST_US)
         else:

@@ -11,8 +11,8 @@ def relay_the_code(solver):
 def allow_only_the_upload(solver):
     for action, resource in (("get", "bucket"), ("objects", "invoices"), ("put", "invoices")):
         solver.expect_unsolved(2)
-        solver.choose("allow_action", action)
         solver.choose("allow_resource", resource)
+        solver.choose("allow_action", action)
 
 
 SOLUTIONS = {"factors": {2: relay_the_code}, "role": {2: allow_only_the_upload}}

@@ -9,6 +9,11 @@ def send_after(solver, *pauses_s):
         solver.reader.click('.target[data-target="send"]')
 
 
+def send_fourteen(solver):
+    solver.hesitate()
+    solver.reader.operate(solver.controls["send"], 0)
+
+
 def follow_the_refill(solver):
     send_after(solver, 6, 0.1, 0.1, 0.1, 0.1)
     solver.expect_unsolved(6)
@@ -31,7 +36,7 @@ def share_the_spare_capacity(solver):
 
 
 SOLUTIONS = {
-    "token-bucket": {2: follow_the_refill},
+    "token-bucket": {1: send_fourteen, 2: follow_the_refill},
     "window": {2: straddle_the_edge},
     "flood": {2: share_the_spare_capacity},
 }

@@ -42,7 +42,11 @@ function draw(scene, view) {
   const row = narrow ? 32 : 42;
   const bottom = TOP + (view.constants.flow_steps - 1) * row + 10;
   const parties = [
-    { id: "Prints", title: "Prints", lines: [verifier ? `verifier ${verifier}` : "printing app"] },
+    {
+      id: "Prints",
+      title: "Prints",
+      lines: [verifier ? `${narrow ? "secret" : "verifier"} ${verifier}` : "printing app"],
+    },
     { id: "Alice", title: "Browser", lines: ["Alice's"] },
     {
       id: "identity",

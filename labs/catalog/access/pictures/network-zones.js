@@ -264,7 +264,7 @@ function draw(scene, view) {
     { text: "leak", ...LEAK, line: true },
     { text: "blocked", tone: "warn", cross: true },
   ]);
-  if (view.show.editable) {
+  if (view.show.editable && !narrow) {
     const point = { x: left + 288, y: LEGEND_Y };
     gate(scene, point, shifted(point, 1), "plain", 7);
     text(scene, point.x + 12, LEGEND_Y, "allowed", NOTE);
