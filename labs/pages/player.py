@@ -8,6 +8,7 @@ from functools import cache
 from typing import Any
 from urllib.parse import urlencode
 
+import msgspec
 from django.urls import reverse
 
 from labs import catalog, releases, runs
@@ -28,6 +29,7 @@ from labs.pages.panels import (
     panels_of,
 )
 from labs.pages.pictures import describe_figure, is_static
+from labs.pages.stills import find_opening
 from labs.pages.subjects import encode_subjects
 from labs.real import demonstrations
 from labs.real.definition import RealLab
@@ -69,9 +71,14 @@ def player_context(
     if left:
         chosen = lab.scenario(left.scenario)  # what the page says is said of the run it shows
     run = run or left
+    opening = find_opening(slug, figure, parameters or {}) if figure and not run else None
     if isinstance(lab, RealLab):  # it has no workbench
         figure = figure or figure_of(lab.info(), lab.figure_for(chosen.name))
-        poster = "" if run else demonstrations.frames(lab, figure["name"])[0]
+        poster = (
+            ""
+            if run
+            else demonstrations.make_poster(lab, figure["name"], opening.at_us if opening else 0)
+        )
     else:
         poster = "" if run else posters.offer_poster(slug, chosen.name, parameters)
     # a run that starts again keeps its documents, since no form asks for them
@@ -83,6 +90,7 @@ def player_context(
         "lab_json": _lab_json(lab),
         **view_context(lab, figure),
         "poster_json": _for_script(poster),
+        "opening_json": _for_script(msgspec.json.encode(opening).decode()) if opening else "",
         "scenario": chosen,
         "parameters": settings,
         "parameters_json": json.dumps(dict(parameters or {}) | kept),

@@ -2,6 +2,9 @@
 
 No image is stored: the site computes the run, and the figure's own picture draws it. A lab lists
 its stills in `stills.yaml`, so that they can change without a new version of the lab.
+
+An entry may also have an *opening*: the moment of the untouched run, or of the shipped recording,
+that a reader sees first.
 """
 
 from __future__ import annotations
@@ -32,6 +35,12 @@ FILE_NAME = "stills.yaml"
 BEFORE_MOVE_US, AFTER_MOVE_US = 2_000_000, 5_000_000  # of watching, in an improvised still
 
 
+class Opening(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    at_us: int
+    question: str = ""  # stands above a guide that has to be started, unless that asks its own
+    hides: tuple[str, ...] = ()  # the numbers that would give a prediction away
+
+
 class Still(
     msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True
 ):
@@ -39,6 +48,7 @@ class Still(
     at_us: int
     parameters: dict[str, Any] = {}
     moves: tuple[Move, ...] = ()
+    opening: Opening | None = None
 
 
 @cache
@@ -54,6 +64,18 @@ def read_stills(slug: str) -> dict[str, Still]:
         return {}
 
 
+def find_opening(
+    slug: str, figure: Mapping[str, Any], parameters: Mapping[str, Any]
+) -> Opening | None:
+    """A challenge has none. Neither has a figure whose parameters an author has changed, because
+    the same moment of another run may show anything.
+    """
+    if "challenge" in figure or parameters != figure["parameters"]:
+        return None
+    still = read_stills(slug).get(figure["name"])
+    return still.opening if still else None
+
+
 def build_still_context(player: Mapping[str, Any]) -> dict[str, Any]:
     """Returns the changes to a player's context with which it waits for the chunks of its still."""
     lab, scenario, figure = player["lab"], player["scenario"], player["figure"]
@@ -65,6 +87,7 @@ def build_still_context(player: Mapping[str, Any]) -> dict[str, Any]:
     url = player["beginning_url"]
     return {
         "beginning_url": url if isinstance(lab, RealLab) else f"{url}&{urlencode({'still': name})}",
+        "opening_json": "",
         "opens_at_us": str(still.at_us),
         "parameters_json": json.dumps(json.loads(player["parameters_json"]) | still.parameters),
         "poster_json": "",

@@ -5,6 +5,7 @@ and on machines that cannot run one. `manage.py real LAB --record` makes it agai
 from __future__ import annotations
 
 import gzip
+import json
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
@@ -15,6 +16,8 @@ from labs.engine.chunks import Chunk
 from labs.engine.limits import CHUNK_US
 from labs.real.definition import RealLab
 
+NEVER_DRAWN = ("configured", "log")  # these notes are most of a recording's first seconds
+
 
 def path_of(lab: RealLab, figure: str) -> Path:
     return lab.folder / "recordings" / f"{lab.slug}-{figure}.jsonl.gz"
@@ -23,6 +26,20 @@ def path_of(lab: RealLab, figure: str) -> Path:
 @cache
 def frames(lab: RealLab, figure: str) -> list[str]:
     return gzip.decompress(path_of(lab, figure).read_bytes()).decode().split("\n")
+
+
+@cache
+def make_poster(lab: RealLab, figure: str, at_us: int) -> str:
+    """Just enough of one frame to draw this moment, until the player has loaded the recording."""
+    chunks = [json.loads(frame) for frame in frames(lab, figure)]
+    chunk = next((one for one in chunks if at_us < one["to_us"]), chunks[0])
+    events = [
+        event
+        for event in chunk["events"]
+        if event[2] <= at_us and not (event[0] == "note" and event[4] in NEVER_DRAWN)
+    ]
+    cut = {"events": events, "to_us": min(at_us + 1, chunk["to_us"])}
+    return json.dumps(chunk | cut, separators=(",", ":"))
 
 
 def write(lab: RealLab, figure: str, chunks: Iterable[Chunk]) -> Path:

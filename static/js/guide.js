@@ -24,6 +24,10 @@ function connect(lab, elements) {
   lab.viewer.on("acted", (command) => active()?.acted(command));
   lab.viewer.on("passed", (passed) => active()?.passed(...passed));
   lab.viewer.on("restart", () => active()?.restarted());
+  lab.viewer.on("lost", () => {
+    active()?.forgetRun();
+    if (active()?.runsAhead) lab.runs.holdPoster();
+  });
   lab.viewer.on("present", () => active()?.stopReplay());
   lab.viewer.on("drawn", (moment) => active()?.look(moment));
   lab.addEventListener("leaving", () => active()?.leave()); // a lecture takes its slide away

@@ -32,6 +32,7 @@ export class LabRun extends HTMLElement {
       document.querySelector(`lab-run[data-lab="${this.dataset.lab}"]`).lab;
     this.lab.subjects ??= jsonPart(this, "subjects");
     this.poster ??= jsonPart(this, "poster");
+    this.opening ??= jsonPart(this, "opening");
     this.figure ??= jsonPart(this, "figure");
     this.panelAddresses ??= jsonPart(this, "panels");
     if (this.dataset.letter) return; // the comparison starts it
@@ -47,8 +48,8 @@ export class LabRun extends HTMLElement {
   }
 
   assemble(clock) {
-    const { lab, poster, figure, dataset: page } = this;
-    this.parts = { ...assemble({ lab, poster, page, figure, clock }), figure };
+    const { lab, poster, opening, figure, dataset: page } = this;
+    this.parts = { ...assemble({ lab, poster, opening, page, figure, clock }), figure };
   }
 
   // The parts that guides, lectures, the editor and the comparison work with.
@@ -258,6 +259,7 @@ export class LabRun extends HTMLElement {
       marksKey: `${session.run} ${session.store.version} ${session.revision}`,
       settings: runs.settings,
       awaited: viewer.awaited,
+      hidden: runs.isAtOpening ? runs.opening.hides : undefined,
       goal: viewer.goal,
       objective: runs.scenario.objective,
       status: this.parts.status.now(),

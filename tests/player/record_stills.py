@@ -61,5 +61,6 @@ def test_record_a_still(engine_reader, guide, block):
         at_us=round(player(page, "p.clock.t_us")),
         parameters={name: value for name, value in parameters.items() if value != settings[name]},
         moves=tuple((command.at_us, command.action, command.args) for command in commands),
+        opening=listed and listed.opening,
     )
     write_still(block.lab, figure["name"], still)

@@ -11,6 +11,7 @@ csrf:
 incident:
   step: 1
   at_us: 9300000
+  opening: {"at_us": 8500000}
 injection:
   step: 1
   at_us: 4250001
@@ -34,6 +35,7 @@ layers:
 oauth:
   step: 1
   at_us: 3600000
+  opening: {"at_us": 5000000}
 orders:
   step: 1
   at_us: 4000001

@@ -11,3 +11,4 @@ tail:
   step: 1
   at_us: 16000000
   parameters: {"hedge_ms": 200}
+  opening: {"at_us": 7000000}

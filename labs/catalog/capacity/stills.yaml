@@ -8,6 +8,7 @@ amdahl:
     - [4000004, "resize", {"node": "service", "workers": 16}]
     - [4000005, "resize", {"node": "service", "workers": 24}]
     - [4000006, "resize", {"node": "service", "workers": 32}]
+  opening: {"at_us": 4000000}
 bottleneck:
   step: 1
   at_us: 11000003

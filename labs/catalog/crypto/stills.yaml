@@ -16,6 +16,7 @@ cipher:
 handshake:
   step: 1
   at_us: 3100000
+  opening: {"at_us": 4000000}
 mutual:
   at_us: 2500001
   moves:

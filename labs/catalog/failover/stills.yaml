@@ -21,3 +21,4 @@ spares:
   at_us: 12700001
   moves:
     - [11600001, "set_spares", {"value": 1}]
+  opening: {"at_us": 8000000}

@@ -23,3 +23,4 @@ sso:
   at_us: 2900001
   moves:
     - [1000001, "disable", {}]
+  opening: {"at_us": 6000000}

@@ -12,6 +12,7 @@ consumer-group:
   at_us: 4000001
   moves:
     - [1250001, "crash", {"node": "pay1"}]
+  opening: {"at_us": 8000000}
 dead-letters:
   step: 2
   at_us: 7850002

@@ -3,11 +3,13 @@ apis:
   at_us: 550001
   moves:
     - [250001, "set_order_count", {"value": 4}]
+  opening: {"at_us": 900000}
 call:
   step: 1
   at_us: 320001
   moves:
     - [100001, "lose_packet", {}]
+  opening: {"at_us": 300000}
 schema:
   step: 1
   at_us: 1650001
@@ -18,6 +20,7 @@ slow-start:
   at_us: 840001
   moves:
     - [250001, "set_file_kb", {"value": 100}]
+  opening: {"at_us": 550000}
 updates:
   step: 1
   at_us: 13000003
@@ -25,6 +28,7 @@ updates:
     - [1000001, "set_interval_ms", {"value": 2000}]
     - [1000002, "set_interval_ms", {"value": 1000}]
     - [1000003, "set_interval_ms", {"value": 500}]
+  opening: {"at_us": 8000000}
 versions:
   step: 1
   at_us: 570001
@@ -36,3 +40,4 @@ webhooks:
   parameters: {"notification": "webhook"}
   moves:
     - [8000001, "outage", {}]
+  opening: {"at_us": 8000000}

@@ -35,6 +35,7 @@ membership:
   at_us: 1085001
   moves:
     - [840001, "add_server", {"node": "n4"}]
+  opening: {"at_us": 1600000, "question": "Can a cluster replace a server while it keeps serving its client?"}
 paused-leader:
   at_us: 1500000
   moves:
@@ -49,6 +50,7 @@ snapshot:
   at_us: 2120001
   moves:
     - [1120001, "crash", {"node": "any-follower"}]
+  opening: {"at_us": 1000000}
 stale-log:
   step: 1
   at_us: 850001

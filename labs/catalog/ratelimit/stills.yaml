@@ -13,6 +13,7 @@ flood:
     - [1250009, "send", {"client": "flood", "per_s": 20}]
     - [1250010, "send", {"client": "flood", "per_s": 22}]
     - [1250011, "send", {"client": "flood", "per_s": 24}]
+  opening: {"at_us": 6000000}
 token-bucket:
   step: 1
   at_us: 1200001
@@ -22,3 +23,4 @@ window:
   at_us: 4700001
   moves:
     - [2200001, "straddle", {"requests": 10}]
+  opening: {"at_us": 1900000}

@@ -26,6 +26,7 @@ point-in-time:
   at_us: 5600001
   moves:
     - [1650001, "restore", {"replay": "to the end"}]
+  opening: {"at_us": 450000}
 sites:
   step: 1
   at_us: 16125001

@@ -6,6 +6,7 @@ lazy-loading:
 round-trips:
   step: 1
   at_us: 3475000
+  opening: {"at_us": 800000, "hides": ["time", "trips"]}
 single-point:
   step: 1
   at_us: 5500001

@@ -13,6 +13,7 @@ racks:
   at_us: 9000001
   moves:
     - [2000001, "lose_rack", {"rack": 1}]
+  opening: {"at_us": 1900000}
 tiers:
   step: 1
   at_us: 2750004

@@ -57,7 +57,7 @@ export class Guide {
     if (!length) viewer.addEventListener("drawn", reportDone, { once: true });
     const done = this.storage.read().done ?? ("finished" in element.dataset ? length : 0);
     // the steps that were done are worth nothing without the run in which they were done
-    const hasRun = session.run || runs.storage.read().run;
+    const hasRun = session.run || runs.left.run;
     this.enter(done >= length ? length : hasRun ? done : 0);
     const canBegin = () => this.waitsForReader && (hasRun || (this.fitsRun && !lab.real));
     if (this.phase === "watch" && !canBegin()) this.phase = "ready";
@@ -86,6 +86,17 @@ export class Guide {
     Object.assign(progress, { order: order.filter((index) => index in progress.terms), seen });
     this.watchLaterSteps();
     if (this.hasBegun) this.phase = progress.waiting.length ? "watch" : "result";
+  }
+
+  /** The run has expired, so the steps that were done in it begin again. */
+  forgetRun() {
+    this.storage.write({ done: 0 });
+    Object.assign(this, { latest: {}, hasStrayed: false, solved: [], said_us: null });
+    this.phase = "watch";
+    this.progress = null;
+    this.enter(0);
+    if (this.phase === "watch") this.phase = "ready";
+    this.changed();
   }
 
   get hasBegun() {
@@ -455,7 +466,8 @@ export class Guide {
   followStep(moment) {
     const { progress } = this;
     const waited = progress.waiting.length;
-    if (this.isMeasured) this.measure(moment);
+    // A step that is only watched starts the run again, so the opening is not its "before".
+    if (this.isMeasured && !(this.runsAhead && this.runs.isAtOpening)) this.measure(moment);
     if (this.phase === "watch") progress.rewind(moment);
     progress.dropEarlyActions(moment);
     if (this.phase !== "watch" || !this.viewer.engaged) return;

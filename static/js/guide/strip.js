@@ -2,7 +2,6 @@
 import { button, el, setText } from "../../player/dom.js";
 
 const FOCUS_MARGIN_PX = 8;
-const BEFORE_START = "Start the figure to see what to do.";
 const STRAYED = " With your changes, the figure may show something else.";
 const DETOUR = "The steps wait while you explore. Going back to them undoes your changes.";
 const FINISHED = "You have finished the steps, so experiment as you like.";
@@ -149,8 +148,11 @@ const PHASES = {
     // The instruction would name controls that do nothing until the run has begun.
     const actsLater =
       !guide.waitsForReader && guide.progress.waiting.some((term) => term.isReaders);
-    if (guide.done === 0 && guide.figure && (guide.lab.real || actsLater))
-      return [[BEFORE_START], begin(guide.runs.page.whyNot ? "Watch the recording" : "Start")];
+    if (guide.done === 0 && guide.figure && (guide.lab.real || actsLater)) {
+      const { opening, page } = guide.runs;
+      const question = opening?.question ?? guide.figure.task;
+      return [[question], begin(page.whyNot ? "Watch the recording" : "Start")];
+    }
     return [copyOf(guide.step, ".guide-words"), begin(guide.waitsForReader ? "Start" : "Watch")];
   },
   watch(guide) {

@@ -55,6 +55,7 @@ const SOURCES = {
 
 /** Null while there is nothing to measure. */
 export function numberAt(number, moment, figure) {
+  if (moment.hidden?.includes(number.name)) return null;
   const value = SOURCES[number.source](number, moment, figure) ?? null;
   return value === null ? null : value * number.scale;
 }

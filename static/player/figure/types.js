@@ -89,6 +89,7 @@
  * @property {number} seen_us The latest moment that the reader has watched.
  * @property {string[]} awaited The terms of the step that a guide shows.
  * @property {string[]} goal The same, if that step is a goal.
+ * @property {string[]} [hidden] At the figure's opening, the numbers that it must not give away.
  * @property {boolean} reduced Whether the reader asks for reduced motion.
  * @property {() => {t_us: number, action?: string, args?: Fields}[]} marks
  */

@@ -50,7 +50,7 @@ export class Head {
     const isOffer = isUntouched && !page.whyNot;
     const sharesRow = isCompact && !isLive && !isUntouched; // with the button that plays it
     const badge = sharesRow ? state : `${state}: ${system}`;
-    setText(this.badge, isOffer ? `Real ${system}` : badge);
+    setText(this.badge, isOffer ? `Real ${system}, recorded` : badge);
     setAttribute(this.badge, "data-live", state === "Live");
     const recorded = this.recordedWords(isUntouched);
     const left_min = Math.ceil((this.lab.real.run_s - store.until_us / 1e6) / 60);

@@ -135,7 +135,8 @@ export class RealView extends Figure {
     moment.verdict = shown.verdict; // for guides
     const isGuided = Boolean(this.host.querySelector(".guide-strip:not([hidden])"));
     const isRecording = !session.run && !session.creating;
-    const isUntouched = isGuided && isRecording && !moment.playing && moment.t_us <= runs.heldAt;
+    const isAtStart = runs.isAtOpening || moment.t_us <= runs.readyAt;
+    const isUntouched = isGuided && isRecording && !moment.playing && isAtStart;
     this.element.classList.toggle("untouched", isUntouched);
     this.element.classList.toggle("recorded", isRecording);
     this.element.classList.toggle("starting", runs.isStarting);
@@ -167,7 +168,7 @@ export class RealView extends Figure {
     const { runs, session } = this;
     const isChallenge = this.outcome || session.place.request.challenge;
     if (!runs.isStarting || !runs.shipped || isChallenge) this.recording = null;
-    else this.recording ??= new WaitingRecording(runs.shipped, runs.heldAt);
+    else this.recording ??= new WaitingRecording(runs.shipped, runs.readyAt);
     return this.recording?.advance(moment);
   }
 

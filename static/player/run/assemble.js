@@ -15,7 +15,7 @@ import { Viewer } from "./viewer.js";
 import { Waits } from "./waits.js";
 
 /** `page`: the data attributes of the element. `poster`: the first chunk, if the page has it. */
-export function assemble({ lab, poster, page, figure = null, clock = new Clock() }) {
+export function assemble({ lab, poster, opening, page, figure = null, clock = new Clock() }) {
   const scenario = scenarioOf(lab, page.scenario);
   clock.speed = scenario.speed ?? 1;
   const viewer = new Viewer();
@@ -32,6 +32,7 @@ export function assemble({ lab, poster, page, figure = null, clock = new Clock()
   const runs = new (lab.real ? RealRuns : Runs)({
     lab,
     poster,
+    opening,
     page,
     session,
     clock,

@@ -37,8 +37,12 @@ export class RealRuns extends Runs {
   }
 
   /** Before this moment of the shipped recording, every server is off. */
-  get heldAt() {
+  get readyAt() {
     return findReady(this.shipped ?? this.session.store) ?? 0;
+  }
+
+  get heldAt() {
+    return this.opening_us ?? this.readyAt;
   }
 
   /** Whether the viewer's cluster can answer a command. */
@@ -89,7 +93,7 @@ export class RealRuns extends Runs {
   async readOn() {
     this.later = [];
     const [first, ...rest] = (await ask(this.page.beginningUrl)) ?? [];
-    this.poster ??= first;
+    this.poster = first ?? this.poster;
     this.later = rest;
     if (first) {
       this.shipped = new Store({ markOf: this.session.markOf });
@@ -97,6 +101,8 @@ export class RealRuns extends Runs {
     }
     if (this.session.run || this.session.creating) return;
     const { t_us, playing } = this.clock;
+    // The page's poster was only a part of one of these chunks.
+    if (first) this.session.store.discardFrom(first);
     this.showPoster();
     if (playing || t_us) this.clock.seek(t_us);
     if (playing) this.clock.play();
@@ -164,6 +170,7 @@ export class RealRuns extends Runs {
 
   /** The shipped recording, from its start. */
   replay() {
+    this.opening = null;
     if (!this.session.run) this.showPoster();
     this.clock.seek(0);
     this.clock.play();

@@ -4,6 +4,9 @@
 // It plays, with the rest of the stored beginning, and starts over. Only when the viewer takes part
 // does the site create a run, so readers who scroll past cost the workers nothing. From there the
 // player can move to a new run, to a branch, and back.
+//
+// A figure that would begin with an empty picture has an opening (labs/pages/stills.py), which is a
+// later moment of that same beginning. A new run still starts at zero.
 import { ask } from "../page/api.js";
 import { momentInHash, TabStorage } from "../page/tab_storage.js";
 import { seconds } from "../text/descriptions.js";
@@ -16,8 +19,8 @@ const AHEAD_MS = 1500;
 const query = () => new URLSearchParams(location.search);
 
 export class Runs {
-  constructor({ lab, poster, page, session, clock, playback, viewer }) {
-    Object.assign(this, { lab, poster, page, session, clock, playback, viewer });
+  constructor({ lab, poster, opening, page, session, clock, playback, viewer }) {
+    Object.assign(this, { lab, poster, opening, page, session, clock, playback, viewer });
     this.storage = new TabStorage(page.letter ? `beside ${page.letter}` : page.place || page.name);
     this.named = page.run; // by the page
     this.first = { ...session.place.request }; // the set-up that the page asks for
@@ -60,22 +63,39 @@ export class Runs {
    * its start, or there would be nothing to see.
    */
   get opensAt() {
-    const opens_us = this.scenario.opens_at_us ?? 0;
-    const { poster } = this;
-    const end_us = this.later?.at(-1)?.to_us ?? poster?.to_us;
-    return poster && !this.session.run && opens_us >= end_us ? 0 : opens_us;
+    const opens_us = this.opening_us ?? this.scenario.opens_at_us ?? 0;
+    return this.poster && !this.session.run && opens_us >= this.loaded_us ? 0 : opens_us;
+  }
+
+  /** Where the poster ends, with what has been loaded after it. */
+  get loaded_us() {
+    return this.later?.at(-1)?.to_us ?? this.poster?.to_us;
+  }
+
+  /** The moment of the figure's opening, once it is loaded. */
+  get opening_us() {
+    return this.opening?.at_us < this.loaded_us ? this.opening.at_us : null;
+  }
+
+  get isAtOpening() {
+    return !this.session.run && this.clock.t_us === this.opening_us;
   }
 
   /** Where a poster stands that must not play by itself. */
   get heldAt() {
-    return 0;
+    return this.opening_us ?? 0;
+  }
+
+  /** What this tab has remembered, unless it is about another view or the address overrules it. */
+  get left() {
+    const { figure } = this.page;
+    const stored = this.storage.read();
+    return this.asked() || (figure && stored.figure !== figure) ? {} : stored;
   }
 
   /** `at_us`: where a leader begins. */
   begin(at_us = null) {
-    const { page } = this;
-    const stored = this.storage.read();
-    const left = this.asked() || (page.figure && stored.figure !== page.figure) ? {} : stored;
+    const { page, left } = this;
     // the address says which run
     const named =
       page.letter ||
@@ -125,6 +145,16 @@ export class Runs {
     this.session.revision = poster.revision;
     this.clock.seek(this.isPosterHeld ? this.heldAt : this.opensAt);
     if (!this.viewer.reduced && !this.isPosterHeld) this.clock.play();
+    if (this.opening && this.opening_us === null && !this.later) this.loadOpening();
+  }
+
+  /** It lies beyond the poster. A viewer who has taken part meanwhile stays where they are. */
+  async loadOpening() {
+    await this.readOn();
+    const { clock, viewer, opening_us } = this;
+    if (viewer.engaged || this.session.run || !(opening_us > clock.t_us)) return;
+    clock.seek(opening_us);
+    viewer.cut();
   }
 
   /** The poster stands at its start until the viewer plays it, so that it gives nothing away. */
@@ -248,6 +278,7 @@ export class Runs {
     this.viewer.forgetAfter(0);
     this.parent = null;
     this.viewer.emit("run");
+    this.viewer.emit("lost");
     this.clock.seek(0);
     this.showPoster();
   }
@@ -317,6 +348,7 @@ export class Runs {
     const { session, clock } = this;
     if (changes.scenario || changes.parameters) session.place.request.challenge = undefined;
     Object.assign(session.place.request, changes);
+    this.opening = null;
     session.startAgain();
     this.storage.forget();
     this.viewer.hush(); // what was said was said of the run before

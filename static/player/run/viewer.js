@@ -9,6 +9,7 @@
 //   "step"        the events at the moment to which the viewer has stepped
 //   "run"         the player shows another run, or has learnt more about this one
 //   "restart"     the run that the viewer was acting in is over
+//   "lost"        the run that this tab remembered no longer exists
 //   "move"        {control, label, action, args, operated}: the viewer is about to change a figure
 //   "accepted"    the server has accepted a command
 //   "played"      [events, start, end]: playback went through these events

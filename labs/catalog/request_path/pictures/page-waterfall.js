@@ -37,7 +37,8 @@ function draw(scene, view) {
   const left = 112;
   const xOf = (ms) => left + (width - left - 22) * Math.min(1, ms / AXIS_MS);
   const floor = TOP + ROWS * ROW;
-  for (const ms of [0, 500, 1000, 1500]) {
+  const isSecret = view.hidden?.includes("time"); // the reader is about to predict it
+  for (const ms of isSecret ? [0] : [0, 500, 1000, 1500]) {
     path(scene, `M${xOf(ms)} ${TOP}V${floor}`, { tone: "empty", faint: true });
     text(scene, xOf(ms), floor + 11, `${ms / 1000} s`, CAPTION);
   }
@@ -52,6 +53,7 @@ function draw(scene, view) {
       { x: from, y: y - 6, width: Math.max(3, to - from), height: 12 },
       { tone, fill: "solid", radius: 2 },
     );
+    if (isSecret) continue;
     const isLate = to > width - 70;
     const took = `${Math.round((to_us - from_us) / 1000)} ms`;
     text(scene, isLate ? from - 5 : to + 8, y, took, {

@@ -27,7 +27,7 @@ function filterCards() {
   scrollTo(0, 0);
 }
 
-/** Loads the player and stops it at the end of its poster, for which it needs no run. */
+/** Loads the player and stops it at its opening or the end of its poster, which need no run. */
 async function drawPicture(box) {
   const response = await fetch(box.dataset.url, { redirect: "error" });
   if (!response.ok) throw new Error(response.statusText);
@@ -39,7 +39,7 @@ async function drawPicture(box) {
   runs.holdPoster();
   await new Promise((resolve) => viewer.addEventListener("drawn", resolve, { once: true }));
   clock.pause();
-  clock.seek(runs.poster.to_us - 1);
+  if (!runs.opening) clock.seek(runs.poster.to_us - 1);
   viewer.cut();
   const size = new ResizeObserver(() => {
     const { offsetWidth, offsetHeight } = player;

@@ -24,13 +24,14 @@ function draw(scene, view) {
   const [x, width] = [2, view.width - 4];
   const letters = Math.floor(width / 7.4);
   const lines = Math.ceil((strips.length > 1 ? 100 : 140) / letters);
+  const isSecret = view.hidden?.includes("rows"); // the reader is about to predict them
   let y = 10;
   for (const [i, count] of strips.entries()) {
     const query = queries[i];
     if (queries.length && !query) break; // the run has another page than the figure
     const { title, sql } = query ?? view.show.page[i];
     text(scene, x, y, title, { ...LABEL, strong: true });
-    drawVerdict(scene, query, x + width, y);
+    if (!isSecret) drawVerdict(scene, query, x + width, y);
     y += LINE + 2;
     if (!i) {
       const room = lines * letters - 2 * lines;
@@ -44,11 +45,11 @@ function draw(scene, view) {
     }
     const touched = (query?.touched ?? []).slice(0, count).sort(tablesFirst);
     for (const [at, relation] of touched.entries())
-      drawStrip(scene, relation, { x, y: y + at * STRIP, width });
+      (isSecret ? drawBlocks : drawStrip)(scene, relation, { x, y: y + at * STRIP, width });
     if (view.show.source && query?.touched.length === 1 && query.touched[0].kind === "m")
       drawSource(scene, view.show.source, { x, y: y + STRIP, width });
     for (let at = 0; !query && at < count; at++) drawTrack(scene, x, y + at * STRIP, width);
-    if (query?.buffers > query?.blocks) {
+    if (!isSecret && query?.buffers > query?.blocks) {
       const words = `${counted(query.blocks, "block")}, some used repeatedly: ${counted(query.buffers, "buffer")}`;
       text(scene, x, y + touched.length * STRIP, words, { ...LABEL, tone: "muted" });
     }
@@ -114,6 +115,17 @@ function drawStrip(scene, { name, kind, blocks, touched, marks }, { x, y, width 
     const length = isSparse ? Math.max(1, share * step) : run.length * step;
     const part = { ...strip, x: x + index * step, width: length };
     rect(scene, part, { tone: TONES[kind] ?? "plain", fill: "solid", radius: isSparse ? 0 : 2 });
+  }
+}
+
+/** A relation with its size, but without what the query has touched. */
+function drawBlocks(scene, { name, kind, blocks }, { x, y, width }) {
+  text(scene, x, y, `${KINDS[kind] ?? "relation"} ${name}`, { ...LABEL, room: width - 125 });
+  text(scene, x + width, y, `? of ${counted(blocks, "block")}`, { anchor: "end", size: "small" });
+  const count = Math.min(blocks, Math.floor(width / BLOCK_MAX));
+  for (let at = 0; at < count; at++) {
+    const block = { x: x + at * BLOCK_MAX, y: y + 8, width: BLOCK_MAX - 3, height: 10 };
+    rect(scene, block, { tone: TONES[kind] ?? "plain", radius: 2 });
   }
 }
 
