@@ -32,6 +32,7 @@ import { byCaller, lastRoundUs, leaving } from "./exchange.js";
 const ZONES = { Internet: [42, 34], DMZ: [110, 34], Internal: [182, 50], Data: [249, 46] };
 const [USES_Y, SCOPES_Y, LEGEND_Y] = [11, 289, 313];
 const USES = { "/orders/1041": "orders", "/invoices": "invoices", "/picture": "pictures" };
+const ICONS = { Alice: "person", Mallory: "attacker" };
 const REQUESTS_US = 8_000_000;
 const QUIET_US_MAX = 8_000_000;
 const LEAK = { tone: "bad", thick: true };
@@ -255,7 +256,7 @@ function draw(scene, view) {
     ["database", "Database", "plain", "addresses"],
   ])
     if (id !== "websites" || view.show.editable)
-      server(scene, view, boxes[id], { node: nodes[id], title, tone, lines });
+      server(scene, view, boxes[id], { node: nodes[id], title, tone, lines, icon: ICONS[id] });
   scopes(scene, view, left, span, zeroTrust);
   uses(scene, view, left, span);
   legend(scene, left, LEGEND_Y, [

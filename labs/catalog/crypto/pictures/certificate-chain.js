@@ -91,7 +91,7 @@ function draw(scene, view) {
   const gates = Object.entries(CHECKS).map(([name, [title, short, question]]) => {
     const isOff = validation === "off" || (name === "revocation" && revocation === "off");
     return {
-      title: isTight ? short : title,
+      title: view.width < 560 ? short : title,
       isOff,
       control: name === "revocation" ? name : undefined,
       lines: isOff ? ["off"] : isTight ? [] : [question],
