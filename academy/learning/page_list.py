@@ -14,6 +14,7 @@ from lessons.routes.steps import Step, make_page_step
 class Row(NamedTuple):
     url: str
     title: str
+    group: str
     minutes: int
     is_read: bool
     is_current: bool
@@ -57,6 +58,7 @@ def build_page_list(
         return Row(
             url=step.url,
             title=step.title,
+            group=step.page.group,
             minutes=step.page.minutes,
             is_read=all(id in done if is_open else (step.lesson, id) in path.read for id in ids),
             is_current=is_open and step.page == open_page,

@@ -182,18 +182,23 @@ class Path:
         return tuple(step for _, step in plan.required.values())
 
     def list_new_steps(self, route: Route) -> list[Step]:
-        """A student who has read a route's former pages stays finished. These are the pages and
-        quizzes that it has gained since, and each joins the student's steps once it is done.
+        """A student who has read the pages of a route's former edition stays finished. These are
+        the pages and quizzes that it has gained since, and each joins their steps once it is done.
         """
-        if not (route.former_lines and self.user.is_authenticated):
+        finished = []
+        for lines in route.former_editions if self.user.is_authenticated else ():
+            former = list_steps(replace(route, lines=lines), self.course)
+            pages = {(step.lesson, step.page): step for step in former if step.kind == "page"}
+            if all(map(self.is_done, pages.values())):
+                finished.append(pages)
+        if not finished:
             return []
-        former = list_steps(replace(route, lines=route.former_lines), self.course)
-        pages = {(step.lesson, step.page): step for step in former if step.kind == "page"}
-        if not all(map(self.is_done, pages.values())):
-            return []
-        in_pages = (step for step in list_steps(route, self.course) if step.page)
-        gained = (step for step in in_pages if (step.lesson, step.page) not in pages)
-        return [step for step in gained if not self.is_done(step)]
+        return [
+            step
+            for step in list_steps(route, self.course)
+            if step.page and any((step.lesson, step.page) not in pages for pages in finished)
+            if not self.is_done(step)
+        ]
 
     # --- what has been done ---
 

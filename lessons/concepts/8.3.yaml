@@ -123,7 +123,7 @@
   name: "Split brain"
   search: [two masters, two leaders, both think they are in charge, two primaries at the same time, fencing, epoch, witness]
   section: split-brain
-  labs: [replication, locks, postgresql, valkey-sentinel]
+  labs: [replication, postgresql, valkey-sentinel]
   needs: [network-partition, leader-follower]
   definition: >-
     Two nodes both act as the leader and accept conflicting writes, usually after a failover during a partition. Majority elections and fencing prevent it.

@@ -34,6 +34,7 @@ EXAMPLES = {
     "unlinked": "unlinked: [container, time-out]",
     "pages": "pages: {replicas: Replication, sharding: Sharding}",
     "sittings": "pages: {replicas: Replication, sharding: Sharding}",
+    "groups": "groups: {replicas: Replication, indexes: Storage}",
     "review": "review: summary",
     "optional": "optional: more",
     "moved": 'moved: {alphabet: "8.3#range", lab-old: "#sharding"}',
@@ -55,6 +56,7 @@ class Matter:
     concepts: tuple[str, ...] = ()
     unlinked: tuple[str, ...] = ()  # terms that stay plain words here
     pages: tuple[tuple[str, str], ...] = ()  # the first section of each, and its title
+    groups: tuple[tuple[str, str], ...] = ()  # of pages: the first page of each, and its title
     review: str = ""  # the first section that only looks back on the lesson
     optional: str = ""  # the first section after the end of the lesson
     moved: tuple[tuple[str, str], ...] = ()  # ids that the text no longer has, each with a PLACE
@@ -122,6 +124,7 @@ def build(data: dict[str, Any], text: str) -> Matter:
         concepts=tuple(data.get("concepts", ())),
         unlinked=tuple(data.get("unlinked") or ()),
         pages=tuple(((data.get("sittings") or {}) | (data.get("pages") or {})).items()),
+        groups=tuple((data.get("groups") or {}).items()),
         moved=tuple((data.get("moved") or {}).items()),
         moved_line=line_of("moved", text),
         review=data.get("review") or "",
@@ -196,6 +199,10 @@ RULES: dict[str, tuple[str, Any]] = {
     ),
     "pages": PAGES_RULE,
     "sittings": PAGES_RULE,
+    "groups": (
+        "ids of pages, each with the title of the group that begins there.",
+        lambda v: v is None or is_map_of_strings(v),
+    ),
     "moved": (
         "ids that the lesson no longer has, each with its new place in quotes.",
         lambda v: v is None or (is_map_of_strings(v) and all(map(PLACE.fullmatch, v.values()))),

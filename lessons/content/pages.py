@@ -6,7 +6,7 @@ is a single page.
 
 import re
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from lessons.content.blocks import GuideBlock, LabBlock
@@ -26,6 +26,7 @@ class Page:
     quizzes: tuple[str, ...]  # in reading order, without exams
     anchors: tuple[str, ...]  # every id on it that an address can name
     optional: bool = False
+    group: str = ""  # the title under which lists show it
 
 
 def divide(text: Text) -> tuple[Page, ...]:
@@ -37,7 +38,7 @@ def divide(text: Text) -> tuple[Page, ...]:
     current = first
     for heading in text.sections:
         current = page_of[heading.id] = heading.id if heading.id in titles else current
-    anchors = list(find_anchors(text))
+    anchors, groups = list(find_anchors(text)), map_groups(text, titles)
     listed = (quiz for quiz in text.quizzes if quiz.is_listed and not quiz.exam)
     quizzes = [(section_at(text, quiz.line), quiz.name) for quiz in listed]
 
@@ -53,6 +54,7 @@ def divide(text: Text) -> tuple[Page, ...]:
             quizzes=tuple(name for section, name in quizzes if section in needed),
             anchors=tuple(dict.fromkeys(anchor for section, anchor in anchors if section in own)),
             optional=id in optional,
+            group=groups[id],
         )
 
     return tuple(build(id, title) for id, title in titles.items())
@@ -70,6 +72,14 @@ def find_starts(text: Text) -> dict[str, str]:
         for heading in sections
         if heading.id in titles
     }
+
+
+def map_groups(text: Text, page_ids: Iterable[str]) -> dict[str, str]:
+    """The title of each page's group, which lasts until the next one begins."""
+    starts, title, groups = dict(text.matter.groups), "", {}
+    for id in page_ids:
+        title = groups[id] = starts.get(id, title).strip()
+    return groups
 
 
 def section_at(text: Text, line: int) -> str:

@@ -178,7 +178,7 @@ def read_matter(tokens: Sequence[Token], text: Text) -> None:
 
 
 def expect_named_sections(source: str, text: Text) -> None:
-    """Pages, the review and the optional reading begin at sections."""
+    """Pages, the review and the optional reading begin at sections, and groups at pages."""
     matter, sections = text.matter, [heading.id for heading in text.sections]
     matter_lines = source.partition("\n")[2]
     pages_key = "pages" if front.line_of("sittings", matter_lines) == 1 else "sittings"
@@ -202,6 +202,18 @@ def expect_named_sections(source: str, text: Text) -> None:
         for key, subject, ids, allowed in named
         for id in ids
         if id and id not in allowed
+    ]
+    starts = {*sections[:1], *dict(matter.pages), matter.review, matter.optional}
+    text.problems += [
+        Problem(
+            line=front.line_of("groups", matter_lines),
+            what=f"A group begins at {id[:60]!r}, which is not a page.",
+            expected="the id of a page's first section.",
+            example=front.EXAMPLES["groups"],
+            advice="A group of pages has lost its first page. Save the settings to remove it.",
+        )
+        for id, _ in matter.groups
+        if id not in starts
     ]
 
 

@@ -121,25 +121,33 @@ def carry_over_splits(lesson: Lesson, splits: Mapping[str, str]) -> None:
     lesson.save(update_fields=["splits"])
 
 
-def keep_finished(lesson: Lesson, required: Sequence[str], promoted: Sequence[str]) -> None:
-    """Counts the sections that are no longer optional as read by those who had read all `required`
-    ones. For a visitor's browser, which knows only splits, the last of these stands for all.
+def keep_finished(
+    lesson: Lesson, required: Sequence[str], wanted: Sequence[str], target: Lesson | None = None
+) -> None:
+    """Counts the `wanted` sections as read by those who had read all `required` ones. They are in
+    the same lesson, unless there is a `target`. For a visitor's browser, which knows only the
+    splits within a lesson, the last required section stands for all.
     """
+    target = target or lesson
+    promoted = [id for id in wanted if target != lesson or id not in required]
     if not (required and promoted):
         return
     read = SectionRead.objects.filter(lesson=lesson)
     counts = read.filter(section__in=required).values("user").annotate(count=Count("pk"))
     finished = list(counts.filter(count=len(required)).values_list("user", flat=True))
     rows = [
-        SectionRead(user_id=pk, lesson=lesson, section=id) for pk in finished for id in promoted
+        SectionRead(user_id=pk, lesson=target, section=id) for pk in finished for id in promoted
     ]
     since = timezone.now()
     SectionRead.objects.bulk_create(rows, ignore_conflicts=True, batch_size=2000)
     first = read.filter(section=required[0], user=OuterRef("user")).values("read_at")
-    added = read.filter(user__in=finished, section__in=promoted, read_at__gte=since)
+    added = SectionRead.objects.filter(
+        lesson=target, user__in=finished, section__in=promoted, read_at__gte=since
+    )
     added.update(read_at=first)  # a route goes on after what was read last
-    lesson.splits += [[id, required[-1]] for id in promoted]
-    lesson.save(update_fields=["splits"])
+    if target == lesson:
+        lesson.splits += [[id, required[-1]] for id in promoted]
+        lesson.save(update_fields=["splits"])
 
 
 def apply_splits(lesson: Lesson, sections: Collection[str], applied: int) -> set[str]:

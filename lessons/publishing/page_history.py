@@ -4,19 +4,24 @@ The lesson records where its former headings are now, so addresses, LMS links, r
 are resolved as they are read. Plans and exams store pages by name, and the functions in
 `LESSONS_PAGES_CHANGED` update those. A page moves between lessons in two publications, in either
 order, so a deleted page is looked for again whenever a lesson gains a section.
+
+What an instructor adds to a page is there to be read. An upgrade is not their choice and may come
+in the middle of a term, so whoever had finished a page or a lesson before it stays finished.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache, partial
 
 from django.conf import settings
 from django.db.models import Q
 from django.utils.module_loading import import_string
 
-from lessons.content.page_changes import Comparison, compare_texts, find_moved_sections
+from lessons.content.course_files import is_built_in
+from lessons.content.page_changes import Comparison, CoursePage, compare_texts, find_moved_sections
+from lessons.content.pages import divide
 from lessons.content.text import Text, parse
-from lessons.models import Audience, Lesson, LessonRevision
-from lessons.progress import moves
+from lessons.models import Audience, Lesson, LessonRevision, Origin
+from lessons.progress import moves, tracking
 from lessons.routes import additions
 
 
@@ -46,6 +51,30 @@ def follow_pages(lesson: Lesson, old: LessonRevision, new: LessonRevision) -> No
     comparison = compare_in_course(parse(old.source), text)
     lesson.route_additions = additions.extend_routes(lesson, old, new, comparison)
     apply_changes(lesson, old, text, comparison)
+    if is_upgrade(lesson, new):
+        keep_lesson_finished(lesson, parse(old.source), text, comparison)
+
+
+def is_upgrade(lesson: Lesson, revision: LessonRevision) -> bool:
+    return revision.origin == Origin.FILE and is_built_in(lesson.number)
+
+
+def keep_lesson_finished(lesson: Lesson, old: Text, new: Text, comparison: Comparison) -> None:
+    """The readers of each page, of all main sections and of all sections stay finished."""
+    heirs = {change.old.page.id: change.heirs for change in comparison.changes}
+    kept = {page.id: (CoursePage(lesson.number, page),) for page in comparison.pages}
+    for page in divide(old):
+        keep_page_finished(lesson, page.sections, (kept | heirs).get(page.id, ()))
+    for before, after in (old.main_sections, new.main_sections), (old.sections, new.sections):
+        tracking.keep_finished(lesson, [one.id for one in before], [one.id for one in after])
+
+
+def keep_page_finished(
+    lesson: Lesson, sections: Sequence[str], heirs: Sequence[CoursePage]
+) -> None:
+    for heir in heirs:
+        target = lesson if heir.number == lesson.number else Lesson.objects.get(number=heir.number)
+        tracking.keep_finished(lesson, sections, heir.page.sections, target)
 
 
 def apply_changes(lesson: Lesson, old: LessonRevision, text: Text, comparison: Comparison) -> None:
@@ -99,3 +128,5 @@ def adopt_deleted_pages(target: Lesson, text: Text) -> None:
                 moved = Comparison(number=lesson.number, changes=changes, forwards=forwards)
                 locked = Lesson.objects.select_for_update().get(pk=lesson.pk)
                 apply_changes(locked, old, current, moved)
+                for change in changes if is_upgrade(lesson, lesson.standing) else ():
+                    keep_page_finished(locked, change.old.page.sections, change.heirs)

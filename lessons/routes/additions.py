@@ -31,9 +31,10 @@ def update_lines(route: Route, shapes: Mapping[str, Shape]) -> Iterator[Line]:
 
 
 def follow_line(line: Line, route: Route, shapes: Mapping[str, Shape]) -> list[str]:
-    key, former_key = make_key(line, route.lines), make_key(line, route.former_lines)
+    keys = [make_key(line, lines) for lines in (route.lines, *reversed(route.former_editions))]
     stored = (shape.route_additions for shape in shapes.values())
-    added = (name for by_key in stored for name in by_key.get(key, by_key.get(former_key, ())))
+    newest = (next((by_key[key] for key in keys if key in by_key), []) for by_key in stored)
+    added = (name for names in newest for name in names)
     return [resolve_page(shapes, name) or name for name in (line.name, *added)]
 
 

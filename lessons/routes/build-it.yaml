@@ -23,7 +23,6 @@ steps:
   - page: 8.3/crdt
   - exercise: counter
   - page: 8.3/split-brain
-  - page: 8.3/more-failures
   - exercise: lock
   - page: 8.3/read-repair
   - exercise: register

@@ -25,7 +25,9 @@ steps:
   - page: 8.3/partition
   - page: 8.3/split-brain
   - page: 8.3/sharding
+  - page: 8.3/rebalancing
   - page: 8.3/order
+  - page: 8.3/transactions
 
   # 8.4
   - page: 8.4/click
@@ -69,16 +71,30 @@ steps:
   - page: 8.10/studio
   - brief: shop
 
-former_pages: [  # as in 0.5.0
-  8.0/stops, 8.0/sync, 8.0/talk, 8.0/distance,
-  8.1/whole, 8.1/stale,
-  8.2/hurt, 8.2/partial, 8.2/race,
-  8.3/hard, 8.3/copies, 8.3/partition, 8.3/split-brain, 8.3/sharding, 8.3/rebalancing, 8.3/transactions,
-  8.4/click, 8.4/delay, 8.4/failure, 8.4/idempotency,
-  8.5/hard, 8.5/election, 8.5/write, 8.5/etcd,
-  8.6/input, 8.6/timeouts, 8.6/on-call,
-  8.7/lb-strategies,
-  8.8/one-digit,
-  8.9/yesterday, 8.9/percentiles, 8.9/bottleneck, 8.9/layers,
-  8.10/sheet, 8.10/studio,
-]
+former_pages:
+  0.5.0: [
+    8.0/stops, 8.0/sync, 8.0/talk, 8.0/distance,
+    8.1/whole, 8.1/stale,
+    8.2/hurt, 8.2/partial, 8.2/race,
+    8.3/hard, 8.3/copies, 8.3/partition, 8.3/split-brain, 8.3/sharding, 8.3/rebalancing, 8.3/transactions,
+    8.4/click, 8.4/delay, 8.4/failure, 8.4/idempotency,
+    8.5/hard, 8.5/election, 8.5/write, 8.5/etcd,
+    8.6/input, 8.6/timeouts, 8.6/on-call,
+    8.7/lb-strategies,
+    8.8/one-digit,
+    8.9/yesterday, 8.9/percentiles, 8.9/bottleneck, 8.9/layers,
+    8.10/sheet, 8.10/studio,
+  ]
+  0.6.0: [
+    8.0/stops, 8.0/sync, 8.0/talk, 8.0/distance,
+    8.1/whole, 8.1/stale,
+    8.2/hurt, 8.2/partial, 8.2/race,
+    8.3/hard, 8.3/copies, 8.3/partition, 8.3/split-brain, 8.3/sharding, 8.3/order,
+    8.4/click, 8.4/delay, 8.4/order, 8.4/failure, 8.4/idempotency, 8.4/history,
+    8.5/hard, 8.5/election, 8.5/write, 8.5/etcd,
+    8.6/input, 8.6/timeouts, 8.6/breaker, 8.6/on-call,
+    8.7/cloud, 8.7/zones, 8.7/lb-strategies,
+    8.8/one-digit, 8.8/authentication, 8.8/zero-trust,
+    8.9/yesterday, 8.9/percentiles, 8.9/bottleneck, 8.9/layers,
+    8.10/sheet, 8.10/studio,
+  ]

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 import msgspec
 import yaml
@@ -29,7 +29,7 @@ class Route:
     # What the route takes from lessons that no line names: nothing, everything but their optional
     # pages, or everything. Unless it is "none", lessons come in the site's order.
     other_lessons: OtherLessons = "none"
-    former_lines: tuple[Line, ...] = ()  # the pages that it had before it was revised
+    former_editions: tuple[tuple[Line, ...], ...] = ()  # its pages before each revision
 
 
 class RouteFile(msgspec.Struct, kw_only=True, forbid_unknown_fields=True):
@@ -37,7 +37,13 @@ class RouteFile(msgspec.Struct, kw_only=True, forbid_unknown_fields=True):
     summary: str
     other_lessons: OtherLessons = "none"
     steps: list[Annotated[dict[Kind, str], msgspec.Meta(min_length=1, max_length=1)]] | None = None
-    former_pages: tuple[str, ...] = ()
+    former_pages: tuple[str, ...] | dict[Any, tuple[str, ...]] = ()  # one edition, or each by name
+
+    def list_editions(self) -> list[tuple[str, ...]]:
+        former = self.former_pages
+        return [
+            pages for pages in (former.values() if isinstance(former, dict) else [former]) if pages
+        ]
 
 
 def read_route(path: Path) -> Route:
@@ -50,7 +56,9 @@ def read_route(path: Path) -> Route:
         summary=written.summary,
         lines=tuple(Line(*pair) for step in written.steps or () for pair in step.items()),
         other_lessons=written.other_lessons,
-        former_lines=tuple(Line("page", name) for name in written.former_pages),
+        former_editions=tuple(
+            tuple(Line("page", name) for name in pages) for pages in written.list_editions()
+        ),
     )
 
 

@@ -68,11 +68,6 @@ def sales(level):
     return [*begin, run(sql.WRITE_STOCK, "Ana"), run(sql.WRITE_STOCK, "Ben", waits=True)]
 
 
-def sign_offs(level):
-    begin = [run(sql.BEGIN.format(level) + sql.COUNT_VETS, who) for who in BOTH]
-    return [*begin, *(run(sql.SIGN_OFF.format(who), who) for who in BOTH)]
-
-
 def typed(figure, *counts):
     """The figure's lines, of which each step takes so many."""
     lines = iter(queries.LINES[figure][1])
@@ -129,11 +124,6 @@ GUIDES = {
         "8.3",
         [sales("REPEATABLE READ"), COMMITS[:1], [*RESET, *sales("READ COMMITTED"), *COMMITS]],
         "Lost update",
-    ),
-    "pg-write-skew": (
-        "8.3",
-        [sign_offs("SERIALIZABLE"), COMMITS, [*RESET, *sign_offs("REPEATABLE READ"), *COMMITS]],
-        "Write skew",
     ),
     "pg-deadlock": (
         "8.3",

@@ -25,14 +25,12 @@ GUIDES = {
         ["Heal the network"],
         ["Fewer", "min-replicas-to-write 1", "Cut off the primary"],
     ],
-    ("8.3", "valkey-wait"): [["WAIT 1 700", "Cut off the primary"], ["Heal the network"]],
     ("8.6", "valkey-failover"): [["Kill the primary"], ["Primary", "Restart all"], []],
     ("8.3", "valkey-reshard"): [
         ["b1> SET price 20"],
         ["The client is redirected", "Move slot 3311 to B"],
         ["Move slot 3311 to A"],
     ],
-    ("8.3", "valkey-hot"): [["Hot key"], ["Move slot 3311 to B"], ["Read from replicas"]],
     ("8.3", "valkey-shard"): [
         ["Kill the primary of C"],
         ["All of them", "Kill the primary of C"],

@@ -212,6 +212,7 @@ async function chooseHeading(editor, _, anchor) {
         pages: matter.pages
           .filter(([one]) => one !== anchor || !matter.pages.some(([other]) => other === id))
           .map(([one, title]) => [renamed(one), title]),
+        groups: matter.groups.map(([one, title]) => [renamed(one), title]),
         review: renamed(matter.review),
         optional: renamed(matter.optional),
         moved: isKnown ? [...moved, [id, `#${anchor}`]] : moved,

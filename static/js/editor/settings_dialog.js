@@ -21,9 +21,11 @@ export async function settingsDialog(editor) {
   const [review, optional] = [start(matter.review), start(matter.optional)];
   const unlinked = textInput({ value: matter.unlinked.join(", ") });
   const pages = matter.pages.filter(([id]) => isSection(id));
+  const groups = matter.groups.filter(([id]) => outline.pages.some((page) => page.id === id));
   const moved = matter.moved.filter(([, to]) => to[0] !== "#" || anchors.includes(to.slice(1)));
   const lost = [
     ...matter.pages.filter((one) => !pages.includes(one)).map(([, name]) => `the page “${name}”`),
+    ...matter.groups.filter((one) => !groups.includes(one)).map(([, name]) => `the group “${name}”`),
     ...(moved.length < matter.moved.length ? ["the forwarding of old links"] : []),
   ];
   const dialog = openDialog({
@@ -65,6 +67,7 @@ export async function settingsDialog(editor) {
           .map((word) => word.trim())
           .filter(Boolean),
         pages,
+        groups,
         moved,
       };
       const isChanged = ([key, value]) => JSON.stringify(value) !== JSON.stringify(matter[key]);

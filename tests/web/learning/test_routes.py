@@ -1,6 +1,7 @@
 """Routes and the Next button: first on three small lessons, then on the course."""
 
 import re
+from dataclasses import replace
 
 import pytest
 from django.contrib.auth.models import AnonymousUser
@@ -221,7 +222,8 @@ def test_the_end_says_what_was_shown_and_what_was_skipped(as_user, client, alice
 
 def test_whoever_read_the_former_pages_stays_finished(as_user, alice, bob, lessons, monkeypatch):
     former = make_route("", "page 9.1/c", "page 9.2/a").lines
-    route = make_route("essentials", "page 9.1/a", "page 9.2/a", "page 9.2/b", former_lines=former)
+    route = make_route("essentials", "page 9.1/a", "page 9.2/a", "page 9.2/b")
+    route = replace(route, former_editions=(former, make_route("", "page 9.3/a").lines))
     monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": route}, ()))
     for user, lesson, section in (alice, 0, "c"), (alice, 1, "a"), (bob, 1, "a"):
         tracking.record_reading(user, lessons[lesson], sections={section})
@@ -237,9 +239,25 @@ def test_whoever_read_the_former_pages_stays_finished(as_user, alice, bob, lesso
 def test_a_page_that_a_site_split_off_stays_on_the_revised_route(lessons):
     former = make_route("", "page 9.2/a").lines
     Lesson.objects.filter(number="9.2").update(route_additions={"9.2/a a": ["9.2/b"]})
-    route = make_route("essentials", "page 9.2/a", "page 9.2/c", former_lines=former)
+    later = make_route("", "page 9.2/c", "page 9.2/a").lines
+    route = make_route("essentials", "page 9.2/a", "page 9.2/c", former_editions=(former, later))
     steps = Path(AnonymousUser()).list_steps_of(route)
     assert [step.name for step in steps] == ["9.2/a", "9.2/b", "9.2/c"]
+
+
+@pytest.mark.parametrize(
+    ("written", "editions"),
+    [
+        ("[]", []),
+        ("[9.1/a, 9.1/b]", [["9.1/a", "9.1/b"]]),
+        ("{0.5.0: [9.1/a], 2027: [9.1/b], empty: []}", [["9.1/a"], ["9.1/b"]]),
+    ],
+)
+def test_former_pages_are_one_edition_or_several(tmp_path, written, editions):
+    path = tmp_path / "short.yaml"
+    path.write_text(f"title: Short\nsummary: Short.\nformer_pages: {written}\n")
+    read = files.read_route(path).former_editions
+    assert [[line.name for line in lines] for lines in read] == editions
 
 
 # --- choosing a route ---

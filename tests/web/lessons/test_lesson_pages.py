@@ -105,6 +105,15 @@ def test_marks_the_review_and_the_optional_reading_begin_pages(key):
     ]
 
 
+def test_a_group_lasts_until_the_next_one_and_is_named_once_in_each_list(client):
+    text = source(f"{MARKS}groups: {{order: <Time>, more: Extras}}\n")
+    assert [page.group for page in divide(parse(text))] == ["", "<Time>", "<Time>", "Extras"]
+    revisions.take_file(text)
+    for address in ("/lessons/9.1/", "/lessons/9.1/page/skew/", "/lessons/9.1/all/"):
+        groups = re.findall('<li class="page-group">(.*?)</li>', client.get(address).text)
+        assert groups == ["&lt;Time&gt;", "Extras"], address
+
+
 def test_the_first_section_begins_a_page_without_a_mark():
     pages = divide(parse(source("pages: {vectors: ''}\n")))
     assert [page.title for page in pages] == ["Clock skew", "Vectors"]
@@ -124,6 +133,8 @@ def test_a_lesson_without_marks_is_shown_whole(client):
         ("pages: {drift: Late}", "'drift', which is not a section"),
         ("sittings: {four: Late}", "'four', which is not a section"),
         ("pages: [one]", "`pages` is ['one']"),
+        ("groups: {vectors: Clocks}", "'vectors', which is not a page"),
+        ("groups: [one]", "`groups` is ['one']"),
         ("review: skew", "too early"),
         ("optional: order\nreview: vectors", "too early"),
         ("optional: [more]", "`optional` is ['more']"),

@@ -240,6 +240,8 @@ export class Manuscript {
       const isStart = ([id]) => id === matter[key];
       if (old.some(isStart) && !starts.slice(1).some(isStart)) values.push([key, ""]);
     }
+    const groups = keepGroups(matter.groups ?? [], old, starts);
+    if (groups.join() !== (matter.groups ?? []).join()) values.push(["groups", groups]);
     if (words !== title && title === matter.title) values.push(["title", words]);
     const lines = values.length ? withKeys(head, values) : head;
     if (words === title || !lines.at(-1).startsWith("#")) return lines;
@@ -248,6 +250,19 @@ export class Manuscript {
       rewrite(this.schema.node("heading", { level: 1 }, this.schema.text(words))),
     );
   }
+}
+
+/** A group that has lost its first page begins at its next one, and goes with its last. */
+function keepGroups(groups, old, starts) {
+  const has = (pairs, id) => pairs.some(([one]) => one === id);
+  return groups.flatMap(([first, title]) => {
+    if (!has(old, first)) return [[first, title]];
+    for (const [id] of old.slice(old.findIndex(([one]) => one === first))) {
+      if (id !== first && has(groups, id)) break;
+      if (has(starts, id)) return [[id, title]];
+    }
+    return [];
+  });
 }
 
 function writeAfter(previous, given) {
