@@ -35,7 +35,7 @@ GUIDES = {
         ["Kill the primary of C"],
         ["All of them", "Kill the primary of C"],
         ["Require full coverage"],
-        ["Restart all"],
+        ["Yes", "Restart all"],
     ],
 }
 

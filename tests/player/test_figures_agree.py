@@ -94,6 +94,15 @@ def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
     assert "detour" in picture.text_content()
 
 
+def test_with_keys_placed_by_hash_most_reads_keep_crossing_an_ocean(engine_reader):
+    open_figure(engine_reader, "sharding", "geo")
+    number = engine_reader.page.locator("[data-number=far] b")
+    engine_reader.advance(4_000_000)
+    for _ in range(6):
+        engine_reader.advance(2_000_000)
+        assert 45 <= int(number.inner_text()) <= 90
+
+
 def test_the_store_is_not_sold_out_before_its_first_delivery(engine_reader):
     open_figure(engine_reader, "locks", "fencing")
     assert "0 left" not in read_start(engine_reader)

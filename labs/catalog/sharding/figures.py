@@ -286,5 +286,8 @@ FIGURES = (
         status="none",
     ),
     regions("regions", "Distance becomes latency", "geo", most_ms=50),
-    regions("geo", "Geo sharding", "ring"),
+    replace(
+        regions("geo", "Geo sharding", "ring"),
+        numbers=(readout("far", "Reads across an ocean", "%", most=30),),
+    ),
 )

@@ -23,7 +23,11 @@ FIGURES = (
         alt="Six members as values, documents, columns or a graph, with the parts a query reads.",
         scenario="models",
         controls=(settings.QUERY.control(), settings.MODEL.control("store")),
-        numbers=(readout("read", "Values read", "of 32", source="field", of="values_read"),),
+        numbers=(
+            readout("read", "Values read", "of 32", source="field", of="values_read"),
+            readout("worst", "Most values for a query", drawn=True),
+            readout("stores", "Stores to operate"),
+        ),
         status="none",
     ),
     Figure(
@@ -79,6 +83,7 @@ FIGURES = (
                 "short", "Under-replicated blocks", source="field", of="under_replicated", most=0
             ),
             readout("imbalance", "Imbalance in blocks", source="field"),
+            readout("renewed", "Racks renewed safely", "of 3"),
         ),
         status="none",
     ),

@@ -165,6 +165,10 @@ LAB = Lab(
         "per_rack": NODES_PER_RACK,
         "copy_us": COPY_US,
         "uploaded_gb": UPLOADED_GB,
+        "values_read": {
+            query: {store: models.count_values(store, query) for store in models.MODELS}
+            for query in ("profile", "city", "likes", "friends")
+        },
         "member_fields": models.Member._fields,
     },
     challenges=CHALLENGES,

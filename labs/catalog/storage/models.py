@@ -112,6 +112,12 @@ class Graph(Model):
 MODELS = {"key-value": KeyValue, "document": Document, "columnar": Columnar, "graph": Graph}
 
 
+def count_values(store: str, query: str) -> int:
+    model = MODELS[store]()
+    model.answer(query)
+    return sum(model.read.values())
+
+
 class Store(Tunable):
     class Memory(msgspec.Struct):
         query: str = ""

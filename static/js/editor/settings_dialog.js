@@ -25,7 +25,9 @@ export async function settingsDialog(editor) {
   const moved = matter.moved.filter(([, to]) => to[0] !== "#" || anchors.includes(to.slice(1)));
   const lost = [
     ...matter.pages.filter((one) => !pages.includes(one)).map(([, name]) => `the page “${name}”`),
-    ...matter.groups.filter((one) => !groups.includes(one)).map(([, name]) => `the group “${name}”`),
+    ...matter.groups
+      .filter((one) => !groups.includes(one))
+      .map(([, name]) => `the group “${name}”`),
     ...(moved.length < matter.moved.length ? ["the forwarding of old links"] : []),
   ];
   const dialog = openDialog({

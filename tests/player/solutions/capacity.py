@@ -29,7 +29,16 @@ def balance_the_resources(solver):
     solver.choose("service", 10)
 
 
+def size_the_pool(solver):
+    solver.choose("load", 300)
+    for connections in (2, 8):
+        solver.choose("pool", connections)
+        solver.expect_unsolved(20)
+    solver.choose("pool", 4)
+
+
 SOLUTIONS = {
+    "pool": {3: size_the_pool},
     "slow-customers": {1: start_round, 2: find_the_tail, 3: favour_big_baskets},
     "budget": {1: start_round, 2: widen_the_bottleneck, 3: balance_the_resources},
 }

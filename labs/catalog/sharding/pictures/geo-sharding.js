@@ -4,6 +4,7 @@ import {
   definePicture,
   legend,
   recentNotes,
+  recentOperations,
   rect,
   SMALL,
   server,
@@ -15,6 +16,8 @@ import {
 import { catalogueOf, shardsOf, squares, transfers } from "./keys.js";
 
 const MEDIAN_SPAN_US = 500_000; // as in the number beside the picture
+const OCEAN_US = 30_000; // far more than a local read takes, and less than any crossing
+const LONGEST_TRIP_US = 200_000;
 const LOCAL = { tone: "info", r: 5 };
 const REMOTE = { tone: "bad", fill: "soft" };
 
@@ -61,9 +64,19 @@ function draw(scene, view) {
 /** A read may have to ask both owners of a moving key, so even a move home raises the median. */
 function explainMedian(view) {
   if (recentNotes(view, "cut_over", MEDIAN_SPAN_US).length)
-    return "The median still includes reads from the move.";
+    return "The number still includes reads from the move.";
   const isMoving = !["idle", "settling"].includes(view.state.nodes.m1.state.phase);
   return isMoving ? "While keys move, some reads take a detour." : "";
+}
+
+/** At the start only local reads have had time to return, so those moments do not count. */
+function measureFarPercent(view) {
+  const span_us = Math.min(MEDIAN_SPAN_US, view.t_us - LONGEST_TRIP_US);
+  const reads = recentOperations(view, Math.max(0, span_us)).filter(
+    ({ invoke }) => invoke.f === "read",
+  );
+  const far = reads.filter(({ t_us, invoke }) => t_us - invoke.t_us > OCEAN_US);
+  return reads.length < 10 ? null : (100 * far.length) / reads.length;
 }
 
 function describe(view) {
@@ -85,4 +98,4 @@ function describe(view) {
   };
 }
 
-export default definePicture(draw, {}, describe);
+export default definePicture(draw, { far: measureFarPercent }, describe);

@@ -7,6 +7,7 @@ import {
   cells,
   centre,
   circle,
+  commandsSoFar,
   definePicture,
   HEADING,
   legend,
@@ -19,13 +20,16 @@ import {
   text,
 } from "/static/player/drawing.js";
 
-/** @import { Area, DrawingView, Point, Scene, Style, Tone } from "/static/player/figure/types.js" */
+/** @import { Area, DrawingView, Point, Scene, Style, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {{name: string, city: string, likes: number, friends: string[]}} Member */
 /** @typedef {{field: string, words: string | number, area: Area}} Value */
 /** @typedef {{id: string, values: Value[], box?: Area, line?: Point[]}} Unit */
 
 const [TOP, HEIGHT, CHIP] = [20, 204, 20];
 const VALUES = 32;
+const VALUES_MAX = 12; // for a query that the shop can afford
+/** @type {Record<string, string>} */
+const QUERIES = { profile: "Profile", city: "Oslo", likes: "Likes", friends: "Friends" };
 const TRAVEL_US = 600_000;
 /** @type {Record<string, Tone>} */
 const TONES = { name: 1, city: 2, likes: 3, friends: "accent" };
@@ -157,7 +161,44 @@ function draw(scene, view) {
   const fields = Object.entries(TONES).map(([field, tone]) => ({ text: field, tone }));
   legend(scene, frame.x, y + 28, fields);
   text(scene, frame.x, y + 49, `Answer: ${answer}`, HEADING);
-  return y + 60;
+  drawChoices(scene, view, { x: frame.x, y: y + 62, width, height: 38 });
+  return y + 102;
+}
+
+/**
+ * Each query with the store in which it ran last. A run of an earlier version has no costs.
+ * @param {View} view
+ * @returns {{query: string, store: string, values: number}[]}
+ */
+function listChoices(view) {
+  let { query, model } = view.settings;
+  const costs = view.constants.values_read ?? {};
+  const stores = Object.fromEntries(Object.keys(costs).map((name) => [name, model]));
+  for (const { action, args } of commandsSoFar(view)) {
+    if (action === "set_query") query = args.value;
+    if (action === "set_model") model = args.value;
+    stores[query] = model;
+  }
+  return Object.keys(QUERIES)
+    .filter((name) => costs[name])
+    .map((name) => ({ query: name, store: stores[name], values: costs[name][stores[name]] }));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Area} area
+ */
+function drawChoices(scene, view, area) {
+  const choices = listChoices(view);
+  const step = (area.width + 4) / choices.length;
+  for (const [i, { query, store, values }] of choices.entries()) {
+    const box = { ...area, x: area.x + i * step, width: step - 4 };
+    const { x, y } = centre(box);
+    rect(scene, box, { tone: values > VALUES_MAX ? "bad" : "ok", radius: 5 });
+    text(scene, x, y - 8, `${QUERIES[query]}: ${values}`, { ...SMALL, strong: true });
+    text(scene, x, y + 8, store, SMALL);
+  }
 }
 
 /**
@@ -178,11 +219,19 @@ function drawUnit(scene, { id, box, line, values }, isRead) {
   }
 }
 
-/** @param {import("/static/player/figure/types.js").View} view */
-function describe({ state }) {
+/** @param {View} view */
+function describe(view) {
+  const rows = listChoices(view).map(({ query, store, values }) => [QUERIES[query], store, values]);
   return {
-    summary: `For this query, the store had to read: ${state.nodes.store.state.units.join(", ") || "nothing"}.`,
+    summary: `For this query, the store had to read: ${view.state.nodes.store.state.units.join(", ") || "nothing"}.`,
+    parts: [{ title: "The store of each query", columns: ["Query", "Store", "Values read"], rows }],
   };
 }
 
-export default definePicture(draw, {}, describe);
+/** @type {Record<string, (view: View) => number>} */
+const NUMBERS = {
+  worst: (view) => Math.max(0, ...listChoices(view).map(({ values }) => values)),
+  stores: (view) => new Set(listChoices(view).map(({ store }) => store)).size,
+};
+
+export default definePicture(draw, NUMBERS, describe);

@@ -7,12 +7,14 @@ import {
   cells,
   circle,
   clamp,
+  commandsSoFar,
   definePicture,
   edge,
   HEADING,
   LABEL,
   legend,
   NOTE,
+  offerTap,
   rect,
   SMALL,
   server,
@@ -38,6 +40,7 @@ function draw(scene, view) {
 
   const column = (width + 6) / racks;
   const places = {};
+  const renewed = findRenewedRacks(view);
   const nodes = Object.values(state.nodes).filter(({ state: { role } }) => role === "data");
   const copies = nodes.flatMap(({ id, state: { copying } }) =>
     copying.map((copy) => ({ source: id, ...copy })),
@@ -50,7 +53,13 @@ function draw(scene, view) {
       height: per_rack * ROW + 22,
     };
     rect(scene, frame, { tone: "wire", fill: "tint", layer: "back" });
-    const title = `Rack ${rack + 1}${view.width < 600 ? "" : ": three data nodes"}`;
+    const note = renewed.has(rack + 1) ? ": new" : view.width < 600 ? "" : ": three data nodes";
+    const title = `Rack ${rack + 1}${note}`;
+    const members = nodes.slice(rack * per_rack, (rack + 1) * per_rack);
+    if (members.some(({ status }) => status === "up")) {
+      const tap = { area: frame, label: `Scrap rack ${rack + 1}`, args: { rack: rack + 1 } };
+      offerTap(scene, view, `rack ${rack + 1}`, { ...tap, action: "lose_rack" });
+    }
     text(scene, frame.x + 6, TOP - 11, title, { ...LABEL, strong: true });
   }
   for (const node of nodes) {
@@ -108,6 +117,28 @@ function draw(scene, view) {
   return y + 27;
 }
 
+/** The racks that were lost and have got new machines since. */
+function findRenewedRacks(view) {
+  const [lost, renewed] = [new Set(), new Set()];
+  for (const { action, args } of commandsSoFar(view)) {
+    if (action === "lose_rack") {
+      lost.add(args.rack);
+      renewed.delete(args.rack);
+    }
+    if (action === "replace") for (const rack of lost) renewed.add(rack);
+  }
+  return renewed;
+}
+
+/** None counts once a block is on no disk, which the name node may not know yet. */
+function countSafeRenewals(view) {
+  const { nodes } = view.state;
+  const disks = Object.values(nodes).filter(({ state }) => state.role === "data");
+  const stored = new Set(disks.flatMap(({ state }) => state.blocks));
+  const isWhole = nodes.namenode.state.locations.every(([block]) => stored.has(block));
+  return isWhole ? findRenewedRacks(view).size : 0;
+}
+
 function toneOf({ constants: { replicas } }, count = replicas) {
   return count >= replicas ? "info" : count ? "warn" : "bad";
 }
@@ -157,4 +188,4 @@ function describe({ state: { nodes }, constants }) {
   };
 }
 
-export default definePicture(draw, {}, describe);
+export default definePicture(draw, { renewed: countSafeRenewals }, describe);

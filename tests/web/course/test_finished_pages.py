@@ -2,7 +2,6 @@
 
 import re
 import zipfile
-from pathlib import Path
 
 import pytest
 
@@ -10,6 +9,7 @@ from academy.accounts.models import User
 from academy.learning import paths
 from academy.planning import terms
 from academy.planning.catalogue import load_course
+from academy.runtime.paths import ROOT
 from lessons.content.course_files import is_built_in
 from lessons.content.pages import divide
 from lessons.content.route_lines import Line
@@ -20,14 +20,12 @@ from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.routes.files import Route, list_routes
 from lessons.search import indexing
-from tests.web.conftest import instructor as instructor
-from tests.web.conftest import taught as taught
 from tests.web.course.course_text import LESSONS
 from tests.web.planning.plan_steps import make_plan
 from tests.web.planning.test_page_identity import write
 
 pytestmark = pytest.mark.django_db
-BACKUP = Path(__file__).with_name("made_with_0.6.0") / "site.backup"
+BACKUP = ROOT / "tests/compatibility/made_with_0.6.0/site.backup"
 ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "\\": "\\"}  # of PostgreSQL's COPY
 
 
