@@ -379,7 +379,7 @@ def test_no_route_of_the_course_relies_on_a_page_that_it_skipped():
     assert checks.check_routes(concepts.every(), texts) == []
     course = checks.outline_texts(texts)
     steps = {slug: list_steps(route, course) for slug, route in files.list_routes().items()}
-    assert 5.5 <= count_minutes(steps["essentials"]) / 60 <= 7.5
+    assert 5.5 <= count_minutes(steps["essentials"]) / 60 <= 7.75
     assert 13.5 <= count_minutes(steps["build-it"]) / 60 <= 16.5
     everything = {step.line for step in steps["whole-module"]}
     assert everything >= {

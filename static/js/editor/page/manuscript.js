@@ -253,7 +253,7 @@ export class Manuscript {
 }
 
 /** A group that has lost its first page begins at its next one, and goes with its last. */
-function keepGroups(groups, old, starts) {
+export function keepGroups(groups, old, starts) {
   const has = (pairs, id) => pairs.some(([one]) => one === id);
   return groups.flatMap(([first, title]) => {
     if (!has(old, first)) return [[first, title]];
