@@ -6,7 +6,7 @@ from functools import partial
 
 from labs.catalog.caching.settings import POLICY, TTL, WRITES
 from labs.catalog.caching.switches import JOURNAL, SINGLE_FLIGHT
-from labs.engine.figures import Figure, Number, button, buttons, option, readout
+from labs.engine.figures import Figure, Number, button, buttons, option, readout, slider
 
 HERD = "Clients read one key from a cache. After a miss they wait in the queue of the database."
 
@@ -17,6 +17,7 @@ POWER = buttons(
     option("Stop the cache", "crash", node="n1"),
     option("Start it", "restart", node="n1"),
 )
+FLUSHES = {ms: f"every {ms / 1000:g} s" for ms in (500, 1_000, 2_000, 5_000, 10_000, 15_000)}
 QUEUE = Number(name="queue", label="Database queue", source="field", most=2)
 
 entries = partial(
@@ -83,7 +84,6 @@ FIGURES = (
     entries(
         name="write-back",
         title="Write-back",
-        adjustable={"flush_ms": (2000, 5000, 10000)},
         task="Stop the cache while it holds dirty values. What does a journal change?",
         parameters={
             "writes": "write-back",
@@ -94,8 +94,17 @@ FIGURES = (
             "popularity": "uniform",
             "timeout_ms": 300,
         },
-        controls=(JOURNAL.control(), POWER),
-        numbers=(Number(name="dirty", label="Dirty values", source="field"),),
+        controls=(
+            slider("flush", "Flush", FLUSHES, 5_000, arg="flush_ms"),
+            JOURNAL.control(),
+            POWER,
+        ),
+        numbers=(
+            Number(name="dirty", label="Dirty values", source="field"),
+            readout("load", "Database writes", "/s", decimals=1, most=1.1),
+            readout("risk", "Most views unflushed", most=25),
+        ),
+        show={"products": True},
         status="guarantees",
     ),
     Figure(

@@ -1,3 +1,8 @@
+collapse:
+  at_us: 9000000
+  moves:
+    - [1000001, "expire_hot_key", {}]
+    - [3000002, "expire_hot_key", {}]
 crowd:
   step: 3
   at_us: 21300003
@@ -30,7 +35,7 @@ shelf:
     - [12000004, "request_product", {"product": "lamp"}]
     - [13000005, "evict_product", {"product": "shoe"}]
 write-back:
-  step: 2
+  step: 1
   at_us: 2750001
   moves:
     - [1500001, "crash", {"node": "n1"}]

@@ -165,6 +165,7 @@ FIGURES = (
         numbers=(
             LAG,
             Number(name="uncommitted", label="Uncommitted"),
+            readout("twice", "Charged twice, last crash", most=0),
         ),
         show={"commits": True},
         status="none",

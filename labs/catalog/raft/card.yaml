@@ -4,4 +4,4 @@ difficulty: hard
 minutes: 60
 group: agreement
 first_figures: [islands, timer-race, held-messages, stale-log]
-replaced_figures: [election, commit, partition]
+replaced_figures: [election, commit, partition, split-vote, pre-vote, check-quorum, majority]

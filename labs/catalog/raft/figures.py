@@ -141,6 +141,9 @@ FIGURES = (
                 option("Add n4", "add_server", node="n4"),
                 option("Remove a follower", "remove_server", node="any-follower"),
             ),
+            POWER,
         ),
+        numbers=(LEADERS, COMMITS, readout("served", "Served with two of n1 to n3 down")),
+        show={"quorum": True},
     ),
 )

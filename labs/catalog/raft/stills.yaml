@@ -4,10 +4,18 @@ check-quorum:
   moves:
     - [545001, "deafen", {"node": "leader"}]
     - [645002, "write", {"key": "x", "value": "42"}]
+close-race:
+  at_us: 1100000
+  moves:
+    - [230001, "crash", {"node": "n1"}]
 election:
   at_us: 1500000
   moves:
     - [700000, "crash", {"node": "leader"}]
+faulty-link:
+  at_us: 1500000
+  moves:
+    - [230001, "partition", {"nodes": ["n5"]}]
 held-messages:
   step: 1
   at_us: 1895004
@@ -45,8 +53,15 @@ pre-vote:
   at_us: 1370001
   moves:
     - [450001, "partition", {"nodes": ["any-follower"]}]
+small-quorum:
+  at_us: 2600000
+  moves:
+    - [400001, "move_server", {"node": "n5", "island": "Ben"}]
+    - [500002, "move_server", {"node": "n4", "island": "Ben"}]
+    - [2000003, "pay", {"customer": "Ana"}]
+    - [2100004, "pay", {"customer": "Ben"}]
 snapshot:
-  step: 2
+  step: 1
   at_us: 2120001
   moves:
     - [1120001, "crash", {"node": "any-follower"}]

@@ -3,5 +3,5 @@ position: 2
 difficulty: hard
 minutes: 30
 group: events
-replaced_figures: [replay]
+replaced_figures: [replay, snapshots]
 first_figures: [wrong-balance]

@@ -1,9 +1,12 @@
 // A row for each key, from the clients through the cache to the database, with the key's versions.
+// With `show.products`, a key is the view count of a product, and each write is one more view.
 import {
   around,
   between,
   centre,
+  commandsSoFar,
   definePicture,
+  drawProduct,
   gauge,
   legend,
   messagesIn,
@@ -19,6 +22,7 @@ import {
 const ROW = 46;
 const TOP = 30;
 const SPAN_US = 4_000_000;
+const [LOAD_SPAN_US, RISK_SPAN_US] = [10_000_000, 30_000_000];
 const READ = { tone: "info", r: 5 };
 const WRITE = { tone: "highlight", fill: "soft" };
 
@@ -34,7 +38,7 @@ function draw(scene, view) {
     text(scene, at, 17, title, { strong: true });
   };
   const panel = { tone: "wire", layer: "back" };
-  frame(x.clients, 66, "Clients");
+  frame(x.clients, 66, view.show.products ? "Views" : "Clients");
   frame(x.cache, size.cache, isDown ? "Cache stopped" : "Cache", { ...panel, dashed: isDown });
   frame(x.db, size.db, "Database", panel);
   for (let i = 0; i < settings.keys; i++) {
@@ -42,7 +46,11 @@ function draw(scene, view) {
     const cached = around({ x: x.cache, y }, size.cache - 12, 34);
     const stored = around({ x: x.db, y }, size.db - 12, 34);
     const key = `k${i}`;
-    const label = (version) => `${"ABCDE"[i]} v${numberOf(state, key, version)}`;
+    const label = (version) => {
+      const number = numberOf(state, key, version);
+      return view.show.products ? `${number} view${number > 1 ? "s" : ""}` : `${"ABCDE"[i]} v${number}`;
+    };
+    if (view.show.products) drawProduct(scene, { x: x.clients, y }, view.constants.products[i], 34);
     drawCached(scene, view, cached, key, label);
     rect(scene, stored, { tone: "plain" });
     text(scene, x.db, y, label(state.nodes.db.state.versions[key] ?? 0));
@@ -55,6 +63,7 @@ function draw(scene, view) {
       ? { text: "dirty: not in the database yet", tone: "warn", fill: "soft", square: true }
       : { text: "TTL left", tone: "ok", gauge: true },
   ]);
+  if (view.show.products) return TOP + height + 26;
   text(scene, 4, TOP + height + 34, "“A v2” is version 2 of key A.", NOTE);
   return TOP + height + 44;
 }
@@ -69,7 +78,12 @@ function drawCached(scene, view, area, key, label) {
   const { word, version, expires_us, ...style } = entryOf(view, key);
   const { x, y } = centre(area);
   rect(scene, area, style);
-  const words = [version !== undefined && label(version), word].filter(Boolean).join(" ");
+  const { nodes } = view.state;
+  const countUnsaved = () => numberOf(view.state, key, version) - numberOf(view.state, key, nodes.db.state.versions[key] ?? 0);
+  const words =
+    view.show.products && word && version !== undefined
+      ? `+${countUnsaved()} ${word}`
+      : [version !== undefined && label(version), word].filter(Boolean).join(" ");
   const hasTtl = expires_us && view.settings.writes !== "write-back";
   text(scene, x, hasTtl ? y - 4 : y, words, { tone: word && style.tone, size: style.size });
   if (!hasTtl) return;
@@ -120,6 +134,31 @@ function databaseReads(view) {
   return sent.filter(({ type }) => type === "Read").length / seconds;
 }
 
+/** Null once the reader has stopped the cache, which would make both of its numbers look good. */
+function listTraffic(view, span_us) {
+  if (commandsSoFar(view).some(({ action }) => action === "crash")) return null;
+  return messagesIn(view, view.t_us - span_us, view.t_us).filter(({ src }) => src === "n1");
+}
+
+/** The cache's writes to the database per second, over two flushes or more. */
+function load(view) {
+  const span_us = Math.max(LOAD_SPAN_US, 2000 * view.settings.flush_ms);
+  const writes = listTraffic(view, span_us)?.filter(({ type }) => type === "Write");
+  return writes && writes.length / Math.max(1, Math.min(view.t_us, span_us) / 1e6);
+}
+
+/** The most writes that the cache has lately acknowledged between two flushes. */
+function risk(view) {
+  const sent = listTraffic(view, RISK_SPAN_US);
+  if (!sent) return null;
+  let [unflushed, most] = [0, 0];
+  for (const { type } of sent) {
+    unflushed = type === "Write" ? 0 : unflushed + Number(type === "WriteReply");
+    most = Math.max(most, unflushed);
+  }
+  return most;
+}
+
 function describe(view) {
   const { state, settings } = view;
   const rows = Array.from({ length: settings.keys }, (_, i) => {
@@ -127,7 +166,7 @@ function describe(view) {
     const { word = "fresh", version } = entryOf(view, key);
     const cached = version === undefined ? "none" : numberOf(state, key, version);
     return [
-      "ABCDE"[i],
+      view.show.products ? view.constants.products[i] : "ABCDE"[i],
       word,
       cached,
       numberOf(state, key, state.nodes.db.state.versions[key] ?? 0),
@@ -149,4 +188,4 @@ function describe(view) {
   };
 }
 
-export default definePicture(draw, { stale, databaseReads }, describe);
+export default definePicture(draw, { stale, databaseReads, load, risk }, describe);

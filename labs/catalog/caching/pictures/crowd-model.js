@@ -1,11 +1,12 @@
 // @ts-check
 // The facts that the figure of the crowd draws, quotes and describes.
-import { keepTries } from "/static/player/drawing.js";
+import { commandsSoFar, keepTries, recentOperations } from "/static/player/drawing.js";
 
 /** @import { Fields, View } from "/static/player/figure/types.js" */
 /** @typedef {ReturnType<typeof readCrowd>} Crowd */
 
 const SLOW_MS = 1000;
+const SERVED_SPAN_US = 2_000_000;
 
 /** @param {number} ms */
 export const formatWait = (ms) => `${(ms / 1000).toFixed(1)} s`;
@@ -51,12 +52,41 @@ export function readAna({ t_us }, { queue, isUnderWay, latest }) {
   return { name, outcome: `waited ${formatWait(latest.payment_ms)} to pay`, tone };
 }
 
+/**
+ * The seconds for which the page has been missing since the reader let it expire.
+ * @param {View} view
+ */
+export function measureOutage(view) {
+  const expiry = commandsSoFar(view).findLast(({ action }) => action === "expire_hot_key");
+  return expiry && readCrowd(view).page === "missing" ? (view.t_us - expiry.t_us) / 1e6 : 0;
+}
+
+/**
+ * The percentage of the latest reads that got the page.
+ * @param {View} view
+ */
+export function measureServed(view) {
+  const reads = recentOperations(view, SERVED_SPAN_US).filter(({ invoke }) => invoke.f === "read");
+  const served = reads.filter(({ type }) => type === "ok");
+  return reads.length ? Math.round((100 * served.length) / reads.length) : null;
+}
+
+/**
+ * The queries that wait for the database, including those whose shoppers have given up.
+ * @param {View} view
+ * @returns {number}
+ */
+export const countBacklog = ({ state }) => state.nodes.db.state.queue;
+
 /** @param {(stampede: Fields) => number} read */
 const measureAtEnd = (read) => (/** @type {View} */ view) => {
   const { isUnderWay, latest } = readCrowd(view);
   return latest && !isUnderWay ? read(latest) : null;
 };
 export const NUMBERS = {
+  outage: measureOutage,
+  served: measureServed,
+  backlog: countBacklog,
   sent: measureAtEnd(({ queries }) => queries),
   delayed: measureAtEnd(({ delayed }) => delayed),
   payment: measureAtEnd(({ payment_ms }) => payment_ms / 1000),
@@ -79,7 +109,9 @@ export function describe(view) {
     parts: [
       {
         title: "Waiting now",
-        items: [`At the database: ${queue.length}`, `At the cache: ${parked.length}`],
+        items: view.show.collapse
+          ? [`At the database: ${countBacklog(view)}`, `${measureServed(view) ?? 0} % of the shoppers get the page`]
+          : [`At the database: ${queue.length}`, `At the cache: ${parked.length}`],
       },
       ...(rows.length ? [{ title: "Your tries", columns, rows }] : []),
     ],

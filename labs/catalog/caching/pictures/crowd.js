@@ -1,5 +1,6 @@
 // @ts-check
 // A crowd in front of a cache. Shoppers who miss run to the database's queue, ahead of Ana.
+// `show.collapse` adds the queries of shoppers who have given up, and replaces the chart of tries.
 import {
   around,
   arrow,
@@ -17,6 +18,7 @@ import {
   drawProduct,
   drawSwitch,
   drawTries,
+  gauge,
   HEADING,
   measureProgress,
   NOTE,
@@ -25,9 +27,9 @@ import {
   side,
   text,
 } from "/static/player/drawing.js";
-import { describe, formatWait, NUMBERS, readAna, readCrowd } from "./crowd-model.js";
+import { countBacklog, describe, formatWait, measureOutage, measureServed, NUMBERS, readAna, readCrowd } from "./crowd-model.js";
 
-/** @import { Area, DrawingView, Point, Scene } from "/static/player/figure/types.js" */
+/** @import { Area, DrawingView, Point, Scene, View } from "/static/player/figure/types.js" */
 /** @import { Crowd } from "./crowd-model.js" */
 /** @typedef {ReturnType<typeof layOut>} Layout */
 
@@ -89,9 +91,10 @@ function draw(scene, view) {
   drawCache(scene, view, layout, crowd);
   drawSwitch(scene, view, "single_flight", layout.switches[0]);
   drawSwitch(scene, view, "refresh", layout.switches[1]);
-  drawLane(scene, layout, crowd);
+  drawLane(scene, view, layout, crowd);
   drawQueue(scene, view, layout, crowd);
   drawPerson(scene, layout.ana, readAna(view, crowd));
+  if (view.show.collapse) return drawService(scene, view, layout);
   drawTries(scene, layout.chart, {
     x: { label: "shoppers who waited →", most: PLACES },
     y: { label: "↑ Ana’s wait in seconds", most: (PLACES * view.settings.database_ms) / 1000 },
@@ -104,6 +107,22 @@ function draw(scene, view) {
     })),
   });
   return layout.height;
+}
+
+/**
+ * How many shoppers get the page. Returns the picture's height.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Layout} layout
+ */
+function drawService(scene, view, { chart, height, isWide }) {
+  const [served, outage] = [measureServed(view) ?? 100, measureOutage(view)];
+  const tone = served < 90 ? "bad" : "ok";
+  const [x, y] = [centre(chart).x, chart.y + (isWide ? 50 : 18)];
+  text(scene, x, y, `${served} % get the page`, { size: "big", strong: true, tone });
+  gauge(scene, { x: chart.x, y: y + 16, width: chart.width, height: 18 }, served / 100, { tone });
+  if (outage) text(scene, x, y + 50, `missing for ${outage.toFixed(0)} s`, { strong: true, tone: "bad" });
+  return isWide ? height : y + 62;
 }
 
 /**
@@ -126,8 +145,8 @@ function drawShoppers(scene, view, { seats, cache, isWide }, crowd) {
     drawHandle(scene, handle);
   }
   const size = handle?.option.value ?? crowd.size;
-  text(scene, seats.x, 13, `${size} shoppers${isWide ? " a second" : "/s"}`, HEADING);
-  if (crowd.latest?.crowd === size && !crowd.isUnderWay) {
+  text(scene, seats.x, 13, `${size} shopper${size > 1 ? "s" : ""}${isWide ? " a second" : "/s"}`, HEADING);
+  if (crowd.latest?.crowd === size && !crowd.isUnderWay && !view.show.collapse) {
     const { delayed } = crowd.latest;
     text(scene, seats.x + (isWide ? 170 : 110), 13, `${delayed} waited`, {
       ...HEADING,
@@ -187,6 +206,7 @@ function drawCache(scene, view, { cache }, { page, parked, isUnderWay }) {
     text(scene, x, bottom + 23, page === "cached" ? "filled again" : "being fetched", CAPTION);
   else {
     drawButton(scene, view, "expire", { area, label: "Let it expire", action: "expire_hot_key" });
+    if (view.show.collapse) return;
     const below = { ...area, y: area.y + 37 };
     drawButton(scene, view, "evict", { area: below, label: "Evict it", action: "evict_hot_key" });
   }
@@ -194,18 +214,21 @@ function drawCache(scene, view, { cache }, { page, parked, isUnderWay }) {
 
 /**
  * @param {Scene} scene
+ * @param {DrawingView} view
  * @param {Layout} layout
  * @param {Crowd} crowd
  */
-function drawLane(scene, { lane, database, seats, isWide }, { queue, latest }) {
-  const tone = queue.length > 2 ? "bad" : "ok";
+function drawLane(scene, view, { lane, database, seats, isWide }, { queue, latest }) {
+  const abandoned = countAbandoned(view, queue.length);
+  const length = queue.length + abandoned;
+  const tone = length > 2 ? "bad" : "ok";
   const { x, y } = centre(database);
   rect(scene, lane, { tone: "track", fill: "tint", radius: 12, layer: "back" });
   const [from, to] = [seats.y + seats.height + 6, lane.y - 3].map((y) => ({ x: lane.x + 8, y }));
   arrow(scene, from, to, { tone: "wire", dashed: true });
   drawDatabase(scene, database, tone);
   text(scene, x, y, "Database", { strong: true, size: isWide ? "normal" : "small" });
-  text(scene, x, y + 18, queue.length ? "busy" : "idle", { size: "small", tone });
+  text(scene, x, y + 18, length ? "busy" : "idle", { size: "small", tone });
   if (!latest)
     return text(
       scene,
@@ -214,6 +237,10 @@ function drawLane(scene, { lane, database, seats, isWide }, { queue, latest }) {
       "After a miss, shoppers queue here",
       CAPTION,
     );
+  if (view.show.collapse) {
+    const words = abandoned ? `${abandoned} queries that nobody waits for` : "";
+    return text(scene, lane.x + 22, lane.y - 16, words, { ...HEADING, tone: "bad" });
+  }
   const { queries, defence } = latest;
   const single =
     defence === "serve stale" ? "Old page served during 1 query" : "1 query for the page";
@@ -223,6 +250,15 @@ function drawLane(scene, { lane, database, seats, isWide }, { queue, latest }) {
     size: isWide ? "big" : "normal",
     tone: queries > 1 ? "bad" : "ok",
   });
+}
+
+/**
+ * The queries at the head of the database's queue whose shoppers have timed out.
+ * @param {View} view
+ * @param {number} waiting
+ */
+function countAbandoned(view, waiting) {
+  return view.show.collapse ? Math.max(0, countBacklog(view) - waiting) : 0;
 }
 
 /**
@@ -250,7 +286,10 @@ function drawQueue(scene, view, { lane, seats, ana, isWide }, { queue, latest, i
     y: centre(lane).y - 8,
   });
   const below = lane.y + lane.height - 13;
-  if (latest && !isUnderWay) {
+  const abandoned = countAbandoned(view, queue.length);
+  for (let place = 0; place < abandoned; place++)
+    drawIcon(scene, locate(place), "envelope", size * 0.7, "muted");
+  if (latest && !isUnderWay && !view.show.collapse) {
     const length = Math.min(latest.queries, PLACES - 1);
     for (let place = 0; place <= length; place++)
       drawIcon(scene, locate(place), "person", size, place < length ? "wire" : "accent");
@@ -265,7 +304,8 @@ function drawQueue(scene, view, { lane, seats, ana, isWide }, { queue, latest, i
   // Shoppers follow the dashed arrow, clear of the controls.
   const corners = [seats.y + seats.height, locate(0).y].map((y) => ({ x: lane.x + 8, y }));
   const shuffle = 1 - measureProgress(view, view.state.nodes.c1.state.served_us, RUN_US);
-  for (const [place, { seat, since_us, kind }] of queue.slice(0, PLACES).entries()) {
+  for (const [index, { seat, since_us, kind }] of queue.slice(0, PLACES - abandoned).entries()) {
+    const place = abandoned + index;
     const isAna = kind === "payment";
     const progress = measureProgress(view, since_us, RUN_US);
     const start = isAna ? [side(ana, "left")] : [locateSeat(seats, seat), ...corners];

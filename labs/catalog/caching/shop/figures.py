@@ -95,4 +95,27 @@ SHOP_FIGURES = (
         },
         status="none",
     ),
+    Figure(
+        name="collapse",
+        title="A stampede that never ends",
+        task="Shoppers give up after a second. Can you make the shop collapse, and then revive it?",
+        picture="crowd",
+        alt="A crowd reads one page from a cache. The database's queue also holds the queries of "
+        "shoppers who have given up, and a bar shows how many shoppers get the page.",
+        scenario="crowd",
+        parameters={"timeout_ms": 1_000, "rate_per_s": 30, "queue_max": 20},
+        controls=(
+            RATE.control(
+                "crowd", "Crowd", {size: f"{size} a second" for size in (1, *CROWDS)}
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("outage", "Time without the page", "s", drawn=True),
+            readout("served", "Shoppers who get the page", "%", drawn=True),
+            readout("backlog", "Queries at the database", drawn=True),
+        ),
+        show={"collapse": True},
+        moments={"expire_hot_key": "expired", "paid": "Ana paid: {seconds} s"},
+        status="none",
+    ),
 )

@@ -3,6 +3,8 @@
 import {
   around,
   CAPTION,
+  centre,
+  commandsSoFar,
   definePicture,
   eventsIn,
   HEADING,
@@ -21,6 +23,7 @@ import {
 import { consumer, consumerName, consumersOf, describeConsumer, labelOf } from "./orders.js";
 
 const [TOP, LANE, CELL] = [22, 62, 34];
+const HISTORY_US = 60_000_000;
 const BANK = {
   charged: ["ok", "✓ charged"],
   opened: ["ok", "✓ opened the account"],
@@ -75,6 +78,7 @@ function draw(scene, view) {
     bottom += LANE - 6;
   }
   key(scene, view, bottom + 14);
+  if (show.commits) return drawCharges(scene, view, bottom + 54);
   return show.dead ? bottom + 42 : statement(scene, view, bottom + 54);
 }
 
@@ -149,6 +153,42 @@ function key(scene, view, y) {
     });
 }
 
+/** The bank's answers to the latest orders, oldest first: paid, twice or skipped. */
+function listCharges({ store, t_us }) {
+  const paid = new Set();
+  return eventsIn(store, "note", t_us - HISTORY_US, t_us)
+    .filter(({ name }) => name === "charged" || name === "skipped")
+    .map((note) => {
+      const label = labelOf(note);
+      const outcome = note.name === "skipped" ? "skipped" : paid.has(label) ? "twice" : "paid";
+      paid.add(label);
+      return { name: label.split(" ")[0], outcome, t_us: note.t_us };
+    });
+}
+
+/** The double charges since the reader last stopped a consumer. */
+function countTwice(view) {
+  const crash = commandsSoFar(view).findLast(({ action }) => action === "crash");
+  if (!crash) return null;
+  return listCharges(view).filter(({ outcome, t_us }) => outcome === "twice" && t_us > crash.t_us).length;
+}
+
+/** The customers whose orders reached the bank last. Returns the picture's height. */
+function drawCharges(scene, view, y) {
+  const count = Math.floor(view.width / 54);
+  const pitch = view.width / count;
+  text(scene, 2, y, "At the bank, newest on the right", HEADING);
+  for (const [i, { name, outcome }] of listCharges(view).slice(-count).entries()) {
+    const area = { x: i * pitch + 1, y: y + 12, width: pitch - 3, height: 38 };
+    const tone = { paid: "ok", twice: "bad", skipped: "warn" }[outcome];
+    const ink = outcome === "twice" ? "inverse" : tone;
+    rect(scene, area, { tone, fill: outcome === "twice" ? "solid" : "soft", radius: 10 });
+    text(scene, centre(area).x, y + 23, name, { strong: true, tone: ink });
+    text(scene, centre(area).x, y + 39, outcome, { ...SMALL, tone: ink });
+  }
+  return y + 54;
+}
+
 /** What the bank did last, the newest at the bottom. Returns the picture's height. */
 function statement(scene, { store, t_us }, y) {
   const notes = eventsIn(store, "note", t_us - 10_000_000, t_us).filter(({ name }) => name in BANK);
@@ -182,7 +222,9 @@ function describe(view) {
   const offsets = show.commits ? ["Position", "Committed offset"] : [];
   const dead = strips.find(({ first }) => first === null)?.labels ?? [];
   const notes = eventsIn(store, "note", t_us - 10_000_000, t_us).filter(({ name }) => name in BANK);
-  const statements = notes.slice(-3).map((note) => `${BANK[note.name][1]} ${labelOf(note)}`);
+  const statements = show.commits
+    ? listCharges(view).slice(-6).map(({ name, outcome }) => `${name}: ${outcome === "twice" ? "charged twice" : outcome}`)
+    : notes.slice(-3).map((note) => `${BANK[note.name][1]} ${labelOf(note)}`);
   return {
     summary: consumersOf(state).map(describeConsumer).join(" "),
     parts: [
@@ -201,6 +243,7 @@ function describe(view) {
 export default definePicture(
   draw,
   {
+    twice: countTwice,
     worst: ({ state }) => Math.max(0, ...partitionsOf(state).map(({ lag }) => lag)),
     uncommitted: ({ state }) =>
       partitionsOf(state).reduce((sum, one) => sum + one.position - one.committed, 0),

@@ -5,9 +5,26 @@ from __future__ import annotations
 from typing import Any
 
 from labs.catalog.raft.switches import RULES
-from labs.engine.figures import Figure, readout, slider
+from labs.engine.figures import Control, Figure, Option, readout, slider
 
 TIMEOUTS = {ms: f"{ms} to {2 * ms} ms" for ms in (20, 100, 200, 300, 400)}
+# Ranges of the election timeout with the same mean. The widest reaches below the heartbeat interval.
+RANGES_MS = ((400, 400), (395, 405), (385, 415), (300, 500), (10, 790))
+SPREAD = Control(
+    name="spread",
+    kind="slider",
+    label="Range of the election timeout",
+    options=tuple(
+        Option(
+            label=f"{least} to {most} ms",
+            value=most - least,
+            parameters={"election_ms_min": least, "election_ms_max": most},
+        )
+        for least, most in RANGES_MS
+    ),
+    start=0,
+)
+TERM = readout("term", "Highest term", source="field", combine="max", drawn=True)
 MOMENTS = {
     "became_leader": "{node} elected",
     "crash": "{node} stopped",
@@ -18,7 +35,8 @@ MOMENTS = {
 
 
 def define_figure(name: str, moments: dict[str, str], **fields: Any) -> Figure:
-    return Figure(name=name, scenario=name, status="none", moments=MOMENTS | moments, **fields)
+    usual: dict[str, Any] = {"scenario": name, "status": "none"}
+    return Figure(name=name, moments=MOMENTS | moments, **usual | fields)
 
 
 BANK_FIGURES = (
@@ -96,6 +114,67 @@ BANK_FIGURES = (
             "heal": "joined",
             "paid": "{node} has paid",
             "overwritten": "overwritten",
+        },
+    ),
+    define_figure(
+        name="close-race",
+        title="Split votes",
+        picture="timer-race",
+        task="Tap the leader to stop it. How much randomness does a quick election need?",
+        alt="Servers in a row, each below a column that shows what is left of its election "
+        "timeout. A band marks the range from which the timeouts are drawn.",
+        controls=(SPREAD.put_in_picture(),),
+        numbers=(readout("wait", "Ana's wait after the last crash", "ms", drawn=True), TERM),
+        moments={"served_again": "Ana is served"},
+    ),
+    define_figure(
+        name="faulty-link",
+        title="Pre-vote and check quorum",
+        picture="timer-race",
+        task="Break the link of one server. Which faults make Ana wait, and what protects her?",
+        alt="Servers in a row, each below its election timeout and above the buttons that break "
+        "its link. Ana keeps paying.",
+        controls=tuple(
+            RULES[name].control().put_in_picture() for name in ("pre_vote", "check_quorum")
+        ),
+        numbers=(
+            readout("waiting", "Ana's present wait", "ms", drawn=True),
+            readout("deaf", "Servers that can only send", drawn=True),
+            TERM,
+        ),
+        show={"links": True},
+        moments={
+            "partition": "cut off",
+            "deafen": "{node} deaf",
+            "heal": "repaired",
+            "stepped_down": "{node} deposed",
+            "lost_quorum": "{node} steps down",
+            "leader-in-time": "",
+            "stable-leader": "",
+        },
+    ),
+    define_figure(
+        name="small-quorum",
+        title="A quorum of two",
+        picture="islands",
+        scenario="islands",
+        parameters={"majority": False},
+        task="Two of the five servers count as a quorum. Can you lose a confirmed payment?",
+        alt="Ana's island is on the left and Ben's on the right. Each server stands on "
+        "one of them, beside its log.",
+        controls=(RULES["majority"].control(label="Require a majority"),),
+        numbers=(
+            readout("leaders", "Leaders", drawn=True),
+            readout("erased", "Confirmed payments that no log has", drawn=True),
+        ),
+        status="guarantees",
+        moments={
+            "move_server": "{node} moved",
+            "split_islands": "split",
+            "heal": "joined",
+            "paid": "{node} has paid",
+            "leader-completeness": "stale leader",
+            "state-machine-safety": "logs conflict",
         },
     ),
 )

@@ -48,7 +48,7 @@ def set_up_bank(topic: str, config: RaftConfig, link: LinkSpec, sync_us: int) ->
 
 
 def define_scenario(name: str, parameters: dict[str, Any], **fields: Any) -> Scenario:
-    return Scenario(name=name, parameters=PARAMETERS | parameters | {"topic": name}, **fields)
+    return Scenario(name=name, parameters=PARAMETERS | {"topic": name} | parameters, **fields)
 
 
 BANK_SCENARIOS = (
@@ -83,5 +83,19 @@ BANK_SCENARIOS = (
         script=(at(0, "split_islands"),),
         speed=0.2,
         opens_at_us=350_000,
+    ),
+    define_scenario(
+        "close-race",
+        {"topic": "timer-race", "election_ms_min": 400, "election_ms_max": 400},
+        title="Equal election timeouts",
+        speed=0.2,
+        opens_at_us=130_000,
+    ),
+    define_scenario(
+        "faulty-link",
+        {"topic": "timer-race"},
+        title="Ana pays while a link fails",
+        speed=0.2,
+        opens_at_us=130_000,
     ),
 )

@@ -7,6 +7,7 @@ import {
   isLeader,
   listPayments,
   listServers,
+  nameCommand,
   readCustomer,
   readLog,
 } from "./bank-model.js";
@@ -28,10 +29,14 @@ export function isSplit(view) {
 export function readIsland(view, name) {
   const servers = listServers(view).filter(({ state }) => !isSplit(view) || state.island === name);
   const hasQuorum = servers.length >= countQuorum(view);
-  const title = `${servers.length} of ${view.settings.nodes}: ${hasQuorum ? "a majority" : "a minority"}`;
+  const [enough, tooFew] = view.settings.majority ? ["a majority", "a minority"] : ["a quorum", "no quorum"];
+  const title = `${servers.length} of ${view.settings.nodes}: ${hasQuorum ? enough : tooFew}`;
   const leader = servers.find(isLeader);
   const customer = readCustomer(view, name);
   if (customer.tone === "warn" && !leader) customer.outcome = "finds no leader";
+  const [erased] = listErased(view, name);
+  if (erased && customer.tone === "ok")
+    Object.assign(customer, { outcome: `€${erased.euros} paid, lost`, tone: "bad" });
   const earlier = listPayments(view, name).slice(0, -1);
   const before = earlier.findLast(({ outcome }) => outcome === "overwritten") ?? earlier.at(-1);
   return {
@@ -42,6 +47,28 @@ export function readIsland(view, name) {
     customer,
     before: before ? `before: €${before.euros} ${before.outcome}` : "",
   };
+}
+
+/**
+ * The customer's confirmed payments that were overwritten, which takes a quorum below a majority.
+ * @param {View} view
+ * @param {string} name
+ */
+function listErased(view, name) {
+  if (view.settings.majority) return [];
+  const servers = listServers(view);
+  return listPayments(view, name).filter(({ outcome, euros }) => {
+    const command = `${name}=${euros}`;
+    const isKept = servers.some((server) =>
+      readLog(server).some(({ label }) => label === nameCommand(command)),
+    );
+    return outcome === "paid" && !isKept && servers.some(({ state }) => state.overwritten === command);
+  });
+}
+
+/** @param {View} view */
+export function countErased(view) {
+  return CUSTOMERS.flatMap((name) => listErased(view, name)).length;
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   drawPerson,
   HEADING,
   lastIndex,
+  leaders,
   NOTE,
   path,
   rect,
@@ -41,6 +42,7 @@ import {
 } from "./bank-model.js";
 import {
   CUSTOMERS,
+  countErased,
   countLedIslands,
   countStranded,
   countVictims,
@@ -353,6 +355,6 @@ function drawCustomer(scene, view, name) {
 
 export default definePicture(
   draw,
-  { led: countLedIslands, stranded: countStranded, victims: countVictims },
+  { led: countLedIslands, stranded: countStranded, victims: countVictims, leaders, erased: countErased },
   describe,
 );

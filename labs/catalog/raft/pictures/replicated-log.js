@@ -2,6 +2,7 @@
 import {
   CAPTION,
   centre,
+  commandsSoFar,
   cross,
   definePicture,
   drawCrown,
@@ -38,6 +39,7 @@ function draw(scene, view) {
   const columns = { x, count, first: last - count + 1, width: (view.width - x) / count };
   drawClient(scene, view, boxOf(0));
   text(scene, x + 4, 14, "Log index", NOTE);
+  if (view.show.quorum) drawQuorum(scene, view, servers);
   for (let i = 0; i < count; i++)
     text(scene, x + (i + 0.5) * columns.width, 36, columns.first + i, SMALL);
   for (const [i, node] of servers.entries()) {
@@ -64,6 +66,25 @@ function draw(scene, view) {
     { text: "timeout", tone: "info", gauge: true },
   ]);
   return y + 28;
+}
+
+function drawQuorum(scene, view, servers) {
+  const [newest] = servers.toSorted((a, b) => lastIndex(b) - lastIndex(a));
+  const { members } = newest.state;
+  const quorum = Math.floor(members.length / 2) + 1;
+  const running = members.filter((id) => view.state.nodes[id].status === "up").length;
+  const words = `${running < quorum ? "No quorum" : "Quorum"}: ${running < quorum ? running : quorum} of ${members.length}`;
+  text(scene, view.width - 4, 14, words, { anchor: "end", strong: true, tone: running < quorum ? "bad" : "ok" });
+}
+
+/** The requests that began and succeeded while two of the first members were down. */
+function served(view) {
+  const first = serversOf(view.state).slice(0, view.settings.nodes);
+  if (first.filter(({ status }) => status === "down").length < 2) return null;
+  const since_us = commandsSoFar(view).findLast(({ action }) => action === "crash")?.t_us ?? 0;
+  return recentOperations(view, view.t_us - since_us).filter(
+    ({ type, invoke }) => type === "ok" && invoke.t_us > since_us,
+  ).length;
 }
 
 function drawLines(scene, area, first, second, tones = []) {
@@ -185,4 +206,4 @@ function describe({ state }) {
   };
 }
 
-export default definePicture(draw, { leaders, waiting }, describe);
+export default definePicture(draw, { leaders, waiting, served }, describe);

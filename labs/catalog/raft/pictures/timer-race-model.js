@@ -48,16 +48,45 @@ export function listFailovers(view) {
   return failovers.map(({ old_leader, new_leader, ended_us, wait_ms }) => {
     const viewAtEnd = { ...view, t_us: ended_us };
     const elections = countElections(viewAtEnd);
-    const least_ms = lastArgs(viewAtEnd, "set_timeout")?.ms ?? view.settings.election_ms_min;
+    const least_ms = lastArgs(viewAtEnd, "set_timeout")?.ms;
+    const { election_ms_min, election_ms_max } = view.settings;
     return {
       old_leader,
       new_leader,
       ended_us,
       wait_ms,
       elections,
-      timeouts: `${least_ms}–${2 * least_ms}`,
+      timeouts: least_ms ? `${least_ms}–${2 * least_ms}` : `${election_ms_min}–${election_ms_max}`,
     };
   });
+}
+
+/**
+ * For how many milliseconds Ana's present payment has been open.
+ * @param {View} view
+ */
+export function measureWaiting(view) {
+  const payment = listPayments(view, "Ana").at(-1);
+  return payment?.outcome === "waiting" ? (view.t_us - payment.began_us) / 1000 : 0;
+}
+
+/**
+ * @param {View} view
+ * @param {string} from
+ * @param {string} to
+ */
+export function isCut({ state }, from, to) {
+  return state.links.some(({ src, dst, how }) => how.cut && src === from && dst === to);
+}
+
+/**
+ * The server that hears no other. It is deaf if its own messages still arrive.
+ * @param {View} view
+ */
+export function findFault(view) {
+  const ids = listServers(view).map(({ id }) => id);
+  const id = ids.find((to) => ids.every((from) => from === to || isCut(view, from, to)));
+  return id ? { id, isDeaf: !ids.some((to) => isCut(view, id, to)) } : undefined;
 }
 
 /**
@@ -65,8 +94,7 @@ export function listFailovers(view) {
  * @returns {{name: string, outcome: string, tone: "ok" | "warn"}}
  */
 export function readAna(view) {
-  const payment = listPayments(view, "Ana").at(-1);
-  const wait_ms = payment?.outcome === "waiting" ? (view.t_us - payment.began_us) / 1000 : 0;
+  const wait_ms = measureWaiting(view);
   if (wait_ms <= computeUsualWait(view))
     return { name: "Ana", outcome: "payments go through", tone: "ok" };
   return { name: "Ana", outcome: `waiting for ${Math.round(wait_ms / 10) * 10} ms`, tone: "warn" };
@@ -75,8 +103,12 @@ export function readAna(view) {
 /** @param {View} view */
 export function summarise(view) {
   const running = listServers(view).filter(({ status }) => status === "up");
-  const leader = running.find(isLeader);
+  const [leader] = running.filter(isLeader).sort((a, b) => b.state.term - a.state.term);
+  const fault = findFault(view);
   if (running.length < countQuorum(view)) return "Too few servers are running for a majority";
+  if (fault && fault.id === leader?.id)
+    return fault.isDeaf ? `${fault.id} sends heartbeats, but hears no replies` : `${fault.id} still leads, but reaches nobody`;
+  if (fault && leader) return `${fault.id} hears no heartbeats from ${leader.id}`;
   if (leader) return `${leader.id}’s heartbeats keep refilling the timers`;
   if (lastArgs(view, "set_timeout")?.ms <= view.settings.latency_ms)
     return "Timers run out before any vote can arrive";

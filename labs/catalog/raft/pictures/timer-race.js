@@ -1,5 +1,6 @@
 // @ts-check
 // Election timeouts drain side by side, and the server whose timer is empty first asks for votes.
+// With `show.links`, the reader breaks a server's link instead of stopping the server.
 import {
   around,
   CAPTION,
@@ -7,8 +8,10 @@ import {
   clamp,
   definePicture,
   dragAlong,
+  drawButton,
   drawGhost,
   drawPerson,
+  drawSwitch,
   keepTries,
   LABEL,
   NOTE,
@@ -23,8 +26,11 @@ import { isLeader, listServers } from "./bank-model.js";
 import {
   computeUsualWait,
   describe,
+  findFault,
+  isCut,
   listFailovers,
   measureWait,
+  measureWaiting,
   readAna,
   readTimeLeft,
   summarise,
@@ -38,15 +44,18 @@ const TOP = 56;
 const SCALE_WIDTH = 24;
 const FULL_MS = 800;
 const WAITS_SHOWN = 3;
+const BUTTON_PITCH = 34;
 
 /** @param {DrawingView} view */
 function layOut(view) {
   const sizes = view.narrow ? NARROW : WIDE;
-  const column = (view.width - sizes.axis - SCALE_WIDTH) / view.settings.nodes;
+  const axis = view.show.links ? 0 : sizes.axis;
+  const column = (view.width - axis - SCALE_WIDTH) / view.settings.nodes;
   const locateLevel = (/** @type {number} */ ms) =>
     sizes.base - (sizes.base - TOP) * clamp(ms / FULL_MS);
   const row = sizes.base + 24 + sizes.radius;
-  return { ...sizes, column, locateLevel, row, arcs: row + sizes.radius + 60 };
+  const arcs = row + sizes.radius + (view.show.links ? 40 + 2 * BUTTON_PITCH : 60);
+  return { ...sizes, column, locateLevel, row, arcs };
 }
 
 /**
@@ -74,14 +83,56 @@ function draw(scene, view) {
       strong: isActive,
     });
     text(scene, x, row + radius + 28, `term ${server.state.term}`, CAPTION);
-    offerPower(scene, view, server, { x, y: row }, radius);
-    drawBallot(scene, view, server, x);
-    if (isActive) drawArcs(scene, view, server, { places, depth });
+    if (view.show.links) drawLink(scene, view, server, x);
+    else {
+      offerPower(scene, view, server, { x, y: row }, radius);
+      drawBallot(scene, view, server, x);
+    }
+    const reached = Object.entries(places).filter(([id]) => !isCut(view, server.id, id));
+    if (isActive) drawArcs(scene, view, server, { places: Object.fromEntries(reached), depth });
   }
   drawScale(scene, view);
   drawRange(scene, view);
-  drawWaits(scene, view, arcs + depth + 4);
+  if (view.show.links) drawExtensions(scene, view, arcs + depth + 4);
+  else drawWaits(scene, view, arcs + depth + 4);
   return height;
+}
+
+/**
+ * Only one link can be faulty at a time, so the other servers then have no buttons.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {Node} server
+ * @param {number} x
+ */
+function drawLink(scene, view, { id }, x) {
+  const { arcs, column } = layOut(view);
+  const fault = findFault(view);
+  const [upper, lower] = [1.5, 0.5].map((rows) =>
+    around({ x, y: arcs - rows * BUTTON_PITCH }, Math.min(96, column - 3), BUTTON_PITCH - 4),
+  );
+  if (!fault) {
+    drawButton(scene, view, `cut ${id}`, { area: upper, label: "Cut", action: "partition", args: { nodes: [id] } });
+    drawButton(scene, view, `deafen ${id}`, { area: lower, label: "Deaf", action: "deafen", args: { node: id } });
+  } else if (fault.id === id) {
+    rect(scene, upper, { tone: "bad", dashed: true });
+    text(scene, x, upper.y + upper.height / 2, fault.isDeaf ? "✕ deaf" : "✕ cut", { tone: "bad", strong: true });
+    drawButton(scene, view, "repair", { area: lower, label: "Fix", action: "heal" });
+  } else path(scene, [{ x, y: upper.y }, { x, y: arcs }], { tone: "wire" });
+}
+
+/**
+ * Ana, and the switches that may protect her.
+ * @param {Scene} scene
+ * @param {DrawingView} view
+ * @param {number} y
+ */
+function drawExtensions(scene, view, y) {
+  const width = view.narrow ? view.width - 2 : view.width - 310;
+  drawPerson(scene, { x: 1, y, width, height: 36 }, readAna(view));
+  const [left, middle] = view.narrow ? [4, y + 66] : [width + 20, y + 18];
+  drawSwitch(scene, view, "pre_vote", { x: left, y: middle });
+  drawSwitch(scene, view, "check_quorum", { x: left + 130, y: middle });
 }
 
 /**
@@ -165,11 +216,14 @@ function drawRange(scene, view) {
     { x, y: base },
     { x, y: TOP },
   ];
-  const handle = dragAlong(scene, view, "timeout", { from, to });
+  const spread = dragAlong(scene, view, "spread", { from, to });
+  const handle = spread ?? dragAlong(scene, view, "timeout", { from, to });
   if (!handle) return;
-  const least_ms = handle.option.value;
-  const y = locateLevel(2 * least_ms);
-  const band = { x: SCALE_WIDTH, y, width: x - SCALE_WIDTH, height: locateLevel(least_ms) - y };
+  const { value } = handle.option;
+  const mean_ms = (view.settings.election_ms_min + view.settings.election_ms_max) / 2;
+  const [least_ms, most_ms] = spread ? [mean_ms - value / 2, mean_ms + value / 2] : [value, 2 * value];
+  const y = locateLevel(most_ms);
+  const band = { x: SCALE_WIDTH, y, width: x - SCALE_WIDTH, height: Math.max(2, locateLevel(least_ms) - y) };
   rect(scene, band, { tone: "warn", fill: "tint", layer: "back" });
   path(scene, [from, to], { tone: "track", heavy: true });
   rect(scene, around(handle.point, 28, 34), { tone: "ink", fill: "solid", radius: 14 });
@@ -179,8 +233,8 @@ function drawRange(scene, view) {
     layer: "shapes",
   });
   const lines = view.narrow
-    ? ["timer", `${least_ms}–`, 2 * least_ms, "ms"]
-    : ["Election timeout:", "random, from", `${least_ms} to ${2 * least_ms} ms`];
+    ? ["timer", `${least_ms}–`, most_ms, "ms"]
+    : ["Election timeout:", "random, from", `${least_ms} to ${most_ms} ms`];
   for (const [row, line] of lines.entries())
     text(scene, x, base + 28 + 15 * row, line, { ...SMALL, strong: !row });
 }
@@ -229,4 +283,4 @@ function drawWaits(scene, view, y) {
   }
 }
 
-export default definePicture(draw, { wait: measureWait }, describe);
+export default definePicture(draw, { wait: measureWait, waiting: measureWaiting, deaf: (view) => Number(Boolean(findFault(view)?.isDeaf)) }, describe);

@@ -191,6 +191,7 @@ LAB = RealLab(
     twins=(
         Twin(lab="raft", figure="timer-race", scenario="election"),
         Twin(lab="raft", figure="election", scenario="election"),
+        Twin(lab="raft", figure="faulty-link", scenario="pre-vote"),
         Twin(lab="raft", figure="pre-vote", scenario="pre-vote"),
         Twin(lab="raft", figure="islands", scenario="minority-write"),
         Twin(lab="raft", figure="partition", scenario="minority-write"),
