@@ -14,11 +14,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SCAN = "Scan all products"
 # The steps of each guide. A step names what to click, and `server> line` is typed.
 GUIDES = {
-    ("8.9", "valkey-ttl"): [[], ["No", "60 s"], ["cache> FLUSHALL"], ["1 s", "cache> FLUSHALL"]],
     ("8.9", "valkey-evict"): [
         [],
         ["allkeys-lru", SCAN],
-        ["allkeys-lfu", SCAN],
+        ["More than LRU", "allkeys-lfu", SCAN],
     ],
     ("8.3", "valkey-lost"): [
         ["Cut off the primary"],

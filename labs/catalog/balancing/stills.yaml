@@ -8,7 +8,6 @@ slow-server:
   moves:
     - [1000000, "slow", {"node": "s1", "times": 4}]
 tail:
-  step: 1
   at_us: 16000000
   parameters: {"hedge_ms": 200}
   opening: {"at_us": 7000000}

@@ -35,7 +35,7 @@ shelf:
     - [12000004, "request_product", {"product": "lamp"}]
     - [13000005, "evict_product", {"product": "shoe"}]
 write-back:
-  step: 1
+  step: 2
   at_us: 2750001
   moves:
     - [1500001, "crash", {"node": "n1"}]

@@ -62,7 +62,33 @@ def evict_without_single_flight(solver):
     solver.tap("evict")
 
 
+def balance_the_flushes(solver):
+    for flush_ms in (1000, 15000):
+        solver.choose("flush", flush_ms)
+        solver.expect_unsolved(17)
+    solver.choose("flush", 5000)
+
+
+def expire_twice(solver):
+    solver.tap("expire")
+    solver.expect_unsolved(8)
+    solver.tap("expire")
+    solver.wait(2)
+    solver.reader.click('.target[data-target="expire"]')
+
+
+def shed_load(solver):
+    solver.choose("crowd", 5)
+    solver.expect_unsolved(8)
+    solver.choose("crowd", 1)
+    solver.wait_until(lambda: not solver.nodes["db"]["state"]["queue"])
+    solver.expect_unsolved(3)
+    solver.choose("crowd", 30)
+
+
 SOLUTIONS = {
+    "write-back": {3: balance_the_flushes},
+    "collapse": {1: expire_twice, 2: shed_load},
     "old-price": {
         1: lambda solver: solver.tap("cut"),
         3: balance_the_ttl,

@@ -14,4 +14,29 @@ def limit_the_backlog(solver):
     solver.choose("limit", 12)
 
 
-SOLUTIONS = {"flash-sale": {2: scale_out, 3: limit_the_backlog}}
+def list_uncommitted(solver):
+    broker = solver.nodes["broker"]["state"]
+    return [
+        position - committed
+        for (*_, position), committed in zip(broker["readers"], broker["committed"], strict=True)
+    ]
+
+
+def stop_when(solver, condition):
+    solver.wait_until(lambda: condition(list_uncommitted(solver)))
+    solver.reader.click('.target[data-target="node pay1"]')
+
+
+def stop_with_an_uncommitted_event(solver):
+    stop_when(solver, lambda counts: counts[0] > 0)
+
+
+def stop_long_after_a_commit(solver):
+    solver.choose("commit", 10)
+    stop_when(solver, lambda counts: sum(counts) == 7)
+
+
+SOLUTIONS = {
+    "consumer-group": {1: stop_with_an_uncommitted_event, 2: stop_long_after_a_commit},
+    "flash-sale": {2: scale_out, 3: limit_the_backlog},
+}

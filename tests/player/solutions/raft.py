@@ -68,7 +68,65 @@ def strand_ben(solver):
     solver.tap("islands")
 
 
+def widen_the_range(solver):
+    for spread in (0, 780):
+        solver.choose("spread", spread)
+        solver.tap("node n1")
+        solver.expect_unsolved(7)
+    for _ in range(FAILOVERS_MAX):
+        solver.choose("spread", 10)
+        solver.choose("spread", 200)
+        solver.wait(1)
+        solver.tap("node n1")
+        solver.wait(8)
+        if solver.is_solved:
+            return
+
+
+def bring_back_a_follower(solver):
+    solver.tap("cut n5")
+    solver.wait_until(lambda: solver.nodes["n5"]["state"]["term"] >= 3)
+    solver.expect_unsolved(1)
+    solver.tap("repair")
+
+
+def deafen_the_leader(solver):
+    solver.tap("deafen n5")
+    solver.expect_unsolved(11)
+    tap_in_turn("repair", "deafen n1")(solver)
+
+
+def deafen_a_follower(solver):
+    solver.tap("cut n5")
+    solver.expect_unsolved(6)
+    tap_in_turn("repair", "deafen n5")(solver)
+
+
+def let_the_old_leader_confirm(solver):
+    solver.tap("pay Ana")
+    solver.expect_unsolved(3)
+    solver.tap("islands")
+
+
+def remove_before_stopping(solver):
+    def list_members():
+        return solver.nodes[list_leaders(solver)[0]]["state"]["members"]
+
+    first = {"n1", "n2", "n3"}
+    solver.reader.operate(solver.controls["members"], 1)
+    solver.wait_until(lambda: len(list_members()) == 3)
+    solver.wait(2)
+    (removed,) = first - set(list_members())
+    solver.tap(f"node {removed}")
+    solver.expect_unsolved(5)
+    solver.tap(f"node {min(first - {removed, *list_leaders(solver)})}")
+
+
 SOLUTIONS = {
+    "close-race": {1: tap_in_turn("node n1"), 2: widen_the_range},
+    "faulty-link": {1: bring_back_a_follower, 2: deafen_the_leader, 3: deafen_a_follower},
+    "small-quorum": {1: tap_in_turn("server n5", "server n4"), 2: let_the_old_leader_confirm},
+    "membership": {2: remove_before_stopping},
     "timer-race": {1: tap_in_turn("node n1"), 2: tap_in_turn("node n1"), 3: shorten_the_failover},
     "held-messages": {
         1: commit_with_four_messages,

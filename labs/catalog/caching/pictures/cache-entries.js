@@ -48,7 +48,9 @@ function draw(scene, view) {
     const key = `k${i}`;
     const label = (version) => {
       const number = numberOf(state, key, version);
-      return view.show.products ? `${number} view${number > 1 ? "s" : ""}` : `${"ABCDE"[i]} v${number}`;
+      return view.show.products
+        ? `${number} view${number > 1 ? "s" : ""}`
+        : `${"ABCDE"[i]} v${number}`;
     };
     if (view.show.products) drawProduct(scene, { x: x.clients, y }, view.constants.products[i], 34);
     drawCached(scene, view, cached, key, label);
@@ -79,7 +81,9 @@ function drawCached(scene, view, area, key, label) {
   const { x, y } = centre(area);
   rect(scene, area, style);
   const { nodes } = view.state;
-  const countUnsaved = () => numberOf(view.state, key, version) - numberOf(view.state, key, nodes.db.state.versions[key] ?? 0);
+  const countUnsaved = () =>
+    numberOf(view.state, key, version) -
+    numberOf(view.state, key, nodes.db.state.versions[key] ?? 0);
   const words =
     view.show.products && word && version !== undefined
       ? `+${countUnsaved()} ${word}`

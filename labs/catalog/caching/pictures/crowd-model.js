@@ -110,7 +110,10 @@ export function describe(view) {
       {
         title: "Waiting now",
         items: view.show.collapse
-          ? [`At the database: ${countBacklog(view)}`, `${measureServed(view) ?? 0} % of the shoppers get the page`]
+          ? [
+              `At the database: ${countBacklog(view)}`,
+              `${measureServed(view) ?? 0} % of the shoppers get the page`,
+            ]
           : [`At the database: ${queue.length}`, `At the cache: ${parked.length}`],
       },
       ...(rows.length ? [{ title: "Your tries", columns, rows }] : []),

@@ -27,7 +27,16 @@ import {
   side,
   text,
 } from "/static/player/drawing.js";
-import { countBacklog, describe, formatWait, measureOutage, measureServed, NUMBERS, readAna, readCrowd } from "./crowd-model.js";
+import {
+  countBacklog,
+  describe,
+  formatWait,
+  measureOutage,
+  measureServed,
+  NUMBERS,
+  readAna,
+  readCrowd,
+} from "./crowd-model.js";
 
 /** @import { Area, DrawingView, Point, Scene, View } from "/static/player/figure/types.js" */
 /** @import { Crowd } from "./crowd-model.js" */
@@ -121,7 +130,8 @@ function drawService(scene, view, { chart, height, isWide }) {
   const [x, y] = [centre(chart).x, chart.y + (isWide ? 50 : 18)];
   text(scene, x, y, `${served} % get the page`, { size: "big", strong: true, tone });
   gauge(scene, { x: chart.x, y: y + 16, width: chart.width, height: 18 }, served / 100, { tone });
-  if (outage) text(scene, x, y + 50, `missing for ${outage.toFixed(0)} s`, { strong: true, tone: "bad" });
+  if (outage)
+    text(scene, x, y + 50, `missing for ${outage.toFixed(0)} s`, { strong: true, tone: "bad" });
   return isWide ? height : y + 62;
 }
 
@@ -145,7 +155,13 @@ function drawShoppers(scene, view, { seats, cache, isWide }, crowd) {
     drawHandle(scene, handle);
   }
   const size = handle?.option.value ?? crowd.size;
-  text(scene, seats.x, 13, `${size} shopper${size > 1 ? "s" : ""}${isWide ? " a second" : "/s"}`, HEADING);
+  text(
+    scene,
+    seats.x,
+    13,
+    `${size} shopper${size > 1 ? "s" : ""}${isWide ? " a second" : "/s"}`,
+    HEADING,
+  );
   if (crowd.latest?.crowd === size && !crowd.isUnderWay && !view.show.collapse) {
     const { delayed } = crowd.latest;
     text(scene, seats.x + (isWide ? 170 : 110), 13, `${delayed} waited`, {

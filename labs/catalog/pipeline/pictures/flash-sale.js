@@ -63,7 +63,7 @@ const listConsumers = ({ state }) =>
 function listLanes({ state, settings, constants }) {
   const { strips, readers } = state.nodes.broker.state;
   if (settings.transport === "queue")
-    return [{ title: "One queue for all customers", ids: strips[0].labels.map(readId) }];
+    return [{ title: "Broker: one queue for everybody", ids: strips[0].labels.map(readId) }];
   return Array.from({ length: settings.partitions }, (_, index) => {
     const { name, first = 0, labels = [] } = strips[index] ?? {};
     const { owner = "", position = 0 } =
@@ -159,7 +159,7 @@ function draw(scene, view) {
     `Consumers: ${label}`,
     `$${dollars.consumers} each`,
   ]);
-  text(scene, 0, bottom + 88, "Processed, from left to right (✕ refused)", NOTE);
+  text(scene, 0, bottom + 88, "Done: each row should count up (✕ refused)", NOTE);
   drawCustomers(scene, layout);
   drawEvents(scene, view, layout, locateEvents(view, layout, waiting));
   drawScores(scene, view, board, SCORES);

@@ -170,7 +170,8 @@ function listCharges({ store, t_us }) {
 function countTwice(view) {
   const crash = commandsSoFar(view).findLast(({ action }) => action === "crash");
   if (!crash) return null;
-  return listCharges(view).filter(({ outcome, t_us }) => outcome === "twice" && t_us > crash.t_us).length;
+  return listCharges(view).filter(({ outcome, t_us }) => outcome === "twice" && t_us > crash.t_us)
+    .length;
 }
 
 /** The customers whose orders reached the bank last. Returns the picture's height. */
@@ -223,7 +224,9 @@ function describe(view) {
   const dead = strips.find(({ first }) => first === null)?.labels ?? [];
   const notes = eventsIn(store, "note", t_us - 10_000_000, t_us).filter(({ name }) => name in BANK);
   const statements = show.commits
-    ? listCharges(view).slice(-6).map(({ name, outcome }) => `${name}: ${outcome === "twice" ? "charged twice" : outcome}`)
+    ? listCharges(view)
+        .slice(-6)
+        .map(({ name, outcome }) => `${name}: ${outcome === "twice" ? "charged twice" : outcome}`)
     : notes.slice(-3).map((note) => `${BANK[note.name][1]} ${labelOf(note)}`);
   return {
     summary: consumersOf(state).map(describeConsumer).join(" "),

@@ -8,7 +8,7 @@ from labs.catalog.raft.switches import RULES
 from labs.engine.figures import Control, Figure, Option, readout, slider
 
 TIMEOUTS = {ms: f"{ms} to {2 * ms} ms" for ms in (20, 100, 200, 300, 400)}
-# Ranges of the election timeout with the same mean. The widest reaches below the heartbeat interval.
+# Election timeouts with the same mean. The widest range reaches below the heartbeat interval.
 RANGES_MS = ((400, 400), (395, 405), (385, 415), (300, 500), (10, 790))
 SPREAD = Control(
     name="spread",

@@ -9,7 +9,8 @@ export const listServers = ({ state }) =>
   Object.values(state.nodes).filter(({ kind }) => kind === "server");
 
 /** @param {View} view */
-export const countQuorum = ({ settings }) => Math.floor(settings.nodes / 2) + Number(settings.majority);
+export const countQuorum = ({ settings }) =>
+  Math.floor(settings.nodes / 2) + Number(settings.majority);
 
 /** @param {Node} server */
 export const isLeader = ({ status, state }) => status === "up" && state.role === "leader";

@@ -29,7 +29,9 @@ export function isSplit(view) {
 export function readIsland(view, name) {
   const servers = listServers(view).filter(({ state }) => !isSplit(view) || state.island === name);
   const hasQuorum = servers.length >= countQuorum(view);
-  const [enough, tooFew] = view.settings.majority ? ["a majority", "a minority"] : ["a quorum", "no quorum"];
+  const [enough, tooFew] = view.settings.majority
+    ? ["a majority", "a minority"]
+    : ["a quorum", "no quorum"];
   const title = `${servers.length} of ${view.settings.nodes}: ${hasQuorum ? enough : tooFew}`;
   const leader = servers.find(isLeader);
   const customer = readCustomer(view, name);
@@ -62,7 +64,9 @@ function listErased(view, name) {
     const isKept = servers.some((server) =>
       readLog(server).some(({ label }) => label === nameCommand(command)),
     );
-    return outcome === "paid" && !isKept && servers.some(({ state }) => state.overwritten === command);
+    return (
+      outcome === "paid" && !isKept && servers.some(({ state }) => state.overwritten === command)
+    );
   });
 }
 

@@ -355,6 +355,12 @@ function drawCustomer(scene, view, name) {
 
 export default definePicture(
   draw,
-  { led: countLedIslands, stranded: countStranded, victims: countVictims, leaders, erased: countErased },
+  {
+    led: countLedIslands,
+    stranded: countStranded,
+    victims: countVictims,
+    leaders,
+    erased: countErased,
+  },
   describe,
 );

@@ -74,7 +74,11 @@ function drawQuorum(scene, view, servers) {
   const quorum = Math.floor(members.length / 2) + 1;
   const running = members.filter((id) => view.state.nodes[id].status === "up").length;
   const words = `${running < quorum ? "No quorum" : "Quorum"}: ${running < quorum ? running : quorum} of ${members.length}`;
-  text(scene, view.width - 4, 14, words, { anchor: "end", strong: true, tone: running < quorum ? "bad" : "ok" });
+  text(scene, view.width - 4, 14, words, {
+    anchor: "end",
+    strong: true,
+    tone: running < quorum ? "bad" : "ok",
+  });
 }
 
 /** The requests that began and succeeded while two of the first members were down. */

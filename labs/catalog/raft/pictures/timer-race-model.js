@@ -107,7 +107,9 @@ export function summarise(view) {
   const fault = findFault(view);
   if (running.length < countQuorum(view)) return "Too few servers are running for a majority";
   if (fault && fault.id === leader?.id)
-    return fault.isDeaf ? `${fault.id} sends heartbeats, but hears no replies` : `${fault.id} still leads, but reaches nobody`;
+    return fault.isDeaf
+      ? `${fault.id} sends heartbeats, but hears no replies`
+      : `${fault.id} still leads, but reaches nobody`;
   if (fault && leader) return `${fault.id} hears no heartbeats from ${leader.id}`;
   if (leader) return `${leader.id}’s heartbeats keep refilling the timers`;
   if (lastArgs(view, "set_timeout")?.ms <= view.settings.latency_ms)

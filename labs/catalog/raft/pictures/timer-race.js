@@ -112,13 +112,34 @@ function drawLink(scene, view, { id }, x) {
     around({ x, y: arcs - rows * BUTTON_PITCH }, Math.min(96, column - 3), BUTTON_PITCH - 4),
   );
   if (!fault) {
-    drawButton(scene, view, `cut ${id}`, { area: upper, label: "Cut", action: "partition", args: { nodes: [id] } });
-    drawButton(scene, view, `deafen ${id}`, { area: lower, label: "Deaf", action: "deafen", args: { node: id } });
+    drawButton(scene, view, `cut ${id}`, {
+      area: upper,
+      label: "Cut",
+      action: "partition",
+      args: { nodes: [id] },
+    });
+    drawButton(scene, view, `deafen ${id}`, {
+      area: lower,
+      label: "Deaf",
+      action: "deafen",
+      args: { node: id },
+    });
   } else if (fault.id === id) {
     rect(scene, upper, { tone: "bad", dashed: true });
-    text(scene, x, upper.y + upper.height / 2, fault.isDeaf ? "✕ deaf" : "✕ cut", { tone: "bad", strong: true });
+    text(scene, x, upper.y + upper.height / 2, fault.isDeaf ? "✕ deaf" : "✕ cut", {
+      tone: "bad",
+      strong: true,
+    });
     drawButton(scene, view, "repair", { area: lower, label: "Fix", action: "heal" });
-  } else path(scene, [{ x, y: upper.y }, { x, y: arcs }], { tone: "wire" });
+  } else
+    path(
+      scene,
+      [
+        { x, y: upper.y },
+        { x, y: arcs },
+      ],
+      { tone: "wire" },
+    );
 }
 
 /**
@@ -221,9 +242,16 @@ function drawRange(scene, view) {
   if (!handle) return;
   const { value } = handle.option;
   const mean_ms = (view.settings.election_ms_min + view.settings.election_ms_max) / 2;
-  const [least_ms, most_ms] = spread ? [mean_ms - value / 2, mean_ms + value / 2] : [value, 2 * value];
+  const [least_ms, most_ms] = spread
+    ? [mean_ms - value / 2, mean_ms + value / 2]
+    : [value, 2 * value];
   const y = locateLevel(most_ms);
-  const band = { x: SCALE_WIDTH, y, width: x - SCALE_WIDTH, height: Math.max(2, locateLevel(least_ms) - y) };
+  const band = {
+    x: SCALE_WIDTH,
+    y,
+    width: x - SCALE_WIDTH,
+    height: Math.max(2, locateLevel(least_ms) - y),
+  };
   rect(scene, band, { tone: "warn", fill: "tint", layer: "back" });
   path(scene, [from, to], { tone: "track", heavy: true });
   rect(scene, around(handle.point, 28, 34), { tone: "ink", fill: "solid", radius: 14 });
@@ -283,4 +311,12 @@ function drawWaits(scene, view, y) {
   }
 }
 
-export default definePicture(draw, { wait: measureWait, waiting: measureWaiting, deaf: (view) => Number(Boolean(findFault(view)?.isDeaf)) }, describe);
+export default definePicture(
+  draw,
+  {
+    wait: measureWait,
+    waiting: measureWaiting,
+    deaf: (view) => Number(Boolean(findFault(view)?.isDeaf)),
+  },
+  describe,
+);
