@@ -22,18 +22,25 @@ def list_uncommitted(solver):
     ]
 
 
-def stop_when(solver, condition):
+def stop_when(solver, consumer, condition):
     solver.wait_until(lambda: condition(list_uncommitted(solver)))
-    solver.reader.click('.target[data-target="node pay1"]')
+    solver.reader.click(f'.target[data-target="node {consumer}"]')
 
 
 def stop_with_an_uncommitted_event(solver):
-    stop_when(solver, lambda counts: counts[0] > 0)
+    def is_all_done(counts):
+        return not any(counts) and not solver.nodes["pay3"]["state"]["says"]
+
+    solver.choose("commit", 0)
+    stop_when(solver, "pay3", is_all_done)
+    solver.expect_unsolved(8)
+    solver.choose("commit", 5)
+    stop_when(solver, "pay1", lambda counts: counts[0] > 0)
 
 
 def stop_long_after_a_commit(solver):
     solver.choose("commit", 10)
-    stop_when(solver, lambda counts: sum(counts) == 7)
+    stop_when(solver, "pay1", lambda counts: sum(counts) == 7)
 
 
 SOLUTIONS = {

@@ -73,10 +73,10 @@ def widen_the_range(solver):
         solver.choose("spread", spread)
         solver.tap("node n1")
         solver.expect_unsolved(7)
-    for _ in range(FAILOVERS_MAX):
+    for attempt in range(FAILOVERS_MAX):
         solver.choose("spread", 10)
         solver.choose("spread", 200)
-        solver.wait(1)
+        solver.wait(1 + attempt)  # the same moment would draw the same timeouts
         solver.tap("node n1")
         solver.wait(8)
         if solver.is_solved:

@@ -37,7 +37,8 @@ export function readCrowd(view) {
  * @param {Crowd} crowd
  * @returns {{name: string, outcome: string, tone?: "ok" | "warn" | "bad"}}
  */
-export function readAna({ t_us }, { queue, isUnderWay, latest }) {
+export function readAna(view, { queue, isUnderWay, latest }) {
+  const { t_us, show } = view;
   const name = "Ana";
   const payment = queue.find(({ kind }) => kind === "payment");
   if (payment)
@@ -47,6 +48,7 @@ export function readAna({ t_us }, { queue, isUnderWay, latest }) {
       tone: "warn",
     };
   if (isUnderWay || !latest) return { name, outcome: "about to pay for her order" };
+  if (show.collapse && !countBacklog(view)) return { name, outcome: "can pay again", tone: "ok" };
   if (latest.has_failed) return { name, outcome: "her payment failed", tone: "bad" };
   const tone = latest.payment_ms > SLOW_MS ? "bad" : "ok";
   return { name, outcome: `waited ${formatWait(latest.payment_ms)} to pay`, tone };

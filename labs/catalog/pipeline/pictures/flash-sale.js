@@ -93,6 +93,17 @@ function listCustomers(view) {
   }));
 }
 
+/**
+ * The latest customer whose first event, which opens the account, was overtaken.
+ * @param {View} view
+ */
+function findVictim(view) {
+  const latest = readRound(view).overtakers.at(-1);
+  return listCustomers(view).find(
+    ({ events }) => events.some(({ id }) => id === latest) && events[0].sequence > 1,
+  )?.name;
+}
+
 /** @param {DrawingView} view */
 function layOut(view) {
   const { pitch, broker: height } = view.narrow ? NARROW : WIDE;
@@ -159,7 +170,13 @@ function draw(scene, view) {
     `Consumers: ${label}`,
     `$${dollars.consumers} each`,
   ]);
-  text(scene, 0, bottom + 88, "Done: each row should count up (✕ refused)", NOTE);
+  const victim = findVictim(view);
+  if (victim)
+    text(scene, 0, bottom + 88, `✕ ${victim}’s order overtook the account`, {
+      ...HEADING,
+      tone: "bad",
+    });
+  else text(scene, 0, bottom + 88, "Done: each row should count up (✕ refused)", NOTE);
   drawCustomers(scene, layout);
   drawEvents(scene, view, layout, locateEvents(view, layout, waiting));
   drawScores(scene, view, board, SCORES);
