@@ -38,6 +38,7 @@ from tests import isolation
 QUEUES = ["acts", "live", "default", "grading", "sandbox", "real"]
 ANSWER_S = 20
 PLUG_IN = "academy.operations.testing.pytest_site"
+DATABASE = pytest.StashKey[str]()  # the address of the test database, while it exists
 
 
 def pytest_configure(config):
@@ -117,20 +118,36 @@ def repeat_question_secrets():
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(django_db_setup, django_db_blocker):
+def django_db_setup(django_db_setup, django_db_blocker, pytestconfig):
     """After a test with real transactions, the database is again as the migrations left it. Django
     would make the content types anew, under other ids than those that the worker remembers.
     """
+    from django.db import connection
     from django.test import TransactionTestCase
 
     from tests.course import as_it_is
 
+    site = urlsplit(os.environ["DATABASE_URL"])
+    pytestconfig.stash[DATABASE] = site._replace(
+        path=f"/{connection.settings_dict['NAME']}"
+    ).geturl()
     with django_db_blocker.unblock():
         grant_jail_rights()
         restore = as_it_is()
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(TransactionTestCase, "_fixture_teardown", staticmethod(restore))
         yield
+    del pytestconfig.stash[DATABASE]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def vacuum_after_file(pytestconfig):
+    """The tests' PostgreSQL has no autovacuum; `throwaway_servers.TUNING` says why."""
+    yield
+    if DATABASE in pytestconfig.stash:
+        from tests.course import vacuum
+
+        vacuum(pytestconfig.stash[DATABASE])
 
 
 @pytest.fixture(scope="session")
@@ -161,14 +178,11 @@ def served(django_db_setup):
 
 
 @pytest.fixture(scope="session")
-def workers_of_the_run(django_db_setup, tmp_path_factory):
+def workers_of_the_run(django_db_setup, tmp_path_factory, pytestconfig):
     """Celery workers for all queues, on the test database. Gives a function to ask them. As on a
     real site, the one that holds jails has its own database role and no secrets.
     """
-    from django.db import connection
-
-    site = urlsplit(os.environ["DATABASE_URL"])
-    url = site._replace(path=f"/{connection.settings_dict['NAME']}").geturl()
+    url = pytestconfig.stash[DATABASE]
     environment = {**os.environ, "DATABASE_URL": url, "LTI_PRIVATE_HOSTS": "localhost"}
     environment |= isolation.locate_workers_redis()
     restricted = withhold_secrets(environment | {"JAIL_DATABASE_URL": build_jail_url(url)})

@@ -6,6 +6,7 @@ import io
 from contextlib import contextmanager
 from functools import cache
 
+import psycopg
 from django.core.management import call_command
 from django.db import OperationalError, connection, transaction
 from psycopg.errors import DeadlockDetected
@@ -15,6 +16,10 @@ from lessons.content.text import parse
 from lessons.course import outlines
 
 NEVER_DELETED = ("audit_entry", "gradebook_gradebookevent")  # their triggers refuse it
+BLOATED = """
+    SELECT oid::regclass::text FROM pg_class
+    WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND pg_relation_size(oid) > 200000
+"""
 rows: dict[str, bytes] = {}  # by table; those that had some before, such as the audit's, are left
 
 
@@ -54,6 +59,15 @@ def as_it_is():
             restore(tries - 1)
 
     return restore
+
+
+def vacuum(url):
+    """Frees the space of rows that were rolled back or deleted. Call it while no test has rows, so
+    that the tables shrink to nothing and the planner goes on judging them by their size.
+    """
+    with psycopg.connect(url, autocommit=True) as database:
+        if tables := [name for (name,) in database.execute(BLOATED)]:
+            database.execute(f"VACUUM (SKIP_LOCKED) {', '.join(tables)}")
 
 
 def added_by(make):

@@ -1,18 +1,21 @@
 """A test leaves nothing behind in the database, in Redis or in the caches."""
 
+import os
 from contextlib import ExitStack
+from urllib.parse import urlsplit
 
 import pytest
 from django.contrib.auth.models import Group
 from django.contrib.contenttypes.models import ContentType
 from django.core.cache import caches
-from django.db import connections
+from django.db import connection, connections, transaction
 
 from academy.accounts.models import User
 from academy.jobs import broker
 from academy.web.credential_cache import credentials
 from labs.live import redis_client
 from labs.live.threads import in_a_thread
+from tests import course
 
 
 @pytest.fixture(scope="module")
@@ -42,6 +45,27 @@ async def test_a_socket_returns_its_connection_although_its_test_has_ended(djang
 
     with ExitStack() as between_tests:
         assert (await in_a_thread(outlast_the_test)).connection is None
+
+
+@pytest.mark.django_db(transaction=True)
+def test_only_the_tests_vacuum_and_that_frees_rows_that_were_rolled_back(eventually):
+    with transaction.atomic():
+        User.objects.bulk_create(User(username=str(n), password="x" * 128) for n in range(2000))
+        transaction.set_rollback(True)
+    name = connection.settings_dict["NAME"]
+    url = urlsplit(os.environ["DATABASE_URL"])._replace(path=f"/{name}").geturl()
+
+    def ask(query):
+        with connection.cursor() as cursor:
+            return cursor.execute(query).fetchall()
+
+    def is_freed():
+        course.vacuum(url)
+        return ("accounts_user",) not in ask(course.BLOATED)
+
+    assert ask("SHOW autovacuum") == [("off",)]
+    assert ("accounts_user",) in ask(course.BLOATED)
+    eventually("a small table", is_freed)
 
 
 @pytest.mark.parametrize("turn", ["first", "second"])

@@ -29,6 +29,10 @@ TUNING = (
     f"ALTER ROLE {private_postgresql.SITE} SET default_toast_compression = lz4",
     # So that `tests/course.py` can put back rows without checking their foreign keys again.
     f"GRANT SET ON PARAMETER session_replication_role TO {private_postgresql.SITE}",
+    # Autovacuum cannot see a test's uncommitted rows. It would record full tables as empty, and the
+    # planner would then join them in nested loops. `tests/course.py` vacuums between files instead.
+    "ALTER SYSTEM SET autovacuum = off",
+    "SELECT pg_reload_conf()",
 )
 
 
