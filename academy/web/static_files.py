@@ -21,9 +21,10 @@ import labs
 
 _, ANYWHERE = HashedFilesMixin._js_module_import_aggregation_patterns  # type: ignore[attr-defined]
 # Django's pattern would take the word "export" in a comment for the start of the next import
-# statement, and hash that file's name twice. From Django 6.1 on, an entry has a third part.
+# statement, and hash that file's name twice. It would also search the rest of the file after each
+# exported declaration. From Django 6.1 on, an entry has a third part.
 IMPORTS = tuple(
-    (pattern.replace("(?P<matched>export", "(?m)^(?P<matched>export"), *rest)
+    (pattern.replace("(?P<matched>export", r"(?m)^(?P<matched>export(?=\s*[{*])"), *rest)
     for pattern, *rest in ANYWHERE
 )
 MODULE_FOLDERS = ("js/", "labs/", "player/", "studio/")
