@@ -25,6 +25,8 @@ def list_spellings(text: str) -> list[str]:
 
 
 def respell(word: str) -> list[str]:
+    if word.isascii() and word.isalpha() and word[1:].islower():  # as nearly all are
+        return []
     names = re.findall(r"[^\W\d]\w+", word)
     parts = [name for name in names if re.search("[./@]", word) or not name.isascii()]
     parts += [part for name in names if HUMP.search(name) for part in HUMP.split(name)]
