@@ -11,6 +11,7 @@ const TREND_STEPS = 80;
 const TREND_STEPS_MIN = 8; // fewer values show no trend
 // The picture may print numbers from these sources too, and the two must agree in every frame.
 const ALSO_DRAWN = ["field", "picture"];
+const formats = new Map(); // by decimals, since making one for each frame is slow
 
 const COMBINE = {
   sum: (values) => values.reduce((sum, value) => sum + value, 0),
@@ -64,7 +65,8 @@ export function numberAt(number, moment, figure) {
 export function formatNumber({ unit, decimals }, value) {
   if (value === null) return "–";
   const digits = { minimumFractionDigits: decimals, maximumFractionDigits: decimals };
-  return (unit === "$" ? "$" : "") + value.toLocaleString("en", digits);
+  if (!formats.has(decimals)) formats.set(decimals, new Intl.NumberFormat("en", digits));
+  return (unit === "$" ? "$" : "") + formats.get(decimals).format(value);
 }
 
 function isOutside({ most, least }, value) {
