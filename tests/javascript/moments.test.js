@@ -23,6 +23,19 @@ test("a figure that names its moments shows no other notes", () => {
   assert.deepEqual(listLabels(marks, { election: "{node} elected" }), ["1 n4 elected"]);
 });
 
+test("a moment whose label nobody wrote keeps its place and its announcement", () => {
+  const marks = [
+    { t_us: 1, kind: "act", action: "set_stock", label: "set stock n1", text: "n1 has 3 left" },
+    { t_us: 2, kind: "failing", text: "Leaders: below the limit" },
+  ];
+  const context = { figure: { controls }, lab: { checkers: [] }, pace: 1 };
+  assert.deepEqual(
+    listMoments(marks, context).map(({ label, text }) => label + text),
+    ["n1 has 3 left.", "Leaders: below the limit."],
+  );
+  assert.equal(listLabels(marks, { set_stock: "restocked" })[0], "0.000001 restocked");
+});
+
 test("a drag over several stops is one moment", () => {
   assert.deepEqual(listLabels([makeCommand(1, 1), makeCommand(1.2, 2)]), ["1.2 TTL: 2 s"]);
 });

@@ -9,7 +9,8 @@ import { isOptionOf } from "./controls.js";
  * @typedef {object} NamedMoment
  * @property {number} t_us
  * @property {string} kind
- * @property {string} label
+ * @property {string} name Tells repeats apart. It is empty for a mark that the figure leaves out.
+ * @property {string} label The name if an author wrote it, or else empty.
  * @property {string} text
  * @property {string} [slider]
  * @property {boolean} [isInConsole] The console's log announces it already.
@@ -27,10 +28,10 @@ const REPEATS_MAX = 3; // between two commands, after which an event is routine
 export function listMoments(marks, { figure, lab, pace }) {
   /** @type {NamedMoment[]} */
   const moments = [];
-  const repeats = new Map(); // label -> {count, t_us}
+  const repeats = new Map(); // name -> {count, t_us}
   for (const mark of marks) {
     const moment = nameMoment(mark, figure, lab);
-    if (!moment.label) continue;
+    if (!moment.name) continue;
     const burst_us = mark.t_us - BURST_US * pace;
     const last = moments.at(-1);
     if (mark.action) {
@@ -39,14 +40,14 @@ export function listMoments(marks, { figure, lab, pace }) {
       moments.push(moment);
       continue;
     }
-    const { count, t_us } = repeats.get(moment.label) ?? { count: 0, t_us: -Infinity };
+    const { count, t_us } = repeats.get(moment.name) ?? { count: 0, t_us: -Infinity };
     // one read can violate several guarantees
     const isEcho = mark.checker && last?.kind === mark.kind && last?.t_us === mark.t_us;
     const isNews = t_us <= burst_us && count < REPEATS_MAX && !isEcho;
-    repeats.set(moment.label, { count: count + Number(isNews), t_us: mark.t_us });
+    repeats.set(moment.name, { count: count + Number(isNews), t_us: mark.t_us });
     if (!isNews) continue;
     // a label that names its node gives each peer a moment of its own
-    if (!moment.label.includes(mark.fields?.node)) moment.text += mentionPeers(mark, marks, lab);
+    if (!moment.name.includes(mark.fields?.node)) moment.text += mentionPeers(mark, marks, lab);
     moments.push(moment);
   }
   return moments;
@@ -70,7 +71,6 @@ function mentionPeers({ t_us, text, fields }, marks, lab) {
 }
 
 /**
- * The label is empty for a mark that the figure leaves out.
  * @param {Fields} mark
  * @param {Fields} figure
  * @param {Fields} lab
@@ -81,17 +81,28 @@ function nameMoment(mark, figure, lab) {
   /** @param {Fields} option */
   const fits = (option) => isOptionOf(option, mark);
   const control = figure.controls.find((/** @type {Fields} */ { options }) => options.some(fits));
-  const usual = { ...nameMark(mark, lab), ...nameOption(control, control?.options.find(fits)) };
-  let label = isRelevant(mark, figure, lab) ? usual.label : "";
-  if (template !== undefined) label = fill(template, mark.args ?? mark.fields ?? {});
+  const option = nameOption(control, control?.options.find(fits));
+  const usual = { ...nameMark(mark, lab), ...option };
+  let name = isRelevant(mark, figure, lab) ? (usual.label ?? usual.text) : "";
+  if (template !== undefined) name = fill(template, mark.args ?? mark.fields ?? {});
+  const isWritten = template || option.label || hasOwnLabel(mark);
   return {
     t_us: mark.t_us,
     kind: mark.kind,
-    label: withNames(lab, label),
-    text: (usual.text || label).replace(/[^.?!]$/, "$&."),
+    name: withNames(lab, name),
+    label: isWritten ? withNames(lab, name) : "",
+    text: (usual.text || name).replace(/[^.?!]$/, "$&."),
     slider: control?.kind === "slider" ? control.name : undefined,
     isInConsole: mark.action === "console" && !mark.text?.startsWith("Nothing done"),
   };
+}
+
+/**
+ * The label of a command is assembled from its action and its nodes, as in "set stock n1".
+ * @param {Fields} mark
+ */
+function hasOwnLabel({ action, label }) {
+  return !action && Boolean(label) && label !== "fault";
 }
 
 /**

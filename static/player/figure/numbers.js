@@ -97,14 +97,13 @@ export class Readout {
     );
   }
 
-  /** Names the moment at which the number has crossed its limit, in either direction. */
+  /** Describes the moment at which the number has crossed its limit, in either direction. */
   describeCrossing() {
     const { label } = this.number;
     if (!this.hasValue) return { label: "" };
-    if (!this.alarm)
-      return { kind: "recovered", label: `${label} OK`, text: `${label}: within the limit again` };
-    const [word, side] = this.isAbove ? ["up", "above"] : ["down", "below"];
-    return { kind: "failing", label: `${label} ${word}`, text: `${label}: ${side} the limit` };
+    if (!this.alarm) return { kind: "recovered", text: `${label}: within the limit again` };
+    const side = this.isAbove ? "above" : "below";
+    return { kind: "failing", text: `${label}: ${side} the limit` };
   }
 
   showTarget(value, goal) {

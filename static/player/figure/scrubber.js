@@ -125,7 +125,7 @@ export class Scrubber {
     if (here_us === 0) return "The start of the run";
     if (here_us >= this.viewer.seen_us) return `${time}, as far as the run has played`;
     const last = this.moments.findLast(({ t_us }) => t_us < here_us);
-    return last ? `${time}, after “${last.label}”` : time;
+    return last ? `${time}, after “${last.label || last.text}”` : time;
   }
 
   update(moment) {

@@ -24,7 +24,7 @@ export function placeLabels(marks, place, width) {
     const label =
       mark.label.length > letters_max ? `${mark.label.slice(0, letters_max - 1)}…` : mark.label;
     const long = label.length * LABEL_PX + 6;
-    if (often.get(mark.label) > LABEL_TIMES_MAX) continue;
+    if (!label || often.get(mark.label) > LABEL_TIMES_MAX) continue;
     const centred = place(mark) - long / 2;
     // A label may end or begin at its mark, so that a cause and its effect both get theirs.
     const [ending, beginning] = [place(mark) - long + OVERHANG_PX, place(mark) - OVERHANG_PX];
@@ -41,7 +41,7 @@ export function placeLabels(marks, place, width) {
   return thinOut(marks, place, labels).map((mark) => ({
     mark,
     ...(labels.get(mark) ?? { label: "", shift: 0 }),
-    often: often.get(mark.label) > LABEL_TIMES_MAX,
+    often: Boolean(mark.label) && often.get(mark.label) > LABEL_TIMES_MAX,
   }));
 }
 
