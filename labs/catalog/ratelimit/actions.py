@@ -30,7 +30,7 @@ def send(simulation: Simulation, args: dict[str, Any]) -> str:
 def burst(simulation: Simulation, args: dict[str, Any]) -> str:
     if not act(simulation, args["client"], "begin_burst", args["requests"]):
         return "Nothing done: this client is stopped"
-    return f"{args['requests']} requests at once from {args['client']}"
+    return f"A {args['client']} client sends {args['requests']} requests at once"
 
 
 def straddle(simulation: Simulation, args: dict[str, Any]) -> str:

@@ -22,7 +22,7 @@ from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
 LAB = Lab(
     title="Rate limits",
-    version=5,
+    version=6,
     summary="Good users, a greedy client and a flood before one gateway or several: which requests "
     "pass, and who is refused.",
     lessons=("8.8",),
