@@ -58,6 +58,8 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     page.get_by_role("button", name="Check", exact=True).click()
     expect(page.locator(".puzzle-verdict")).to_contain_text("only a leader", timeout=WAIT_MS)
     expect(page.locator(".puzzle-replay .puzzle-missed")).to_contain_text(last)
+    expect(page.locator("svg.scene:visible")).to_have_count(1)
+    expect(picture.locator(".scene-missed")).to_have_count(1, timeout=WAIT_MS)
     assert violations(page, "played") == []
     assert page.evaluate("document.documentElement.scrollWidth") == 390
 

@@ -151,7 +151,8 @@ class StaleCache(Puzzle):
     def delete(self, writer: str) -> str:
         before = self.cached
         self.call(writer, CACHE, m.Invalidate, f"{self.describe_writer(writer)} Each happens once.")
-        self.last_change = (self.step_number, writer)
+        if before:
+            self.last_change = (self.step_number, writer)
         return f"The cache forgets {before}." if before else "The cache has no entry to delete."
 
     @property

@@ -110,6 +110,7 @@ class LostUpdates(Puzzle):
         self.stage = Stage(self.lab, workers=len(self.fates), locking=False, compare_and_set=False)
         self.states = dict.fromkeys(self.fates, "")
         self.copies: dict[str, dict[str, list[str]]] = {}  # the rows as each member read them
+        self.changes: dict[tuple[str, str], str] = {}  # who last added or erased each like
         self.stage[STORE].disk.rows = dict.fromkeys(PHOTOS, Row(0))
         for number, (who, photos) in enumerate(self.fates.items()):
             job = Job("like", tuple(photos), (1 << number,) * len(photos))
@@ -147,7 +148,11 @@ class LostUpdates(Puzzle):
     def write(self, who: str) -> str:
         if not self.stage.expire(who, "work"):
             raise Impossible(f"{who} writes once, after reading.")
+        before = {photo: self.list_fans(photo) for photo in self.fates[who]}
         self.stage.settle(who, STORE)
+        for photo, fans in before.items():
+            for fan in sorted(set(fans) ^ set(self.list_fans(photo))):
+                self.changes[fan, photo] = who
         self.states[who] = "done"
         return f"The store now has {self.describe_rows(who)}."
 
@@ -189,6 +194,8 @@ class LostUpdates(Puzzle):
     def explain_like(self, who: str, photo: str) -> Explanation:
         writes = ((self.find_step(f"{w} writes"), w) for w in self.fates if photo in self.fates[w])
         step, last = max(writes)
+        if (culprit := self.changes[who, photo]) != who:  # later writes only copied that result
+            step, last = self.find_step(f"{culprit} writes"), culprit
         if last == who:
             return Explanation(f"Nobody wrote the {photo} after {who} did in step {step}.", step)
         has_like = "with" if who in self.copies[last][photo] else "without"

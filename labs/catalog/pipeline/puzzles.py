@@ -74,7 +74,7 @@ class DoubleCharge(Puzzle):
         self.statement: list[int] = []  # the order of each charge
         self.charge_steps: list[int] = []
         self.expired = 0  # how many charges the bank has forgotten
-        self.incidents: list[tuple[int, int, str]] = []  # a step, its order, and what happened
+        self.incidents: list[str] = []
         self.working: dict[str, int] = {}  # the order that a consumer has half handled
         for id, customer in enumerate(self.case["customers"], 1):
             event = m.Event(id, customer, id, euros=EUROS)
@@ -123,15 +123,15 @@ class DoubleCharge(Puzzle):
         self.stage.settle(id, BANK)
         if self.stage[BANK].disk.charges == before:
             self.note_incident(
-                order, f"the bank knew the key “{self.describe_key(order)}” and skipped the charge"
+                f"the bank knew the key “{self.describe_key(order)}” and skipped the charge"
             )
             return f"The bank has seen the key of order {order}, so it charges nothing."
         self.statement.append(order)
         self.charge_steps.append(self.step_number)
         return f"The bank charges order {order}{' again' * (self.statement.count(order) > 1)}."
 
-    def note_incident(self, order: int, text: str) -> None:
-        self.incidents.append((self.step_number, order, f"In step {self.step_number}, {text}."))
+    def note_incident(self, text: str) -> None:
+        self.incidents.append(f"In step {self.step_number}, {text}.")
 
     def acknowledge(self, id: str) -> str:
         order = self.advance(id, id == self.early)
@@ -145,15 +145,15 @@ class DoubleCharge(Puzzle):
             return f"{id} was idle, so nothing changes."
         if delivery := self.stage[BROKER].memory.groups[PAYMENT].deliveries.get(order):
             delivery.release(self.stage.now_us)
-            self.note_incident(order, f"{id} crashed before its ack, so order {order} came back")
+            self.note_incident(f"{id} crashed before its ack, so order {order} came back")
             return f"Order {order} was not acknowledged, so the broker will deliver it again."
-        self.note_incident(order, f"{id} crashed after its ack, so order {order} was lost")
+        self.note_incident(f"{id} crashed after its ack, so order {order} was lost")
         return f"Order {order} was already acknowledged, so it never comes back."
 
     def expire_keys(self) -> str:
         self.stage.now_us += self.stage[BANK].settings.remember_s * 1_000_000
         self.expired = len(self.statement)
-        self.note_incident(0, "the bank forgot its keys")
+        self.note_incident("the bank forgot its keys")
         return "The bank no longer recognises any earlier charge."
 
     def judge(self) -> Verdict:
@@ -165,16 +165,31 @@ class DoubleCharge(Puzzle):
         return Verdict(self.statement == self.case["statement"], text)
 
     def explain_answer(self) -> Explanation:
-        goal, incidents = self.case["statement"], " ".join(text for _, _, text in self.incidents)
+        outcome, step = self.explain_statement(), self.find_fatal_step()
+        if not step or step == outcome.step:
+            return outcome._replace(step=step)
+        text = f"After step {step}, no moves could reach the goal any more. {outcome.text}"
+        return Explanation(text.strip(), step, ["Statement"])
+
+    def find_fatal_step(self) -> int:
+        """The step that put the goal out of reach, or 0."""
+        state = Progress()
+        for step, move in enumerate(self.moves_made, 1):
+            state = dict(self.predict_moves(state)).get(move.text, state)
+            if next(self.plan_from(state), None) is None:
+                return step
+        return 0
+
+    def explain_statement(self) -> Explanation:
+        goal, incidents = self.case["statement"], " ".join(self.incidents)
         for line, (order, step) in enumerate(zip(self.statement, self.charge_steps, strict=True)):
             if goal[line : line + 1] != [order]:
                 wanted = f"order {goal[line]}" if line < len(goal) else "no further charge"
                 text = f"Step {step} charged order {order}, where the goal has {wanted}."
                 return Explanation(f"{text} {incidents}", step, ["Statement"])
         if missing := goal[len(self.statement) :]:
-            step = max((n for n, order, _ in self.incidents if order == missing[0]), default=0)
             text = f"The next charge, for order {missing[0]}, is missing. {incidents}"
-            return Explanation(text, step, ["Statement"])
+            return Explanation(text, 0, ["Statement"])
         return Explanation(incidents, 0, list(self.working))
 
     def draw_scene(self) -> Scene:
@@ -243,9 +258,12 @@ class DoubleCharge(Puzzle):
         }
 
     def propose(self) -> Iterator[list[str]]:
+        return self.plan_from(Progress())
+
+    def plan_from(self, start: Progress) -> Iterator[list[str]]:
         """Searches breadth first."""
-        goal, states = tuple(self.case["statement"]), [Progress()]
-        plans: dict[Progress, list[str]] = {Progress(): []}
+        goal, states = tuple(self.case["statement"]), [start]
+        plans: dict[Progress, list[str]] = {start: []}
         for state in states:
             if state.statement == goal and not (state.waiting or state.early or state.late):
                 yield plans[state]

@@ -133,9 +133,11 @@ class ElectionPuzzle(Puzzle):
         return [id for id in self.servers if self.stage[id].memory.role == LEADER]
 
     def explain_setback(self) -> Explanation:
-        """The first request that was refused, or else a candidate that lacks votes."""
-        if self.setbacks:
-            return self.setbacks[0]
+        """The first refusal that its server never overcame, or else a candidate's missing votes."""
+        for setback in self.setbacks:
+            id = self.moves_made[setback.step - 1].actor
+            if id not in self.list_leaders() and self.find_step(f"{id} times out") < setback.step:
+                return setback
         for id in self.servers:
             if (memory := self.stage[id].memory).role == CANDIDATE:
                 text = f"{id} has {len(memory.votes)} of the {len(self.servers) // 2 + 1} votes"

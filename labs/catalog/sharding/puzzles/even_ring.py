@@ -86,11 +86,12 @@ class EvenRing(Puzzle):
         taken, counts = Counter(map(by_place.owner_at, self.keys)), Counter(self.list_owners())
         left = Counter(map(old.owner_at, self.keys))
         lines, missed = [f"At first, s1 had {left['s1']} keys and s2 had {left['s2']}."], 0
-        for step, place in enumerate((place for place, shard in self.points if shard == NEW), 1):
+        added = [place for place, shard in self.points if shard == NEW]
+        for step, place in enumerate(added, 1):
             donor = old.owner_at(place)
             lines.append(f"The point at {place} takes {taken[str(place)]} from {donor}.")
-            left[donor] -= taken[str(place)]
-            if left[donor] < SHARE and not missed:
+            so_far = Ring(self.points[: len(self.points) - len(added) + step])
+            if list(map(so_far.owner_at, self.keys)).count(donor) < SHARE and not missed:
                 missed = step
         return Explanation(" ".join(lines), missed, [s for s in SHARDS if counts[s] != SHARE])
 

@@ -32,6 +32,12 @@ export class Board {
     (this.picture.start ? frame : details).after(this.panel.element);
     const isPlain = this.field.value === this.letters.join(" ");
     if (this.picture.start && isPlain && !details.matches(":focus-within")) details.open = false;
+    /** @type {{scene: Element | null, typed: string}} */
+    this.checked = { scene: null, typed: "" };
+    if (practice) {
+      const changes = new MutationObserver(() => this.markMisses(practice));
+      changes.observe(practice, { childList: true, subtree: true });
+    }
     this.field.addEventListener("input", (event) => {
       if (event instanceof CustomEvent) return;
       this.firstTapped = Infinity;
@@ -93,6 +99,21 @@ export class Board {
     picture.show(state.scene ?? picture.start);
     this.report(keepsNews && state.possible === letters.length ? { ...state, text: news } : state);
     this.firstTapped = Infinity;
+  }
+
+  /**
+   * The board stands in for the picture of a wrong answer's replay, until the answer changes.
+   * @param {HTMLElement} practice
+   */
+  markMisses(practice) {
+    const { field, picture } = this;
+    const scene = practice.querySelector(".puzzle-verdict + .scene");
+    if (scene !== this.checked.scene) this.checked = { scene, typed: field.value };
+    const boxes = scene?.querySelectorAll(".scene-missed");
+    const names = [...(boxes ?? [])].map((box) => box.getAttribute("data-name"));
+    const isChecked = field.value === this.checked.typed;
+    for (const box of picture.list("[data-name]"))
+      box.classList.toggle("scene-missed", isChecked && names.includes(box.dataset.name ?? ""));
   }
 
   /**
