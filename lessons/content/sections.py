@@ -30,14 +30,18 @@ class Section:
     text: str
 
 
-def sections(text: Text) -> list[Section]:
-    """In reading order. What stands before the first heading goes under the lesson's title."""
+def sections(text: Text, *, has_results: bool = True) -> list[Section]:
+    """In reading order. What stands before the first heading goes under the lesson's title.
+
+    The results of guides answer their predictions, and quote numbers that only a run can fill in.
+    """
     reader = Reader()
     reader.begin("")
     reader.pieces[-1].title.append(plain(text.title))
-    for html in (html for part in text.parts for html in (*html_of(part), *label_puzzles(part))):
-        reader.feed(html)
-        reader.feed(" ")
+    for part in text.parts:
+        for html in (*html_of(part, has_results=has_results), *label_puzzles(part)):
+            reader.feed(html)
+            reader.feed(" ")
     reader.close()
     found = [
         Section(id=one.id, title=tidy("".join(one.title)), text=tidy("".join(one.text)))
@@ -51,7 +55,7 @@ def by_section(html: str) -> list[str]:
     return re.split(r"(?=<h2 )", html)
 
 
-def html_of(part: Prose | Block) -> Iterator[str]:
+def html_of(part: Prose | Block, *, has_results: bool = True) -> Iterator[str]:
     if isinstance(part, Prose | NoteBlock):
         yield part.html
     elif isinstance(part, LabBlock | FigureBlock | PictureBlock):
@@ -61,7 +65,7 @@ def html_of(part: Prose | Block) -> Iterator[str]:
     elif isinstance(part, GuideBlock):
         yield part.title
         for step in part.steps:
-            yield from filter(None, (step.question, step.html, step.result))
+            yield from filter(None, (step.question, step.html, step.result if has_results else ""))
 
 
 def label_puzzles(part: Prose | Block) -> Iterator[str]:

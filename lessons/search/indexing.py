@@ -94,7 +94,7 @@ def make_entry(
 
 def make_section_entries(lesson: Lesson, text: Text) -> list[SearchEntry]:
     """The opening carries the lesson's own title and lead."""
-    parts = sections(text)
+    parts = sections(text, has_results=False)
     opening = " ".join(section.text for section in parts if not section.id)
     whole = make_entry(
         SearchEntry.Kind.SECTION,

@@ -4,6 +4,7 @@ import re
 from types import SimpleNamespace
 
 import pytest
+from django.conf import settings
 from django.test import Client
 
 from labs import catalog
@@ -16,6 +17,7 @@ from lessons.models import Lesson, SearchEntry
 from lessons.publishing import revisions
 from lessons.search import english, indexing, queries
 from lessons.search import views as search_views
+from lessons.search.indexing import make_section_entries
 from tests.course import put_course
 from tests.quiz_source import quiz_of, write_inline, write_puzzle
 
@@ -254,6 +256,14 @@ def test_a_lesson_is_read_by_section_without_its_markup(lesson_source):
     )
     assert "[1]" not in found["deeper"].text
     assert "↩" not in found["deeper"].text
+
+
+def test_no_result_of_a_guide_is_indexed():
+    text = parse((settings.BASE_DIR / "lessons/text/8.3.md").read_text())
+    entries = make_section_entries(Lesson(number="8.3", title="Sharding"), text)
+    indexed = " ".join(entry.text for entry in entries)
+    assert "Move a live shard" in indexed
+    assert "Payments refused" not in indexed and "{refused}" not in indexed
 
 
 # --- it follows what is shown ---
