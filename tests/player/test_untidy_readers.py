@@ -1,5 +1,6 @@
 """A guide follows a reader who is ahead of it, misses a goal, gets stuck or looks back."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.player.figure_page import figure_in
@@ -61,8 +62,12 @@ def test_comments_and_results_are_about_the_moment_that_is_shown(engine_reader):
     expect(remarks).to_be_empty()
     press(reader, "End")
     page.get_by_role("button", name="Hint").click()
-    expect(remarks).to_contain_text("Hint: A follower answers")
+    hint, buttons = page.locator(".strip-hint"), page.locator(".strip-buttons")
+    expect(hint).to_contain_text("Hint: A follower answers")
+    assert 0 < hint.bounding_box()["y"] - buttons.bounding_box()["y"] < 120
     solver.tap("deliver n2 n1")
+    expect(hint).to_be_empty()
+    expect(remarks).to_contain_text("Hint: A follower answers")
     solver.tap("deliver n3 n1")
     assert reader.advance(STEP_US_MAX, 0)
     expect(page.locator(".goal-reached")).to_have_count(1)
@@ -114,3 +119,13 @@ def test_a_right_tap_is_acknowledged_before_its_effect(engine_reader):
     solver.tap("node mail")
     solver.wait(0.1)
     expect(receipt).to_have_text("✓ Move made")
+
+
+@pytest.mark.full
+def test_the_autoscalers_goal_is_not_shown_over_the_readers_failures(engine_reader):
+    reader, page = engine_reader, engine_reader.page
+    open_solver(reader, "spike").choose("target", 25)
+    reader.advance(STEP_US_MAX, 0)
+    expect(page.locator(".goal-reached")).to_have_count(1)
+    expect(page.locator(".figure-picture > svg")).to_contain_text("Your servers (not scored)")
+    expect(page.locator(".figure-picture > svg path.tone-bad")).to_have_count(0)

@@ -18,6 +18,11 @@ export class GuideStrip {
     this.pause = button("Pause", () => lab.transport.toggle(), "strip-pause");
     lab.viewer.on("drawn", ({ playing }) => setText(this.pause, playing ? "Pause" : "Play"));
     this.buttons.addEventListener("click", () => this.pause.hidden || lab.comeIntoSight());
+    // A hint opens over the picture, under its button, and joins the comments at the next touch.
+    this.hint = el("div", { class: "strip-hint", "aria-live": "polite" });
+    for (const type of ["pointerdown", "focusin"])
+      lab.addEventListener(type, ({ target }) => this.element.contains(target) || this.lowerHint());
+    lab.viewer.on("move", () => this.lowerHint());
     this.element = el(
       "section",
       { class: "guide-strip", role: "group", "aria-label": "Guide", tabindex: -1, hidden: true },
@@ -26,8 +31,9 @@ export class GuideStrip {
       this.buttons,
       this.pause,
       this.receipt,
+      this.hint,
     );
-    // Comments and hints stand below the figure, so that they never move it under the hand.
+    // Comments stand below the figure, so that they never move it under the hand.
     this.remarks = el("div", { class: "guide-remarks", "aria-live": "polite" });
     lab.viewer.on("drawn", () => this.remarks.isConnected || lab.append(this.remarks));
     lab.hang(this.element);
@@ -91,13 +97,18 @@ export class GuideStrip {
     viewer.invalidate();
   }
 
-  showRemarks({ comment, hint }) {
-    const remarks = Object.entries({ "Not yet.": comment, "Hint:": hint })
-      .filter(([, words]) => words)
-      .map(([lead, words]) => el("div", {}, el("b", {}, `${lead} `), ...copyContent(words)));
-    const said = remarks.map(({ textContent }) => textContent).join();
-    if (said !== this.said) this.remarks.replaceChildren(...remarks);
-    this.said = said;
+  showRemarks(coach) {
+    this.coach = coach;
+    const { comment, hint } = coach;
+    const isLowered = coach === this.loweredCoach;
+    fillRemarks(this.hint, { "Hint:": !isLowered && hint });
+    fillRemarks(this.remarks, { "Not yet.": comment, "Hint:": isLowered && hint });
+  }
+
+  lowerHint() {
+    if (!this.hint.hasChildNodes()) return;
+    this.loweredCoach = this.coach;
+    this.showRemarks(this.coach);
   }
 
   /** The strip keeps its height while the reader reaches for the picture or holds the scrubber. */
@@ -115,6 +126,16 @@ export class GuideStrip {
     this.lab.comeIntoSight();
     this.element.focus({ preventScroll: true });
   }
+}
+
+/** Leaves unchanged remarks alone, because a screen reader would speak them again. */
+function fillRemarks(place, wordsByLead) {
+  const remarks = Object.entries(wordsByLead)
+    .filter(([, words]) => words)
+    .map(([lead, words]) => el("div", {}, el("b", {}, `${lead} `), ...copyContent(words)));
+  const said = remarks.map(({ textContent }) => textContent).join();
+  if (said !== place.dataset.said) place.replaceChildren(...remarks);
+  place.dataset.said = said;
 }
 
 /** @param {import("./guide.js").Guide} guide */

@@ -87,8 +87,12 @@ function draw(scene, view) {
     readClock(view).words,
     `${scores.rival_lost} turned away, bill ${formatCents(scores.rival_bill)}`,
   ];
-  for (const [lane, title] of ["Your servers", "Autoscaler"].entries()) {
+  // A new target replays the evening without the reader's moves, so their fleet is not judged.
+  const isRivalsTurn = view.awaited?.includes("autoscaler_kept_up");
+  const yours = isRivalsTurn ? "Your servers (not scored)" : "Your servers";
+  for (const [lane, title] of [yours, "Autoscaler"].entries()) {
     const [fleet, y] = [readFleet(view, lane), lane * pitch];
+    if (isRivalsTurn && !lane) fleet.outcomes = [];
     const area = { x: 3, y: y + 20, width: board.width - 6, height: chart };
     text(scene, area.x, y + 9, title, HEADING);
     text(scene, board.width - 3, y + 9, remarks[lane], {
@@ -113,12 +117,7 @@ function draw(scene, view) {
     label: readRound(view).round ? "Replay" : "Start",
     action: "start_evening",
   });
-  drawScores(
-    scene,
-    view,
-    board,
-    view.awaited?.includes("autoscaler_kept_up") ? RIVAL_SCORES : SCORES,
-  );
+  drawScores(scene, view, board, isRivalsTurn ? RIVAL_SCORES : SCORES);
   return board.height;
 }
 
