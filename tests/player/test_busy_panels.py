@@ -211,7 +211,7 @@ def test_heat_shows_the_numbers_nodes_told_at_the_end_of_each_half_second(
     heads = [
         text for text in page.locator(".heat-table thead th:not(.now)").all_inner_texts() if text
     ]
-    ends = [round(float(text.removesuffix(" s")) * 1e6) for text in heads]
+    ends = [round(float(text) * 1e6) for text in heads]
     assert ends[-1] == t_us // 500_000 * 500_000
     for row in page.locator(".heat-table tbody tr").all():
         node = row.locator("th b").inner_text()

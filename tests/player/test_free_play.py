@@ -84,9 +84,11 @@ def test_an_empty_cache_overloads_the_database(stage, width):
     expect(picture).to_contain_text("The database is keeping up")
     press(page, "Empty the caches", then_s=1.5)
     expect(picture).to_contain_text("The database is overloaded")
+    expect(picture).not_to_contain_text("older duplicates")
     expect(page.locator(".chip.rules")).to_have_text("Off: Single flight")
     page.get_by_role("switch", name="Single flight").check()
     expect(page.locator(".chip.rules")).to_be_empty()
+    expect(picture).to_contain_text(re.compile(r"\d+ older duplicates are still queued"))
     expect(picture).not_to_contain_text("Refused so far: 0")
     press(page, "Stop the database", then_s=1)
     expect(picture).to_contain_text("The database is not running")
@@ -318,6 +320,7 @@ def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stag
     open_run_at(stage, "sharding", 10 * S, stop, start, service_us=50_000)
     status = stage.page.locator(".chip.status")
     expect(status).to_have_text(re.compile(r"Shard 3 down: \d+ requests hang"))
+    expect(stage.page.locator(".free-play svg")).to_contain_text(re.compile(r"\d+ hang"))
     scrub(stage.page, 18)
     expect(status).to_have_text("Earlier requests are timing out")
 
@@ -329,3 +332,11 @@ def test_a_recovery_is_not_dated_before_the_outage(stage):
     expect(status).to_have_text("Shard 3 down")
     scrub(stage.page, 4.5)
     expect(status).to_have_text("Recovered at 3.90 s")
+
+
+@pytest.mark.full
+def test_the_times_of_the_load_panel_fit_their_columns(stage):
+    page, _ = open_run_at(stage, "sharding", 35 * S, rate_per_s=12)
+    times = page.locator(".heat-table thead th:not(.now)")
+    expect(times.last).to_have_text("35.0")
+    assert times.evaluate_all("(all) => all.every((th) => th.scrollWidth <= th.clientWidth)")

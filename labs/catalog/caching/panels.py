@@ -89,7 +89,11 @@ PANELS: tuple[dict[str, Any], ...] = (
             ),
         ],
     },
-    percentile_chart("Latency of reads", "ok.read_us", MARKS),
+    percentile_chart("Latency of reads", "ok.read_us", MARKS)
+    | {
+        "text": "Each point covers half a second, so a cache miss is a single spike. The p99 in "
+        "the header covers the last two seconds."
+    },
     {
         "panel": "chart",
         "title": "Requests",

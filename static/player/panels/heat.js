@@ -6,7 +6,7 @@ import { look } from "../text/roles.js";
 
 const STEP_US = 500_000;
 const COLUMNS_MAX = 16;
-const COLUMN_PX = 40;
+const COLUMN_PX = 44; // has room for a time such as 100.5
 const NAME_PX = 116; // the name and the newest value
 const SHADES = 20; // so many steps of colour: a cell is touched only when its step changes
 
@@ -104,7 +104,13 @@ class Heat {
       el(
         "thead",
         {},
-        el("tr", {}, el("td", {}), ...this.heads, el("th", { scope: "col", class: "now" }, "now")),
+        el(
+          "tr",
+          {},
+          el("td", {}, "seconds"),
+          ...this.heads,
+          el("th", { scope: "col", class: "now" }, "now"),
+        ),
       ),
       el("tbody", {}, ...body),
     );
@@ -127,10 +133,7 @@ class Heat {
       setAttribute(chip, "aria-pressed", String(this.spec.fields[i] === this.field));
     const ends = this.heads.map((_, i) => last_us - (this.columns - 1 - i) * this.step_us);
     for (const [i, end_us] of ends.entries())
-      setText(
-        this.heads[i],
-        end_us < 0 ? "" : `${(end_us / 1e6).toFixed(1)}${i === 0 ? " s" : ""}`,
-      );
+      setText(this.heads[i], end_us < 0 ? "" : (end_us / 1e6).toFixed(1));
     for (const { id } of nodes)
       this.rows.get(id).values = ends.map((end_us) =>
         end_us < 0 ? undefined : fieldAt(chunks, id, this.field.name, end_us),

@@ -89,6 +89,16 @@ function findParkedTraces(view, messages) {
   return new Set(lookups.map(({ fields }) => fields.trace));
 }
 
+/**
+ * Single flight merges only new misses, so the queries from before it was turned on stay queued.
+ * @param {Query[]} queries
+ */
+export function describeLeftovers(queries) {
+  const keys = queries.filter(({ isLost, isWrite }) => !isLost && !isWrite).map(({ key }) => key);
+  const duplicates = keys.length - new Set(keys).size;
+  return duplicates > 1 ? `${duplicates} older duplicates are still queued` : "";
+}
+
 /** @param {Query[]} queries */
 export function describeWaiting(queries) {
   const countShoppers = (/** @type {Query[]} */ some) =>

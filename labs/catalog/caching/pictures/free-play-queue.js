@@ -17,7 +17,7 @@ import {
   text,
 } from "/static/player/drawing.js";
 import { identifyProduct, readDatabase } from "./free-play-model.js";
-import { describeWaiting, listQueries } from "./free-play-queue-model.js";
+import { describeLeftovers, describeWaiting, listQueries } from "./free-play-queue-model.js";
 
 /** @import { Area, DrawingView, Scene } from "/static/player/figure/types.js" */
 /** @import { Query } from "./free-play-queue-model.js" */
@@ -48,7 +48,9 @@ export function drawQueue(scene, view, area) {
     "the database",
   );
   text(scene, x + 52, y + 15, summary, { ...HEADING, tone: isFailing ? "bad" : undefined });
-  text(scene, x + 52, y + 33, describeWaiting(queries), { ...chooseFont(view), anchor: "start" });
+  const isMerging = view.findControl("single_flight")?.index === 1;
+  const waiting = (isMerging && describeLeftovers(queries)) || describeWaiting(queries);
+  text(scene, x + 52, y + 33, waiting, { ...chooseFont(view), anchor: "start" });
   drawSwitch(scene, view, "single_flight", { x: x + 9, y: foot });
   text(scene, x + width - 10, foot, `Refused so far: ${refused}`, { ...NOTE, anchor: "end" });
   if (width > 680)

@@ -73,6 +73,10 @@ export function readShards(view) {
       isSpare: node.state.role === "spare",
       load: measureLoad(view, node.id),
       waiting: node.status === "down" ? 0 : node.state.waiting,
+      hanging:
+        node.status === "down"
+          ? listHanging(view).filter(({ key }) => keys.includes(key)).length
+          : 0,
       isRefusing: refusals.some(({ src }) => src === node.id),
     };
   });
@@ -168,19 +172,21 @@ const listFailures = (view) =>
     ({ type, invoke }) => type !== "ok" && ["read", "write"].includes(invoke.f),
   );
 
+/** @param {View} view */
+const listHanging = ({ state, t_us }) =>
+  Object.values(state.operations).filter((invoke) => t_us - invoke.t_us > HANGING_US);
+
 /**
  * A request to a stopped shard hangs for long before it fails, perhaps after the shard is back.
  * Judged by its failures alone, the outage would look healthy and the repair would not.
  * @param {View} view
  */
 export function findAlarm(view) {
-  const { state, t_us } = view;
+  const { state } = view;
   const absent = shardsOf(state).filter(
     (/** @type {Node} */ node) => node.status !== "up" && node.state.held.length > 0,
   );
-  const count = Object.values(state.operations).filter(
-    (invoke) => t_us - invoke.t_us > HANGING_US,
-  ).length;
+  const count = listHanging(view).length;
   const hanging = count ? `${count} ${count === 1 ? "request hangs" : "requests hang"}` : "";
   if (absent.length) {
     const [first, second] = absent;

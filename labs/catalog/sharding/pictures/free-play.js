@@ -124,7 +124,7 @@ function drawSpare(scene, view, box, { node, name }) {
  * @param {Area} lane
  * @param {Shard} shard
  */
-function drawQueue(scene, view, lane, { node, waiting, isRefusing }) {
+function drawQueue(scene, view, lane, { node, waiting, hanging, isRefusing }) {
   const slots = view.constants.experiment_queue_slots;
   const { y } = centre(lane);
   const [start, tail, head] = [0.03, 0.4, 0.97].map((part) => ({
@@ -140,6 +140,9 @@ function drawQueue(scene, view, lane, { node, waiting, isRefusing }) {
     node.id,
     (type) => type === "Request" && { tone: "plain", r: 3.5 },
   );
+  // A stopped shard has no queue, so its requests wait in their clients.
+  if (hanging)
+    return void text(scene, head.x, y, `${hanging} hang`, { ...SMALL, tone: "bad", anchor: "end" });
   queue(scene, head, tail, slots, waiting, { tone: isRefusing ? "bad" : "plain" });
   if (isRefusing) cross(scene, { x: tail.x - 7, y }, { r: 5 });
 }
