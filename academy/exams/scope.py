@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from academy.classes.models import SchoolClass
 from academy.exams.models import Part
@@ -23,6 +23,12 @@ class Reading:
     title: str
     pages: dict[str, str]  # their titles, by names such as "8.5/election"
     week: int | None = None
+    groups: dict[str, str] = field(default_factory=dict)  # of a lesson's pages, by the same names
+
+    @property
+    def rows(self) -> list[tuple[str, str, str]]:
+        """The name, title and group of each page."""
+        return [(name, title, self.groups.get(name, "")) for name, title in self.pages.items()]
 
     def make_part(self, chosen: Collection[str]) -> Part:
         pages = [page for page in self.pages if page in chosen]
@@ -52,12 +58,11 @@ def list_lessons(school_class: SchoolClass) -> list[Reading]:
     return [
         Reading(
             title=f"Lesson {lesson}",
-            pages={
-                name_page(lesson.number, page).name: page.title
-                for page in outlines.load_shape(lesson).pages
-            },
+            pages={name_page(lesson.number, page).name: page.title for page in pages},
+            groups={name_page(lesson.number, page).name: page.group for page in pages},
         )
         for lesson in openings.select_lessons(school_class.pk)
+        if (pages := outlines.load_shape(lesson).pages)
     ]
 
 

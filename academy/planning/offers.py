@@ -18,6 +18,7 @@ class Offer:
     label: str
     minutes: int
     week: TermWeek | None  # where the plan has it already
+    page_group: str = ""  # the heading of a page within its lesson
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,10 +42,22 @@ def list_offers(term: Term, course: Course, lessons: Iterable[Lesson]) -> list[G
         for step in entry.steps
     }
 
+    page_groups = {
+        f"page:{lesson.number}/{page.id}": page.group
+        for lesson in course
+        for page in lesson.shape.pages
+    }
+
     def make_offer(kind: str, name: str, title: str, minutes: int) -> Offer:
         key = f"{kind}:{name}"
         label = label_material(kind, title)
-        return Offer(key=key, label=label, minutes=minutes, week=weeks.get(key))
+        return Offer(
+            key=key,
+            label=label,
+            minutes=minutes,
+            week=weeks.get(key),
+            page_group=page_groups.get(key, ""),
+        )
 
     outlines = {one.number: one for one in course}
     groups = [

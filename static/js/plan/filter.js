@@ -9,6 +9,7 @@ function filter(field) {
       const title = `${readTitle(group)} ${readTitle(offer)}`;
       offer.hidden = !words.every((word) => title.includes(word));
     }
+    for (const heading of group.querySelectorAll(".page-group")) heading.hidden = words.length > 0;
     group.hidden = offers.every((offer) => offer.hidden);
     group.open = words.length > 0 || group.querySelector(":checked") !== null;
   }

@@ -1,5 +1,6 @@
 """A page keeps its plans, routes, links, readers and questions when its lesson changes."""
 
+import re
 from datetime import date
 from io import StringIO
 
@@ -156,3 +157,13 @@ def test_the_commands_name_the_uses_of_a_page_that_moves_between_files(school, a
         call_command("content", *command, "--folder", tmp_path, stdout=out)
         assert "moves to “Page z” in lesson 9.2. It is used by the plan of Autumn" in out.getvalue()
         assert list_weeks(alice)[1] == page
+
+
+def test_the_pickers_of_plans_and_exams_name_the_groups_of_pages(school, instructor, as_user):
+    publish("9.1", "a b=pq c", "groups: {a: Early, c: Late}\n")
+    week = school.plan.weeks.first().pk
+    for address in (
+        f"/classes/{school.pk}/{end}" for end in (f"plan/add/?week={week}", "exams/new/")
+    ):
+        page = as_user(instructor).get(address).text
+        assert re.findall('class="page-group">(.*?)<', page) == ["Early", "Late"], address
