@@ -108,6 +108,16 @@ FORMER_FIGURES = {
             "capacity",
         )
     ),
+    "geo voters": FormerFigure(
+        (
+            buttons(
+                "outage",
+                "",
+                option("Lose Frankfurt", "lose_region", region="frankfurt"),
+                option("Repair", "repair"),
+            ),
+        )
+    ),
     "pipeline delivery": FormerFigure(
         (
             choice(

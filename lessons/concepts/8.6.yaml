@@ -22,7 +22,7 @@
   name: "Failover"
   search: [switch to the backup server, main server dies, "primary is down, what now", automatic switch, failback, promote a standby, fencing, virtual IP, server crashes, Sentinel]
   section: failover
-  labs: [failover, postgresql, valkey-sentinel]
+  labs: [failover, postgresql]
   needs: [redundancy, health-monitoring, split-brain]
   definition: >-
     Moving the work of a failed component to a standby: detect the failure, fence the old primary, promote the standby and re-route the

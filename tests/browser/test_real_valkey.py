@@ -24,7 +24,6 @@ GUIDES = {
         ["Heal the network"],
         ["Fewer", "min-replicas-to-write 1", "Cut off the primary"],
     ],
-    ("8.6", "valkey-failover"): [["Kill the primary"], ["Primary", "Restart all"], []],
     ("8.3", "valkey-reshard"): [
         ["b1> SET price 20"],
         ["The client is redirected", "Move slot 3311 to B"],

@@ -302,8 +302,7 @@ def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_r
 
 def test_stopping_one_node_too_many_is_a_detour(engine_reader):
     open_course_guide(engine_reader, "healing")
-    assert engine_reader.advance(STEP_US_MAX, 0)
-    engine_reader.click(f"{STRIP} button")
+    engine_reader.advance(2_000_000)
     for phase in ("watch", "detour"):
         engine_reader.click(".target[data-action=crash]")
         engine_reader.advance(100_000)

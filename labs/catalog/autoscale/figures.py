@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.autoscale.settings import MINIMUM, PROBES, RATE, REPLICAS, TARGET
-from labs.engine.figures import Figure, Number, button, choice, click, readout
+from labs.engine.figures import Figure, Number, button, buttons, choice, click, option, readout
 from labs.engine.subjects import Subject
 
 ALT = "A load balancer above nine machines, on which replicas start, serve requests and stop."
@@ -12,6 +12,11 @@ ERRORS = Number(name="errors", label="Failed requests", unit="%", most=1)
 READY = Number(name="ready", label="Ready replicas")
 BILL = Number(name="bill", label="Bill per month", unit="$")
 WAITING = Number(name="waiting", label="Waiting requests", source="field", of="queue")
+DAMAGE = buttons(
+    "damage",
+    "One replica fails",
+    *(option(f"{n} %", "fail", node="ready-replica", percent=n) for n in (5, 40, 70, 100)),
+)
 STOP = click("stop", "node", "Click a replica to stop it.", "crash", "restart")
 
 FIGURES = (
@@ -42,12 +47,12 @@ FIGURES = (
     Figure(
         name="healing",
         title="Self-healing",
-        task="Stop a replica, and watch what the controller does.",
+        task="Stop a replica, or let some of its requests fail. What does the controller repair?",
         picture="fleet",
         alt=ALT,
         scenario="steady",
-        controls=(STOP,),
-        numbers=(READY, ERRORS),
+        controls=(STOP, DAMAGE),
+        numbers=(READY, ERRORS, readout("unnoticed", "Harm unnoticed for", "s")),
         status="none",
     ),
     Figure(
@@ -63,7 +68,7 @@ FIGURES = (
             ),
             STOP,
         ),
-        numbers=(READY, ERRORS),
+        numbers=(READY, ERRORS, readout("pending", "Pending, without a machine")),
         status="none",
     ),
     Figure(

@@ -88,7 +88,10 @@ FIGURES = (
         numbers=(
             readout("measured", "Measured availability", "%", decimals=1),
             readout("expected", "Expected availability", "%", decimals=2),
+            readout("cost", "Cost a month", "€"),
         ),
+        # Invented prices in euros. Faster repairs, by their MTTR in ms, need more people on call.
+        show={"server": 150, "repairs": {"500": 400, "1000": 150, "2000": 50, "4000": 0}},
         status="none",
     ),
     Figure(

@@ -144,7 +144,7 @@ FIGURES = (
         picture="quorum-map",
         alt=VOTERS_ALT,
         scenario="voters",
-        controls=(REGION_OUTAGE,),
+        controls=(FRANKFURT,),
         numbers=(
             latency("p50", "A write takes", 1),
             failed(1.5),
@@ -186,7 +186,9 @@ FIGURES = (
             settings.POLICY.control(
                 "policy", "DNS picks", {"nearest": "Nearest", "capacity": "Nearest with room"}
             ),
-            settings.CAPACITY.control("capacity", "Each region can serve", (600, 750, 900, 1200)),
+            settings.CAPACITY.control(
+                "capacity", "Each region can serve", (450, 500, 600, 750, 900, 1200)
+            ),
         ),
         numbers=(
             readout("unserved", "Failing requests, worldwide", "%", most=0),

@@ -3,3 +3,4 @@ position: 2
 difficulty: easy
 minutes: 25
 group: failure
+replaced_figures: [sites]

@@ -20,7 +20,11 @@ from labs.engine.tunable import Tunable
 from labs.parts.clients.steady_client import SteadyClient
 
 SHIP_EVERY_MIN = 5
-START_MIN = {"cold": 20 * b.HOUR, "warm": 50, "hot": 1}  # until the second site has its servers
+# Until the second site has all its servers, by how many of them already run. Without any, it also
+# needs a network and every service.
+START_MIN_BY_RUNNING = (20 * b.HOUR, 80, 50, 35, 20, 10, 1)
+SERVERS = len(START_MIN_BY_RUNNING) - 1
+RUNNING = {"cold": 0, "warm": 2, "hot": SERVERS}
 REPLAY_MIN, REPLAY_MIN_PER_DAY = 20, 15
 UNTIL_THE_DROP, TO_THE_END = "until the drop", "to the end"
 UNTIL_THE_TARGET = "until the target"
@@ -80,7 +84,7 @@ class Database(Tunable):
             self.disk.copy = b.Copy(b.OK, now_min // b.ORDER_EVERY_MIN, now_min)
             self.on_setting("standby", ctx)
         if ctx.me != m.REPLICA:
-            ctx.set_timer("ship", SHIP_EVERY_MIN * b.MINUTE_US)
+            ctx.set_timer("ship", self.config["ship_min"] * b.MINUTE_US)
             ctx.set_timer("night", ((b.BACKUP_AT_MIN - now_min) % b.DAY or b.DAY) * b.MINUTE_US)
         if ctx.me == m.STANDBY and self.open_incident:
             self.take_over(ctx)
@@ -107,7 +111,7 @@ class Database(Tunable):
 
     def on_timer(self, timer: str, ctx: Context) -> None:
         if timer == "ship":
-            ctx.set_timer("ship", SHIP_EVERY_MIN * b.MINUTE_US)
+            ctx.set_timer("ship", self.config["ship_min"] * b.MINUTE_US)
             self.ship(ctx)
         elif timer == "night":
             ctx.set_timer("night", b.DAY * b.MINUTE_US)
@@ -164,7 +168,8 @@ class Database(Tunable):
         ctx.set_timer("work", minutes * b.MINUTE_US)
 
     def take_over(self, ctx: Context) -> None:
-        self.work("starting", START_MIN[self.setting("standby")], ctx)
+        running = (RUNNING | {"warm": self.config["running"]})[self.setting("standby")]
+        self.work("starting", START_MIN_BY_RUNNING[running], ctx)
 
     def on_started(self, ctx: Context) -> None:
         if self.copy.state == b.OK:

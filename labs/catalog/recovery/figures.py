@@ -6,8 +6,8 @@ from typing import Any
 
 from labs.catalog.recovery.actions import SOURCES
 from labs.catalog.recovery.backups import CHANGED_PERCENT
-from labs.catalog.recovery.database import TO_THE_END, UNTIL_THE_DROP
-from labs.catalog.recovery.settings import ARCHIVE, PLAN, STANDBY, STRATEGY
+from labs.catalog.recovery.database import SERVERS, TO_THE_END, UNTIL_THE_DROP
+from labs.catalog.recovery.settings import ARCHIVE, PLAN, SHIPPING, STANDBY, STRATEGY, WARM_SERVERS
 from labs.engine.figures import (
     Control,
     Figure,
@@ -24,7 +24,9 @@ from labs.parts.pricing import OBJECT_STORE
 ALT = "A database with its replica and its backups, and the data and time that a disaster costs."
 # The offers of lesson 8.6, in euros. They are invented.
 SITES = {
-    "ready": {"cold": 3_000, "warm": 18_000, "hot": 60_000},
+    "backups": 3_000,
+    "server": 6_000,
+    "shipping": {"0": 21_000, "1": 10_000, "5": 3_000, "15": 2_000, "60": 1_000},  # by minutes
     "downtime_hour": 20_000,
     "fire_every_years": 10,
 }
@@ -132,6 +134,24 @@ FIGURES = (
                 least=UPTIME_PERCENT,
             ),
             readout("cost", unbroken("Cost a year", f"(budget {BUDGET:,} €)"), "€", most=BUDGET),
+        ),
+        picture="standby-sites",
+        alt="Two sites, and the lost data and the downtime after a fire beside the RPO and RTO.",
+        show={"sites": SITES},
+    ),
+    figure(
+        "standby",
+        "Equipping a standby site",
+        "Equip the second site, and start a fire. Can you meet the RPO and RTO within the budget?",
+        WARM_SERVERS.control("servers", "Servers running", range(SERVERS + 1)),
+        SHIPPING.control("shipping", options=(1, 5, 15, 60)),
+        button("burn", "Start a fire", "fire"),
+        scenario="sites",
+        parameters={"standby": "warm", "running": 0, "ship_min": 60},
+        numbers=(
+            readout("lost_minutes", "Data lost", "min", drawn=True),
+            readout("down_minutes", "Downtime", "min", drawn=True),
+            readout("cost", "Cost a year", "€", most=BUDGET),
         ),
         picture="standby-sites",
         alt="Two sites, and the lost data and the downtime after a fire beside the RPO and RTO.",

@@ -10,7 +10,7 @@ from labs.catalog.recovery import labels
 from labs.catalog.recovery import messages as m
 from labs.catalog.recovery.actions import ACTIONS, HARMLESS, SOURCES
 from labs.catalog.recovery.challenges import CHALLENGES
-from labs.catalog.recovery.database import SHIP_EVERY_MIN, UNTIL_THE_DROP, Customers, Database
+from labs.catalog.recovery.database import RUNNING, UNTIL_THE_DROP, Customers, Database
 from labs.catalog.recovery.figures import FIGURES, SUBJECTS
 from labs.catalog.recovery.invariants import Rpo, Rto
 from labs.catalog.recovery.measures import GIVENS, MEASURES
@@ -109,7 +109,7 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Backups and disaster recovery",
-    version=3,
+    version=4,
     summary="Drop a table and restore it from a chain with a corrupt backup. Replay the log, burn "
     "down a site, and measure the lost data and the downtime against the RPO and the RTO.",
     lessons=("8.6",),
@@ -149,9 +149,10 @@ LAB = Lab(
         "backup_at_min": b.BACKUP_AT_MIN,
         "backups_kept": b.KEPT,
         "statements_kept": b.TAIL_KEPT,
-        "ship_every_min": SHIP_EVERY_MIN,
+        "order_every_min": b.ORDER_EVERY_MIN,
+        "running": RUNNING,
         "snapshots_min": b.GITLAB_SNAPSHOTS_MIN,
-        "nightly_source": SOURCES[0],
+        "sources": SOURCES,
     },
     challenges=CHALLENGES,
     measures=MEASURES,

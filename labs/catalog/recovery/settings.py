@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.recovery import backups as b
-from labs.catalog.recovery.database import START_MIN
+from labs.catalog.recovery.database import RUNNING, SERVERS, SHIP_EVERY_MIN
 from labs.catalog.recovery.store import OFFSITE, PLANS
 from labs.engine.settings import IS_NOW, Change, Setting
 
@@ -11,9 +11,11 @@ STANDBY = Setting(
     "standby",
     "The second site",
     "cold",
-    choices=tuple(START_MIN),
+    choices=tuple(RUNNING),
     live=Change("Choose the second site", result=IS_NOW),
 )
+WARM_SERVERS = Setting("running", "Servers running at a warm site", RUNNING["warm"], 0, SERVERS)
+SHIPPING = Setting("ship_min", "Ship the log every", SHIP_EVERY_MIN, 1, b.HOUR, "min")
 STRATEGY = Setting(
     "strategy", "Nightly backup", b.INCREMENTAL, choices=(b.INCREMENTAL, b.DIFFERENTIAL, b.FULL)
 )
@@ -37,6 +39,8 @@ SETTINGS = (
     ),
     PLAN,
     STANDBY,
+    WARM_SERVERS,
+    SHIPPING,
     Setting("size_gb", "Size of the data", 1000, 50, 5000, "GB"),
     Setting("mb_per_s", "Speed of a restore", 100, 1, 1000, "MB/s"),
     Setting("rpo_min", "RPO", b.DAY, 0, 7 * b.DAY, "min", "0: none."),

@@ -13,6 +13,9 @@ def scale_ahead_of_the_advert(solver):
 
 
 def lower_the_target(solver):
+    for target in (20, 30):
+        solver.choose("target", target)
+        solver.expect_unsolved(31)
     solver.choose("target", 25)
 
 
@@ -35,7 +38,22 @@ def spread_over_three_zones(solver):
     solver.tap("power c")
 
 
+def fail_below_the_probe(solver):
+    for index in (0, 3, 1):  # 5, 100 and 40 % of a replica's requests
+        assert not solver.is_solved
+        solver.reader.operate(solver.controls["damage"], index)
+        solver.wait(9)
+
+
+def use_up_the_machines(solver):
+    for _ in range(4):
+        solver.expect_unsolved(6)
+        solver.reader.click(".target[data-action=crash]")
+
+
 SOLUTIONS = {
+    "healing": {2: fail_below_the_probe},
+    "reconcile": {2: use_up_the_machines},
     "advert": {1: start_the_evening, 2: scale_ahead_of_the_advert, 3: lower_the_target},
     "placement": {1: cut_the_only_zone, 2: copy_the_shop, 3: spread_over_three_zones},
 }

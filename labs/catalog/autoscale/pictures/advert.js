@@ -16,6 +16,7 @@ import {
   drawHandle,
   drawIcon,
   drawScores,
+  fieldAt,
   HEADING,
   layOutBoard,
   makeNumbers,
@@ -29,7 +30,7 @@ import {
   text,
 } from "/static/player/drawing.js";
 
-/** @import { Area, DrawingView, Fields, Node, Scene, View } from "/static/player/figure/types.js" */
+/** @import { Area, DrawingView, Fields, Node, Scene, Tone, View } from "/static/player/figure/types.js" */
 
 /** @param {number} cents */
 const formatCents = (cents) => `${cents}¢`;
@@ -41,6 +42,10 @@ const RIVAL_SCORES = [
   { name: "rival_lost", label: "Autoscaler turned away" },
   { name: "rival_bill", label: "Autoscaler's bill", format: formatCents },
 ];
+/** @type {Record<string, Tone>} */
+const PHASE_TONES = { off: "empty", starting: "warn", running: "info", stopping: "muted" };
+/** @type {{tone: Tone}} A customer in a server's queue. */
+const WAITING = { tone: "accent" };
 const NARROW = { chart: 104, server: 30 };
 const WIDE = { chart: 130, server: 36 };
 
@@ -102,7 +107,7 @@ function draw(scene, view) {
     });
     drawEvening(scene, view, area, !lane);
     drawCapacity(scene, view, area, fleet.usage);
-    drawDemand(scene, view, area, fleet.outcomes);
+    drawDemand(scene, view, area, fleet);
     const cells = divideArea(
       { ...area, y: area.y + chart + 5, height: server },
       fleet.servers.length,
@@ -157,7 +162,8 @@ function drawEvening(scene, view, area, hasLegend) {
   circle(scene, { x, y }, 2.5, { tone: "wire", fill: "solid" });
   rect(scene, around({ x, y: y + 15 }, 10, 9), { tone: "info", radius: 0 });
   rect(scene, around({ x, y: y + 30 }, 10, 9), { tone: "warn", dashed: true, radius: 0 });
-  for (const [line, words] of ["customer", "capacity", "starting"].entries())
+  rect(scene, around({ x, y: y + 45 }, 10, 9), { tone: "muted", dashed: true, radius: 0 });
+  for (const [line, words] of ["customer", "capacity", "starting", "stopping"].entries())
     text(scene, x + 10, y + 15 * line, words, NOTE);
 }
 
@@ -172,29 +178,63 @@ function drawCapacity(scene, view, area, usage) {
   const [start, end] = [0, usage.length / probes_per_s].map((minute) =>
     locate(view, area, minute, 0),
   );
-  for (const field of ["billed", "ready"]) {
-    const stairs = usage.flatMap((row, probe) =>
-      [probe, probe + 1].map((at) =>
-        locate(view, area, at / probes_per_s, row[field] * per_server),
-      ),
+  const stopping = countStopping(usage);
+  /** @type {[Tone, number[]][]} */
+  const layers = [
+    ["muted", usage.map(({ billed }) => billed)],
+    ["warn", usage.map(({ billed }, probe) => billed - stopping[probe])],
+    ["info", usage.map(({ ready }) => ready)],
+  ];
+  for (const [tone, counts] of layers) {
+    const stairs = counts.flatMap((count, probe) =>
+      [probe, probe + 1].map((at) => locate(view, area, at / probes_per_s, count * per_server)),
     );
-    const dashed = field === "billed";
-    path(scene, [start, ...stairs, end], { tone: dashed ? "warn" : "info", fill: "soft", dashed });
+    path(scene, [start, ...stairs, end], { tone, fill: "soft", dashed: tone !== "info" });
   }
 }
 
 /**
+ * A server that is no longer ready is billed until it has finished its requests.
+ * @param {Fields[]} usage
+ */
+function countStopping(usage) {
+  let stopping = 0;
+  return usage.map(({ ready, billed }, probe) => {
+    const before = usage[probe - 1] ?? { ready, billed };
+    stopping += Math.max(0, before.ready - ready) - Math.max(0, before.billed - billed);
+    stopping = clamp(stopping, 0, billed - ready);
+    return stopping;
+  });
+}
+
+/**
+ * The customers who are still waiting when a minute begins.
+ * @param {View} view
+ * @param {Node[]} servers
+ * @param {number} minute
+ */
+function countWaiting(view, servers, minute) {
+  const at_us = readRound(view).began_us + minute * 1e6;
+  return servers.reduce((sum, { id }) => sum + (fieldAt(view.store, id, "queue", at_us) ?? 0), 0);
+}
+
+/**
+ * Just after the advert, its queue stands under the new customers, because it is served first.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} area
- * @param {string[]} outcomes
+ * @param {{outcomes: string[], servers: Node[]}} fleet
  */
-function drawDemand(scene, view, area, outcomes) {
+function drawDemand(scene, view, area, { outcomes, servers }) {
   const [rest, r] = [[...outcomes], view.narrow ? 2 : 2.7];
   for (const [minute, count] of view.constants.advert.demand.entries()) {
     const column = rest.splice(0, count).sort().reverse(); // the lost ones on top
+    const isBehind = minute >= readClock(view).to && column.includes("l");
+    const waiting = isBehind ? countWaiting(view, servers, minute) : 0;
+    for (let level = 0; level < waiting; level++)
+      circle(scene, locate(view, area, minute + 0.5, level + 0.5), r, WAITING);
     for (let level = 0; level < count; level++) {
-      const point = locate(view, area, minute + 0.5, level + 0.5);
+      const point = locate(view, area, minute + 0.5, waiting + level + 0.5);
       if (column[level] === "l") cross(scene, point, { r: r + 0.3, thick: false });
       else circle(scene, point, r, { tone: OUTCOME_TONES[column[level]] ?? "wire", fill: "solid" });
     }
@@ -210,14 +250,16 @@ function drawDemand(scene, view, area, outcomes) {
  */
 function drawServer(scene, view, cell, node, number) {
   const [phase, point] = [readPhase(node), centre(cell)];
-  const tone = phase === "off" ? "empty" : phase === "running" ? "info" : "warn";
+  const tone = PHASE_TONES[phase];
   rect(scene, cell, { tone, dashed: phase !== "running" });
   if (phase === "off") return text(scene, point.x, point.y, number, CAPTION);
   if (phase === "starting") {
     const height = cell.height * clamp(1 - (remaining(view, node.id, "started") ?? 1));
     rect(scene, { ...cell, y: cell.y + cell.height - height, height }, { tone, fill: "solid" });
   }
+  if (phase === "stopping") return text(scene, point.x, point.y, "stop", CAPTION);
   drawIcon(scene, point, "server", cell.height - 10, tone);
+  if (node.state.queue) circle(scene, { x: cell.x + cell.width - 4, y: cell.y + 4 }, 4, WAITING);
 }
 
 /**
@@ -243,7 +285,7 @@ function describe(view) {
     const phases = readFleet(view, lane).servers.map(readPhase);
     return [
       name,
-      ...["running", "starting"].map(
+      ...["running", "starting", "stopping"].map(
         (counted) => phases.filter((phase) => phase === counted).length,
       ),
     ];
@@ -251,7 +293,7 @@ function describe(view) {
   return {
     summary: `${readClock(view).words}. It brings ${Math.max(...demand)} customers a minute instead of ${demand[0]}, and a server handles ${per_server}.`,
     parts: [
-      { title: "Servers", columns: ["Fleet", "Running", "Starting"], rows },
+      { title: "Servers", columns: ["Fleet", "Running", "Starting", "Stopping"], rows },
       describeScores(view, [...SCORES, ...RIVAL_SCORES]),
     ],
   };

@@ -21,6 +21,7 @@ import { describeMachines, drawMachines, MACHINES_HEIGHT, toneOfVersion } from "
 const [STEP_US, SPAN_S] = [500_000, 20]; // of a chart
 const SECONDS_AGO = { title: "Seconds ago", ticks: [0, 5, 10, 15, SPAN_S], reversed: true };
 const SLOTS = 6;
+const [HARM_PERCENT, HARM_S_MAX] = [4, 6];
 const NEWS = {
   lost: "A replica has stopped answering.",
   unhealthy: "A replica keeps failing its probes.",
@@ -103,7 +104,8 @@ function drawController(scene, view, area) {
     .flatMap((name) => recentNotes(view, name, 1000 * view.settings.start_ms))
     .sort((a, b) => a.seq - b.seq)
     .at(-1);
-  const doing = news ? NEWS[news.name] : "It probes every replica.";
+  const idle = countPending(view) ? "No machine is free." : "It probes every replica.";
+  const doing = news ? NEWS[news.name] : idle;
   text(scene, box.x + box.width - 10, box.y + 16, doing, { ...CAPTION, anchor: "end" });
   const missing = (i) => (i < running ? { tone: "warn" } : { tone: "bad", dashed: true });
   const rows = [
@@ -126,6 +128,27 @@ function drawController(scene, view, area) {
 function errors({ store, t_us }) {
   const { ok, failed } = outcomesAt(store, t_us, 2_000_000);
   return ok + failed ? (100 * failed) / (ok + failed) : null;
+}
+
+/** The wanted replicas for which no working machine is left. */
+function countPending({ state: { nodes } }) {
+  const working = Object.values(nodes).filter(
+    ({ id, status }) => /^.\d$/.test(id) && status === "up",
+  );
+  return Math.max(0, nodes.control.state.replicas - working.length);
+}
+
+/** For how many seconds in a row requests have failed while the controller missed no replica. */
+function countUnnoticed({ store, t_us, state }) {
+  const isUnnoticed = (at_us) => {
+    const { ok, failed } = outcomesAt(store, at_us, 1_000_000);
+    const isContent =
+      fieldAt(store, "control", "ready", at_us) >= state.nodes.control.state.replicas;
+    return isContent && 100 * failed > HARM_PERCENT * (ok + failed);
+  };
+  let seconds = 0;
+  while (seconds < HARM_S_MAX && isUnnoticed(t_us - seconds * 1e6)) seconds++;
+  return seconds;
 }
 
 /** What the controller knows, or nothing before it has first counted the replicas. */
@@ -174,6 +197,8 @@ export default definePicture(
   {
     errors,
     updated,
+    pending: countPending,
+    unnoticed: countUnnoticed,
     ready: (view) => findCount(view)?.ready,
     bill: (view) => findCount(view)?.cost_dollars,
   },

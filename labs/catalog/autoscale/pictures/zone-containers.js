@@ -30,10 +30,12 @@ import {
 /** @import { Area, DrawingView, Node, Point, Scene, View } from "/static/player/figure/types.js" */
 /** @typedef {{name: string, prefix: string, needed: number}} Service */
 
+/** @param {number} unproven */
+const formatSurvived = (unproven) => `${3 - unproven} of 3`;
 const SCORES = [
   { name: "lost", label: "Orders lost" },
   { name: "containers", label: "Containers" },
-  { name: "unproven", label: "Tests left" },
+  { name: "unproven", label: "Zones survived", format: formatSurvived, isExact: true },
 ];
 const NARROW = { crowd: 34, gutter: 76, place: 38 };
 const WIDE = { crowd: 50, gutter: 112, place: 46 };

@@ -26,7 +26,7 @@ SHOP_FIGURES = (
             slider(
                 "target",
                 "Target",
-                {percent: f"{percent} %" for percent in (25, 40, 60, 80)},
+                {percent: f"{percent} %" for percent in (20, 25, 30, 40, 60, 80)},
                 advert.Viewers.defaults["target"],
                 action="tune_autoscaler",
                 arg="target",
@@ -37,6 +37,7 @@ SHOP_FIGURES = (
             readout("bill", "Your bill", "cents", drawn=True),
             readout("rival_bill", "The autoscaler's bill", "cents", drawn=True),
         ),
+        show={"step_limits": True},
         moments={"start_evening": "evening begins", "round_ended": "{lost} lost", **UNMARKED},
         status="none",
     ),
@@ -50,7 +51,7 @@ SHOP_FIGURES = (
         numbers=(
             readout("lost", "Orders lost", drawn=True),
             readout("containers", "Containers", drawn=True),
-            readout("unproven", "Tests left", drawn=True),
+            readout("unproven", "Zones not yet survived", drawn=True),
         ),
         moments={
             "toggle_container": "",

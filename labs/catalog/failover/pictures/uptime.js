@@ -96,6 +96,11 @@ export default definePicture(draw, {
     const { rounds, good_rounds } = state.nodes.balancer.state;
     return rounds ? (100 * good_rounds) / rounds : null;
   },
+  cost({ state, constants, show }) {
+    const { spares, mttr_ms } = state.nodes.balancer.state;
+    const [, repairs = 0] = Object.entries(show.repairs).find(([ms]) => ms >= mttr_ms) ?? [];
+    return (constants.needed + spares) * show.server + repairs;
+  },
   expected({ state, constants: { needed } }) {
     const { spares, mtbf_s, mttr_ms } = state.nodes.balancer.state;
     return 100 * atLeast(needed, needed + spares, mtbf_s / (mtbf_s + mttr_ms / 1000));

@@ -12,7 +12,7 @@ import {
   side,
   text,
 } from "/static/player/drawing.js";
-import { map, route } from "./map.js";
+import { map } from "./map.js";
 
 const LOOK = (kind, { ok }) =>
   kind === "Request" ? { r: 4 } : !ok && { tone: "bad", fill: "soft", r: 4, leg: 0 };
@@ -25,20 +25,12 @@ function draw(scene, view) {
   for (const place of Object.values(places)) {
     const id = `users-${place.region}`;
     const used = [...new Set(nodes[id].state.regions)].sort();
-    for (const region of used.filter((one) => one !== place.region))
-      route(scene, view, [place, [id]], [places[region], [`site-${region}`]], LOOK);
     site(scene, view, place, nodes[`site-${place.region}`], loadOf(view, place.region));
-    const box = { ...place.card, y: 214, height: 80 };
-    if (used.includes(place.region))
-      link(
-        scene,
-        view,
-        [id, side(box, "top")],
-        [`site-${place.region}`, side(place.card, "bottom")],
-        {
-          look: LOOK,
-        },
-      );
+    const box = { ...place.card, y: 230, height: 80 };
+    for (const region of used) {
+      const door = side(places[region].card, "bottom");
+      link(scene, view, [id, side(box, "top")], [`site-${region}`, door], { look: LOOK });
+    }
     const { x } = side(box, "top");
     rect(scene, box, { tone: used.some(isLost) ? "bad" : "plain", radius: 10 });
     const demand = share_rps * nodes[id].state.regions.length;
@@ -51,7 +43,7 @@ function draw(scene, view) {
     const bar = { x: box.x + 10, y: box.y + 69, width: box.width - 20, height: 5 };
     gauge(scene, bar, remaining(view, id, "ttl") ?? 0, { tone: "accent" });
   }
-  legend(scene, view.width / 2 - (view.narrow ? 170 : 245), 309, [
+  legend(scene, view.width / 2 - (view.narrow ? 170 : 245), 325, [
     { text: `${share_rps} requests`, tone: "info" },
     { text: "rejected", tone: "bad", fill: "soft" },
     {
@@ -60,7 +52,7 @@ function draw(scene, view) {
       gauge: true,
     },
   ]);
-  return 318;
+  return 334;
 }
 
 function site(scene, { constants }, { card, title }, { status, state }, load) {

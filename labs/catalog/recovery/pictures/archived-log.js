@@ -10,6 +10,7 @@ import {
   definePicture,
   HEADING,
   LABEL,
+  offerTap,
   path,
   rect,
   SMALL,
@@ -43,6 +44,15 @@ function draw(scene, view) {
   rect(scene, tape, { tone: "empty", layer: "back" });
   rect(scene, { ...tape, width: count * pitch }, { tone: "accent", fill: "tint", layer: "back" });
   for (const [i, entry] of entries.entries()) drawStatement(scene, entry, i % 2 ? 72 : 36);
+  for (const { x, time, statement } of entries) {
+    const [hour, minute, second] = time.split(":").map(Number);
+    offerTap(scene, view, `statement ${time}`, {
+      area: around({ x, y: TAPE }, pitch - 2, tape.height),
+      label: `Stop the replay after ${statement}, at ${time}`,
+      action: "set_target",
+      args: { hour, minute, second },
+    });
+  }
   if (entries.length) drawTarget(scene, tape, count * pitch, target, count === entries.length);
   else text(scene, left + span / 2, TAPE, "New statements will appear here", CAPTION);
   drawTable(scene, { x: left, y: TABLE, width: span, height: 58 }, entries, active.state);

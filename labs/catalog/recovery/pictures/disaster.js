@@ -128,14 +128,32 @@ export function damage(scene, view, { x, y, width }) {
 
 const hours = (minutes) => (minutes === null ? null : minutes / 60);
 
+/** How the second site is equipped, and its yearly price. `ship_min` is null without a log. */
+export function siteOf({ state, settings, constants, show }) {
+  const { standby } = state.nodes.standby.state;
+  const running = standby === "warm" ? settings.running : constants.running[standby];
+  const ship_min = { cold: null, warm: settings.ship_min, hot: 0 }[standby];
+  const { backups, server: each, shipping } = show.sites;
+  const [, link = 0] = Object.entries(shipping).findLast(([min]) => min <= (ship_min ?? -1)) ?? [];
+  return { running, ship_min, price: backups + running * each + link };
+}
+
+/** While the table is gone, these are all the orders that the archived log has counted. */
+function countLostOrders(moment) {
+  const { back_min, lost_orders, orders } = activeOf(moment).state;
+  if (back_min || lost_orders) return lost_orders;
+  const { log } = moment.state.nodes.backups.state;
+  const newest = log.findLast(({ statement }) => statement.startsWith("INSERT"));
+  return newest ? Number(newest.statement.split(" ").at(-1)) - orders : null;
+}
+
 /** A lesson may show any of them beside any of the lab's pictures. */
 export const NUMBERS = {
   lost: (moment) => hours(damageOf(moment).lost),
   down: (moment) => hours(damageOf(moment).down),
-  orders_lost(moment) {
-    const { back_min, lost_orders } = activeOf(moment).state;
-    return back_min || lost_orders ? lost_orders : null;
-  },
+  lost_minutes: (moment) => damageOf(moment).lost,
+  down_minutes: (moment) => damageOf(moment).down,
+  orders_lost: (moment) => (activeOf(moment).state.incident_min ? countLostOrders(moment) : null),
   stored: ({ state: { nodes } }) =>
     Math.max(nodes.primary.state.orders, nodes.replica.state.orders),
   copies: (moment) =>
@@ -154,8 +172,8 @@ export const NUMBERS = {
     return down === null ? null : 100 * (1 - down / (365 * DAY));
   },
   cost(moment) {
-    const { ready, downtime_hour, fire_every_years } = moment.show.sites;
+    const { downtime_hour, fire_every_years } = moment.show.sites;
     const fire = (hours(damageOf(moment).down ?? 0) * downtime_hour) / fire_every_years;
-    return ready[moment.state.nodes.standby.state.standby] + fire;
+    return siteOf(moment).price + fire;
   },
 };

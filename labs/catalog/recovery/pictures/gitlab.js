@@ -11,6 +11,7 @@ import {
   legend,
   link,
   NOTE,
+  offerTap,
   path,
   rect,
   side,
@@ -47,11 +48,18 @@ function timeline(scene, view, { x, y, width }) {
   const xOf = (minute) => x + width * clamp((minute - from_min) / (2 * DAY));
   const [now_min, top] = [nowOf(view), y + 142];
   const wipe = xOf(incident_min || now_min);
-  for (const [i, [name, at_min, tone, words]] of sourcesOf(view).entries()) {
+  for (const [i, [name, at_min, tone, words, source]] of sourcesOf(view).entries()) {
     const middle = y + 8 + 34 * i;
     text(scene, x, middle, name, { ...LABEL, strong: true });
     const style = { ...LABEL, tone: tone === "plain" ? "muted" : tone };
     text(scene, x + width / 2 + 6, middle + (at_min ? 15 : 0), words, style);
+    if (source)
+      offerTap(scene, view, `source ${i}`, {
+        area: { x, y: middle - 9, width, height: 32 },
+        label: `Restore from ${name}`,
+        action: "restore_from",
+        args: { source },
+      });
     if (!at_min) continue;
     const taken = { x: xOf(at_min), y: middle + 15 };
     arrow(scene, taken, { ...taken, x: wipe }, { tone: style.tone, dashed: !archived_min });
@@ -75,11 +83,12 @@ function timeline(scene, view, { x, y, width }) {
   ]);
 }
 
-/** Each backup's name, the minute at which it was taken, and the tone and words of its state. */
+/** Each backup's name, its minute, the tone and words of its state, and its source. */
 function sourcesOf(view) {
   const { applied, reading_min, step, incident_min } = view.state.nodes.primary.state;
   const { backups } = view.state.nodes.backups.state;
-  const { nightly_source, snapshots_min } = view.constants;
+  const { sources, snapshots_min } = view.constants;
+  const [nightly_source, daily_source, manual_source] = sources;
   const [daily_min, manual_min] = snapshots_min;
   const isTried = commandsSoFar(view).some(({ args }) => args?.source === nightly_source);
   const isEmpty = !backups.some(
@@ -92,10 +101,10 @@ function sourcesOf(view) {
   };
   const dump = isTried && isEmpty ? ["bad", "✗ the bucket is empty"] : ["plain", "not tried"];
   return [
-    ["pg_dump, daily to S3", null, ...dump],
+    ["pg_dump, daily to S3", null, ...dump, nightly_source],
     ["Azure disk snapshots", null, "bad", "✗ never enabled"],
-    [`Daily snapshot, ${timeOf(daily_min)}`, daily_min, ...snapshot(daily_min)],
-    [`Manual snapshot, ${timeOf(manual_min)}`, manual_min, ...snapshot(manual_min)],
+    [`Daily snapshot, ${timeOf(daily_min)}`, daily_min, ...snapshot(daily_min), daily_source],
+    [`Manual snapshot, ${timeOf(manual_min)}`, manual_min, ...snapshot(manual_min), manual_source],
   ];
 }
 

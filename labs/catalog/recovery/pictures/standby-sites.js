@@ -1,11 +1,16 @@
 // The first site and the second, with what is kept ready there. Below them, the lost data and the
-// downtime of a fire stand beside their objectives.
+// downtime of a fire stand beside their objectives, with the customers who bear them.
 import {
   around,
   CAPTION,
+  centre,
   clamp,
+  cross,
   definePicture,
+  divideArea,
+  drawIcon,
   link,
+  NOTE,
   path,
   rect,
   SMALL,
@@ -17,7 +22,6 @@ import {
   activeOf,
   clock,
   columnOf,
-  DAY,
   damageOf,
   database,
   duration,
@@ -25,24 +29,23 @@ import {
   NUMBERS,
   nowOf,
   site,
+  siteOf,
 } from "./disaster.js";
 
-const TICKS = [
-  [5, "5 min"],
-  [60, "1 h"],
-  [DAY, "1 day"],
-];
+const SPAN_MIN = 90; // of both bars
+const [BARS, BAR_PITCH] = [216, 60];
 
 function draw(scene, view) {
   const { nodes } = view.state;
   const { left, span } = columnOf(view);
-  const { standby } = nodes.standby.state;
-  const width = Math.min(230, span / 2 - 8);
-  const areas = [left, left + span - width].map((x) => ({ x, y: 50, width, height: 140 }));
+  const { running, ship_min, price } = siteOf(view);
+  const all = view.constants.running.hot;
+  const width = Math.min(250, span / 2 - 8);
+  const areas = [left, left + span - width].map((x) => ({ x, y: 42, width, height: 156 }));
   const [first, second] = areas.map(({ x }) => ({
-    x: x + 12,
-    y: 78,
-    width: width - 24,
+    x: x + 8,
+    y: 68,
+    width: width - 16,
     height: 62,
   }));
   const customers = around({ x: view.width / 2, y: 14 }, 96, 24);
@@ -53,66 +56,104 @@ function draw(scene, view) {
     view,
     ["customers", side(customers, "bottom")],
     [activeOf(view).id, side(serving, "top")],
-    {
-      bend: "y",
-      look: (kind) => kind === "Order" && { r: 4 },
-    },
+    { bend: "y", look: (kind) => kind === "Order" && { r: 4 } },
   );
   text(scene, left + span, 12, clock(nowOf(view)), { anchor: "end", strong: true });
   site(scene, areas[0], "First site");
-  site(scene, areas[1], `Second site: ${standby}`);
+  site(scene, areas[1], `Second site: ${!running ? "cold" : running < all ? "warm" : "hot"}`);
   database(scene, view, first, nodes.primary, "Database");
-  database(scene, view, second, nodes.standby, "Database");
-  if (standby !== "cold")
+  database(scene, view, second, nodes.standby, running ? "Database" : "Stored copy");
+  if (ship_min !== null)
     link(scene, view, ["primary", side(first, "right")], ["standby", side(second, "left")], {
       look: () => ({ r: 4, leg: 0 }),
     });
-  const sent = {
-    cold: "nightly backups only",
-    warm: `the log, every ${view.constants.ship_every_min} min`,
-    hot: "every change, at once",
-  };
-  const price = view.show.sites.ready[standby].toLocaleString("en");
+  const { step, back_min } = nodes.standby.state;
+  const idle = step ? "warn" : "empty";
+  drawServers(scene, first, all, () => (hasBurned(view) ? "bad" : "info"));
+  drawServers(scene, second, all, (i) => (i < running || back_min ? "info" : idle));
   const [here, there] = areas.map((area) => side(area, "top").x);
-  text(scene, here, 156, "sends the second site", CAPTION);
-  text(scene, here, 174, sent[standby], SMALL);
-  text(scene, there, 156, "standing ready costs", CAPTION);
-  text(scene, there, 174, `${price} € a year`, SMALL);
-  objectives(scene, view, { x: left, y: 204, width: span });
-  return 300;
+  text(scene, here, 184, describeShipping(ship_min), SMALL);
+  text(scene, there, 184, `${price.toLocaleString("en")} € a year`, SMALL);
+  for (const [i, harm] of listHarms(view).entries())
+    drawHarm(scene, view, { x: left, y: BARS + i * BAR_PITCH, width: span }, harm);
+  return BARS + 2 * BAR_PITCH - 6;
 }
 
-/** Lost data reaches back from the fire, and downtime forwards. Minutes and days must both show. */
-function objectives(scene, view, { x, y, width }) {
-  const { lost, down } = damageOf(view);
-  const fire = x + width / 2;
-  const isOver = activeOf(view).state.back_min > 0;
-  const sides = [
-    [-1, "Data lost", lost, "RPO", view.settings.rpo_min],
-    [1, "Downtime", down, "RTO", view.settings.rto_min],
-  ];
-  rect(scene, { x, y: y + 36, width, height: 22 }, { tone: "track", fill: "solid", radius: 2 });
-  for (const [way, name, minutes, objective, limit] of sides) {
-    const xOf = (span_min) =>
-      fire + ((way * width) / 2) * clamp(Math.log1p(span_min) / Math.log1p(3 * DAY));
-    const [tone, mark] =
-      limit && minutes > limit ? ["bad", " ✗"] : isOver ? ["ok", " ✓"] : ["warn", ""];
-    text(scene, fire + (way * width) / 4, y + 4, `${name}: ${duration(minutes)}${mark}`, {
-      strong: true,
-      tone: mark ? tone : undefined,
-    });
-    const end = xOf(minutes ?? 0);
-    const bar = { x: Math.min(fire, end), y: y + 36, width: Math.abs(end - fire), height: 22 };
-    rect(scene, bar, { tone, fill: "solid", radius: 0 });
-    for (const [span_min, words] of TICKS) text(scene, xOf(span_min), y + 70, words, CAPTION);
-    if (!limit) continue;
-    path(scene, `M${xOf(limit)} ${y + 30}v30`, { layer: "shapes", thick: true });
-    const words = `${objective} ${duration(limit)}`;
-    text(scene, xOf(limit), y + 22, words, SMALL);
+function describeShipping(ship_min) {
+  if (ship_min === null) return "ships nightly backups";
+  return ship_min ? `ships log every ${ship_min} min` : "ships each change";
+}
+
+function drawServers(scene, { x, width }, count, toneOf) {
+  for (const [i, cell] of divideArea({ x, y: 138, width, height: 32 }, count).entries()) {
+    const size = Math.min(cell.width, cell.height);
+    if (toneOf(i) === "bad") cross(scene, centre(cell), { r: size / 3 });
+    else drawIcon(scene, centre(cell), "server", size, toneOf(i));
   }
-  path(scene, `M${fire} ${y + 32}v30`, { tone: "bad", layer: "shapes", thick: true });
-  text(scene, fire, y + 70, "fire", { ...SMALL, tone: "bad", strong: true });
-  text(scene, fire, y + 86, "time before and after the fire, on a logarithmic scale", CAPTION);
 }
 
-export default definePicture(draw, NUMBERS);
+/** The colours are those of GitLab's outage: red for lost data, and orange for downtime. */
+function listHarms(view) {
+  const { lost, down } = damageOf(view);
+  const { rpo_min, rto_min } = view.settings;
+  const refused = Math.floor(down / view.constants.order_every_min);
+  return [
+    {
+      name: "Data lost",
+      minutes: lost,
+      objective: "RPO",
+      limit: rpo_min,
+      tone: "bad",
+      people: activeOf(view).state.lost_orders,
+      fate: "lost a paid order",
+    },
+    {
+      name: "Downtime",
+      minutes: down,
+      objective: "RTO",
+      limit: rto_min,
+      tone: "warn",
+      people: refused,
+      fate: "could not order",
+    },
+  ];
+}
+
+function drawHarm(scene, view, { x, y, width }, harm) {
+  const { name, minutes, objective, limit, tone, people, fate } = harm;
+  const xOf = (span_min) => x + width * clamp(span_min / SPAN_MIN);
+  const isOver = activeOf(view).state.back_min > 0;
+  const misses = limit > 0 && minutes > limit;
+  const mark = misses ? " ✗" : limit && isOver ? " ✓" : "";
+  const look = { anchor: "start", strong: true, tone: misses ? "bad" : undefined };
+  text(scene, x, y, `${name}: ${duration(minutes)}${mark}`, look);
+  if (minutes !== null) text(scene, x + width, y, `${people} ${fate}`, { ...NOTE, anchor: "end" });
+  const bar = { x, y: y + 11, width, height: 24 };
+  rect(scene, bar, { tone: "track", fill: "tint", radius: 2 });
+  if (minutes) rect(scene, { ...bar, width: xOf(minutes) - x }, { tone, radius: 2 });
+  const gap_min = Math.min(view.constants.order_every_min, minutes / people);
+  for (let i = 0; i < people && (i + 1) * gap_min <= SPAN_MIN; i++)
+    drawIcon(scene, { x: xOf((i + 0.5) * gap_min), y: y + 23 }, "person", 18, tone);
+  const end = minutes > SPAN_MIN ? "and more →" : `${SPAN_MIN} min`;
+  if (limit < (3 * SPAN_MIN) / 4)
+    text(scene, x + width, y + 44, end, { ...CAPTION, anchor: "end" });
+  if (!limit || limit > SPAN_MIN) return;
+  path(scene, `M${xOf(limit)} ${y + 9}v28`, { layer: "shapes", thick: true });
+  const anchor = limit < SPAN_MIN / 2 ? "start" : "end";
+  text(scene, xOf(limit), y + 44, `${objective} ${duration(limit)}`, { ...SMALL, anchor });
+}
+
+function describe(view) {
+  const { running, ship_min, price } = siteOf(view);
+  const items = listHarms(view).map(({ name, minutes, objective, limit, people, fate }) => {
+    const harm = minutes === null ? "none known" : `${duration(minutes)}, and ${people} ${fate}`;
+    return `${name}: ${harm} (${objective}: ${limit ? duration(limit) : "none"})`;
+  });
+  const first = hasBurned(view) ? "has burned down" : describeShipping(ship_min);
+  return {
+    summary: `The first site ${first}. The second keeps ${running} of ${view.constants.running.hot} servers running, for ${price} euros a year.`,
+    parts: [{ title: "The fire", items }],
+  };
+}
+
+export default definePicture(draw, NUMBERS, describe);

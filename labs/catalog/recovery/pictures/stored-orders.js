@@ -5,6 +5,7 @@ import {
   CAPTION,
   cells,
   definePicture,
+  drawPowerButton,
   HEADING,
   legend,
   link,
@@ -60,6 +61,7 @@ function draw(scene, view) {
   const unit = 20 * Math.max(1, Math.ceil(NUMBERS.stored(view) / (20 * COLUMNS * ROWS)));
   drawPile(scene, view, first, primary, "Primary", unit);
   drawPile(scene, view, second, replica, "Replica", unit);
+  drawPowerButton(scene, view, primary, { x: first.x + width - 16, y: first.y + 16 }, "Primary");
   legend(scene, left + 4, 262, [
     { text: `${unit} orders on disk`, tone: "info", square: true },
     { text: "a change on its way", tone: "info" },
@@ -93,7 +95,7 @@ function drawPile(scene, view, area, { id, status, state }, title, unit) {
     const square = { x: area.x + 8 + step * (i % COLUMNS), y, width: step - 2, height: 13 };
     rect(scene, square, { tone: "info", fill: "solid", radius: 2 });
   }
-  view.clickable({ type: "node", id }, area, title);
+  if (id !== "primary") view.clickable({ type: "node", id }, area, title);
 }
 
 export default definePicture(draw, NUMBERS);

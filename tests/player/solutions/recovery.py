@@ -1,0 +1,43 @@
+"""The moves that solve the guides of the recovery lab. See tests/player/solver.py."""
+
+
+def press(solver, name):
+    solver.hesitate()
+    solver.reader.operate(solver.controls[name], 0)
+
+
+def wait_for_the_drop(solver):
+    solver.wait_until(lambda: solver.nodes["primary"]["state"]["role"] == "dropped")
+
+
+def choose_differential_backups(solver):
+    for strategy in ("full", "differential"):
+        solver.expect_unsolved(12)
+        solver.choose("strategy", strategy)
+        wait_for_the_drop(solver)
+        press(solver, "restore")
+
+
+def stop_before_the_drop(solver):
+    for second in (47, 42):
+        solver.choose("target", second)
+        press(solver, "to-target")
+        solver.expect_unsolved(6)
+    solver.tap("statement 9:03:39")
+    press(solver, "to-target")
+
+
+def rent_a_warm_site(solver):
+    for servers, shipping in ((6, 1), (1, 5), (3, 5), (2, 1), (2, 15), (2, 5)):
+        assert not solver.is_solved
+        solver.choose("servers", servers)
+        solver.choose("shipping", shipping)
+        press(solver, "burn")
+        solver.wait(2)
+
+
+SOLUTIONS = {
+    "chain": {2: choose_differential_backups},
+    "point-in-time": {2: stop_before_the_drop},
+    "standby": {2: rent_a_warm_site},
+}
