@@ -32,6 +32,8 @@ class KeyboardReader(BrowserReader):
         settle(self.page)
 
     def operate(self, control, index):
+        if control["kind"] == "buttons":
+            return self.click(f'[data-control="{control["name"]}"] button >> nth={index}')
         target = self.tab_to(f'[data-control="{control["name"]}"] input')
         if control["kind"] == "toggle":
             target.press("Space")
@@ -39,9 +41,9 @@ class KeyboardReader(BrowserReader):
             distance = index - int(target.input_value())
             for _ in range(abs(distance)):
                 self.page.keyboard.press("ArrowUp" if distance > 0 else "ArrowDown")
-            until(
-                self.page, f"p.view.scene.overlays.get('control {control['name']}').held === null"
-            )
+            if control["drawn"]:
+                handle = f"p.view.scene.overlays.get('control {control['name']}')"
+                until(self.page, f"{handle}.held === null")
         settle(self.page)
 
 

@@ -7,22 +7,21 @@ advert:
     - [43650003, "scale_by_hand", {"servers": 6}]
     - [55650004, "scale_by_hand", {"servers": 2}]
 healing:
-  step: 2
-  at_us: 4100001
+  step: 1
+  at_us: 7000001
   moves:
-    - [2500001, "crash", {"node": "a1"}]
+    - [1500001, "crash", {"node": "a1"}]
 placement:
   step: 1
   at_us: 15100001
   moves:
     - [9000001, "cut_power", {"zone": "a"}]
 reconcile:
-  step: 2
-  at_us: 6600003
+  step: 1
+  at_us: 5000002
   moves:
     - [1000001, "apply_service", {"replicas": 5, "version": 1, "surge": 1, "unavailable": 0, "probes": "on"}]
     - [1000002, "apply_service", {"replicas": 6, "version": 1, "surge": 1, "unavailable": 0, "probes": "on"}]
-    - [5000003, "crash", {"node": "a1"}]
 rollout:
   step: 1
   at_us: 6250001

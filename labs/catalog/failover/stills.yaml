@@ -17,8 +17,8 @@ health-checks:
   step: 1
   at_us: 20000000
 spares:
-  step: 2
-  at_us: 12700001
+  step: 1
+  at_us: 10700001
   moves:
-    - [11600001, "set_spares", {"value": 1}]
+    - [1250001, "set_spares", {"value": 1}]
   opening: {"at_us": 8000000}

@@ -22,12 +22,12 @@ residency:
     - [1575001, "set_replica_in", {"value": "london"}]
 routing:
   step: 1
-  at_us: 1850001
+  at_us: 7050001
   moves:
-    - [1000001, "lose_region", {"region": "frankfurt"}]
+    - [1250001, "lose_region", {"region": "frankfurt"}]
 voters:
-  step: 2
-  at_us: 5525002
+  step: 1
+  at_us: 6025002
   moves:
-    - [1000001, "place", {"frankfurt": 3, "london": 0, "madrid": 0, "washington": 2}]
-    - [4025002, "lose_region", {"region": "frankfurt"}]
+    - [1125001, "place", {"frankfurt": 3, "london": 0, "madrid": 0, "washington": 2}]
+    - [4525002, "lose_region", {"region": "frankfurt"}]

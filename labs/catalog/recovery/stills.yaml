@@ -11,14 +11,13 @@ durability:
     - [1800002, "restart_all", {}]
     - [2800003, "drop_table", {}]
 gitlab:
-  step: 2
-  at_us: 1050001
+  step: 1
+  at_us: 2000001
   moves:
-    - [950001, "restore_from", {"source": "the nightly backups"}]
+    - [1900001, "restore_from", {"source": "the nightly backups"}]
 places:
-  step: 2
+  step: 1
   at_us: 2500001
-  parameters: {"plan": "tape"}
   moves:
     - [2000001, "fail_disks", {}]
 point-in-time:
@@ -32,3 +31,8 @@ sites:
   at_us: 16125001
   moves:
     - [1500001, "fire", {}]
+standby:
+  step: 1
+  at_us: 14025001
+  moves:
+    - [1875001, "fire", {}]

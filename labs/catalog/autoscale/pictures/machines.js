@@ -126,6 +126,8 @@ function describeReplica(view, node) {
   if (version && !ready) return { tone: "warn", level: 0, label: label("new") };
   const tone = busy_percent > 95 ? "bad" : toneOfVersion(view, version);
   const percent = `${busy_percent}${view.narrow ? "" : " "}%`;
+  if (node.state.dropped.includes("error"))
+    return { tone: "bad", level: busy_percent / 100, label: label("fails"), serves: true };
   return { tone, level: busy_percent / 100, label: label(percent), serves: true };
 }
 

@@ -62,7 +62,12 @@ function draw(scene, view) {
   site(scene, areas[0], "First site");
   site(scene, areas[1], `Second site: ${!running ? "cold" : running < all ? "warm" : "hot"}`);
   database(scene, view, first, nodes.primary, "Database");
-  database(scene, view, second, nodes.standby, running ? "Database" : "Stored copy");
+  if (running || ship_min === null || hasBurned(view))
+    database(scene, view, second, nodes.standby, "Database");
+  else {
+    const lines = ["not running", `${nodes.standby.state.orders.toLocaleString("en")} orders`];
+    server(scene, view, second, { title: "Stored copy", tone: "muted", lines });
+  }
   if (ship_min !== null)
     link(scene, view, ["primary", side(first, "right")], ["standby", side(second, "left")], {
       look: () => ({ r: 4, leg: 0 }),

@@ -68,6 +68,19 @@ def test_each_site_recovers_as_the_lesson_says(standby, most_lost, down):
 
 
 @pytest.mark.parametrize(
+    ("running", "ship_min", "lost_min", "down_min"),
+    [(1, 5, 4, 80), (2, 5, 4, 50), (2, 60, 59, 50), (6, 60, 59, 1)],
+)
+def test_shipping_decides_the_lost_data_and_running_servers_the_downtime(
+    running, ship_min, lost_min, down_min
+):
+    site = LAB.scenario("sites").parameters | {"running": running, "ship_min": ship_min}
+    lost, down = hours([at(1.195, "fire")], 3, **site, standby="warm")
+    assert 60 * lost <= lost_min
+    assert (60 * lost > 5, 60 * down) == (ship_min > 5, pytest.approx(down_min))
+
+
+@pytest.mark.parametrize(
     ("source", "lost"), [("the newest snapshot", 6.2), ("the oldest snapshot", 22.5)]
 )
 def test_gitlab_could_choose_between_six_hours_and_almost_a_day(source, lost):
