@@ -33,7 +33,8 @@ class KeyboardReader(BrowserReader):
 
     def operate(self, control, index):
         if control["kind"] == "buttons":
-            return self.click(f'[data-control="{control["name"]}"] button >> nth={index}')
+            self.click(f'[data-control="{control["name"]}"] button >> nth={index}')
+            return
         target = self.tab_to(f'[data-control="{control["name"]}"] input')
         if control["kind"] == "toggle":
             target.press("Space")
