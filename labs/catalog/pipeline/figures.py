@@ -153,6 +153,7 @@ FIGURES = (
         title="A topic and its consumer group",
         task="Stop a consumer. Who reads its partition now, and from which offset?",
         scenario="group",
+        parameters={"idempotent": False},
         controls=(
             CONSUMER,
             COMMITS.control(
@@ -288,6 +289,7 @@ SUBJECTS = (
         title="A consumer group",
         task="Consumers share the orders. Click one to stop it: who takes over its partition?",
         controls=("consumer", make_load_slider((30, 90, 180), 90), "commit"),
+        parameters={"idempotent": True},
     ),
     Subject("flash-sale"),
 )
