@@ -27,7 +27,7 @@
   name: "Replica synchronisation"
   search: [keep copies the same, keep servers in sync, two copies disagree, data differs between servers, how machines stay in sync, write conflict]
   section: sync
-  labs: [tradeoffs, replication]
+  labs: [tradeoffs]
   needs: [distributed-system]
   definition: >-
     Two replicas that both accept writes will diverge, because each learns of the other's writes only after a delay. The options are a single leader, consensus on one order, conflict resolution afterwards, or sharding.
@@ -36,7 +36,7 @@
   terms: [remote procedure call, RPC]
   search: [how services talk to each other, request or message, API call or queue, HTTP, message queue, event stream]
   section: talk
-  labs: [tradeoffs, pipeline]
+  labs: [tradeoffs]
   needs: [distributed-system]
   definition: >-
     HTTP requests and remote procedure calls (RPC) are synchronous, so the sender waits and both sides must be up at once. Message queues and event streams are asynchronous: a queue keeps work until one worker has done it, and a stream keeps a log for any number of consumers.

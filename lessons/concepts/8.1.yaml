@@ -94,7 +94,7 @@
   name: "Latency under load"
   search: [rush hour, slow at peak time, too many visitors at the same time, site crashes under traffic, slow in the evening, utilisation, queueing delay, saturation, high load]
   section: load
-  labs: [capacity]
+  labs: [sharding]
   needs: [request-flow]
   definition: >-
     As load grows, latency stays low for a long time and then rises steeply. In a simple model it is $S/(1-\rho)$, where $S$ is the service time and $\rho$ the utilisation, and retries then add even more load.

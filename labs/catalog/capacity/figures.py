@@ -6,16 +6,23 @@ from collections.abc import Iterable
 
 from labs.catalog.capacity.service import DATABASE, IMAGE, PAGE, POOL, SERVICE
 from labs.catalog.capacity.settings import CONNECTIONS, DATABASE_WORKERS, WORKERS
-from labs.engine.figures import Control, Figure, Number, readout
+from labs.engine.figures import Control, Figure, Number, readout, slider
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
 ALT = "Requests queue for the service's workers, then for a connection, then for the database."
 SIZES = {SERVICE: WORKERS, POOL: CONNECTIONS, DATABASE: DATABASE_WORKERS}
 
+# what a day costs with this serial share, in per cent, on top of a dollar for each worker
+TUNING_DOLLARS = {5: 0, 3: 8, 2: 14, 1: 24}
+
+
+def label_sizes(unit: str, sizes: Iterable[int]) -> dict[int, str]:
+    return {count: f"{count} {unit}{'s' if count > 1 else ''}" for count in sizes}
+
 
 def size(node: str, unit: str, sizes: Iterable[int], start: int) -> Control:
-    stops = {count: f"{count} {unit}{'s' if count > 1 else ''}" for count in sizes}
+    stops = label_sizes(unit, sizes)
     return SIZES[node].control(node, node.capitalize(), stops, restarts=False, start=start)
 
 
@@ -110,8 +117,21 @@ FIGURES = (
         alt="Each worker's request is a bar of work and of waiting, beside the curve of throughput "
         "against the number of workers.",
         scenario="slow-workers",
-        controls=(size(SERVICE, "worker", (1, 2, 4, 8, 16, 24, 32), 1),),
-        numbers=(Number(name="throughput", label="Throughput", unit="requests/s", decimals=1),),
+        controls=(
+            WORKERS.control(SERVICE, "Service", label_sizes("worker", (1, 2, 4, 8, 16, 24, 32))),
+            slider(
+                "serial",
+                "Serial share",
+                {share: f"{share} % for ${dollars}" for share, dollars in TUNING_DOLLARS.items()},
+                5,
+                arg="service_contention_percent",
+            ),
+        ),
+        numbers=(
+            Number(name="throughput", label="Throughput", unit="requests/s", decimals=1),
+            readout("cost", "Cost a day", "$", most=35),
+        ),
+        show={"tuning_dollars": {str(share): cost for share, cost in TUNING_DOLLARS.items()}},
         status="none",
     ),
 )

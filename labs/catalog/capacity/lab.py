@@ -33,7 +33,7 @@ LAB = Lab(
     version=6,
     summary="A service, its connections, a database and a payment company: how much they can "
     "serve, and what saturates first.",
-    lessons=("8.1", "8.2", "8.3", "8.9"),
+    lessons=("8.2", "8.3", "8.9"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
     actions=(

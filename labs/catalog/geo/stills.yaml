@@ -1,5 +1,4 @@
 edge:
-  step: 1
   at_us: 4525002
   moves:
     - [1450001, "deploy", {"kind": "edge", "region": "tokyo"}]

@@ -19,6 +19,7 @@ from labs.engine.figures import (
     click,
     option,
     readout,
+    slider,
 )
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
@@ -177,7 +178,16 @@ FIGURES = (
         task="Stop the mail service. Can customers still order? Try both calls and events.",
         scenario="one-of-each",
         parameters={"transport": CALLS},
-        controls=(STYLE, make_running_control("mail", "Mail", "mail")),
+        controls=(
+            STYLE,
+            make_running_control("mail", "Mail", "mail"),
+            ORDERS.control(
+                "load",
+                "Load",
+                {rate: f"{rate} orders/min" for rate in (30, 40, 50, 75, 100, 150, 300)},
+                restarts=True,
+            ),
+        ),
         numbers=(LATENCY, ERRORS, BACKLOG),
         status="none",
     ),
@@ -202,8 +212,11 @@ FIGURES = (
         controls=(
             BACKPRESSURE,
             make_load_slider((30, 60, 120, 180), 180),
+            slider(
+                "room", "Limit", {room: f"{room} orders" for room in range(2, 8)}, 3, arg="room"
+            ),
         ),
-        numbers=(BACKLOG, replace(AGE, most=6), replace(ERRORS, label="Refused")),
+        numbers=(BACKLOG, replace(AGE, most=8), replace(ERRORS, label="Refused")),
         show={"buffer": "Buffer"},
         status="none",
     ),

@@ -55,7 +55,7 @@ LAB = Lab(
     version=6,
     summary="A shop publishes each order to a broker for four services. See how events are lost, "
     "duplicated and reordered, and prevent it.",
-    lessons=("8.0", "8.1", "8.2", "8.3", "8.4"),
+    lessons=("8.1", "8.2", "8.3", "8.4"),
     settings=SETTINGS,
     setup=setup,
     scenarios=SCENARIOS,

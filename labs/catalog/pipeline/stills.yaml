@@ -2,7 +2,6 @@ backpressure:
   step: 1
   at_us: 9900000
 calls-or-events:
-  step: 2
   at_us: 6600001
   parameters: {"transport": "queue"}
   moves:

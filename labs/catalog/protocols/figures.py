@@ -14,6 +14,9 @@ def field(name: str, label: str, of: str, unit: str = "", **more: Any) -> Number
 
 
 ROUND_TRIP = settings.ROUND_TRIP.control("rtt", "Round trip", (50, 100, 200))
+IMAGE_SIZE = settings.FILE_KB.control(
+    "size", options={kb: f"{kb} kB" for kb in (4, 14, 20, 25, 30, 40, 60, 100, 200)}
+)
 DROP = settings.DROP.control()
 LOAD_TIME = field("time", "Load time", "load_ms", "ms")
 TRIPS = field("trips", "Round trips", "round_trips")
@@ -47,7 +50,7 @@ FIGURES = (
         picture="packets",
         alt="The packets between a server and a browser over time, and which have arrived.",
         scenario="download",
-        controls=(settings.FILE_KB.control("size"), DROP, ROUND_TRIP),
+        controls=(IMAGE_SIZE, DROP, ROUND_TRIP),
         numbers=(LOAD_TIME, TRIPS, WINDOW),
         status="none",
     ),
@@ -66,6 +69,7 @@ FIGURES = (
         numbers=(
             field("silent", "Silent frames", "silent", "of 20", most=1),
             field("delay", "Delay (network + buffer)", "delay_ms", "ms", most=150),
+            readout("missed", "Frames missed after the last loss", drawn=True),
         ),
         status="none",
     ),
@@ -90,7 +94,8 @@ FIGURES = (
         controls=(settings.METHOD.control("method"), settings.INTERVAL.control("every")),
         numbers=(
             field("delay", "Recent delay", "delay_ms", "ms"),
-            readout("requests", "Requests in 10 s"),
+            readout("longest", "Longest delay", "ms", most=2500),
+            readout("requests", "Requests in 10 s", most=7),
         ),
         status="none",
     ),

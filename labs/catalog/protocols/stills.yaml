@@ -22,7 +22,6 @@ slow-start:
     - [250001, "set_file_kb", {"value": 100}]
   opening: {"at_us": 550000}
 updates:
-  step: 1
   at_us: 13000003
   moves:
     - [1000001, "set_interval_ms", {"value": 2000}]
@@ -35,7 +34,6 @@ versions:
   moves:
     - [250001, "set_http", {"value": "http2"}]
 webhooks:
-  step: 2
   at_us: 17800001
   parameters: {"notification": "webhook"}
   moves:

@@ -20,7 +20,7 @@ LAB = Lab(
     version=4,
     summary="Compare single-leader, multi-leader and leaderless replication. Partition the "
     "network, and see which requests fail and which reads are stale.",
-    lessons=("8.0", "8.3"),
+    lessons=("8.3",),
     setup=setup,
     settings=SETTINGS,
     scenarios=SCENARIOS,

@@ -34,8 +34,9 @@ FIGURES = (
             ),
         ),
         numbers=(
-            readout("time", "Last page load", "ms", most=1_000),
+            readout("time", "Last page load", "ms", most=300),
             readout("trips", "Round trips"),
+            readout("bill", "Bill per month", "$", most=700),
         ),
         status="none",
     ),

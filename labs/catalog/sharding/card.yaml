@@ -4,4 +4,4 @@ difficulty: medium
 minutes: 35
 group: data
 first_figures: [fame, boundary, growth, handover]
-replaced_figures: [split, hot-key, tenth, ring]
+replaced_figures: [regions, split, hot-key, tenth, ring]

@@ -33,6 +33,7 @@ FIGURES = (
         numbers=(
             readout("sold", "Tickets sold"),
             readout("twice", "Seats sold twice", of="soldTwice", most=0),
+            readout("stuck", "Servers without a majority", of="countStuck"),
         ),
     ),
 )

@@ -94,6 +94,16 @@ def patch_and_restore(solver):
     solver.tap("backup 4")
 
 
+def allow_only_the_shop(solver):
+    for policy in ("none", "wildcard"):
+        solver.choose("cors", policy)
+        solver.reader.click('.figure [data-action="open_page"]')
+        solver.expect_unsolved()
+    solver.choose("cors", "allowlist")
+    solver.hesitate()
+    solver.reader.click('.figure [data-action="open_page"]')
+
+
 SOLUTIONS = {
     "injection": {3: search_for_bobs_order},
     "xss": {3: pass_the_blocklist},
@@ -102,6 +112,7 @@ SOLUTIONS = {
     "webhooks": {2: replay_the_webhook},
     "rules": {3: close_both_ways},
     "incident": {3: patch_and_restore},
+    "cors": {2: allow_only_the_shop},
     "permissions": {1: change_the_digit, 2: check_logins, 3: grant_least_privilege},
     "intruder": {1: listen, 2: move_on, 3: encrypt_every_wire, 4: guard_both_servers},
 }

@@ -37,8 +37,18 @@ def size_the_pool(solver):
     solver.choose("pool", 4)
 
 
+def shrink_the_serial_share(solver):
+    solver.choose("serial", 1)
+    solver.expect_unsolved()
+    solver.choose("service", 8)
+    solver.expect_unsolved()
+    solver.choose("serial", 3)
+    solver.choose("service", 24)
+
+
 SOLUTIONS = {
     "pool": {3: size_the_pool},
+    "amdahl": {3: shrink_the_serial_share},
     "slow-customers": {1: start_round, 2: find_the_tail, 3: favour_big_baskets},
     "budget": {1: start_round, 2: widen_the_bottleneck, 3: balance_the_resources},
 }

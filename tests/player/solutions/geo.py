@@ -29,7 +29,17 @@ def route_by_free_capacity(solver):
     solver.choose("capacity", 500)
 
 
+def keep_code_and_data_together(solver):
+    for thing, city in (("replica 1", "Tokyo"), ("edge 2", "Frankfurt"), ("replica 2", "Madrid")):
+        solver.tap(thing)
+        solver.tap(f"to Place in {city}")
+    solver.expect_unsolved(10)
+    solver.tap("replica 2")
+    solver.tap("to Move to Frankfurt")
+
+
 SOLUTIONS = {
     "routing": {2: route_by_free_capacity},
     "voters": {2: spread_the_voters_over_europe},
+    "edge": {2: keep_code_and_data_together},
 }

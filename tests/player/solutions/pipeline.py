@@ -43,7 +43,22 @@ def stop_long_after_a_commit(solver):
     stop_when(solver, "pay1", lambda counts: sum(counts) == 7)
 
 
+def find_the_sustainable_load(solver):
+    for load in (75, 30):
+        solver.choose("load", load)
+        solver.expect_unsolved(10)
+    solver.choose("load", 50)
+
+
+def find_the_longest_queue(solver):
+    solver.choose("room", 5)
+    solver.expect_unsolved(15)
+    solver.choose("room", 4)
+
+
 SOLUTIONS = {
     "consumer-group": {1: stop_with_an_uncommitted_event, 2: stop_long_after_a_commit},
+    "calls-or-events": {2: find_the_sustainable_load},
+    "backpressure": {3: find_the_longest_queue},
     "flash-sale": {2: scale_out, 3: limit_the_backlog},
 }

@@ -66,7 +66,15 @@ def move_by_hand(solver):
         solver.tap(key)
 
 
+def find_the_safe_load(solver):
+    for load in (15, 9):
+        solver.choose("load", load)
+        solver.expect_unsolved(8)
+    solver.choose("load", 12)
+
+
 SOLUTIONS = {
+    "alphabet": {2: find_the_safe_load},
     "boundary": {1: balance_two_shards, 3: use_the_third_shard},
     "fame": {1: make_nala_famous, 2: isolate_the_famous_cat, 3: replicate_the_famous_cat},
     "growth": {2: relieve_the_fullest_server, 3: spread_the_new_server},

@@ -14,13 +14,14 @@ import {
 
 const WORKERS_MAX = 32;
 const HEIGHT = 280;
+const AXIS_US_MIN = 2_500_000;
 
 function draw(scene, view) {
   const { width, settings, t_us } = view;
   const longer = (workers) => 1 + ((workers - 1) * settings.service_contention_percent) / 100;
   const work_us = 1000 * settings.service_ms;
   const room = width * 0.42;
-  const scale = room / (work_us * longer(WORKERS_MAX));
+  const scale = room / Math.max(AXIS_US_MIN, work_us * longer(WORKERS_MAX));
   const running = requests(view);
   const row = Math.min(26, (HEIGHT - 62) / running.length);
   text(scene, 0, 8, "A bar for each worker", NOTE);
@@ -84,4 +85,9 @@ function throughput(moment) {
   return requests(moment).reduce((sum, { set_us, due_us }) => sum + 1e6 / (due_us - set_us), 0);
 }
 
-export default definePicture(draw, { throughput });
+function cost({ state, settings, show }) {
+  const tuning = show.tuning_dollars?.[settings.service_contention_percent] ?? 0;
+  return state.nodes.service.state.workers + tuning;
+}
+
+export default definePicture(draw, { throughput, cost });

@@ -107,7 +107,8 @@ function backlog(scene, { state, settings }, { left, right, y }, group) {
   const isBounded = isAlone && !state.nodes.shop.state.rules_off.includes("backpressure");
   const rows = isAlone && (!isBounded || waiting > settings.room) ? 7 : 1;
   const columns = Math.floor((right - left - 10) / PITCH);
-  const places = Math.min(isBounded ? Math.max(settings.room, waiting) : Infinity, rows * columns);
+  const drawn = isBounded ? settings.room : rows > 1 ? rows * Math.ceil(waiting / rows) : columns;
+  const places = Math.min(Math.max(drawn, waiting, rows), rows * columns);
   for (let i = 0; i < places; i++) {
     const x = right - 13 - Math.floor(i / rows) * PITCH;
     const style = i < waiting ? { tone: "info", fill: "solid" } : { tone: "empty" };

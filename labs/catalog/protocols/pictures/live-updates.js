@@ -1,8 +1,11 @@
 // The last ten seconds between a page and its server, and how long each sale stayed unknown.
 import {
   CAPTION,
+  cells,
   circle,
+  commandsSoFar,
   definePicture,
+  drawPerson,
   LABEL,
   ladder,
   legend,
@@ -16,6 +19,7 @@ import {
 
 const SPAN_US = 10_000_000;
 const [LEFT, SERVER_Y, BROWSER_Y, FLOOR] = [62, 30, 124, 212];
+const SEATS = 10;
 const REQUEST = { tone: "accent" };
 const NEWS = { tone: "info", thick: true };
 const NOTHING = { tone: "wire", dashed: true };
@@ -73,9 +77,39 @@ function draw(scene, view) {
     { text: "delay until the page knows", tone: "warn", square: true },
     ...(hasFrames ? [{ text: "WebSocket frame", ...FRAME, line: true }] : []),
   ]);
-  return FLOOR + 54;
+  return drawSeatMap(scene, view, FLOOR + 58);
+}
+
+/** The seats around the latest sale, as the page shows them. Returns the lower edge. */
+function drawSeatMap(scene, view, y) {
+  const [sold, known] = ["sold", "shown"].map(
+    (name) => recentNotes(view, name, 2 * SPAN_US).at(-1)?.fields.sale ?? 0,
+  );
+  const first = Math.max(1, sold - SEATS + 4);
+  const seats = Array.from({ length: SEATS }, (_, i) => {
+    if (first + i <= known) return { tone: "muted", text: "✕" };
+    return { text: first + i, ...(first + i <= sold ? { tone: "bad", fill: "solid" } : FRAME) };
+  });
+  text(scene, 0, y + 14, "Seats", { ...LABEL, strong: true });
+  cells(scene, { x: LEFT, y, width: view.width - LEFT - 1, height: 28 }, seats);
+  const stale = sold - known;
+  const ama = stale
+    ? { outcome: `is offered ${stale} sold seat${stale > 1 ? "s" : ""}`, tone: "bad" }
+    : { outcome: "sees only free seats", tone: "ok" };
+  drawPerson(scene, { x: 0, y: y + 34, width: view.width, height: 36 }, { name: "Ama", ...ama });
+  return y + 72;
+}
+
+/** Of the recent sales that were made under the present settings. */
+function findLongestDelay(view) {
+  const changed_us = commandsSoFar(view).at(-1)?.t_us ?? 0;
+  const delays_ms = recentNotes(view, "shown", SPAN_US)
+    .filter(({ t_us, fields }) => t_us - 1000 * fields.delay_ms >= changed_us)
+    .map(({ fields }) => fields.delay_ms);
+  return delays_ms.length ? Math.max(...delays_ms) : null;
 }
 
 export default definePicture(draw, {
+  longest: findLongestDelay,
   requests: (view) => messagesIn(view, view.t_us - SPAN_US, view.t_us).filter(isRequest).length,
 });

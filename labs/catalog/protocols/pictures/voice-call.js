@@ -1,13 +1,17 @@
 // Frames of audio on their way from a speaker to a listener's ear.
 import {
   around,
+  CAPTION,
   cells,
   circle,
+  commandsSoFar,
   cross,
   definePicture,
+  drawPerson,
   inFlight,
   legend,
   NOTE,
+  offerTap,
   recentNotes,
   server,
   side,
@@ -16,6 +20,7 @@ import {
 } from "/static/player/drawing.js";
 
 const [ROAD, SLOTS] = [34, 10];
+const BLOCKED_FRAMES_MAX = 7; // behind one gap
 const FRAME = { tone: "info" };
 const RETRANSMITTED = { tone: "accent", fill: "solid" };
 const HELD = { tone: "warn", fill: "solid" };
@@ -54,12 +59,36 @@ function draw(scene, view) {
     { text: "ACK", tone: "wire" },
     { text: "lost or silent", cross: true },
   ]);
-  return 260;
+  drawPerson(scene, { x: 0, y: 264, width, height: 36 }, describeListener(view));
+  return 302;
+}
+
+/** The frames that the reader's latest move silenced, if that was a loss and all were due by now. */
+function countMissed(view) {
+  const last = commandsSoFar(view).at(-1);
+  if (last?.action !== "lose_packet") return null;
+  const since_us = view.t_us - last.t_us;
+  const delay_us = 1000 * view.state.nodes.listener.state.delay_ms;
+  if (since_us < delay_us + BLOCKED_FRAMES_MAX * view.constants.frame_us) return null;
+  return ["silence", "blocked"].flatMap((name) => recentNotes(view, name, since_us)).length;
+}
+
+function describeListener(view) {
+  const name = "Ben";
+  const missed = countMissed(view);
+  if (missed === 0) return { name, outcome: "missed nothing", tone: "ok" };
+  const silent = missed ?? view.state.nodes.listener.state.silent;
+  if (!silent) return { name, outcome: "is listening" };
+  const outcome = `missed ${(silent * view.constants.frame_us) / 1000} ms of the call`;
+  return { name, outcome, tone: silent > 1 ? "bad" : "warn" };
 }
 
 /** Frames travel on the upper wire, and TCP's acknowledgements return on the lower one. */
 function network(scene, view, from, to, isTcp) {
   wire(scene, from, to);
+  const area = { x: from.x, y: from.y - 24, width: to.x - from.x, height: 64 };
+  offerTap(scene, view, "network", { area, label: "Drop a packet", action: "lose_packet" });
+  text(scene, (from.x + to.x) / 2, from.y + 32, "Tap to drop a packet", CAPTION);
   const below = ({ x, y }) => ({ x, y: y + 17 });
   const back = isTcp && wire(scene, below(to), below(from));
   const inside = (part) => ({ x: from.x + 14 + (to.x - from.x - 28) * part, y: from.y });
@@ -79,4 +108,4 @@ function network(scene, view, from, to, isTcp) {
     cross(scene, inside((view.t_us - t_us) / way_us));
 }
 
-export default definePicture(draw);
+export default definePicture(draw, { missed: countMissed });

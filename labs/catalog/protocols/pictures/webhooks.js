@@ -5,10 +5,12 @@ import {
   circle,
   cross,
   definePicture,
+  drawPerson,
   LABEL,
   ladder,
   legend,
   messagesIn,
+  NAMES,
   recentNotes,
   rect,
   SMALL,
@@ -62,7 +64,27 @@ function draw(scene, view) {
   secondsAxis(scene, FLOOR, from_us, SPAN_US, xOf);
   for (const [i, row] of legendOf(settings.notification).entries())
     legend(scene, 0, FLOOR + 22 + 19 * i, row);
-  return FLOOR + 51;
+  drawPerson(scene, { x: 0, y: FLOOR + 55, width, height: 36 }, describeBuyer(view));
+  return FLOOR + 93;
+}
+
+/** The buyer who is worst off, or else the latest. */
+function describeBuyer(view) {
+  const nameOf = ({ fields }) => NAMES[(fields.event - 1) % NAMES.length];
+  const duplicate = recentNotes(view, "issued_again", SPAN_US).at(-1);
+  if (duplicate) return { name: nameOf(duplicate), outcome: "got two tickets", tone: "bad" };
+  const issued = recentNotes(view, "issued", LONGEST_US);
+  const waiting = recentNotes(view, "paid", LONGEST_US).find(
+    (paid) => !issued.some(({ fields }) => fields.event === paid.fields.event),
+  );
+  if (waiting) {
+    const outcome = `paid ${((view.t_us - waiting.t_us) / 1e6).toFixed(1)} s ago, no ticket`;
+    return { name: nameOf(waiting), outcome, tone: "warn" };
+  }
+  const latest = issued.at(-1);
+  if (!latest) return { name: NAMES[0], outcome: "is about to pay" };
+  const outcome = `one ticket, after ${(latest.fields.delay_ms / 1000).toFixed(1)} s`;
+  return { name: nameOf(latest), outcome, tone: "ok" };
 }
 
 function tickets(scene, view, messages, from_us, xOf) {

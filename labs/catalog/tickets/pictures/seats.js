@@ -90,11 +90,11 @@ function drawSeats(scene, view, top) {
   }
 }
 
-/** seat -> its buyers */
+/** seat -> its buyers. A retry can confirm a seat to the same buyer again, which is one sale. */
 function buyersOf(moment) {
   const buyers = new Map();
   for (const { fields } of recentNotes(moment, "sold", SPAN_US))
-    buyers.set(fields.seat, [...(buyers.get(fields.seat) ?? []), fields.buyer]);
+    buyers.set(fields.seat, [...new Set([...(buyers.get(fields.seat) ?? []), fields.buyer])]);
   return buyers;
 }
 
@@ -106,4 +106,16 @@ function soldTwice(moment) {
   return [...buyersOf(moment).values()].filter((names) => names.length > 1).length;
 }
 
-export default definePicture(draw, { sold, soldTwice });
+/** The running servers that need a majority and cannot reach one. */
+function countStuck({ state, settings }) {
+  if (!settings.more_than_half) return null;
+  const running = Object.values(state.nodes).filter(
+    ({ kind, status }) => kind === "server" && status === "up",
+  );
+  const reaches = (a, b) =>
+    !state.links.some(({ src, dst, how }) => src === a.id && dst === b.id && how.cut);
+  const countVotes = (node) => running.filter((other) => reaches(node, other)).length;
+  return running.filter((node) => 2 * countVotes(node) <= settings.servers).length;
+}
+
+export default definePicture(draw, { sold, soldTwice, countStuck });

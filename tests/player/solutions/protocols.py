@@ -1,0 +1,63 @@
+"""The moves that solve the guides of the protocols lab. See tests/player/solver.py."""
+
+
+def find_the_largest_image(solver):
+    for size in (30, 20):
+        solver.choose("size", size)
+        solver.expect_unsolved()
+    solver.choose("size", 25)
+
+
+def hide_the_retransmission(solver):
+    for transport, buffer in (("udp", 110), ("tcp", 170), ("tcp", 50)):
+        solver.choose("transport", transport)
+        solver.choose("buffer", buffer)
+        solver.tap("network")
+        solver.expect_unsolved(7)
+    solver.choose("buffer", 110)
+    solver.expect_unsolved(7)
+    solver.tap("network")
+
+
+def choose_the_interval(solver):
+    solver.choose("method", "polling")
+    solver.choose("every", 1000)
+    solver.expect_unsolved(12)
+    solver.choose("every", 2000)
+
+
+def lose_a_response(solver):
+    solver.reader.click('.figure [data-action="lose_response"]')
+
+
+def issue_two_tickets(solver):
+    solver.reader.click('.figure [data-action="outage"]')
+    solver.expect_unsolved(16)
+    lose_a_response(solver)
+
+
+def skip_known_events(solver):
+    solver.choose("notification", "polling")
+    lose_a_response(solver)
+    solver.expect_unsolved()
+    solver.choose("notification", "idempotent")
+    solver.expect_unsolved()
+    lose_a_response(solver)
+
+
+def add_a_field(solver):
+    solver.choose("change", "add")
+    solver.expect_unsolved(3)
+    solver.choose("change", "euros")
+    solver.choose("format", "protobuf")
+    solver.expect_unsolved(3)
+    solver.choose("change", "add")
+
+
+SOLUTIONS = {
+    "slow-start": {3: find_the_largest_image},
+    "call": {3: hide_the_retransmission},
+    "updates": {3: choose_the_interval},
+    "webhooks": {2: issue_two_tickets, 3: skip_known_events},
+    "schema": {2: add_a_field},
+}
