@@ -36,7 +36,9 @@ export class Exhibit {
     this.description = new PictureDescription();
     this.readouts = figure.numbers.map((number) => new Readout(number, figure, pace));
     const failures = figure.numbers.find(({ of }) => of === "failed_percent");
-    if (failures?.source === "operations") this.customers = new CustomerStrip(failures);
+    // On a phone, a real lab needs the strip's room for its console.
+    if (failures?.source === "operations" && !lab.real)
+      this.customers = new CustomerStrip(failures);
     this.controls = new Controls(figure.controls, (option) => this.send(option));
     const clicks = figure.controls.filter(({ kind }) => kind === "node" || kind === "link");
     this.stage = el(
