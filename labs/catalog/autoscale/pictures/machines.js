@@ -32,7 +32,7 @@ const [PER_DOT, DOTS_MAX] = [5, 10]; // of a queue
 export function drawMachines(scene, view) {
   const { zones } = view.constants;
   const balancer = around({ x: view.width / 2, y: 15 }, 128, 28);
-  server(scene, view, balancer, { title: "Load balancer", tone: "accent" });
+  server(scene, view, balancer, { title: "Load balancer", icon: "server", tone: "accent" });
   const zoneWidth = view.width / zones.length;
   for (const [i, zone] of zones.entries()) {
     const nodes = Object.values(view.state.nodes).filter(

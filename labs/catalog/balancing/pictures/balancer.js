@@ -24,8 +24,13 @@ function draw(scene, view) {
   const plan = (view.narrow ? downwards : sideways)(view.width, servers.length);
   const first = wire(scene, side(plan.clients, plan.out), side(plan.balancer, plan.in));
   traffic(scene, view, first, "people", "lb", (kind) => kind === "Request" && { leg: -2 });
-  server(scene, view, plan.clients, { title: "Clients", tone: "plain", radius: 20 });
-  server(scene, view, plan.balancer, { title: "Load balancer", tone: "accent" });
+  server(scene, view, plan.clients, {
+    title: "Clients",
+    icon: "person",
+    tone: "plain",
+    radius: 20,
+  });
+  server(scene, view, plan.balancer, { title: "Load balancer", icon: "server", tone: "accent" });
   for (const [i, node] of servers.entries()) {
     const { box, head, tail, word } = plan.lanes[i];
     const isOut = state.nodes.lb.state.dropped?.split(/,? /).includes(node.id); // "without s1, s2"

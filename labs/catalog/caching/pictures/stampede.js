@@ -32,7 +32,7 @@ function draw(scene, view) {
   const cache = around({ x: right, y: 48 }, across, 84);
   const database = around({ x: right, y: 178 }, across, 60);
   const tail = { x: 40, y: 178 };
-  server(scene, view, clients, { title: "Clients", tone: "plain", radius: 22 });
+  server(scene, view, clients, { title: "Clients", icon: "person", tone: "plain", radius: 22 });
   const reads = wire(scene, side(clients, "right"), side(cache, "left"));
   traffic(scene, view, reads, "c1", "n1", (kind) => kind === "Get" && READ);
   const misses = wire(scene, side(clients, "bottom"), tail);
@@ -42,6 +42,7 @@ function draw(scene, view) {
   const { parked, ttl_us } = n1.state;
   server(scene, view, cache, {
     title: "Cache",
+    icon: "server",
     tone: isHeld ? "ok" : "bad",
     dashed: !isHeld,
     lines: [
@@ -57,6 +58,7 @@ function draw(scene, view) {
   text(scene, (tail.x + database.x) / 2, 200, label, CAPTION);
   server(scene, view, database, {
     title: "Database",
+    icon: "database",
     tone: busy ? "warn" : "plain",
     lines: [busy ? "running a query" : "idle"],
   });

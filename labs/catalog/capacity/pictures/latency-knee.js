@@ -84,7 +84,7 @@ function drawWorker(scene, view) {
   const tail = { x: view.narrow ? 96 : Math.max(130, worker.x - 330), y: 28 };
   const way = wire(scene, side(clients, "right"), tail);
   traffic(scene, view, way, "people", "service", () => REQUEST);
-  server(scene, view, clients, { title: "Clients", tone: "plain", radius: 17 });
+  server(scene, view, clients, { title: "Clients", icon: "person", tone: "plain", radius: 17 });
   waitingLine(scene, { ...service, queue_max: PLACES }, side(worker, "left"), tail, () => REQUEST);
   text(scene, (tail.x + worker.x) / 2, 48, `${service.waiting} in the queue`, SMALL);
   server(scene, view, worker, {

@@ -35,6 +35,7 @@ function draw(scene, view) {
   const balancer = around({ x: view.width / 2, y: 26 }, 150, 48);
   server(scene, view, balancer, {
     title: "Load balancer",
+    icon: "server",
     tone: "accent",
     lines: [`${load_per_s} requests/s`],
   });

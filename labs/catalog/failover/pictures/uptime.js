@@ -35,7 +35,7 @@ function draw(scene, view) {
   const left = (view.width - span) / 2;
   const balancer = around({ x: view.width / 2, y: 18 }, 140, 32);
   const laneAt = (y) => ({ x: left + 66, y, width: span - 68, height: 15 });
-  server(scene, view, balancer, { title: "Load balancer", tone: "accent" });
+  server(scene, view, balancer, { title: "Load balancer", icon: "server", tone: "accent" });
   for (const [i, id] of servers.entries()) {
     const box = around(
       { x: left + ((i + 0.5) * span) / 4, y: 102 },

@@ -65,6 +65,7 @@ function waiting(scene, view, box) {
   const [tone, mark] = ms > view.show.limit_ms ? ["bad", "✗"] : ["ok", "✓"];
   server(scene, view, box, {
     title: "Users in London",
+    icon: "person",
     tone: ms ? tone : "plain",
     lines: ms ? [{ text: `${mark} wait ${ms} ms`, tone, strong: true }, "for each page"] : [],
   });

@@ -53,7 +53,7 @@ function draw(scene, view) {
       `Dan: ${hasLeft ? "disabled" : "active"}`,
     ],
   });
-  server(scene, view, dan, { title: "Dan", lines: [hasLeft ? "left" : "staff"] });
+  server(scene, view, dan, { title: "Dan", icon: "person", lines: [hasLeft ? "left" : "staff"] });
   const outcomes = Object.fromEntries(nodes.Dan.state.outcomes);
   for (const [i, [id, name]] of Object.entries(APPLICATIONS).entries()) {
     const area = { x: left + span - width - 8, y: 2 + 45 * i, width: width + 8, height: 41 };

@@ -40,7 +40,12 @@ function draw(scene, view) {
   customers(scene, view, around({ x: 50, y: narrow ? 32 : y }, 98, 48), shop);
   const isBlocked = state.nodes.shop.state.role === "blocked";
   const says = hasBroker ? (isBlocked ? "blocked" : "publishes") : state.nodes.shop.state.says;
-  server(scene, view, shop, { title: "Shop", tone: isBlocked ? "warn" : "accent", lines: [says] });
+  server(scene, view, shop, {
+    title: "Shop",
+    icon: "server",
+    tone: isBlocked ? "warn" : "accent",
+    lines: [says],
+  });
   if (hasBroker) {
     const area = { x: left, y: 2, width: right - left, height: HEIGHT - 4 };
     rect(scene, area, { tone: "wire", layer: "back", radius: 8 });
@@ -87,7 +92,13 @@ function customers(scene, view, area, shop) {
     last?.type === "ok"
       ? { text: `✓ after ${((last.t_us - last.invoke.t_us) / 1e6).toFixed(1)} s`, tone: "ok" }
       : { text: last ? failure : "ordering", tone: last ? "bad" : "muted" };
-  server(scene, view, area, { title: "Customers", tone: "plain", radius: 16, lines: [outcome] });
+  server(scene, view, area, {
+    title: "Customers",
+    icon: "person",
+    tone: "plain",
+    radius: 16,
+    lines: [outcome],
+  });
 }
 
 function buffer(scene, { state, settings, show }, shop) {

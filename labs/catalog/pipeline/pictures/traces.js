@@ -35,9 +35,10 @@ function draw(scene, view) {
   const { payment_lag = 0, delays = [] } = state.nodes.broker.state;
   const shop = around({ x: 34, y: 46 }, 64, 40);
   const broker = around({ x: width * 0.42, y: 46 }, 88, 46);
-  server(scene, view, shop, { title: "Shop", tone: "accent" });
+  server(scene, view, shop, { title: "Shop", icon: "server", tone: "accent" });
   server(scene, view, broker, {
     title: "Broker",
+    icon: "server",
     tone: "highlight",
     lines: [`${payment_lag} unfinished`],
   });

@@ -55,6 +55,7 @@ function draw(scene, view) {
   const isFull = overflows(view, "service");
   server(scene, view, plan.service, {
     title: "Service",
+    icon: "server",
     tone: isFull ? "bad" : "plain",
     lines: [isFull ? "overloaded" : `${1000 / view.settings.service_ms} requests/s`],
   });

@@ -42,9 +42,9 @@ function draw(scene, view) {
   const before = wire(scene, side(client, "right"), side(limiter, "left"));
   const after = wire(scene, side(limiter, "right"), side(service, "left"));
   arrow(scene, { x, y: 126 }, { x, y: limiter.y - 3 }, { tone: "token" });
-  server(scene, view, client, { title: "Client", tone: "plain", radius: 20 });
+  server(scene, view, client, { title: "Client", icon: "person", tone: "plain", radius: 20 });
   server(scene, view, limiter, { title: view.narrow ? "Limiter" : "Rate limiter", tone: "accent" });
-  server(scene, view, service, { title: "Service" });
+  server(scene, view, service, { title: "Service", icon: "server" });
   drawButton(scene, view, "send", {
     area: { x: 2, y: 104, width: 80, height: 38 },
     label: "Send 4",

@@ -119,6 +119,7 @@ function drawMachines(scene, view, left, span, active) {
   }));
   server(scene, view, store, {
     title: "Backups",
+    icon: "drive",
     tone: step === "reading" ? "warn" : "plain",
     lines: [applied.length ? `restored up to ${dayOf(applied.at(-1))}` : "one each night"],
   });

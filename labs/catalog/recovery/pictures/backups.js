@@ -39,7 +39,7 @@ function draw(scene, view) {
     height: 62,
   }));
   const customers = around({ x: side(primary, "top").x, y: 14 }, 96, 24);
-  server(scene, view, customers, { title: "Customers", tone: "plain", radius: 12 });
+  server(scene, view, customers, { title: "Customers", icon: "person", tone: "plain", radius: 12 });
   link(scene, view, ["customers", side(customers, "bottom")], ["primary", side(primary, "top")], {
     look: (kind) => kind === "Order" && { r: 4 },
   });

@@ -50,7 +50,7 @@ function draw(scene, view) {
   }));
   const customers = around({ x: view.width / 2, y: 14 }, 96, 24);
   const serving = areas[Number(hasBurned(view))];
-  server(scene, view, customers, { title: "Customers", tone: "plain", radius: 12 });
+  server(scene, view, customers, { title: "Customers", icon: "person", tone: "plain", radius: 12 });
   link(
     scene,
     view,

@@ -55,6 +55,7 @@ function draw(scene, view) {
   );
   server(scene, view, servers, {
     title: "Servers",
+    icon: "server",
     lines: [`${pagesPerSecond(view)} pages/s`],
   });
 

@@ -89,9 +89,14 @@ function route(scene, view, tone) {
       ? { "people cdn": join("people", "cdn"), "cdn balancer": join("cdn", "balancer") }
       : { "people balancer": join("people", "balancer") }),
   };
-  server(scene, view, boxes.people, { title: "Browser", tone: "plain", lines: [CITIES[city]] });
+  server(scene, view, boxes.people, {
+    title: "Browser",
+    icon: "page",
+    tone: "plain",
+    lines: [CITIES[city]],
+  });
   server(scene, view, boxes.dns, { title: "DNS", tone: "muted" });
-  server(scene, view, boxes.balancer, { title: "Servers", lines: [CITIES[home]] });
+  server(scene, view, boxes.balancer, { title: "Servers", icon: "server", lines: [CITIES[home]] });
   if (hasCdn) server(scene, view, boxes.cdn, { title: "CDN", tone: "ok", lines: [CITIES[city]] });
   if (home !== city) {
     const start = side(boxes[hasCdn ? "cdn" : "people"], "right").x;

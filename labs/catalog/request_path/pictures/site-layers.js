@@ -48,7 +48,7 @@ function draw(scene, view) {
     return step ? boxAt(step, laneOf(region) + (aside ? outwards(region) : 0)) : visitors;
   };
   const recent = listRecentRequests(view);
-  server(scene, view, visitors, { title: "Visitors", tone: "plain", radius: 18 });
+  server(scene, view, visitors, { title: "Visitors", icon: "person", tone: "plain", radius: 18 });
   for (const region of regions) {
     const boxes = Object.keys(LAYERS).map((layer) => boxOf(layer, region));
     rect(scene, enclosing(boxes, narrow && regions.length > 1 ? 1 : 7), {

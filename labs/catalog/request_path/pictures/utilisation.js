@@ -28,7 +28,7 @@ const QUEUE_SLOTS = 20;
 function draw(scene, view) {
   const { state, width } = view;
   const visitors = around({ x: width / 2, y: 24 }, 110, 38);
-  server(scene, view, visitors, { title: "Visitors", tone: "plain", radius: 18 });
+  server(scene, view, visitors, { title: "Visitors", icon: "person", tone: "plain", radius: 18 });
   if (state.nodes["server-na"]?.state.role === "server") drawOneServer(scene, view, visitors);
   else drawLayers(scene, view, visitors);
   return 262;

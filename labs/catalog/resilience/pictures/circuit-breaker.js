@@ -40,10 +40,15 @@ function draw(scene, view) {
 
   const waiting = slots.filter((slot) => slot?.callee === "reviews").length;
   const hangs = state.nodes.reviews.state.slower > 1;
-  server(scene, view, customers, { title: "Customers", tone: "plain", radius: 15 });
-  server(scene, view, gateway, { title: "Gateway", lines: [`${waiting} in flight`] });
+  server(scene, view, customers, { title: "Customers", icon: "person", tone: "plain", radius: 15 });
+  server(scene, view, gateway, {
+    title: "Gateway",
+    icon: "server",
+    lines: [`${waiting} in flight`],
+  });
   server(scene, view, reviews, {
     title: "Reviews",
+    icon: "server",
     tone: hangs ? "warn" : "info",
     lines: [hangs ? "hanging" : "healthy"],
   });

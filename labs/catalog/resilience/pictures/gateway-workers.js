@@ -34,7 +34,12 @@ function draw(scene, view) {
   const way = wire(scene, side(plan.customers, "right"), plan.tail);
   traffic(scene, view, way, "people", "front", (_, { kind }) => LOOKS[kind]);
   wire(scene, plan.head, plan.entry);
-  server(scene, view, plan.customers, { title: "Customers", tone: "plain", radius: 16 });
+  server(scene, view, plan.customers, {
+    title: "Customers",
+    icon: "person",
+    tone: "plain",
+    radius: 16,
+  });
   waitingLine(scene, front, plan.head, plan.tail, (kind) => LOOKS[kind]);
   const [words, tone] = overflows(view, "front") ? ["overflowed", "bad"] : ["queue", "muted"];
   text(scene, plan.full.x, plan.full.y, words, { size: "small", tone });

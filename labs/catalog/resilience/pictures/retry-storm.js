@@ -53,9 +53,9 @@ function draw(scene, view) {
     traffic(scene, view, way, HOPS[i], HOPS[i + 1], look);
   }
   const rate = (id) => `${Math.round(requestsTo(view, id).length / seconds(view))} requests/s`;
-  server(scene, view, customers, { title: "Customers", tone: "plain", radius: 20 });
-  server(scene, view, gateway, { title: "Gateway", lines: [rate("front")] });
-  server(scene, view, catalogue, { title: "Catalogue", lines: [rate("catalog")] });
+  server(scene, view, customers, { title: "Customers", icon: "person", tone: "plain", radius: 20 });
+  server(scene, view, gateway, { title: "Gateway", icon: "server", lines: [rate("front")] });
+  server(scene, view, catalogue, { title: "Catalogue", icon: "server", lines: [rate("catalog")] });
   const stored = state.nodes.database.state;
   const isSlow = stored.slower > 1;
   server(

@@ -35,8 +35,13 @@ function draw(scene, view) {
     const land = around({ x, y: 142 }, width + 8, 280);
     rect(scene, land, { tone: "wire", fill: "tint", radius: 12, layer: "back" });
     text(scene, x, 17, regions[i], { strong: true });
-    server(scene, view, clients, { title: "Clients", tone: `${i + 1}`, radius: 14 });
-    server(scene, view, box, { title: "Shard", tone: "plain" });
+    server(scene, view, clients, {
+      title: "Clients",
+      icon: "person",
+      tone: `${i + 1}`,
+      radius: 14,
+    });
+    server(scene, view, box, { title: "Shard", icon: "database", tone: "plain" });
     const homes = node.state.held.map((key) => catalogue.get(key).home).sort();
     const items = homes.map((home) => ({ text: regions[home][0], tone: `${home + 1}` }));
     squares(scene, { x: box.x, y: 196, width }, items, 20);

@@ -26,7 +26,7 @@ function draw(scene, view) {
   const isHot = (key) => view.show.hot && catalogue.get(key).isHot;
   const column = view.width / shards.length;
   const router = around({ x: view.width / 2, y: 15 }, 100, 26);
-  server(scene, view, router, { title: "Router", tone: "accent" });
+  server(scene, view, router, { title: "Router", icon: "server", tone: "accent" });
   const places = new Map();
   for (const [i, node] of shards.entries()) {
     const x = (i + 0.5) * column;
