@@ -1,4 +1,4 @@
-"""The guides that are played in rounds can be finished with the keyboard alone."""
+"""Guides with a goal can be finished with the keyboard alone. CI plays those of Essentials."""
 
 import pytest
 
@@ -6,11 +6,21 @@ from tests.lab_page import until
 from tests.player.figure_page import settle
 from tests.player.guide_steps import WITH_GOALS, play_guide
 from tests.player.readers import BrowserReader
+from tests.web.course.course_text import list_essential_parts
 
 pytestmark = pytest.mark.slow
 
 TABS_MAX = 60
 LABS = ("access", "autoscale", "capacity", "resilience", "pipeline", "streams", "tradeoffs")
+
+
+def list_cases():
+    essential = list_essential_parts()
+    for case in WITH_GOALS:
+        guide, block = case.values
+        is_in_ci = guide in essential or case.id.startswith("home")
+        if block.lab in LABS:
+            yield pytest.param(guide, block, id=case.id, marks=() if is_in_ci else pytest.mark.full)
 
 
 class KeyboardReader(BrowserReader):
@@ -31,9 +41,18 @@ class KeyboardReader(BrowserReader):
         self.tab_to(selector).press("Enter")
         settle(self.page)
 
+    def choose_radio(self, selector, index):
+        self.tab_to(f"{selector}:checked")
+        while not self.page.locator(selector).nth(index).is_checked():
+            self.page.keyboard.press("ArrowRight")
+            settle(self.page)
+
     def operate(self, control, index):
         if control["kind"] == "buttons":
             self.click(f'[data-control="{control["name"]}"] button >> nth={index}')
+            return
+        if control["kind"] == "choice":
+            self.choose_radio(f'[data-control="{control["name"]}"] input', index)
             return
         target = self.tab_to(f'[data-control="{control["name"]}"] input')
         if control["kind"] == "toggle":
@@ -48,8 +67,6 @@ class KeyboardReader(BrowserReader):
         settle(self.page)
 
 
-@pytest.mark.parametrize(
-    ("guide", "block"), [case for case in WITH_GOALS if case.values[1].lab in LABS]
-)
+@pytest.mark.parametrize(("guide", "block"), list(list_cases()))
 def test_a_guide_is_finished_by_keyboard(stage, guide, block):
     play_guide(KeyboardReader(stage), guide, block)

@@ -68,7 +68,7 @@ function draw(scene, view) {
   const words = hasVoters
     ? "Pick a voter, function or replica, then a region"
     : "Pick a function or a replica, then a region";
-  placing(scene, view, draw, things, { y: tray.y + 43, words });
+  placing(scene, view, things, { y: tray.y + 43, words });
   const rows = hasVoters ? [VOTERS, ...PURPOSES] : PURPOSES;
   for (const [i, row] of rows.entries()) legend(scene, tray.x + 4, tray.y + 64 + 17 * i, row);
   return tray.y + 56 + 17 * rows.length;

@@ -6,13 +6,13 @@ const selected = new WeakMap(); // scene -> the key of a thing
 
 /**
  * A thing is {key, name, area, places}, and keeps its key when it moves. Each of its places is
- * {name, area, pin, action, args}. `draw` is the picture's, and `hint` is {y, words}.
+ * {name, area, pin, action, args}. `hint` is {y, words}.
  */
-export function placing(scene, view, draw, things, hint) {
+export function placing(scene, view, things, hint) {
   const held = things.find(({ key }) => key === selected.get(scene));
   const select = (key, focus) => {
     selected.set(scene, key);
-    scene.redraw(view.width, () => draw(scene, view));
+    scene.repaint();
     (scene.targets.get(focus) ?? scene.targets.values().next().value)?.focus();
   };
   const button = (key, area, label, onclick) => {

@@ -20,7 +20,7 @@ function draw(scene, view) {
   }
   const things = voters(scene, view, places, 42);
   const hint = { y: 224, words: "To move a voter, pick it and then its new region" };
-  if (view.show.movable) placing(scene, view, draw, things, hint);
+  if (view.show.movable) placing(scene, view, things, hint);
   else if (members.some((id) => regionOf(id) === "washington"))
     distance(scene, places[view.constants.home], places.washington);
   const running = members.filter((id) => view.state.nodes[id].status !== "down").length;

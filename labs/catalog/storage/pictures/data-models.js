@@ -174,7 +174,7 @@ function listChoices(view) {
   let { query, model } = view.settings;
   const costs = view.constants.values_read ?? {};
   const stores = Object.fromEntries(Object.keys(costs).map((name) => [name, model]));
-  for (const { action, args } of commandsSoFar(view)) {
+  for (const { action, args = {} } of commandsSoFar(view)) {
     if (action === "set_query") query = args.value;
     if (action === "set_model") model = args.value;
     stores[query] = model;
