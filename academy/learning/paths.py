@@ -187,10 +187,11 @@ class Path:
         """
         finished = []
         for lines in route.former_editions if self.user.is_authenticated else ():
-            former = list_steps(replace(route, lines=lines), self.course)
-            pages = {(step.lesson, step.page): step for step in former if step.kind == "page"}
-            if all(map(self.is_done, pages.values())):
-                finished.append(pages)
+            former = replace(route, lines=lines)
+            # A lesson that the site has added is no part of an edition, and stays required.
+            named = list_steps(replace(former, other_lessons="none"), self.course)
+            if all(self.is_done(step) for step in named if step.kind == "page"):
+                finished.append({(one.lesson, one.page) for one in list_steps(former, self.course)})
         if not finished:
             return []
         return [
