@@ -36,11 +36,9 @@ def wait_for_picture(page, subject):
     expect(page.locator(PICTURE)).to_be_visible()
 
 
-def test_a_reader_breaks_a_lock_repairs_it_and_changes_the_subject(stage):
-    page = open_subject(stage, "locks")
+def test_a_reader_sees_a_race_repairs_it_and_changes_the_subject(stage):
+    page = open_subject(stage, "locks", "race")
     expect(page.locator(".cluster")).to_be_hidden()
-    page.get_by_role("button", name="Freeze Ana").click()
-    until(page, "p.session.revision === 1 && !p.clock.held")
     scrub(page, 12)
     expect(page.locator(".figure-status")).to_contain_text("Violated")
     expect(page.locator(".track .mark[data-kind=violated]")).not_to_have_count(0)
@@ -48,8 +46,8 @@ def test_a_reader_breaks_a_lock_repairs_it_and_changes_the_subject(stage):
     expect(page.locator(".track .mark[data-kind=violated]")).to_have_count(0)
     scrub(page, 12)
 
-    page.get_by_role("switch", name="Fencing").check()
-    stage.hears(lambda: stage.created[-1]["parameters"].get("fencing"))
+    page.get_by_role("switch", name="Compare and set").check()
+    stage.hears(lambda: stage.created[-1]["parameters"].get("compare_and_set"))
     page.get_by_role("combobox", name="Subject").select_option(label="Deadlock")
     wait_for_picture(page, find_subject(catalog.find("locks"), "deadlock"))
     assert stage.created[-1]["parameters"] == {"round_s": 6}

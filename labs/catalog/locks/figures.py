@@ -41,6 +41,30 @@ FIGURES = (
         },
     ),
     Figure(
+        name="timeline",
+        title="Leases and fencing",
+        task="Stretch Ana's pause past her lease. Can you sell the jacket twice despite fencing?",
+        alt="A timeline of one sale: the leases, Ana's pause, and the reads and writes that Ana's "
+        "and Ben's workers send to the store.",
+        scenario="single-sale",
+        controls=(
+            settings.PAUSE.control("pause", options=settings.PAUSES_S).put_in_picture(),
+            RULES["fencing"].control(restarts=True).put_in_picture(),
+            RULES["fence_reads"].control("reads", "On reads too", restarts=True).put_in_picture(),
+        ),
+        numbers=(
+            readout("sold", "Sales of the jacket", drawn=True),
+            readout("answered", "Finished sales", drawn=True),
+        ),
+        status="guarantees",
+        moments={
+            "expired": "lease expired",
+            "sold": "sold to {worker}",
+            "oversold": "sold twice",
+            "fenced": "write refused",
+        },
+    ),
+    Figure(
         name="lease",
         title="A lock with a lease",
         task="Freeze Ana's worker while it holds the lock, and watch its lease.",
@@ -89,11 +113,4 @@ FIGURES = (
         status="none",
     ),
 )
-SUBJECTS = (
-    Subject(
-        "fencing",
-        title="Leases and fencing",
-        task="Freeze Ana before her next write, until her lease expires. Who gets the jacket?",
-        controls=("freeze", "lease", "fencing"),
-    ),
-)
+SUBJECTS = (Subject("timeline"),)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from labs.catalog.locks import labels
+from labs.catalog.locks import labels, single_sale
 from labs.catalog.locks.actions import ACTIONS, SELECTORS, STEPS
 from labs.catalog.locks.challenges import CHALLENGES
 from labs.catalog.locks.figures import FIGURES, SUBJECTS
@@ -14,9 +14,9 @@ from labs.catalog.locks.lock_server import LockRow, LockServer
 from labs.catalog.locks.measures import GIVENS, MEASURES
 from labs.catalog.locks.puzzles import PUZZLES
 from labs.catalog.locks.scenarios import SCENARIOS
-from labs.catalog.locks.settings import SETTINGS
+from labs.catalog.locks.settings import PAUSES_S, SETTINGS
 from labs.catalog.locks.shop import PURCHASE, STORE, WORKERS, Config, transfer
-from labs.catalog.locks.store import Store, StoreRow
+from labs.catalog.locks.store import OPENS_US, Store, StoreRow
 from labs.catalog.locks.switches import SWITCHES
 from labs.catalog.locks.worker import Worker
 from labs.engine.appearance import rows_panel
@@ -74,10 +74,14 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         gap_us=parameters["gap_ms"] * 1000,
         round_us=parameters["round_s"] * 1_000_000,
         wait_us=parameters["wait_s"] * 1_000_000,
+        pause_us=parameters["pause_s"] * 1_000_000,
     )
-    nodes: dict[str, Node] = {id: LockServer(config) for id in config.lock_servers}
-    nodes |= {id: Worker(config) for id in workers[1:]}
-    nodes |= {STORE: Store(config), workers[0]: Worker(config)}
+    lock_server = single_sale.SaleLockServer if config.pause_us else LockServer
+    worker = single_sale.SaleWorker if config.pause_us else Worker
+    store = single_sale.SaleStore if config.pause_us else Store
+    nodes: dict[str, Node] = {id: lock_server(config) for id in config.lock_servers}
+    nodes |= {id: worker(config) for id in workers[1:]}
+    nodes |= {STORE: store(config), workers[0]: worker(config)}
     latency_us = parameters["latency_ms"] * 1000
     return Setup(nodes=nodes, link=LinkSpec(latency_us=latency_us, jitter_us=latency_us // 30))
 
@@ -102,8 +106,19 @@ LAB = Lab(
     transient=("no-deadlock", "work-goes-on"),
     subjects=SUBJECTS,
     figures=FIGURES,
-    rows={"locks": list[LockRow], "rows": list[StoreRow]},
-    constants={"transfers": {id: transfer(place, 2) for place, id in enumerate(WORKERS[:2])}},
+    rows={
+        "locks": list[LockRow],
+        "rows": list[StoreRow],
+        "phases": list[single_sale.Phase],
+        "leases": list[single_sale.Lease],
+        "requests": list[single_sale.Request],
+    },
+    constants={
+        "transfers": {id: transfer(place, 2) for place, id in enumerate(WORKERS[:2])},
+        "opens_us": OPENS_US,
+        "pauses_s": PAUSES_S,
+        "timeline_us": single_sale.TIMELINE_US,
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

@@ -13,6 +13,7 @@ FENCED: dict[str, Any] = {"compare_and_set": False, "time_outs": False, "detecti
 LEASE_ONLY = FENCED | {"fencing": False}
 NO_LOCK = LEASE_ONLY | {"locking": False}
 LONG_WORK = LEASE_ONLY | {"work_ms": 4000, "round_s": 7}
+SINGLE_SALE = LEASE_ONLY | {"work_ms": 1300, "pause_s": 1}
 QUORUM = LEASE_ONLY | {"lock_servers": 3, "round_s": 6}
 TRANSFERS = FENCED | {"job": "transfers", "work_ms": 1500, "round_s": 12}
 CROSSED = TRANSFERS | {"ordering": False}
@@ -56,5 +57,12 @@ SCENARIOS = (
         title="Deadlock between two transfers",
         parameters=CROSSED,
         why="Ben locks account B before Ana asks for it, so the first round ends in a cycle.",
+    ),
+    Scenario(
+        name="single-sale",
+        title="One sale with a pause",
+        parameters=SINGLE_SALE,
+        speed=1.5,
+        why="Ana pauses for a second, and still writes before her lease expires.",
     ),
 )

@@ -32,6 +32,16 @@ LEASE = Setting(
         help="A longer lease survives longer pauses, but blocks the others longer after a crash.",
     ),
 )
+PAUSES_S = tuple(range(1, 10))
+PAUSE = Setting(
+    "pause_s",
+    "Ana's pause",
+    0,
+    0,
+    PAUSES_S[-1],
+    "s",
+    "Above 0, there is only one round, in which Ana freezes for so long before her write.",
+)
 SETTINGS = (
     Setting("job", "Job", "jackets", choices=("jackets", "transfers")),
     Setting("workers", "Workers", 2, 2, len(WORKERS)),
@@ -52,5 +62,6 @@ SETTINGS = (
     Setting("round_s", "A new round every", 5, 3, 30, "s"),
     Setting("wait_s", "Lock wait timeout", 5, 1, 20, "s", "It applies if lock timeouts are on."),
     Setting("latency_ms", "Link latency", 150, 1, 300, "ms"),
+    PAUSE,
     *SWITCHES,
 )

@@ -20,3 +20,8 @@ majority:
 race:
   step: 1
   at_us: 3750000
+timeline:
+  step: 2
+  at_us: 8000000
+  parameters: {"pause_s": 5}
+  opening: {"at_us": 5000000, "question": "Ana holds the lock. Can her pause still sell the jacket twice?"}

@@ -1,4 +1,4 @@
-// Draws the lock with its lease, for both pictures of this lab.
+// The lock with its lease, the jacket and the rules, which the pictures of this lab share.
 import { gauge, LABEL, NOTE, path, rect, remaining, text } from "/static/player/drawing.js";
 
 /** A lock server's record of a key. */
@@ -30,6 +30,17 @@ export function lockBox(scene, view, area, { node, key, title, words, tone }) {
   text(scene, x + 8, y + 55, "lease", NOTE);
   const bar = { x: x + 46, y: y + 51, width: width - 55, height: 9 };
   gauge(scene, bar, left, { tone: left < 0.5 ? "bad" : look });
+}
+
+/** From the middle of its collar. */
+export function jacket(scene, x, y, isThere) {
+  const outline = `M${x - 7} ${y}l7 8l7 -8l13 6l9 32l-8 3l-6 -20v28h-30v-28l-6 20l-8 -3l9 -32Z`;
+  const look = isThere ? { tone: 2, fill: "soft" } : { tone: "muted", dashed: true };
+  path(scene, `${outline}M${x} ${y + 8}v41`, { ...look, layer: "shapes" });
+}
+
+export function follows({ state }, rule) {
+  return !state.nodes.store.state.rules_off.includes(rule);
 }
 
 export const WORKER_TONES = { Ana: 1, Ben: 5 };

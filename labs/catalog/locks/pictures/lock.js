@@ -8,7 +8,6 @@ import {
   LABEL,
   legend,
   link,
-  path,
   rect,
   remaining,
   SMALL,
@@ -16,7 +15,7 @@ import {
   side,
   text,
 } from "/static/player/drawing.js";
-import { lockBox, lockOf, WORKER_TONES } from "./lease.js";
+import { follows, jacket, lockBox, lockOf, WORKER_TONES } from "./lease.js";
 
 const PAST_US = 30_000_000;
 const OUTCOMES = {
@@ -81,10 +80,6 @@ function draw(scene, view) {
   return y + 9;
 }
 
-function follows({ state }, rule) {
-  return !state.nodes.store.state.rules_off.includes(rule);
-}
-
 function readWorker(view, { id, state }, locks) {
   const { role, says, will_freeze } = state;
   const [, token] = /token (\d+)/.exec(says) ?? [];
@@ -141,13 +136,6 @@ function shop(scene, view, area) {
     text(scene, x + 81, line, who, LABEL);
     text(scene, right, line, words, { ...SMALL, anchor: "end", tone, strong: true });
   }
-}
-
-/** From the middle of its collar. */
-function jacket(scene, x, y, isThere) {
-  const outline = `M${x - 7} ${y}l7 8l7 -8l13 6l9 32l-8 3l-6 -20v28h-30v-28l-6 20l-8 -3l9 -32Z`;
-  const look = isThere ? { tone: 2, fill: "soft" } : { tone: "muted", dashed: true };
-  path(scene, `${outline}M${x} ${y + 8}v41`, { ...look, layer: "shapes" });
 }
 
 function listWrites(notes) {
