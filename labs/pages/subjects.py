@@ -12,7 +12,7 @@ from django.templatetags.static import static
 from labs.engine.definition import Lab
 from labs.engine.errors import ParameterError
 from labs.engine.figures import Figure
-from labs.pages.gallery import list_offered_figures
+from labs.pages.gallery import is_replaced, list_offered_figures
 from labs.pages.pictures import describe_names, find_picture, is_static
 from labs.real.definition import RealLab
 
@@ -31,8 +31,12 @@ def list_subjects(lab: Lab) -> list[Figure]:
 
 
 def find_subject(lab: Lab, name: str) -> Figure | None:
-    """Returns the first subject for an empty name, or None if the lab has no picture."""
+    """Returns the first subject for an empty name, or None if the lab has no picture. A link to a
+    replaced figure still opens its scenario.
+    """
     subjects = [figure for figure in list_subjects(lab) if name in ("", figure.name)]
+    if not subjects and is_replaced(lab.slug, name):
+        subjects = [figure for figure in lab.figures if figure.name == name]
     if name and not subjects:
         raise ParameterError(f"{lab.title} has no subject {name[:40]!r}.")
     return next(iter(subjects), None)

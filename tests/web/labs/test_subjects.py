@@ -7,13 +7,15 @@ import pytest
 from labs import catalog
 from labs.engine.errors import DefinitionError, ParameterError
 from labs.engine.subjects import Subject
+from labs.pages.gallery import is_replaced
 from labs.pages.subjects import describe_subjects, find_subject, list_subjects
 
 LOCKS = catalog.find("locks")
+OFFERED = [figure for figure in LOCKS.figures if not is_replaced("locks", figure.name)]
 
 
 def test_a_lab_that_declares_nothing_offers_its_figures():
-    assert list_subjects(replace(LOCKS, subjects=())) == list(LOCKS.figures)
+    assert list_subjects(replace(LOCKS, subjects=())) == OFFERED
     assert find_subject(replace(LOCKS, subjects=(), figures=(), challenges=()), "") is None
 
 
@@ -24,7 +26,7 @@ def test_a_subject_comes_first_and_leaves_the_lessons_figure_alone():
     assert (first.task, first.scenario) == ("Try it.", "lease")
     assert [control.name for control in first.controls] == ["fencing"]
     assert first.controls[0].start == first.controls[0].options[1].value
-    assert others == [figure for figure in LOCKS.figures if figure.name != "lease"]
+    assert others == OFFERED
     assert lab.figures == LOCKS.figures
 
 
