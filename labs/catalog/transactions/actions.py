@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from labs.catalog.transactions.database import LEVELS
+from labs.catalog.transactions.scheduler import SCHEDULES, SERIAL, SESSIONS, Scheduler
 from labs.catalog.transactions.server import AFTER, POINTS
 from labs.catalog.transactions.stories import ALL_STORIES, PEOPLE
 from labs.engine.arguments import choice_arg
@@ -33,6 +34,14 @@ def next_statement(simulation: Simulation, args: dict[str, Any]) -> str:
     return f"{process.id} sends the next statement"
 
 
+def reorder(simulation: Simulation, args: dict[str, Any]) -> str:
+    process = simulation.processes["shop"]
+    if not isinstance(process.node, Scheduler):
+        return "Nothing done: this needs one database and the setting “Follow a schedule”"
+    simulation.call(process, process.node.reorder, args["schedule"], process.context)
+    return f"The sessions take turns: {', '.join(SESSIONS[turn] for turn in args['schedule'])}"
+
+
 def hang(simulation: Simulation, args: dict[str, Any]) -> str:
     process = simulation.processes[SELECTORS["decider"](simulation)[0]]
     if process.status == DOWN or process.node.memory.hangs:
@@ -57,6 +66,14 @@ ACTIONS = (
         fault=False,
         args=(choice_arg("who", "Session", PEOPLE),),
         help="In a run that goes step by step, you decide how the transactions interleave.",
+    ),
+    Action(
+        name="reorder",
+        title="Reorder the statements",
+        apply=reorder,
+        fault=False,
+        args=(choice_arg("schedule", "Schedule", SCHEDULES, "ABABAB"),),
+        help="Begin a new round with this order, in which A is a statement of Ana and B of Ben.",
     ),
     Action(
         name="hang",
@@ -97,4 +114,6 @@ STEPS = (
     step("restart-all", "Start all stopped servers", "restart_all"),
     step("pause-payment", "Pause the payment service", "pause", node="payment-service"),
     step("resume-payment", "Resume the payment service", "resume", node="payment-service"),
+    step("alternate", "Let Ana and Ben alternate", "reorder", schedule="ABABAB"),
+    step("serial", "Run one after the other", "reorder", schedule=SERIAL),
 )

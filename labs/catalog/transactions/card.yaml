@@ -3,3 +3,5 @@ position: 6
 difficulty: hard
 minutes: 45
 group: data
+replaced_figures: [lost-update, interleaving, write-skew]
+first_figures: [schedule, rota]

@@ -6,7 +6,7 @@ from labs.catalog.transactions import settings
 from labs.catalog.transactions.database import READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE
 from labs.catalog.transactions.server import AFTER
 from labs.catalog.transactions.stories import ORDER, PEOPLE, STORIES, WRONG_ADDRESS
-from labs.engine.figures import Figure, button, buttons, option, readout
+from labs.engine.figures import Control, Figure, button, buttons, option, readout
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
@@ -20,6 +20,19 @@ TURNS = buttons(
 )
 ABORTS = readout("aborts", "Aborts")
 SALES = (readout("sold", "Calendars sold"), readout("lost", "Lost updates", most=0), ABORTS)
+SCHEDULE_ALT = "Six statements of Ana and Ben in an order that you choose, and their result."
+SCHEDULE_MOMENTS = {"reorder": "new order", "conflict": "abort", "round_wrong": "wrong result"}
+SESSION_ABORTS = tuple(
+    readout(f"{who.lower()}_aborts", f"{who}'s aborts", drawn=True) for who in PEOPLE
+)
+
+
+def make_level_slider(start: str) -> Control:
+    """It never starts a new run, which would forget the reader's schedule and tries."""
+    return settings.ISOLATION.control(
+        "level", "Isolation level", LEVELS, kind="slider", restarts=False, start=start
+    ).put_in_picture()
+
 
 FIGURES = (
     Figure(
@@ -89,8 +102,34 @@ FIGURES = (
         numbers=(readout("effects", "Steps in effect"), readout("undone", "Compensations")),
         status="none",
     ),
+    Figure(
+        name="schedule",
+        title="Lose a sale",
+        task="Ana and Ben each sell a calendar. Reorder their statements to beat each level.",
+        alt=SCHEDULE_ALT,
+        scenario="scheduled-sales",
+        controls=(make_level_slider(READ_COMMITTED),),
+        numbers=(readout("lost", "Lost updates", most=0, drawn=True), *SESSION_ABORTS),
+        status="none",  # each try has its own result, while a violation would stay
+        show={"story": "lost sale", "rows": STORIES["lost sale"].rows},
+        moments=SCHEDULE_MOMENTS,
+    ),
+    Figure(
+        name="rota",
+        title="Leave no vet on call",
+        task="Each vet signs off if both are on call. Reorder their statements to beat each level.",
+        picture="schedule",
+        alt=SCHEDULE_ALT,
+        scenario="scheduled-vets",
+        controls=(make_level_slider(REPEATABLE_READ),),
+        numbers=(readout("on_call", "Vets on call", least=1, drawn=True), *SESSION_ABORTS),
+        status="none",
+        show={"story": "missing vet", "rows": STORIES["missing vet"].rows},
+        moments=SCHEDULE_MOMENTS,
+    ),
 )
 SUBJECTS = (
+    Subject("schedule"),
     Subject(
         "saga",
         task="A failed step undoes the order's earlier ones. Fix the address, or pause Payment.",

@@ -16,12 +16,13 @@ from labs.catalog.transactions.database import (
     Database,
     VersionRow,
 )
-from labs.catalog.transactions.figures import FIGURES, SUBJECTS
+from labs.catalog.transactions.figures import FIGURES, LEVELS, SUBJECTS
 from labs.catalog.transactions.invariants import INVARIANTS
 from labs.catalog.transactions.measures import GIVENS, MEASURES
 from labs.catalog.transactions.program import Program
 from labs.catalog.transactions.puzzles import PUZZLES
 from labs.catalog.transactions.saga import SagaCoordinator
+from labs.catalog.transactions.scheduler import Scheduler, Try
 from labs.catalog.transactions.server import AFTER, Config, DataRow, Line, Server
 from labs.catalog.transactions.service import SERVICES, WORK, Service
 from labs.catalog.transactions.settings import SETTINGS
@@ -55,13 +56,14 @@ def servers_of(story: str) -> dict[str, type[Server]]:
 
 def setup(parameters: Mapping[str, Any]) -> Setup:
     latency_us = parameters["latency_ms"] * 1000
-    by_hand = parameters["by_hand"]
+    is_scheduled = parameters["scheduled"] and parameters["story"] in STORIES
+    by_hand = parameters["by_hand"] or is_scheduled
     rules = frozenset(switch.name for switch in SWITCHES if parameters[switch.name])
     nodes: dict[str, Node] = {
         name: server(Config(name=name, latency_us=latency_us, rules=rules, by_hand=by_hand))
         for name, server in servers_of(parameters["story"]).items()
     }
-    nodes["shop"] = Shop(
+    nodes["shop"] = (Scheduler if is_scheduled else Shop)(
         ShopConfig(
             story=parameters["story"],
             level=parameters["isolation"],
@@ -152,6 +154,27 @@ SCENARIOS = (
         parameters={"story": TWO_SHARDS, "latency_ms": 500, "pause_ms": 1000},
         objective=Objective(p99_ms=2500),
     ),
+    Scenario(
+        name="scheduled-sales",
+        title="Two sales, in your order",
+        why="Ben begins after Ana has committed, until you reorder their statements.",
+        parameters={"story": "lost sale", "scheduled": True, "latency_ms": 40},
+        steps=("alternate", "serial"),
+        objective=RETRIED,
+    ),
+    Scenario(
+        name="scheduled-vets",
+        title="Two vets, in your order",
+        why="Ben sees that Ana has signed off and stays, until you reorder their statements.",
+        parameters={
+            "story": "missing vet",
+            "isolation": REPEATABLE_READ,
+            "scheduled": True,
+            "latency_ms": 40,
+        },
+        steps=("alternate", "serial"),
+        objective=RETRIED,
+    ),
 )
 PANELS = (
     rows_panel(
@@ -205,14 +228,22 @@ LAB = Lab(
             after={"action": "play_story", "story": STORIES},
         ),
         require("next_statement", "This run does not go step by step.", by_hand=True),
+        require("reorder", "This run does not follow a schedule.", scheduled=True, story=STORIES),
+        require("play_story", "A run that follows a schedule keeps its workload.", scheduled=False),
     ),
     steps=STEPS,
     invariants=INVARIANTS,
     transient=("short-locks", "rounds-end"),
     subjects=SUBJECTS,
     figures=FIGURES,
-    rows={"rows": list[DataRow], "journal": list[Line], "versions": list[VersionRow]},
+    rows={
+        "rows": list[DataRow],
+        "journal": list[Line],
+        "versions": list[VersionRow],
+        "tries": list[Try],
+    },
     constants={
+        "levels": tuple(LEVELS),
         "shards": tuple(OWNERS),
         "services": [
             {"id": id, "step": work.step, "compensation": work.compensation}

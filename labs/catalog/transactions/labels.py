@@ -8,6 +8,7 @@ from labs.engine.appearance import style_messages, style_notes, style_roles
 MESSAGES = style_messages(
     (m.Start, "client", "square", "round {round}: {story}"),
     (m.Done, "client", "ring", "round {round}: {result}"),
+    (m.Turn, "client", "dot", "round {round}: send your next statement"),
     (m.Query, "append", "arrow", "{transaction}: {verb}"),
     (m.Answer, "append", "ring", "{transaction}: {status}"),
     (m.Prepare, "vote", "arrow", "payment {round}: can you change the account by {change}?"),
@@ -30,6 +31,7 @@ NOTES = style_notes(
         "conflict",
         '{transaction} is aborted and must retry, because {winner} changed "{key}"',
     ),
+    ("overtaken", "", "Ana began first, but was aborted because Ben committed before her"),
     ("hung", "fault", "The {node} hangs {point}, until you reboot it"),
     ("recovered", "", "The {node} is back and finds on its disk: {found}"),
     ("prepared", "", "{node} locked its row and voted yes on payment {round}"),
@@ -71,6 +73,8 @@ LABELS = {
     "journal": "list of steps",
     "next": "next statement",
     "versions": "row versions",
+    "turns": "turns given",
+    "tries": "schedules tried",
     "boot": "starts of the database",
 }
 OUTCOMES = (

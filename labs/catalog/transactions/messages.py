@@ -42,6 +42,11 @@ class Done(Message, frozen=True):
     results: Results = ()
 
 
+class Turn(Message, frozen=True):
+    round: int
+    may_commit: bool  # False: a session that has nothing to write lets this turn pass
+
+
 # One database
 
 

@@ -45,6 +45,8 @@ class Program(Server):
     def on_received(self, src: str, body: Any, ctx: Context) -> None:
         if isinstance(body, m.Start):
             self.on_round(body, ctx)
+        elif isinstance(body, m.Turn):
+            self.on_turn(body, ctx)
         elif self.disk.operation:
             self.on_answer(body, ctx)
         ctx.sync()
@@ -60,6 +62,12 @@ class Program(Server):
                 ctx.set_timer("query", start.gap_us if ctx.me == BEN else 0)
         elif self.disk.done:
             ctx.send("shop", self.disk.done)
+
+    def on_turn(self, turn: m.Turn, ctx: Context) -> None:
+        if turn.round != self.disk.start.round:
+            return
+        if turn.may_commit or self.statement().verb != "commit":
+            self.on_due("query", ctx)
 
     def on_answer(self, answer: m.Answer, ctx: Context) -> None:
         disk = self.disk

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.transactions.database import LEVELS, READ_COMMITTED, REPEATABLE_READ
 from labs.catalog.transactions.invariants import shop_of
+from labs.catalog.transactions.scheduler import Scheduler
 from labs.catalog.transactions.stories import ALL_STORIES, CASTS, STORIES
 from labs.catalog.transactions.switches import SWITCHES
 from labs.engine.settings import Change, Setting
@@ -20,6 +21,8 @@ def begin(simulation: Simulation, story: str, level: str) -> None:
 def play_story(simulation: Simulation, chosen: str) -> str:
     now = shop_of(simulation).memory.start
     story = now.story if chosen == SAME else chosen
+    if story != now.story and isinstance(shop_of(simulation), Scheduler):
+        return "Nothing done: a run that follows a schedule keeps its workload"
     if not any(story in cast and now.story in cast for cast in CASTS):
         return f'Nothing done: "{story}" needs other servers. Choose it in the settings'
     begin(simulation, story, now.level)
@@ -84,6 +87,12 @@ SETTINGS = (
         "Step by step",
         False,
         help="With one database, each statement waits until you send it.",
+    ),
+    Setting(
+        "scheduled",
+        "Follow a schedule",
+        False,
+        help="With one database, the statements run once, in an order that you choose.",
     ),
     *SWITCHES,
 )

@@ -10,9 +10,19 @@ interleaving:
 lost-update:
   step: 1
   at_us: 3750000
+rota:
+  at_us: 9000000
+  moves:
+    - [4000000, "reorder", {"schedule": "ABABAB"}]
+  opening: {"at_us": 3500000}
 saga:
   step: 1
   at_us: 5150000
+schedule:
+  at_us: 9000000
+  moves:
+    - [4000000, "reorder", {"schedule": "ABABAB"}]
+  opening: {"at_us": 3500000}
 two-phase-commit:
   step: 2
   at_us: 8450001

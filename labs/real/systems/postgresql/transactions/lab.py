@@ -142,6 +142,8 @@ LAB = RealLab(
     figures=FIGURES,
     demonstrations={one.name: one.name for one in FIGURES},
     twins=(
+        Twin(lab="transactions", figure="schedule", scenario="lost-update"),
+        Twin(lab="transactions", figure="rota", scenario="write-skew"),
         Twin(lab="transactions", figure="lost-update", scenario="lost-update"),
         Twin(lab="transactions", figure="write-skew", scenario="write-skew"),
     ),

@@ -1,0 +1,89 @@
+// For each workload of the picture `schedule`: its words, and what its result means for Mia.
+import {
+  around,
+  CAPTION,
+  drawIcon,
+  HEADING,
+  LABEL,
+  path,
+  rect,
+  text,
+} from "/static/player/drawing.js";
+
+const VETS = { Ana: "info", Ben: "accent" };
+
+const countShelf = ({ first, commits }) => first.stock - commits;
+const countLost = (round) => round.total - countShelf(round);
+const listOnCall = ({ rows }) => Object.keys(VETS).filter((who) => rows[`on call ${who}`]);
+
+/** A calendar that exists only in the database is a red outline. */
+function drawShelf(scene, view, { x, y, width, height }, round) {
+  const [columns, size] = view.narrow ? [round.first.stock, 26] : [4, 42];
+  const left = x + (view.narrow ? 48 : 0);
+  const pitch = (x + width - left) / columns;
+  if (view.narrow) text(scene, x, y + height / 2, "Shelf", HEADING);
+  for (let index = 0; index < round.first.stock; index++) {
+    const floor = y + size + 3 + Math.floor(index / columns) * (size + 24);
+    const middle = { x: left + ((index % columns) + 0.5) * pitch, y: floor - size / 2 - 2 };
+    const sheet = around(middle, size, size);
+    path(scene, `M${middle.x - pitch / 2} ${floor}h${pitch}`, { tone: "wire", thick: true });
+    if (index < countShelf(round)) {
+      rect(scene, sheet, { tone: "highlight", radius: 3 });
+      rect(scene, { ...sheet, height: size / 4 }, { tone: "highlight", fill: "solid", radius: 3 });
+      text(scene, middle.x, middle.y + size / 8, index + 1, { size: "small" });
+    } else if (index < round.total) {
+      rect(scene, sheet, { tone: "bad", dashed: true, radius: 3 });
+      text(scene, middle.x, middle.y, "?", { tone: "bad", strong: true });
+    } else text(scene, middle.x, middle.y, "sold", CAPTION);
+  }
+}
+
+function drawRota(scene, view, { x, y, width, height }, round) {
+  for (const [index, [who, tone]] of Object.entries(VETS).entries()) {
+    const isOnCall = listOnCall(round).includes(who);
+    const area = view.narrow
+      ? { x: x + (index * (width + 6)) / 2, y: y + 1, width: width / 2 - 3, height: height - 3 }
+      : { x, y: y + (index * height) / 2, width, height: height / 2 - 10 };
+    const middle = area.y + area.height / 2;
+    rect(scene, area, isOnCall ? { tone } : { tone: "muted", fill: "none", dashed: true });
+    if (isOnCall) drawIcon(scene, { x: area.x + 20, y: middle }, "person", area.height * 0.6, tone);
+    const words = `${who} ${isOnCall ? "is on call" : "went home"}`;
+    text(scene, area.x + 42, middle, words, view.narrow ? LABEL : HEADING);
+  }
+}
+
+export const STORIES = {
+  "lost sale": {
+    total: "stock",
+    place: "Calendars on the shelf",
+    anomaly: "a sale was lost",
+    listStatements: () => ["SELECT stock", "UPDATE stock", "COMMIT"],
+    read: (stock) => `reads ${stock}`,
+    writes: (stock) => stock > 0,
+    wrote: (stock) => `writes ${stock}`,
+    draw: drawShelf,
+    countLost,
+    summarise: (round) => `Calendars sold: ${round.commits}. Sales lost: ${countLost(round)}.`,
+    judge: (round) => ({
+      outcome: `counts ${countShelf(round)}, database says ${round.total}`,
+      tone: countLost(round) ? "bad" : round.isFinished ? "ok" : "plain",
+    }),
+  },
+  "missing vet": {
+    total: "on call",
+    place: "Tonight at the clinic",
+    anomaly: "nobody was on call",
+    listStatements: (who) => ["SELECT count", `UPDATE ${who}`, "COMMIT"],
+    read: (count) => `sees ${count} on call`,
+    writes: (count) => count > 1,
+    wrote: () => "signs off",
+    draw: drawRota,
+    summarise: (round) => `On call: ${listOnCall(round).join(" and ") || "nobody"}.`,
+    judge(round) {
+      const [vet] = listOnCall(round);
+      if (!vet) return { outcome: "no vet for her sick cat", tone: "bad" };
+      if (!round.isFinished) return { outcome: "may need a vet tonight", tone: "plain" };
+      return { outcome: `${vet} can treat her cat`, tone: "ok" };
+    },
+  },
+};
