@@ -11,6 +11,8 @@ test("a number shows its limit, and says in a word when it is outside", () => {
   assert.deepEqual(judge(P99, 501), ["missed", "too high", "target: ≤ 500 ms"]);
   assert.deepEqual(judge({ name: "n", least: 3 }, 2), ["missed", "too low", "target: ≥ 3 ms"]);
   assert.deepEqual(judge({ name: "n", most: 0 }, 0), ["", "", "target: 0 ms"]);
+  const one = { name: "n", least: 1, most: 1 };
+  assert.deepEqual(judge(one, 2), ["missed", "too high", "target: 1 ms"]);
   assert.deepEqual(judge({ name: "n" }, 7), ["", "", ""]);
 });
 

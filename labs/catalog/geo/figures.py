@@ -73,9 +73,7 @@ FIGURES = (
             settings.REPLICA.control(label="Read replica"),
             QUERIES,
         ),
-        numbers=(
-            readout("page", f"Last page (goal: {FAST_MS} ms)", "ms", of="page_ms", most=FAST_MS),
-        ),
+        numbers=(readout("page", "Last page", "ms", of="page_ms", most=FAST_MS),),
         show=on_map("frankfurt", "washington") | {"limit_ms": FAST_MS},
         status="none",
     ),
@@ -167,7 +165,7 @@ FIGURES = (
             ),
         ),
         numbers=(
-            readout("wait", f"Last page (goal: {BORDER_LIMIT_MS} ms)", "ms", most=BORDER_LIMIT_MS),
+            readout("wait", "Last page", "ms", most=BORDER_LIMIT_MS),
             OUTSIDE,
         ),
         show=on_map("london", "madrid", "frankfurt", home="london")

@@ -41,6 +41,7 @@ export function judgeNumber({ name, least, most }, value, goal, format) {
   const limits = Object.entries({ ">=": least, "<=": most }).flatMap(([sign, limit]) =>
     typeof limit === "number" ? [{ sign, limit }] : [],
   );
+  if (limits.length === 2 && least === most) limits.splice(0, 2, { ...limits[0], sign: "=" });
   const bounds = asked.length ? asked : limits;
   const words = bounds.map(({ sign, limit }) => {
     const symbol = sign === "<=" && limit === 0 ? "" : SIGNS[sign].symbol;

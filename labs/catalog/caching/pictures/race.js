@@ -40,7 +40,7 @@ const chooseTone = (letter) => ("rs".includes(letter) ? "info" : "accent");
 
 /** @param {DrawingView} view */
 function layOut({ width }) {
-  const isWide = width >= 720;
+  const isWide = width >= 700;
   const sizes = isWide ? WIDE : NARROW;
   const { lane, top, row } = sizes;
   const [left, right] = isWide ? [12, width - 272] : [4, width - 4];

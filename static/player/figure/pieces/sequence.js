@@ -24,7 +24,7 @@ export function lifelines(scene, view, parties, bottom) {
     const x = (view.width - span) / 2 + (i + 0.5) * lane;
     const head = around({ x, y: 2 + HEAD / 2 }, Math.min(lane - 4, 140), HEAD);
     if (!absent) path(scene, `M${x} ${HEAD}V${bottom}`, { tone: "empty" });
-    server(scene, view, head, { node: view.state.nodes[id], ...party });
+    server(scene, view, head, { node: view.state.nodes[id], icon: false, ...party });
     xs[id] = x;
   }
   return xs;
