@@ -48,11 +48,11 @@ def test_a_reader_sees_a_race_repairs_it_and_changes_the_subject(stage):
 
     page.get_by_role("switch", name="Compare and set").check()
     stage.hears(lambda: stage.created[-1]["parameters"].get("compare_and_set"))
-    page.get_by_role("combobox", name="Subject").select_option(label="Deadlock")
-    wait_for_picture(page, find_subject(catalog.find("locks"), "deadlock"))
-    assert stage.created[-1]["parameters"] == {"round_s": 6}
+    page.get_by_role("combobox", name="Subject").select_option(label="Deadlock and lock ordering")
+    wait_for_picture(page, find_subject(catalog.find("locks"), "cycle"))
+    assert stage.created[-1]["parameters"] == {}
     page.get_by_role("switch").first.check()
-    expect(page.locator(".figure-number")).to_contain_text(re.compile(r"before: \d"))
+    expect(page.locator("[data-number=cycle]")).to_contain_text(re.compile(r"before: \d"))
     page.get_by_role("button", name="Show the network diagram").click()
     expect(page.locator(".cluster .node").first).to_be_visible()
 

@@ -3,4 +3,4 @@ position: 1
 difficulty: medium
 minutes: 40
 group: agreement
-replaced_figures: [majority, lease, fencing]
+replaced_figures: [majority, lease, fencing, deadlock]

@@ -65,6 +65,28 @@ FIGURES = (
         },
     ),
     Figure(
+        name="cycle",
+        title="Deadlock and lock ordering",
+        task="Take locks until the waiting forms a cycle. Then find orders that cannot form one.",
+        alt="Four transfers and three accounts. Arrows show which locks each worker holds and "
+        "waits for.",
+        scenario="by-hand",
+        controls=(RULES["detection"].control().put_in_picture(),),
+        numbers=(
+            readout("cycle", "Workers in a cycle", most=0),
+            readout("sent", "Sent at the first try", drawn=True),
+            readout("retried", "Sent after an abort", drawn=True),
+        ),
+        status="none",
+        moments={
+            "circle": "deadlock",
+            "victim": "{worker} aborted",
+            "rush": "all four start",
+            "take_lock": "",
+            "swap_order": "",
+        },
+    ),
+    Figure(
         name="lease",
         title="A lock with a lease",
         task="Freeze Ana's worker while it holds the lock, and watch its lease.",

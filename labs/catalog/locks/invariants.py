@@ -161,7 +161,7 @@ class WorkGoesOn(AtTheStore):
         workers = [id for id in config.jobs if runs(id, simulation)]
         votes = sum(runs(id, simulation) for id in config.lock_servers)
         able = workers and votes >= config.majority and runs(STORE, simulation)
-        able = able and not config.pause_us  # after a single sale there are no more jobs
+        able = able and not (config.pause_us or config.is_by_hand)  # which have no more rounds
         if self.state.written or not able or not links_are_healthy(simulation):
             self.state = self.State(simulation.now_us)
         lease_us = max(config.lease_us, store_of(simulation).lease_us)

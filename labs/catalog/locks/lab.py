@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from labs.catalog.locks import labels, single_sale
+from labs.catalog.locks import by_hand, labels, single_sale
 from labs.catalog.locks.actions import ACTIONS, SELECTORS, STEPS
 from labs.catalog.locks.challenges import CHALLENGES
 from labs.catalog.locks.figures import FIGURES, SUBJECTS
@@ -59,14 +59,21 @@ PANELS = (
 )
 
 
+def choose_node_types(config: Config) -> tuple[type[LockServer], type[Worker], type[Store]]:
+    if config.is_by_hand:
+        return LockServer, by_hand.HandWorker, by_hand.HandStore
+    if config.pause_us:
+        return single_sale.SaleLockServer, single_sale.SaleWorker, single_sale.SaleStore
+    return LockServer, Worker, Store
+
+
 def setup(parameters: Mapping[str, Any]) -> Setup:
     """In the picture, the locks stand at the top, Ben at the right and Ana at the left."""
-    workers = WORKERS[: parameters["workers"]]
-    buying = parameters["job"] == "jackets"
+    buying, is_by_hand = parameters["job"] == "jackets", parameters["job"] == "manual"
+    workers = WORKERS if is_by_hand else WORKERS[: parameters["workers"]]
+    jobs = {id: PURCHASE if buying else transfer(i, len(workers)) for i, id in enumerate(workers)}
     config = Config(
-        jobs={
-            id: PURCHASE if buying else transfer(i, len(workers)) for i, id in enumerate(workers)
-        },
+        jobs=by_hand.JOBS if is_by_hand else jobs,
         lock_servers=tuple(f"lock{i + 1}" for i in range(parameters["lock_servers"])),
         rules={one.name: parameters[one.name] for one in SWITCHES},
         lease_us=parameters["lease_ms"] * 1000,
@@ -74,11 +81,10 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         gap_us=parameters["gap_ms"] * 1000,
         round_us=parameters["round_s"] * 1_000_000,
         wait_us=parameters["wait_s"] * 1_000_000,
+        is_by_hand=is_by_hand,
         pause_us=parameters["pause_s"] * 1_000_000,
     )
-    lock_server = single_sale.SaleLockServer if config.pause_us else LockServer
-    worker = single_sale.SaleWorker if config.pause_us else Worker
-    store = single_sale.SaleStore if config.pause_us else Store
+    lock_server, worker, store = choose_node_types(config)
     nodes: dict[str, Node] = {id: lock_server(config) for id in config.lock_servers}
     nodes |= {id: worker(config) for id in workers[1:]}
     nodes |= {STORE: store(config), workers[0]: worker(config)}
@@ -94,10 +100,13 @@ LAB = Lab(
     lessons=("8.2", "8.3"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=ACTIONS,
+    actions=(*ACTIONS, *by_hand.ACTIONS),
     selectors=SELECTORS,
     requirements=(
         require("freeze", "Only a worker can freeze.", target_not={"role": ("locks", "store")}),
+        require(
+            "take_lock swap_order rush", "These workers take their locks themselves.", job="manual"
+        ),
     ),
     steps=STEPS,
     invariants=INVARIANTS,
@@ -115,6 +124,7 @@ LAB = Lab(
     },
     constants={
         "transfers": {id: transfer(place, 2) for place, id in enumerate(WORKERS[:2])},
+        "transfers_by_hand": by_hand.JOBS,
         "opens_us": OPENS_US,
         "pauses_s": PAUSES_S,
         "timeline_us": single_sale.TIMELINE_US,

@@ -50,6 +50,7 @@ ROLES = style_roles(
     ("ready", "client", "circle", "ready"),
     ("waiting", "candidate", "circle", "waiting"),
     ("retrying", "candidate", "circle", "will retry"),
+    ("holding", "leader", "circle", "holding"),
     ("reading", "leader", "circle", "reading"),
     ("working", "leader", "circle", "working"),
     ("writing", "leader", "circle", "writing"),
@@ -63,6 +64,7 @@ LABELS = {
     "serial": "attempt",
     "jackets": "buy the last jacket",
     "transfers": "transfer money",
+    "manual": "make four transfers by hand",
     "holder": "a worker that holds a lock",
 }
 NAMES = {f"lock{n}": f"lock server {n}" for n in range(1, 6)}

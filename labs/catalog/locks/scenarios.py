@@ -17,6 +17,7 @@ SINGLE_SALE = LEASE_ONLY | {"work_ms": 1300, "pause_s": 1}
 QUORUM = LEASE_ONLY | {"lock_servers": 3, "round_s": 6}
 TRANSFERS = FENCED | {"job": "transfers", "work_ms": 1500, "round_s": 12}
 CROSSED = TRANSFERS | {"ordering": False}
+BY_HAND = CROSSED | {"job": "manual", "workers": 4, "work_ms": 600, "latency_ms": 60}
 
 SCENARIOS = (
     Scenario(
@@ -64,5 +65,12 @@ SCENARIOS = (
         parameters=SINGLE_SALE,
         speed=1.5,
         why="Ana pauses for a second, and still writes before her lease expires.",
+    ),
+    Scenario(
+        name="by-hand",
+        panel="Wait-for graph",
+        title="Four transfers by hand",
+        parameters=BY_HAND,
+        why="Nothing happens until you take a lock or start all transfers.",
     ),
 )

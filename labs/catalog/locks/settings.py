@@ -43,7 +43,7 @@ PAUSE = Setting(
     "Above 0, there is only one round, in which Ana freezes for so long before her write.",
 )
 SETTINGS = (
-    Setting("job", "Job", "jackets", choices=("jackets", "transfers")),
+    Setting("job", "Job", "jackets", choices=("jackets", "transfers", "manual")),
     Setting("workers", "Workers", 2, 2, len(WORKERS)),
     Setting("lock_servers", "Lock servers", 1, choices=(1, 3, 5)),
     LEASE,

@@ -40,6 +40,7 @@ class Config(msgspec.Struct, frozen=True, kw_only=True):
     gap_us: int
     round_us: int
     wait_us: int
+    is_by_hand: bool = False  # the student starts the jobs and takes their locks
     pause_us: int = 0  # above 0, there is a single sale, in which Ana pauses for so long
 
     @property

@@ -1,3 +1,12 @@
+cycle:
+  at_us: 4000000
+  moves:
+    - [500000, "take_lock", {"worker": "Ana"}]
+    - [1000000, "take_lock", {"worker": "Ben"}]
+    - [1500000, "take_lock", {"worker": "Eva"}]
+    - [2000000, "take_lock", {"worker": "Ana"}]
+    - [2500000, "take_lock", {"worker": "Ben"}]
+    - [3000000, "take_lock", {"worker": "Eva"}]
 deadlock:
   step: 1
   at_us: 4550000

@@ -10,7 +10,7 @@ from typing import Any
 
 from labs.catalog.locks import messages as m
 from labs.catalog.locks.lock_client import REPEAT_US, LockClient
-from labs.catalog.locks.shop import PURCHASE, STORE, WORKERS
+from labs.catalog.locks.shop import PURCHASE, STORE, WORKERS, Job
 from labs.engine.measures import listed
 from labs.engine.node import Context
 
@@ -101,8 +101,11 @@ class Worker(LockClient):
         ctx.sync()
         self.memory.seen = None
         if self.follows("locking"):
-            self.memory.needs = tuple(sorted(job.keys)) if self.follows("ordering") else job.keys
+            self.memory.needs = self.order_keys(job)
         self.go_on(ctx)
+
+    def order_keys(self, job: Job) -> tuple[str, ...]:
+        return tuple(sorted(job.keys)) if self.follows("ordering") else job.keys
 
     def go_on(self, ctx: Context) -> None:
         memory = self.memory

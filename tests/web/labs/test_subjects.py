@@ -71,7 +71,7 @@ def test_the_address_of_free_play_may_name_a_subject(client):
 @pytest.mark.django_db
 def test_a_figures_page_leaves_the_subjects_for_a_later_request(client):
     page = client.get("/labs/locks/").text
-    assert 'data-subjects-url="/labs/locks/subjects/"' in page and "pictures/deadlock" not in page
+    assert 'data-subjects-url="/labs/locks/subjects/"' in page and "pictures/cycle" not in page
     subjects = client.get("/labs/locks/subjects/").json()
     assert set(subjects["addresses"]) == {figure["module"] for figure in subjects["figures"]}
     assert client.get("/labs/typo/subjects/").status_code == 404

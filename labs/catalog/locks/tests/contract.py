@@ -51,7 +51,7 @@ MUTANTS = [
          Trial(28, [], {"job": "transfers", "workers": 3, "locking": False}),
          Store.on_write, "versions != body.versions", "versions[0] != body.versions[0]"),
     Edit("does not sort its locks", "no-deadlock", Trial(28, [], s.TRANSFERS),
-         Worker.begin, "sorted(job.keys)", "job.keys"),
+         Worker.order_keys, "sorted(job.keys)", "job.keys"),
     Edit("finds only circles of two", "no-deadlock",
          Trial(28, [], s.CROSSED | {"detection": True, "workers": 3}),
          LockServer.on_acquire, "if circle and", "if len(circle) == 2 and"),

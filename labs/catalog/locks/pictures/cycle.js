@@ -1,0 +1,192 @@
+// Four transfers and three accounts. Above is the wait-for graph, in which a deadlock is a cycle of
+// arrows. Below, each transfer has a row in which the reader takes its locks and swaps their order.
+import {
+  around,
+  arrow,
+  between,
+  CAPTION,
+  centre,
+  definePicture,
+  drawButton,
+  drawIcon,
+  drawSwitch,
+  edge,
+  HEADING,
+  NOTE,
+  offerTap,
+  path,
+  rect,
+  SMALL,
+  text,
+} from "/static/player/drawing.js";
+import { lockOf } from "./lease.js";
+
+const TONES = { Ana: 1, Ben: 5, Eva: 2, Tom: 4 };
+// Each place in the graph: x from -1 to 1, and y.
+const PLACES = {
+  A: [-1, 60],
+  B: [1, 60],
+  C: [0, 192],
+  Ana: [0, 22],
+  Tom: [0, 98],
+  Eva: [-1, 176],
+  Ben: [1, 176],
+};
+// How far the label of each arrow stands from its middle: outwards, and down.
+const LABEL_SHIFTS = { Ana: [12, -16], Tom: [4, 17], Eva: [0, 17], Ben: [0, 17] };
+const [ROWS_TOP, ROW] = [228, 42];
+const HEIGHT = ROWS_TOP + 4 * ROW + 46;
+
+function draw(scene, view) {
+  const transfers = readTransfers(view);
+  const span = Math.min(view.width - 2, 520);
+  const left = (view.width - span) / 2;
+  drawGraph(scene, view, transfers, span / 2 - 36);
+  for (const [index, transfer] of transfers.entries())
+    drawRow(scene, view, transfer, {
+      x: left,
+      y: ROWS_TOP + index * ROW,
+      width: span,
+      height: ROW,
+    });
+  drawSwitch(scene, view, "detection", { x: left, y: HEIGHT - 20 });
+  const area = { x: left + span - 112, y: HEIGHT - 37, width: 112, height: 34 };
+  drawButton(scene, view, "rush", { area, label: "Start all four", action: "rush" });
+  return HEIGHT;
+}
+
+/** Who holds and who waits is what the lock server knows. */
+function readTransfers({ state, constants }) {
+  const transfers = Object.entries(constants.transfers_by_hand).map(([id, { keys, changes }]) => {
+    const locks = keys.map((key) => ({ key, ...lockOf(state.nodes.lock1, key) }));
+    const wanted = locks.find(({ waiting }) => waiting.includes(id));
+    const held = locks.filter(({ holder }) => holder === id).map(({ key }) => key);
+    return { ...state.nodes[id].state, id, keys, euros: changes[1], held, wanted };
+  });
+  const findHolder = (waiter) => transfers.find(({ id }) => id === waiter?.wanted?.holder);
+  for (const transfer of transfers) {
+    const chain = [findHolder(transfer)];
+    while (chain.length < transfers.length) chain.push(findHolder(chain.at(-1)));
+    Object.assign(transfer, { isInCycle: chain.includes(transfer), isStuck: chain.every(Boolean) });
+  }
+  return transfers;
+}
+
+function drawGraph(scene, view, transfers, reach) {
+  const middle = view.width / 2;
+  const locate = (name) => {
+    const [across, y] = PLACES[name];
+    return around({ x: middle + across * reach, y }, 70, name in TONES ? 30 : 46);
+  };
+  for (const { id, keys, held, wanted, isInCycle } of transfers) {
+    const box = locate(id);
+    const { x, y } = centre(box);
+    rect(scene, box, { tone: TONES[id], radius: 15 });
+    drawIcon(scene, { x: x - 18, y }, "person", 18, TONES[id]);
+    text(scene, x - 6, y, id, HEADING);
+    for (const key of keys) {
+      const ends = [edge(box, centre(locate(key))), edge(locate(key), centre(box))];
+      const holds = held.includes(key);
+      if (!holds && wanted?.key !== key) {
+        path(scene, ends, { tone: "wire", faint: true });
+        continue;
+      }
+      const tone = isInCycle ? "bad" : TONES[id];
+      arrow(scene, ...(holds ? ends.toReversed() : ends), { tone, thick: true, dashed: !holds });
+      const point = between(...ends, 0.5);
+      const [outwards, down] = PLACES[key][0] === PLACES[id][0] ? [-31, 8] : LABEL_SHIFTS[id];
+      const at = point.x + Math.sign(point.x - middle) * outwards;
+      text(scene, at, point.y + down, holds ? "held by" : "waits for", { ...SMALL, tone });
+    }
+  }
+  for (const key of ["A", "B", "C"]) {
+    const { holder } = lockOf(view.state.nodes.lock1, key);
+    const { x, y } = centre(locate(key));
+    rect(scene, locate(key), { tone: TONES[holder], radius: 8 });
+    text(scene, x, y - 12, "account", CAPTION);
+    drawIcon(scene, { x: x - 10, y: y + 8 }, holder ? "lock" : "unlocked", 20, TONES[holder]);
+    text(scene, x + 5, y + 9, key, HEADING);
+  }
+  if (transfers.some(({ isInCycle }) => isInCycle))
+    text(scene, middle, 146, "Deadlock", { tone: "bad", strong: true });
+}
+
+function drawRow(scene, view, transfer, area) {
+  const { id, keys, euros, order, held, wanted, role } = transfer;
+  const { y } = centre(area);
+  path(scene, `M${area.x} ${area.y}h${area.width}`, { tone: "track" });
+  text(scene, area.x, y - 8, id, { ...HEADING, tone: TONES[id] });
+  text(scene, area.x, y + 9, `${euros} € ${keys[0]} to ${keys[1]}`, NOTE);
+  const middle = area.x + area.width / 2 - (view.narrow ? 2 : 0);
+  const canAsk = role === "idle" || role === "holding";
+  const next = canAsk && order.find((key) => role === "idle" || !held.includes(key));
+  for (const [index, key] of order.entries()) {
+    const chip = around({ x: middle + (index ? 54 : -54), y }, 64, 32);
+    const { x } = centre(chip);
+    if (key === next) {
+      rect(scene, chip, { tone: "ink", fill: "solid", radius: 16 });
+      text(scene, x, y, `Lock ${key}`, { tone: "inverse", strong: true });
+      const tap = { action: "take_lock", args: { worker: id } };
+      offerTap(scene, view, `lock ${id}`, { ...tap, area: chip, label: `${id}: lock ${key}` });
+      continue;
+    }
+    const [holds, waits] = [held.includes(key), wanted?.key === key];
+    const tone = holds || waits ? TONES[id] : "muted";
+    rect(scene, chip, { tone, fill: holds ? "soft" : "none", dashed: waits, radius: 16 });
+    const verb = holds ? "holds" : waits ? "wants" : index ? "then" : "first";
+    text(scene, x, y, `${verb} ${key}`, { ...SMALL, tone, strong: holds || waits });
+  }
+  const swap = around({ x: middle, y }, 32, 32);
+  rect(scene, swap, { tone: "ink", fill: "none", radius: 16 });
+  const arrows = `M${middle - 8} ${y - 4}h16l-4 -4M${middle + 8} ${y + 4}h-16l4 4`;
+  path(scene, arrows, { tone: "ink", thick: true, layer: "shapes" });
+  const label = `Swap ${id}'s locks, now ${order.join(" then ")}`;
+  offerTap(scene, view, `swap ${id}`, {
+    area: swap,
+    label,
+    action: "swap_order",
+    args: { worker: id },
+  });
+  const [words, tone] = judge(transfer);
+  const size = view.narrow ? "small" : "normal";
+  text(scene, area.x + area.width, y, words, { size, tone, anchor: "end", strong: true });
+}
+
+function judge({ isStuck, is_done, was_aborted, wanted, role }) {
+  if (isStuck) return ["✕ stuck", "bad"];
+  if (is_done) return was_aborted ? ["✓ 2nd try", "warn"] : ["✓ sent", "ok"];
+  if (was_aborted) return ["aborted", "warn"];
+  return [role === "idle" ? "not sent" : wanted ? "waiting" : "under way", "muted"];
+}
+
+function describe(view) {
+  const transfers = readTransfers(view);
+  const waits = transfers
+    .filter(({ isInCycle }) => isInCycle)
+    .map(({ id, wanted }) => `${id} waits for ${wanted.key}, held by ${wanted.holder}`);
+  const rows = transfers.map((transfer) => {
+    const { id, euros, keys, order, held, wanted } = transfer;
+    return [
+      `${id}, ${euros} € from ${keys[0]} to ${keys[1]}`,
+      order.join(" then "),
+      held.join(" and ") || "nothing",
+      wanted?.key ?? "nothing",
+      judge(transfer)[0],
+    ];
+  });
+  return {
+    summary: waits.length ? `Deadlock: ${waits.join("; ")}.` : "There is no deadlock.",
+    parts: [
+      { title: "Transfers", columns: ["Transfer", "Order", "Holds", "Waits for", "Result"], rows },
+    ],
+  };
+}
+
+const count = (test) => (view) => readTransfers(view).filter(test).length;
+const NUMBERS = {
+  cycle: count(({ isInCycle }) => isInCycle),
+  sent: count(({ is_done, is_rushing, was_aborted }) => is_done && is_rushing && !was_aborted),
+  retried: count(({ is_done, was_aborted }) => is_done && was_aborted),
+};
+
+export default definePicture(draw, NUMBERS, describe);
