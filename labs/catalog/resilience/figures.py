@@ -110,6 +110,15 @@ FIGURES = (
                 seconds=15,
             ),
             BULKHEADS,
+            button(
+                "payment",
+                "Test slow payment",
+                "experiment",
+                node="payment",
+                kind=ORDER,
+                percent=99,
+                seconds=15,
+            ),
         ),
         numbers=ORDERS,
         show={"experiment": True},
@@ -162,6 +171,7 @@ FIGURES = (
 SUBJECTS = (
     Subject("be-the-breaker"),
     Subject("split"),
+    Subject("wall"),
     Subject(
         "timeout",
         task="Make the reviews slow, and watch pages take every worker. Can you save the orders?",

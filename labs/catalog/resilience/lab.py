@@ -9,7 +9,7 @@ from labs.catalog.resilience.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPO
 from labs.catalog.resilience.scenarios import SCENARIOS
 from labs.catalog.resilience.services import ORDER, PAGE
 from labs.catalog.resilience.settings import SETTINGS
-from labs.catalog.resilience.shop import outage, split
+from labs.catalog.resilience.shop import outage, split, wall
 from labs.catalog.resilience.shop.figures import SHOP_FIGURES
 from labs.catalog.resilience.small_shop import BreakerRow, setup
 from labs.engine.definition import Lab, Objective, step
@@ -23,7 +23,12 @@ from labs.parts.servers.actions import ACTIONS, make_experiment_action
 from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
 CALL_POLICIES = "set_timeout set_retries set_breaker set_bulkhead set_deadlines"
-SETUPS = {"shop": setup, split.TOPIC: split.setup, outage.TOPIC: outage.setup}
+SETUPS = {
+    "shop": setup,
+    split.TOPIC: split.setup,
+    outage.TOPIC: outage.setup,
+    wall.TOPIC: wall.setup,
+}
 LAB = Lab(
     title="Resilience",
     version=6,
@@ -39,6 +44,7 @@ LAB = Lab(
         *SAMPLED_LINK_FAULTS,
         *split.MOVES,
         *outage.MOVES,
+        *wall.MOVES,
     ),
     retired_actions=DUPLICATION,
     requirements=(
@@ -86,6 +92,7 @@ LAB = Lab(
         ),
         step("split", "Crash the reviews", "crash_module", module=split.REVIEWS),
         step("outage", "Start the round", "start_round"),
+        step("wall", "Open the shop", "open_shop"),
     ),
     invariants=(Accounted, ErrorBudget, Amplification, Recovers),
     transient=(ErrorBudget.name, Amplification.name, Recovers.name),
@@ -100,7 +107,12 @@ LAB = Lab(
     constants={
         split.TOPIC: split.CONSTANTS,
         outage.TOPIC: outage.CONSTANTS,
-        "limits": {split.TOPIC: split.Customers.limits, outage.TOPIC: outage.Customers.limits},
+        wall.TOPIC: wall.CONSTANTS,
+        "limits": {
+            split.TOPIC: split.Customers.limits,
+            outage.TOPIC: outage.Customers.limits,
+            wall.TOPIC: wall.Customers.limits,
+        },
     },
     challenges=CHALLENGES,
     measures=MEASURES,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.resilience.services import ORDER, PAGE
-from labs.catalog.resilience.shop import outage, split
+from labs.catalog.resilience.shop import outage, split, wall
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario
 
@@ -137,5 +137,13 @@ SCENARIOS = (
         parameters={"topic": outage.TOPIC},
         objective=PAGES,
         steps=("outage",),
+    ),
+    Scenario(
+        name=wall.TOPIC,
+        title="Workers to divide",
+        why="Pages and orders share ten workers, so slow reviews stop the orders too.",
+        parameters={"topic": wall.TOPIC},
+        objective=PAGES,
+        steps=("wall",),
     ),
 )

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from labs.catalog.resilience.shop import outage, split
+from labs.catalog.resilience.shop import outage, split, wall
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting, Shared
 from labs.parts.calls import backoff
@@ -196,7 +196,8 @@ SETTINGS = (
             "shop": "The shop",
             split.TOPIC: "A monolith to split",
             outage.TOPIC: "A breaker to work by hand",
+            wall.TOPIC: "Workers to divide",
         },
-        help="The last two bring their own services and customers.",
+        help="The last three bring their own services and customers.",
     ),
 )

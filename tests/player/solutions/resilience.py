@@ -40,7 +40,18 @@ def tune_the_breaker(solver):
     solver.choose("pause", 3_000)
 
 
+def halve_the_workers(solver):
+    solver.choose("wall", 5)
+
+
+def size_the_pools(solver):
+    solver.choose("wall", 2)
+    solver.expect_unsolved(10)
+    solver.choose("wall", 3)
+
+
 SOLUTIONS = {
+    "wall": {1: start_round, 2: halve_the_workers, 3: size_the_pools},
     "split": {
         1: crash_the_monolith,
         2: contain_the_crash,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.resilience.shop import outage, split
+from labs.catalog.resilience.shop import outage, split, wall
 from labs.engine.figures import Figure, readout, slider, toggle
 
 UNMARKED = dict.fromkeys(("error-budget", "recovery"), "")
@@ -82,6 +82,40 @@ SHOP_FIGURES = (
             "breaker_opened": "breaker opens",
             "breaker_closed": "breaker closes",
             "round_ended": "round over",
+            **UNMARKED,
+        },
+        status="none",
+    ),
+    Figure(
+        name="wall",
+        title="A wall through the workers",
+        task="Drag the wall so that every order survives slow reviews. What does it cost pages?",
+        alt="A wall divides ten workers between pages, which wait for reviews, and orders, which "
+        "wait for payment. Rows of customers show who was served before and during the fault.",
+        scenario=wall.TOPIC,
+        controls=(
+            slider(
+                "wall",
+                "Wall",
+                {
+                    pages: f"{pages} for pages, {wall.WORKERS - pages} for orders"
+                    if pages
+                    else "No wall"
+                    for pages in range(wall.WORKERS)
+                },
+                wall.NO_WALL,
+                action="move_wall",
+                arg="workers",
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("orders", "Orders lost", drawn=True),
+            readout("pages", "Pages lost before fault", drawn=True),
+        ),
+        moments={
+            "open_shop": "shop opens",
+            "move_wall": "wall moved",
+            "round_ended": "{orders} orders lost",
             **UNMARKED,
         },
         status="none",

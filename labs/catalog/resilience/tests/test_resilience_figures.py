@@ -39,3 +39,9 @@ def test_the_hypothesis_holds_only_with_bulkheads(seed):
     events = run("experiment", seed, 52, (2, "run", 0), (24, "bulkheads", 1), (29, "run", 0))
     notes = [one.name for one in events if isinstance(one, NoteEvent)]
     assert [name for name in notes if name in ("refuted", "confirmed")] == ["refuted", "confirmed"]
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_with_slow_payment_the_bulkhead_itself_refuses_orders(seed):
+    events = run("experiment", seed, 26, (1, "bulkheads", 1), (2, "payment", 0))
+    assert "refuted" in [one.name for one in events if isinstance(one, NoteEvent)]
