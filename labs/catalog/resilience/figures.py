@@ -5,7 +5,18 @@ from __future__ import annotations
 from labs.catalog.resilience.services import DATABASE, ORDER, PAGE
 from labs.catalog.resilience.settings import TIMEOUT
 from labs.catalog.resilience.small_shop import BULKHEAD
-from labs.engine.figures import Control, Figure, Number, Option, button, choice, slider, toggle
+from labs.engine.figures import (
+    Control,
+    Figure,
+    Number,
+    Option,
+    button,
+    buttons,
+    choice,
+    option,
+    slider,
+    toggle,
+)
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency
 
@@ -33,6 +44,7 @@ BULKHEADS = toggle(
     arg="places",
     args={"node": "front"},
 )
+EXPERIMENTS = {"reviews": "Run the experiment", "payment": "Test slow payment"}
 RETRIES = Control(
     name="retries",
     kind="choice",
@@ -100,25 +112,15 @@ FIGURES = (
         alt=ALT,
         scenario="eight-workers",
         controls=(
-            button(
+            buttons(
                 "run",
-                "Run the experiment",
-                "experiment",
-                node="reviews",
-                kind=ORDER,
-                percent=99,
-                seconds=15,
+                "",
+                *(
+                    option(label, "experiment", node=node, kind=ORDER, percent=99, seconds=15)
+                    for node, label in EXPERIMENTS.items()
+                ),
             ),
             BULKHEADS,
-            button(
-                "payment",
-                "Test slow payment",
-                "experiment",
-                node="payment",
-                kind=ORDER,
-                percent=99,
-                seconds=15,
-            ),
         ),
         numbers=ORDERS,
         show={"experiment": True},

@@ -40,3 +40,7 @@ timeout:
   at_us: 9000000
   moves:
     - [1000000, "slow", {"node": "reviews", "times": 10}]
+wall:
+  at_us: 6500000
+  moves:
+    - [1000000, "move_wall", {"workers": 5}]

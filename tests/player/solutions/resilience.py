@@ -46,7 +46,7 @@ def halve_the_workers(solver):
 
 def size_the_pools(solver):
     solver.choose("wall", 2)
-    solver.expect_unsolved(10)
+    solver.expect_unsolved(7)
     solver.choose("wall", 3)
 
 

@@ -36,7 +36,7 @@ import {
 
 const SCORES = [
   { name: "orders", label: "Orders lost" },
-  { name: "pages", label: "Pages lost before fault" },
+  { name: "pages", label: "Early pages lost" },
 ];
 const KINDS = [
   { kind: "page", title: "Pages", service: "Reviews", name: "Ben", wish: "wants a page" },
@@ -121,9 +121,9 @@ function describeLastTry(view) {
  */
 function draw(scene, view) {
   const { row, worker, calls } = view.narrow ? NARROW : WIDE;
-  const top = 3 * row + 88;
+  const top = 3 * row + 92;
   const below = top + worker + calls;
-  const board = layOutBoard(view, below + 104);
+  const board = layOutBoard(view, below + 108);
   const { width } = board;
   drawArrivals(scene, view, { x: GUTTER, y: 1, width: width - GUTTER - 1, height: 3 * row + 28 });
   const pool = { x: MARGIN, y: top, width: width - 2 * MARGIN, height: worker };
@@ -133,7 +133,7 @@ function draw(scene, view) {
   for (const [index, customer] of KINDS.entries()) {
     const area = services[index];
     drawService(scene, view, area, customer);
-    drawPerson(scene, { ...area, y: below + 46, height: 56 }, followCustomer(view, customer));
+    drawPerson(scene, { ...area, y: below + 50, height: 56 }, followCustomer(view, customer));
   }
   for (const [line, words] of describeLastTry(view).entries())
     text(scene, 2, board.controls - 8 + 16 * line, words, NOTE);
@@ -157,7 +157,7 @@ function drawArrivals(scene, view, area) {
   const healthy = (area.width * fault_ms) / round_ms;
   const fault = { ...area, x: area.x + healthy, width: area.width - healthy };
   rect(scene, fault, { tone: "warn", fill: "tint", radius: 4, layer: "back" });
-  text(scene, area.x + healthy / 2, area.y + 10, "before the fault", CAPTION);
+  text(scene, area.x + healthy / 2, area.y + 10, "early: all healthy", CAPTION);
   const words = `fault: reviews take ${formatSeconds(slow_reviews_ms / 1000)}`;
   text(scene, centre(fault).x, area.y + 10, words, { ...SMALL, tone: "warn", strong: true });
   const [columns, row] = [(per_s.order * round_ms) / 1000, (area.height - 28) / 3];
@@ -218,7 +218,7 @@ function drawWorkers(scene, view, pool, services) {
   for (const [index, cell] of divideArea(inside, view.constants.wall.workers, 1, 6).entries()) {
     const [slot, size] = [slots[index], Math.min(cell.width - 4, 30)];
     if (!slot) {
-      rect(scene, cell, { tone: "wire", fill: "none", radius: 4 });
+      rect(scene, cell, { tone: "empty", radius: 4 });
       text(scene, centre(cell).x, centre(cell).y, "idle", CAPTION);
       continue;
     }
@@ -240,8 +240,11 @@ function drawWorkers(scene, view, pool, services) {
  * @param {string} kind
  */
 function describeLoad(view, kind) {
+  const { per_s, reviews_ms } = view.constants.wall;
   const takes = formatSeconds(findCallMs(view, kind, view.t_us) / 1000);
-  return `${view.constants.wall.per_s[kind]} ${kind}s/s, ${takes} each`;
+  const usual = formatSeconds(reviews_ms / 1000);
+  const time = isSlow(view, kind, view.t_us) ? `${usual} → ${takes}` : `${takes} each`;
+  return `${per_s[kind]} ${kind}s/s, ${time}`;
 }
 
 /**
@@ -252,11 +255,13 @@ function describeLoad(view, kind) {
  */
 function drawService(scene, view, area, { kind, service }) {
   const [{ x, y }, hasFault] = [centre(area), isSlow(view, kind, view.t_us)];
-  rect(scene, area, { tone: hasFault ? "warn" : "plain", fill: "tint", radius: 8 });
+  rect(scene, area, {
+    tone: hasFault ? "warn" : "wire",
+    fill: hasFault ? "soft" : "none",
+    radius: 8,
+  });
   text(scene, x, y - 8, hasFault ? `${service}: slow` : service, { strong: true });
-  const { reviews_ms, per_s } = view.constants.wall;
-  const change = `${per_s[kind]} pages/s, ${reviews_ms / 1000} s → ${findCallMs(view, kind, view.t_us) / 1000} s`;
-  text(scene, x, y + 10, hasFault ? change : describeLoad(view, kind), SMALL);
+  text(scene, x, y + 10, describeLoad(view, kind), SMALL);
 }
 
 /** @param {View} view */

@@ -110,7 +110,7 @@ SHOP_FIGURES = (
         ),
         numbers=(
             readout("orders", "Orders lost", drawn=True),
-            readout("pages", "Pages lost before fault", drawn=True),
+            readout("pages", "Early pages lost", drawn=True),
         ),
         moments={
             "open_shop": "shop opens",

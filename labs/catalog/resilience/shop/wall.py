@@ -32,7 +32,7 @@ PAGE_GAP_MS, ORDER_GAP_MS = 125, 250
 REVIEWS_MS, SLOW_REVIEWS_MS, PAYMENT_MS = 300, 4_000, 1_600
 PAGES = tuple(rounds.Visit(at_ms, kind=PAGE) for at_ms in range(0, ROUND_MS, PAGE_GAP_MS))
 ORDERS = tuple(rounds.Visit(at_ms, kind=ORDER) for at_ms in range(60, ROUND_MS, ORDER_GAP_MS))
-BEN, ANA = PAGES[5], ORDERS[20]  # whom the picture follows
+BEN, ANA = PAGES[5], ORDERS[13]  # whom the picture follows
 
 
 class Reviews(Server):
@@ -85,6 +85,22 @@ class Customers(rounds.RoundUsers):
     visits = tuple(sorted(PAGES + ORDERS))
     defaults: ClassVar = {"wall": NO_WALL}
     limits: ClassVar = {"orders": 0, "pages": 0}
+
+    def send_visit(self, ctx: Context) -> None:
+        """End the round with the last arrival, while the workers are still busy, because nobody
+        can be refused later. If an order is overdue, wait for all answers instead.
+        """
+        super().send_visit(ctx)
+        if self.memory.sent < len(self.visits):
+            return
+        pending = (self.visits[index] for index in self.memory.scored.values())
+        due_ms = self.visits[-1].at_ms - PAYMENT_MS
+        if all(visit.kind == PAGE or visit.at_ms > due_ms for visit in pending):
+            self.end_round(ctx)
+
+    def end_round(self, ctx: Context) -> None:
+        if not self.memory.is_over:
+            super().end_round(ctx)
 
     def count_scores(self) -> dict[str, int]:
         results = zip(self.visits, self.memory.latencies_ms, strict=False)

@@ -43,5 +43,5 @@ def test_the_hypothesis_holds_only_with_bulkheads(seed):
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_with_slow_payment_the_bulkhead_itself_refuses_orders(seed):
-    events = run("experiment", seed, 26, (1, "bulkheads", 1), (2, "payment", 0))
+    events = run("experiment", seed, 26, (1, "bulkheads", 1), (2, "run", 1))
     assert "refuted" in [one.name for one in events if isinstance(one, NoteEvent)]

@@ -26,7 +26,7 @@ def list_lost(played):
 def test_pages_need_three_workers_and_orders_seven(workers):
     played = play_round(at(0, "move_wall", workers=workers))
     (ended,) = played.notes("round_ended")
-    assert ended.t_us <= 10 * S
+    assert ended.t_us <= 6 * S
     lost = list_lost(played)
     assert (ended.fields["orders"] > 0) == (wall.ANA in lost) == (workers not in (1, 2, 3))
     assert (ended.fields["pages"] > 0) == (wall.BEN in lost) == (workers in (1, 2))
@@ -37,6 +37,13 @@ def test_without_a_wall_nobody_is_lost_before_the_fault():
     lost = list_lost(play_round(at(0, "open_shop")))
     assert min(visit.at_ms for visit in lost) > wall.FAULT_MS
     assert sum(visit in wall.ORDERS for visit in lost) == 14
+
+
+def test_orders_that_hang_do_not_meet_the_goal():
+    script = (at(0, "move_wall", workers=3), at(3, "crash", node=wall.GATEWAY))
+    played = play_round(*script, seconds=13)
+    assert played.notes("round_ended")
+    assert not played.notes("goal_met")
 
 
 def test_a_move_during_the_fault_begins_a_whole_new_round():
