@@ -40,7 +40,7 @@
   search: [database transactions]
   summary: How to change several rows or services together, with isolation levels, two-phase commit or a saga.
   concepts: [acid, data-versioning, two-phase-commit, saga]
-  figure: transactions/two-phase-commit
+  figure: transactions/coordinator
 - slug: concurrency
   name: Concurrency and locks
   search: [concurrency, locks]

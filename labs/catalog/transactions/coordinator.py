@@ -75,10 +75,16 @@ class Coordinator(Server):
             self.memory.journal = ()
         self.memory.voters[name] = tuple(OWNERS)
         self.record(name, f"{basket.payer} wants to pay {basket.euros}", "both shards are asked")
-        for shard, owner in OWNERS.items():
-            change = -basket.euros if owner == basket.payer else basket.euros
-            ctx.send(shard, m.Prepare(start.round, change))
-        ctx.set_timer(name, self.config.retry_us)
+        self.request_votes(start, ctx)
+
+    def request_votes(self, start: m.Start, ctx: Context) -> None:
+        for shard in OWNERS:
+            self.request_vote(start, shard, ctx)
+        ctx.set_timer(f"payment {start.round}", self.config.retry_us)
+
+    def request_vote(self, start: m.Start, shard: str, ctx: Context) -> None:
+        euros, pays = start.basket.euros, OWNERS[shard] == start.basket.payer
+        ctx.send(shard, m.Prepare(start.round, -euros if pays else euros))
 
     def on_vote(self, src: str, vote: m.Vote, ctx: Context) -> None:
         name, voters = f"payment {vote.round}", self.memory.voters

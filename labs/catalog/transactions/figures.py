@@ -6,7 +6,7 @@ from labs.catalog.transactions import settings
 from labs.catalog.transactions.database import READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE
 from labs.catalog.transactions.server import AFTER
 from labs.catalog.transactions.stories import ORDER, PEOPLE, STORIES, WRONG_ADDRESS
-from labs.engine.figures import Control, Figure, button, buttons, option, readout
+from labs.engine.figures import Control, Figure, Option, button, buttons, option, readout
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
 
@@ -85,6 +85,40 @@ FIGURES = (
         ),
         numbers=(readout("locked", "Locked rows"), readout("doubt", "Shards in doubt", most=0)),
         status="none",
+    ),
+    Figure(
+        name="coordinator",
+        title="Be the coordinator",
+        task="Move 20 euros from Ben to Ana. What can the shards do if you crash on the way?",
+        alt="You send prepare and commit to two shards, while customers queue at the locked rows.",
+        scenario="manual-commit",
+        controls=(
+            Control(
+                name="timeout",
+                kind="toggle",
+                label="Shards abort after a timeout",
+                options=(
+                    Option(label="Off", value="off", parameters={"wait_in_doubt": True}),
+                    Option(label="On", value="on", parameters={"wait_in_doubt": False}),
+                ),
+                start="off",
+                drawn=True,
+            ),
+        ),
+        numbers=(
+            readout("doubt", "Shards in doubt", most=0, drawn=True),
+            readout("aborted", "Shards that aborted", drawn=True),
+            readout("lost", "Euros lost", most=0, drawn=True),
+        ),
+        status="none",  # each payment has its own result, while a violation would stay
+        moments={
+            "coordinate": "",
+            "next_payment": "new payment",
+            "decided": "COMMIT on disk",
+            "crash_coordinator": "crash",
+            "restart": "restart",
+            "gave_up": "{node} aborts",
+        },
     ),
     Figure(
         name="saga",

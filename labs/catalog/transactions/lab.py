@@ -18,6 +18,14 @@ from labs.catalog.transactions.database import (
 )
 from labs.catalog.transactions.figures import FIGURES, LEVELS, SUBJECTS
 from labs.catalog.transactions.invariants import INVARIANTS
+from labs.catalog.transactions.manual_commit import (
+    MANUAL_ACTIONS,
+    MANUAL_SERVERS,
+    QUEUE_MAX,
+    BusyShop,
+    Crash,
+    Ending,
+)
 from labs.catalog.transactions.measures import GIVENS, MEASURES
 from labs.catalog.transactions.program import Program
 from labs.catalog.transactions.puzzles import PUZZLES
@@ -29,6 +37,7 @@ from labs.catalog.transactions.settings import SETTINGS
 from labs.catalog.transactions.shard import OWNERS, Shard
 from labs.catalog.transactions.shop import Shop, ShopConfig
 from labs.catalog.transactions.stories import (
+    BALANCE,
     ORDER,
     PEOPLE,
     SAGAS,
@@ -57,13 +66,15 @@ def servers_of(story: str) -> dict[str, type[Server]]:
 def setup(parameters: Mapping[str, Any]) -> Setup:
     latency_us = parameters["latency_ms"] * 1000
     is_scheduled = parameters["scheduled"] and parameters["story"] in STORIES
-    by_hand = parameters["by_hand"] or is_scheduled
+    is_manual = parameters["manual_commit"] and parameters["story"] == TWO_SHARDS
+    by_hand = parameters["by_hand"] or is_scheduled or is_manual
+    servers = MANUAL_SERVERS if is_manual else servers_of(parameters["story"])
     rules = frozenset(switch.name for switch in SWITCHES if parameters[switch.name])
     nodes: dict[str, Node] = {
         name: server(Config(name=name, latency_us=latency_us, rules=rules, by_hand=by_hand))
-        for name, server in servers_of(parameters["story"]).items()
+        for name, server in servers.items()
     }
-    nodes["shop"] = (Scheduler if is_scheduled else Shop)(
+    nodes["shop"] = (Scheduler if is_scheduled else BusyShop if is_manual else Shop)(
         ShopConfig(
             story=parameters["story"],
             level=parameters["isolation"],
@@ -148,6 +159,13 @@ SCENARIOS = (
         objective=RETRIED,
     ),
     Scenario(
+        name="manual-commit",
+        title="Two-phase commit, with you as the coordinator",
+        why="Nothing is locked until you prepare a shard, and you may crash after any step.",
+        parameters={"story": TWO_SHARDS, "manual_commit": True, "latency_ms": 450},
+        objective=RETRIED,
+    ),
+    Scenario(
         name="slow-shards",
         title="Two-phase commit, message by message",
         why="Each message takes half a second, so a payment takes two.",
@@ -213,9 +231,14 @@ LAB = Lab(
     lessons=("8.3", "8.4"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=ACTIONS,
+    actions=(*ACTIONS, *MANUAL_ACTIONS),
     selectors=SELECTORS,
     requirements=(
+        require(
+            "coordinate crash_coordinator next_payment",
+            "You are not the coordinator of this run.",
+            manual_commit=True,
+        ),
         require(
             "hang",
             "The server that decides is stopped or already hangs.",
@@ -241,10 +264,14 @@ LAB = Lab(
         "journal": list[Line],
         "versions": list[VersionRow],
         "tries": list[Try],
+        "crashes": list[Crash],
+        "endings": list[Ending],
     },
     constants={
         "levels": tuple(LEVELS),
         "shards": tuple(OWNERS),
+        "balance": BALANCE,
+        "queue_max": QUEUE_MAX,
         "services": [
             {"id": id, "step": work.step, "compensation": work.compensation}
             for id, work in WORK.items()

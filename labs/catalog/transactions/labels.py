@@ -16,6 +16,8 @@ MESSAGES = style_messages(
     (m.Decision, "append", "diamond", "payment {round} is {outcome}"),
     (m.Ack, "append", "dot", "payment {round} is stored"),
     (m.Inquiry, "vote", "triangle", "what became of payment {round}?"),
+    (m.Heartbeat, "append", "dot", "payment {round} is still under way"),
+    (m.Visit, "client", "dot", "another customer needs the row"),
     (m.Perform, "append", "square", "do your step of order {round}"),
     (m.Performed, "append", "box", "order {round} accepted: {accepted}"),
     (m.Compensate, "vote", "kite", "compensate your step of order {round}"),
@@ -48,6 +50,8 @@ NOTES = style_notes(
         "{node} learned from {by} that payment {round} is {outcome}, and unlocked its row",
     ),
     ("gave_up", "", "{node} stopped waiting and aborted payment {round} alone"),
+    ("acknowledged", "", "Both shards have acknowledged the commit of payment {round}"),
+    ("commit_untold", "", "The commit of payment {round} is on disk, but no shard has been told"),
     ("performed", "", "{node} did its step of order {round}: {step}"),
     ("refused", "", "{node} refused order {round}, because {why}"),
     ("too_late", "", "{node} refused a request for order {round} that came after its compensation"),
@@ -68,6 +72,10 @@ ROLES = style_roles(
 )
 LABELS = {
     "txn": "transaction",
+    "moves": "possible steps",
+    "written": "newest commit on disk",
+    "turned_away": "customers who gave up",
+    "endings": "outcomes",
     "says": "status",
     "rows": "data",
     "journal": "list of steps",

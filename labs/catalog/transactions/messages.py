@@ -94,6 +94,14 @@ class Inquiry(Message, frozen=True):
     round: int
 
 
+class Heartbeat(Message, frozen=True):
+    round: int
+
+
+class Visit(Message, frozen=True):
+    """Another customer needs the shard's row for an instant."""
+
+
 # Saga
 
 

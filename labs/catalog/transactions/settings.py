@@ -77,6 +77,12 @@ SETTINGS = (
     Setting("pause_ms", "Pause between rounds", 1800, 100, 60_000, "ms"),
     Setting("latency_ms", "Link latency", 300, 20, 1000, "ms", "All timeouts grow with it."),
     Setting(
+        "manual_commit",
+        "Coordinate by hand",
+        False,
+        help="With two shards, you take the coordinator's steps while customers queue at the rows.",
+    ),
+    Setting(
         "random_rounds",
         "Random rounds",
         False,

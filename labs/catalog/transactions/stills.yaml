@@ -1,3 +1,11 @@
+coordinator:
+  at_us: 11000000
+  moves:
+    - [1000000, "coordinate", {"move": "prepare shard-1"}]
+    - [1500000, "coordinate", {"move": "prepare shard-2"}]
+    - [3000000, "coordinate", {"move": "write commit"}]
+    - [4000000, "crash_coordinator", {}]
+  opening: {"at_us": 3000000}
 interleaving:
   at_us: 7000000
   moves:

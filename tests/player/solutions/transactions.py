@@ -1,4 +1,4 @@
-"""Solutions of the goals on isolation levels in lesson 8.3."""
+"""Solutions of the goals on isolation levels and two-phase commit in lesson 8.3."""
 
 
 def overlap_the_transactions(solver):
@@ -15,7 +15,53 @@ def let_ben_commit_first(solver):
     solver.drop("Ana 3", "row 6")
 
 
+PREPARE = ("prepare shard-1", "prepare shard-2")
+
+
+def pay_ana(solver):
+    for key in (*PREPARE, "write commit", "commit shard-1", "commit shard-2"):
+        solver.tap(key)
+
+
+def crash_after(solver, *moves):
+    for key in (*PREPARE, *moves, "power"):
+        solver.tap(key)
+
+
+def crash_after_the_votes(solver):
+    solver.tap("next")
+    crash_after(solver)
+
+
+def restart(solver):
+    solver.tap("power")
+
+
+def crash_after_writing(solver):
+    for moves in ((), ("write commit",)):
+        solver.tap("next")
+        crash_after(solver, *moves)
+        solver.expect_unsolved(3)
+        restart(solver)
+
+
+def tell_only_bens_shard(solver):
+    solver.choose("timeout", "on")
+    crash_after(solver, "write commit", "commit shard-2")
+    solver.expect_unsolved()
+    restart(solver)
+    solver.tap("next")
+    crash_after(solver, "write commit", "commit shard-1")
+
+
 SOLUTIONS = {
+    "coordinator": {
+        1: pay_ana,
+        2: crash_after_the_votes,
+        3: restart,
+        4: crash_after_writing,
+        5: tell_only_bens_shard,
+    },
     "schedule": {1: overlap_the_transactions, 2: choose_repeatable_read, 3: let_ben_commit_first},
     "rota": {1: overlap_the_transactions, 2: let_ben_commit_first},
 }
