@@ -10,6 +10,7 @@ import re
 import pytest
 
 from labs.engine.figures import CONTROLS_MAX
+from labs.pages.stills import read_stills
 from tests.browser.real_labs import FOR_EACH_PICTURE, open_recording
 from tests.lab_page import player, scrub, until
 from tests.player.figure_page import overlaps
@@ -25,7 +26,8 @@ def test_a_figure_draws_its_recording(page, served, slug, figure):
     page.on("console", lambda said: said.type == "error" and errors.append(said.text))
     length_s = open_recording(page, served, slug, figure.name)
     ready_us = player(page, "p.session.store.events().find((e) => e.name === 'healthy').t_us")
-    assert player(page, "p.clock.t_us") == ready_us, "It should wait with its servers running."
+    opens_at_us = read_stills(slug)[figure.name].opening.at_us
+    assert player(page, "p.clock.t_us") == opens_at_us >= ready_us
     assert (
         page.locator(".figure-controls > :not(.figure-buttons), .figure-buttons button").count()
         <= CONTROLS_MAX
