@@ -3,3 +3,4 @@ position: 1
 difficulty: easy
 minutes: 25
 group: failure
+replaced_figures: [failover, fencing]

@@ -122,8 +122,40 @@ FIGURES = (
         ),
         status="none",
     ),
+    Figure(
+        name="drills",
+        title="A quick failover with one primary",
+        task="Try all three faults. How short can the outage be without a lost order or a "
+        "needless failover?",
+        alt="Ana and Ben send orders to a primary database, which has a standby and a monitor. "
+        "Below them is a timeline of the failover after each of three faults.",
+        scenario="drills",
+        # Each change begins a new run, so that all results of a run have the same settings.
+        controls=(
+            settings.THRESHOLD.control(
+                options={n: f"{n} missed in a row" for n in range(1, 9)}, restarts=True
+            ).put_in_picture(),
+            settings.FENCING.control(restarts=True).put_in_picture(),
+            settings.ROUTING.control(
+                label="Virtual IP", kind="toggle", restarts=True
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("outage", "Outage after the plug is pulled", "s", decimals=1, drawn=True),
+            readout("lost", "Orders lost after the wire is cut", drawn=True),
+            readout("needless", "Failovers after a stall", drawn=True),
+        ),
+        status="none",
+        moments={
+            "pull_plug": "plug pulled",
+            "cut_wire": "wire cut",
+            "stall": "stall",
+            "promoted": "failover",
+        },
+    ),
 )
 SUBJECTS = (
+    Subject("drills"),
     Subject(
         "failover",
         task="Stop the primary database, and watch the standby take over. Which step is slowest?",

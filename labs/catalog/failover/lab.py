@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
-from labs.catalog.failover import arrangements, labels, monitor, pool
+from labs.catalog.failover import arrangements, drill, labels, monitor, pool
 from labs.catalog.failover import messages as m
 from labs.catalog.failover.challenges import CHALLENGES
 from labs.catalog.failover.database import Client, Database
@@ -53,6 +54,13 @@ SCENARIOS = (
         objective=Objective(p99_ms=500, failures_percent=10),
         why="No server breaks by itself, so each arrangement can be given the same failure.",
     ),
+    Scenario(
+        name="drills",
+        title="Failover drills",
+        parameters={"cluster": "drills", "interval_ms": 500, "threshold": 6, "fencing": False},
+        why="The failover is both slow and unsafe, and nothing fails until a drill begins.",
+        steps=("pull-plug", "cut-wire", "stall"),
+    ),
 )
 
 
@@ -89,6 +97,24 @@ ACTIONS = (
         apply=bad_deploy,
         help="A correlated failure: every server stops for the same reason.",
     ),
+    Action(
+        name="pull_plug",
+        title="Drill: pull the primary's plug",
+        apply=partial(drill.run_drill, drill.PLUG),
+        help="Rebuilds the standby, and then stops the primary.",
+    ),
+    Action(
+        name="cut_wire",
+        title="Drill: cut the monitor's wire",
+        apply=partial(drill.run_drill, drill.WIRE),
+        help="Rebuilds the standby, and then cuts the monitor off from the primary.",
+    ),
+    Action(
+        name="stall",
+        title="Drill: stall the health checks",
+        apply=partial(drill.run_drill, drill.STALL),
+        help="Rebuilds the standby. The primary then misses two checks, but keeps taking orders.",
+    ),
     *faults.PROCESS_FAULTS,
     *faults.named(
         faults.LINK_FAULTS, "partition", "cut", "slow_link", "lossy_link", "mend_link", "heal"
@@ -116,6 +142,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
         is_check = src == m.MONITOR and dst in m.DATABASES
         return LinkSpec(latency_us=60_000, loss_ppm=is_check * parameters["loss_percent"] * 10_000)
 
+    if parameters["cluster"] == "drills":
+        return Setup(nodes=drill.make_nodes(parameters), link=link)
     nodes = {id: Database(parameters) for id in m.DATABASES}
     nodes[m.MONITOR] = monitor.Monitor(parameters)
     nodes |= {id: Client(parameters) for id in m.CLIENTS}
@@ -136,18 +164,29 @@ LAB = Lab(
         require(
             "stop-primary cut_monitor",
             "This cluster has no single primary.",
-            cluster="active-passive",
+            cluster=("active-passive", "drills"),
         ),
+        require("pull_plug cut_wire stall", "This scenario has no drills.", cluster="drills"),
     ),
     steps=(
         step("stop-primary", "Stop the primary", "crash", node="primary"),
         step("cut-monitor", "Cut the monitor's link", "cut_monitor"),
         step("restart-all", "Start all stopped nodes", "restart_all"),
+        step("pull-plug", "Pull the plug", "pull_plug"),
+        step("cut-wire", "Cut the wire", "cut_wire"),
+        step("stall", "Stall briefly", "stall"),
     ),
     invariants=(OnePrimary, NoLostWrites),
     subjects=SUBJECTS,
     figures=FIGURES,
-    rows={"orders": list[m.Order], "tally": list[monitor.Tally], "outages": pool.Outages},
+    rows={
+        "orders": list[m.Order],
+        "tally": list[monitor.Tally],
+        "outages": pool.Outages,
+        "drills": list[drill.Drill],
+        "lost": list[drill.Lost],
+        "failed": list[drill.Failed],
+    },
     constants={
         "databases": m.DATABASES,
         "servers": m.SERVERS,

@@ -85,7 +85,7 @@ LOAD = Setting(
     "For the scenario with three arrangements. A server handles 5 requests/s.",
     live=True,
 )
-CLUSTERS = ("active-passive", "active-active", "compared")
+CLUSTERS = ("active-passive", "active-active", "compared", "drills")
 SETTINGS = (
     Setting("cluster", "Cluster", "active-passive", choices=CLUSTERS),
     INTERVAL,

@@ -9,6 +9,26 @@ def buy_a_spare_and_faster_repairs(solver):
     solver.choose("mttr", 1000)
 
 
+def pull_the_plug(solver):
+    solver.tap("plug")
+
+
+def cut_the_wire(solver):
+    solver.tap("wire")
+
+
+def pass_all_drills(solver):
+    solver.choose("routing", "virtual IP")
+    solver.choose("fencing", True)
+    for threshold in (2, 3):
+        solver.expect_unsolved(4)
+        solver.choose("threshold", threshold)
+        for fault in ("plug", "wire", "stall"):
+            solver.tap(fault)
+            solver.wait(1)
+
+
 SOLUTIONS = {
+    "drills": {1: pull_the_plug, 2: cut_the_wire, 3: pass_all_drills},
     "spares": {3: buy_a_spare_and_faster_repairs},
 }
