@@ -109,15 +109,16 @@ class DrillDatabase(Database):
         lost: tuple[Lost, ...] = ()  # accepted by its predecessor after its own promotion began
 
     class Memory(Database.Memory):
-        stalled_checks: int = 0  # that it has yet to miss
+        stalled_checks: tuple[int, ...] = ()  # the numbers of those that it has yet to miss
 
     disk: Disk
     memory: Memory
 
-    def begin(self, fault: str, primary: DrillDatabase, ctx: Context) -> None:
+    def begin(self, fault: str, primary: DrillDatabase, next_check: int, ctx: Context) -> None:
         disk = self.disk
         disk.fault, disk.lost = fault, tuple(one for one in disk.lost if one.fault != fault)
-        self.memory.stalled_checks = STALLED_CHECKS if fault == STALL and self is primary else 0
+        count = STALLED_CHECKS if fault == STALL and self is primary else 0
+        self.memory.stalled_checks = tuple(range(next_check, next_check + count))
         if self is not primary:
             disk.role, disk.epoch, disk.orders = m.STANDBY, primary.disk.epoch, primary.disk.orders
             self.memory.has_led = False
@@ -126,8 +127,8 @@ class DrillDatabase(Database):
 
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
         disk = self.disk
-        if isinstance(body, m.Probe) and body.number and self.memory.stalled_checks:
-            self.memory.stalled_checks -= 1
+        if isinstance(body, m.Probe) and body.number in self.memory.stalled_checks:
+            self.memory.stalled_checks = self.memory.stalled_checks[1:]
             return
         if isinstance(body, m.Replicate) and body.epoch < disk.epoch and disk.role != m.STANDBY:
             disk.lost = (*disk.lost, Lost(disk.fault, *body.orders[-1]))[-LOST_KEPT:]
@@ -137,7 +138,7 @@ class DrillDatabase(Database):
     def snapshot(self) -> dict[str, Any]:
         return super().snapshot() | {
             "lost": self.disk.lost,
-            "stalled_checks": self.memory.stalled_checks,
+            "stalled_checks": len(self.memory.stalled_checks),
         }
 
 
@@ -192,8 +193,11 @@ def run_drill(fault: str, simulation: Simulation, args: dict[str, Any]) -> str:
     faults.heal(simulation, {})
     faults.restart_all(simulation, {})
     faults.resume(simulation, {"node": [standby.id]})
+    next_check = monitor.node.memory.number + 1
     for process in (standby, primary):
-        simulation.call(process, process.node.begin, fault, primary.node, process.context)
+        simulation.call(
+            process, process.node.begin, fault, primary.node, next_check, process.context
+        )
     for process in (processes[id] for id in m.CLIENTS):
         simulation.call(process, process.node.begin, fault, primary.id, process.context)
     simulation.call(monitor, monitor.node.begin, fault, monitor.context)

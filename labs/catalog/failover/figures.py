@@ -151,6 +151,8 @@ FIGURES = (
             "cut_wire": "wire cut",
             "stall": "stall",
             "promoted": "failover",
+            "one-primary": "split brain",
+            "no-lost-writes": "orders lost",
         },
     ),
 )

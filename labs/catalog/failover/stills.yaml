@@ -22,3 +22,6 @@ spares:
   moves:
     - [1250001, "set_spares", {"value": 1}]
   opening: {"at_us": 8000000}
+drills:
+  step: 2
+  at_us: 1

@@ -54,7 +54,7 @@ const ROLES = {
 const THRESHOLD_MAX = 8;
 const AXIS_US = 8_200_000;
 const ROW = 44;
-const TOP = { databases: 84, monitor: 192, switches: 284, steps: 314, rows: 326 };
+const TOP = { databases: 84, monitor: 192, switches: 288, steps: 319, rows: 330 };
 
 const titleOf = (id) => `Database ${id.at(-1)}`;
 const countOf = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
@@ -136,7 +136,7 @@ function draw(scene, view) {
   const column = (i, y, height) => ({ x: left + i * (span - width), y, width, height });
   const databases = databasesOf(view);
   const boxes = databases.map((_, i) => column(i, TOP.databases, 72));
-  const monitor = { x: left, y: TOP.monitor, width: span, height: 72 };
+  const monitor = { x: left, y: TOP.monitor, width: span, height: 76 };
 
   for (const [i, id] of Object.keys(PEOPLE).entries()) {
     const target = boxes[view.constants.databases.indexOf(nodes[id].state.primary)];
@@ -235,7 +235,7 @@ function drawSteps(scene, view, { x, y, width }) {
   for (const [i, { name, tone }] of STEPS.entries()) {
     const struck = name === "Fence" && !fencing;
     const area = { x: x + (i * width) / 4, y: y - 9, width: width / 4 - 3, height: 18 };
-    rect(scene, area, { tone, fill: struck ? "none" : "soft", dashed: struck, radius: 3 });
+    rect(scene, area, { tone, fill: struck ? "none" : "tint", dashed: struck, radius: 3 });
     text(scene, centre(area).x, y, `${i + 1} ${name}`, { ...SMALL, struck });
   }
 }
@@ -257,7 +257,9 @@ function drawDrill(scene, view, fault, { x, y, width }) {
   const verdict = result && judge(view, fault, result);
   const { threshold, fencing, routing } = view.state.nodes.monitor.state;
   const key = `${threshold} ${fencing} ${routing}`;
-  const tries = result?.isOver ? [{ key, brief: verdict.brief, end_us: result.moments_us.at(-1) }] : [];
+  const tries = result?.isOver
+    ? [{ key, brief: verdict.brief, end_us: result.moments_us.at(-1) }]
+    : [];
   const before = keepTries(view, fault, tries, (one) => one.key).findLast((one) => one.key !== key);
   if (before) {
     const outline = { ...track, width: locate(before.end_us) - track.x };
@@ -275,8 +277,13 @@ function drawDrill(scene, view, fault, { x, y, width }) {
   } else text(scene, track.x, y + 12, asks, NOTE);
   const limit = fault === "plug" && findLimit(view);
   if (!limit) return;
-  const mark = `M${locate(limit * 1e6)} ${track.y - 2}v${track.height + 5}`;
-  path(scene, mark, { tone: "ok", thick: true, layer: "marks" });
+  const mark = `M${locate(limit * 1e6)} ${track.y}v${track.height + 3}`;
+  path(scene, mark, { tone: "ok", thick: true, layer: "shapes" });
+  if (!result && !before)
+    text(scene, locate(limit * 1e6) + 6, centre(track).y, `goal: ${limit} s`, {
+      ...LABEL,
+      tone: "ok",
+    });
 }
 
 /** `edges` are where the drill began, and where each of its steps has ended. */
@@ -339,6 +346,10 @@ const score = (fault, name) => (view) => {
 
 export default definePicture(
   draw,
-  { outage: score("plug", "outage"), lost: score("wire", "lost"), needless: score("stall", "needless") },
+  {
+    outage: score("plug", "outage"),
+    lost: score("wire", "lost"),
+    needless: score("stall", "needless"),
+  },
   describe,
 );

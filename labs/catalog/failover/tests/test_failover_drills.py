@@ -47,8 +47,14 @@ def test_each_drill_needs_another_control_and_only_one_setting_passes_all():
 
 
 def test_the_results_depend_on_neither_the_order_nor_the_moment_of_the_drills():
-    for i, actions in enumerate(permutations(ACTIONS)):
-        assert run_drills(BEST, actions, 0.09 * i, 4.1 + 0.07 * i) == (3.4, 0, False)
+    for i, actions in enumerate(2 * list(permutations(ACTIONS))):
+        assert run_drills(BEST, actions, 0.045 * i, 4.1 + 0.04 * i) == (3.4, 0, False)
+
+
+def test_a_check_that_is_under_way_does_not_shorten_the_stall():
+    for first_ms in range(500, 1000, 40):
+        played = play(LAB, 3 * S, [at(first_ms / 1000, "stall")], START | {"threshold": 2})
+        assert played.notes("detected")
 
 
 def test_fencing_costs_half_a_second():
