@@ -3,6 +3,12 @@ arrangements:
   at_us: 3300001
   moves:
     - [1000001, "crash", {"node": "s1"}]
+drills:
+  step: 2
+  at_us: 18400002
+  moves:
+    - [1000001, "pull_plug", {}]
+    - [9700002, "cut_wire", {}]
 failover:
   step: 1
   at_us: 5750001
@@ -22,6 +28,3 @@ spares:
   moves:
     - [1250001, "set_spares", {"value": 1}]
   opening: {"at_us": 8000000}
-drills:
-  step: 2
-  at_us: 1
