@@ -4,3 +4,4 @@ difficulty: easy
 minutes: 25
 group: failure
 replaced_figures: [failover, fencing]
+first_figures: [drills]
