@@ -195,10 +195,12 @@ def run_drill(fault: str, simulation: Simulation, args: dict[str, Any]) -> str:
     faults.resume(simulation, {"node": [standby.id]})
     next_check = monitor.node.memory.number + 1
     for process in (standby, primary):
+        assert isinstance(process.node, DrillDatabase)
         simulation.call(
             process, process.node.begin, fault, primary.node, next_check, process.context
         )
     for process in (processes[id] for id in m.CLIENTS):
+        assert isinstance(process.node, DrillClient)
         simulation.call(process, process.node.begin, fault, primary.id, process.context)
     simulation.call(monitor, monitor.node.begin, fault, monitor.context)
 

@@ -13,7 +13,7 @@ from labs.engine.simulation import Simulation
 class OnePrimary(Invariant):
     name = "one-primary"
     title = "One primary at a time"
-    failure = "A split brain occurred"
+    failure = "The cluster had a split brain"
     text = "once a new primary has accepted an order, the old one accepts no more"
     watches = frozenset({"accepted"})
 

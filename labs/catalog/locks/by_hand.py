@@ -109,12 +109,17 @@ def find_workers(simulation: Simulation) -> dict[str, Process]:
     }
 
 
+def get_worker(process: Process) -> HandWorker:
+    assert isinstance(process.node, HandWorker)
+    return process.node
+
+
 def take_lock(simulation: Simulation, args: dict[str, Any]) -> str:
     if (process := find_workers(simulation).get(args["worker"])) is None:
         return NOT_BY_HAND
     if process.node.memory.phase not in ("idle", "holding"):
         return f"Nothing done: {process.id} is {process.node.memory.phase}"
-    simulation.call(process, process.node.take_next_lock, process.context)
+    simulation.call(process, get_worker(process).take_next_lock, process.context)
     claim = process.node.memory.claim
     return f"{process.id} asks for the lock of {claim.key}" if claim else f"{process.id} begins"
 
@@ -122,7 +127,7 @@ def take_lock(simulation: Simulation, args: dict[str, Any]) -> str:
 def swap_order(simulation: Simulation, args: dict[str, Any]) -> str:
     if (process := find_workers(simulation).get(args["worker"])) is None:
         return NOT_BY_HAND
-    simulation.call(process, process.node.swap_order, process.context)
+    simulation.call(process, get_worker(process).swap_order, process.context)
     first, second = process.node.disk.order
     return f"{process.id}'s next transfer locks {first} before {second}"
 
@@ -142,7 +147,7 @@ def rush(simulation: Simulation, args: dict[str, Any]) -> str:
     starters = [id for id in dict.fromkeys((*cycle, *JOBS)) if id in workers]
     for place, id in enumerate(starters, 1):
         simulation.call(
-            workers[id], workers[id].node.rush, place * RUSH_GAP_US, workers[id].context
+            workers[id], get_worker(workers[id]).rush, place * RUSH_GAP_US, workers[id].context
         )
     return f"{listed(starters)} begin their transfers, in this order"
 

@@ -210,6 +210,7 @@ def coordinate(simulation: Simulation, args: dict[str, Any]) -> str:
     if not is_manual(simulation):
         return NOT_BY_HAND
     process = simulation.processes["coordinator"]
+    assert isinstance(process.node, ManualCoordinator)
     if process.status != UP or args["move"] not in process.node.list_moves():
         return "Nothing done: the coordinator cannot take this step now"
     simulation.call(process, process.node.make_move, args["move"], process.context)
@@ -220,6 +221,7 @@ def crash_coordinator(simulation: Simulation, args: dict[str, Any]) -> str:
     if not is_manual(simulation):
         return NOT_BY_HAND
     process, shop = simulation.processes["coordinator"], simulation.processes["shop"]
+    assert isinstance(process.node, ManualCoordinator) and isinstance(shop.node, BusyShop)
     if process.status != UP:
         return "Nothing done: the coordinator does not run"
     if process.node.list_moves():
@@ -236,7 +238,9 @@ def next_payment(simulation: Simulation, args: dict[str, Any]) -> str:
     if any(shard.status != UP or shard.node.disk.prepared for shard in shards):
         return "Nothing done: both shards must be running, with their rows unlocked"
     for shard in shards:
+        assert isinstance(shard.node, BusyShard)
         simulation.call(shard, shard.node.reset_account, shard.context)
+    assert isinstance(shop.node, BusyShop)
     start = shop.node.memory.start
     simulation.call(shop, shop.node.begin, start.story, start.level, shop.context)
     return f"A new payment begins, with {BALANCE} euros in each account"
