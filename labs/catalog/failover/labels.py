@@ -29,7 +29,7 @@ NOTES = {
         ("false_failover", "false alarm", "{node} was replaced although it never stopped"),
         ("rejoined", "", "{node} rejoined as the standby"),
         ("drill_over", "", "The drill is over"),
-        ("absorbed", "", "A server is gone, and the others carry its load"),
+        ("absorbed", "", "One server is gone, and the others carry its load"),
         ("outage", "outage", "Too few servers are left for the load"),
         ("restored", "", "There are enough servers again"),
     )
