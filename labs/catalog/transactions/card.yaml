@@ -3,5 +3,5 @@ position: 6
 difficulty: hard
 minutes: 45
 group: data
-replaced_figures: [lost-update, interleaving, write-skew, two-phase-commit]
-first_figures: [schedule, rota, coordinator]
+replaced_figures: [lost-update, interleaving, write-skew, two-phase-commit, saga]
+first_figures: [schedule, rota, coordinator, compensations]

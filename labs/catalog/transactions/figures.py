@@ -137,6 +137,26 @@ FIGURES = (
         status="none",
     ),
     Figure(
+        name="compensations",
+        title="Take back half a purchase",
+        task="Make a service refuse or hang. Which compensations put the stock and the card right?",
+        alt="Four services move a jacket, money, a parcel and an e-mail. You choose what to undo.",
+        scenario="manual-saga",
+        numbers=(
+            readout("left", "Steps left in effect", most=0, drawn=True),
+            readout("late", "Late steps left in effect", most=0, drawn=True),
+            readout("needless", "Needless compensations", most=0, drawn=True),
+        ),
+        status="none",  # each order has its own result, while a violation would stay
+        moments={
+            "place_order": "new order",
+            "halted": "{service} fails",
+            "compensate": "",
+            "close_order": "",
+            "whole-orders": "",
+        },
+    ),
+    Figure(
         name="schedule",
         title="Lose a sale",
         task="Ana and Ben each sell a calendar. Reorder their statements to beat each level.",
@@ -162,10 +182,4 @@ FIGURES = (
         moments=SCHEDULE_MOMENTS,
     ),
 )
-SUBJECTS = (
-    Subject("schedule"),
-    Subject(
-        "saga",
-        task="A failed step undoes the order's earlier ones. Fix the address, or pause Payment.",
-    ),
-)
+SUBJECTS = (Subject("schedule"), Subject("compensations"))

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from labs.catalog.transactions.database import Database
+from labs.catalog.transactions.manual_saga import ManualSaga
 from labs.catalog.transactions.program import Program
 from labs.catalog.transactions.saga import CANCELLED, COMPLETED, SagaCoordinator
 from labs.catalog.transactions.server import COMMITTED, Server
@@ -244,6 +245,8 @@ class WholeOrders(OfDisks):
         for round, ids in effects.items():
             state = states.get(round, "forgotten")
             due = {COMPLETED: len(SERVICES), CANCELLED: 0, "forgotten": 0}
+            if isinstance(coordinator, ManualSaga) and state not in due:
+                continue  # a student may compensate in any order
             if tuple(ids) != SERVICES[: due.get(state, len(ids))]:
                 how = state if state in due else f"at the step {state}"
                 text = f"Order {round} is {how}, with steps in effect at {listed(ids)}."

@@ -26,6 +26,13 @@ from labs.catalog.transactions.manual_commit import (
     Crash,
     Ending,
 )
+from labs.catalog.transactions.manual_saga import (
+    PRICE,
+    SAGA_ACTIONS,
+    SAGA_SERVERS,
+    JacketShop,
+    Verdict,
+)
 from labs.catalog.transactions.measures import GIVENS, MEASURES
 from labs.catalog.transactions.program import Program
 from labs.catalog.transactions.puzzles import PUZZLES
@@ -67,14 +74,18 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     latency_us = parameters["latency_ms"] * 1000
     is_scheduled = parameters["scheduled"] and parameters["story"] in STORIES
     is_manual = parameters["manual_commit"] and parameters["story"] == TWO_SHARDS
-    by_hand = parameters["by_hand"] or is_scheduled or is_manual
+    is_manual_saga = parameters["manual_saga"] and parameters["story"] in SAGAS
+    by_hand = parameters["by_hand"] or is_scheduled or is_manual or is_manual_saga
     servers = MANUAL_SERVERS if is_manual else servers_of(parameters["story"])
+    shop: type[Shop] = Scheduler if is_scheduled else BusyShop if is_manual else Shop
+    if is_manual_saga:
+        servers, shop = SAGA_SERVERS, JacketShop
     rules = frozenset(switch.name for switch in SWITCHES if parameters[switch.name])
     nodes: dict[str, Node] = {
         name: server(Config(name=name, latency_us=latency_us, rules=rules, by_hand=by_hand))
         for name, server in servers.items()
     }
-    nodes["shop"] = (Scheduler if is_scheduled else BusyShop if is_manual else Shop)(
+    nodes["shop"] = shop(
         ShopConfig(
             story=parameters["story"],
             level=parameters["isolation"],
@@ -166,6 +177,13 @@ SCENARIOS = (
         objective=RETRIED,
     ),
     Scenario(
+        name="manual-saga",
+        title="A saga, with your compensations",
+        why="The first order succeeds. In the next ones, you choose a failure and repair it.",
+        parameters={"story": ORDER, "manual_saga": True},
+        objective=RETRIED,
+    ),
+    Scenario(
         name="slow-shards",
         title="Two-phase commit, message by message",
         why="Each message takes half a second, so a payment takes two.",
@@ -231,7 +249,7 @@ LAB = Lab(
     lessons=("8.3", "8.4"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=(*ACTIONS, *MANUAL_ACTIONS),
+    actions=(*ACTIONS, *MANUAL_ACTIONS, *SAGA_ACTIONS),
     selectors=SELECTORS,
     requirements=(
         require(
@@ -239,6 +257,8 @@ LAB = Lab(
             "You are not the coordinator of this run.",
             manual_commit=True,
         ),
+        require("place_order", "You do not choose this run's compensations.", manual_saga=True),
+        require("compensate close_order", "No order has halted.", node={"stage": "choosing"}),
         require(
             "hang",
             "The server that decides is stopped or already hangs.",
@@ -266,11 +286,13 @@ LAB = Lab(
         "tries": list[Try],
         "crashes": list[Crash],
         "endings": list[Ending],
+        "verdicts": list[Verdict],
     },
     constants={
         "levels": tuple(LEVELS),
         "shards": tuple(OWNERS),
         "balance": BALANCE,
+        "price": PRICE,
         "queue_max": QUEUE_MAX,
         "services": [
             {"id": id, "step": work.step, "compensation": work.compensation}

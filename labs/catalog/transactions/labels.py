@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.transactions import messages as m
+from labs.catalog.transactions.service import SERVICES
 from labs.engine.appearance import style_messages, style_notes, style_roles
 
 MESSAGES = style_messages(
@@ -57,6 +58,14 @@ NOTES = style_notes(
     ("too_late", "", "{node} refused a request for order {round} that came after its compensation"),
     ("timed_out", "", "{service} did not answer in time, so order {round} is compensated"),
     ("compensated", "", "{node} compensated order {round}: {step}"),
+    ("halted", "", "Order {round} halted at {service}, and waits for your compensations"),
+    ("parcel_refused", "", "Order {round} is paid for, but its parcel cannot be booked"),
+    ("mishandled", "wrong", "Order {round} had a compensation too few or too many"),
+    ("refusal_handled", "right", "Order {round} had the right compensations for a refusal"),
+    *(
+        (f"{id}_timeout_handled", "right", f"Order {{round}} ended right after {id} timed out")
+        for id in SERVICES
+    ),
     ("order_completed", "completed", "Order {round} is completed"),
     ("order_cancelled", "cancelled", "Order {round} is cancelled"),
 )
@@ -76,6 +85,10 @@ LABELS = {
     "written": "newest commit on disk",
     "turned_away": "customers who gave up",
     "endings": "outcomes",
+    "chosen": "compensations sent",
+    "verdicts": "orders judged",
+    "is_hung": "hangs",
+    "changed_us": "last change",
     "says": "status",
     "rows": "data",
     "journal": "list of steps",

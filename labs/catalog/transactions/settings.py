@@ -83,6 +83,12 @@ SETTINGS = (
         help="With two shards, you take the coordinator's steps while customers queue at the rows.",
     ),
     Setting(
+        "manual_saga",
+        "Compensate by hand",
+        False,
+        help="In a saga, you make a service fail and choose the compensations.",
+    ),
+    Setting(
         "random_rounds",
         "Random rounds",
         False,

@@ -1,3 +1,8 @@
+compensations:
+  at_us: 8000000
+  moves:
+    - [4000000, "place_order", {"failure": "shipping refuses"}]
+  opening: {"at_us": 3500000}
 coordinator:
   at_us: 11000000
   moves:

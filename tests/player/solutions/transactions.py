@@ -1,4 +1,4 @@
-"""Solutions of the goals on isolation levels and two-phase commit in lesson 8.3."""
+"""Solutions of the goals on isolation levels, two-phase commit and sagas."""
 
 
 def overlap_the_transactions(solver):
@@ -54,7 +54,48 @@ def tell_only_bens_shard(solver):
     crash_after(solver, "write commit", "commit shard-1")
 
 
+def close_order(solver, *services):
+    for key in (*(f"undo {id}" for id in services), "order"):
+        solver.tap(key)
+
+
+def make_hang(solver, service):
+    solver.tap(f"{service} hangs")
+    solver.wait(1)
+    solver.wait_until(lambda: "undo stock" in solver.list_targets())
+
+
+def refuse_the_parcel(solver):
+    solver.tap("shipping refuses")
+
+
+def refund_and_release(solver):
+    close_order(solver, "payment", "stock")
+
+
+def refund_before_the_charge(solver):
+    make_hang(solver, "payment")
+    close_order(solver, "stock")
+    solver.expect_unsolved(3)
+    make_hang(solver, "payment")
+    refund_and_release(solver)
+
+
+def undo_everything_and_then_nothing(solver):
+    make_hang(solver, "shipping")
+    close_order(solver, "shipping", "payment", "stock")
+    solver.expect_unsolved(3)
+    make_hang(solver, "mail")
+    close_order(solver)
+
+
 SOLUTIONS = {
+    "compensations": {
+        1: refuse_the_parcel,
+        2: refund_and_release,
+        3: refund_before_the_charge,
+        4: undo_everything_and_then_nothing,
+    },
     "coordinator": {
         1: pay_ana,
         2: crash_after_the_votes,
