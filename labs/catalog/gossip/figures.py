@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.gossip.phones_figure import PHONES_FIGURE
 from labs.catalog.gossip.settings import FAN_OUT, SUSPICION
 from labs.catalog.gossip.switches import ANTI_ENTROPY, TAGS
 from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
@@ -93,6 +94,7 @@ FIGURES = (
         numbers=(readout("tuna", "Lists with tuna", "of 3"),),
         status="guarantees",
     ),
+    PHONES_FIGURE,
 )
 SUBJECTS = (
     Subject(

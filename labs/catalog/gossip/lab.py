@@ -7,11 +7,12 @@ from typing import Any
 
 import msgspec
 
-from labs.catalog.gossip import invariants, liveness, panels
+from labs.catalog.gossip import invariants, liveness, panels, phones
 from labs.catalog.gossip.actions import ACTIONS, SELECTORS
 from labs.catalog.gossip.challenges import CHALLENGES
 from labs.catalog.gossip.config import ROUND_US, Settings
 from labs.catalog.gossip.display import Stored
+from labs.catalog.gossip.document import GROCERIES
 from labs.catalog.gossip.figures import FIGURES, SUBJECTS
 from labs.catalog.gossip.measures import GIVENS, MEASURES
 from labs.catalog.gossip.messages import Belief
@@ -29,10 +30,13 @@ DEVICES = ("phone", "laptop", "cloud")
 def setup(parameters: Mapping[str, Any]) -> Setup:
     settings = msgspec.convert(parameters, Settings)
     named = DEVICES if parameters["devices"] else ()
-    ids = (*named, *(f"n{i + 1}" for i in range(len(named), settings.nodes)))
+    ids: tuple[str, ...] = (*named, *(f"n{i + 1}" for i in range(len(named), settings.nodes)))
+    make_node: type[GossipNode] = GossipNode
+    if parameters["phones"]:
+        ids, make_node = phones.PHONES, phones.Phone
     latency_us = settings.latency_ms * 1000
     return Setup(
-        nodes={id: GossipNode(settings) for id in ids},
+        nodes={id: make_node(settings) for id in ids},
         link=LinkSpec(latency_us=latency_us, jitter_us=latency_us // 50),
         metrics_us=WINDOW_US,
     )
@@ -47,7 +51,7 @@ LAB = Lab(
     settings=SETTINGS,
     setup=setup,
     scenarios=SCENARIOS,
-    actions=ACTIONS,
+    actions=(*ACTIONS, phones.SYNC),
     selectors=SELECTORS,
     steps=STEPS,
     invariants=(
@@ -62,8 +66,14 @@ LAB = Lab(
     transient=("convergence", "only-stopped-removed", "members-agree"),
     subjects=SUBJECTS,
     figures=FIGURES,
-    rows={"members": list[Belief], "inside": list[Stored]},
-    constants={"round_us": ROUND_US},
+    rows={
+        "members": list[Belief],
+        "inside": list[Stored],
+        "items": list[phones.Item],
+        "deeds": list[phones.Deed],
+        "verdicts": list[phones.Verdict],
+    },
+    constants={"round_us": ROUND_US, "phones": phones.PHONES, "groceries": GROCERIES},
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

@@ -71,6 +71,8 @@ class Convergence(Eventually):
         return cluster.changes_made(simulation)
 
     def difference(self, simulation: Simulation, up: list[str]) -> Difference | None:
+        if simulation.parameters["phones"]:
+            return None  # they are offline between two syncs, although their link works
         copies = cluster.copies(simulation)
         for one, other in zip(up, up[1:] + up[:1], strict=True):
             if has_more(copies[other].seen, copies[one].seen):

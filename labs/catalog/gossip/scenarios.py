@@ -75,4 +75,17 @@ SCENARIOS = (
         parameters=HOME | {"shown": "text"},
         why="All devices are online and say “Feed cat”. Cut one off, and type on both sides.",
     ),
+    Scenario(
+        name="phones",
+        title="One list on two phones",
+        parameters=SHOP
+        | {"phones": True, "shown": "list", "latency_ms": 800}
+        | {"anti_entropy": False, "merge_changes": False},
+        script=(
+            (0, "add", {"node": "first", "name": "milk"}),
+            (0, "add", {"node": "second", "name": "rice"}),
+        ),
+        why="Both phones are offline. Ana has added milk, and then Ben has added rice. When you "
+        "sync them, the last write wins.",
+    ),
 )

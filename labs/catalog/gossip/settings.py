@@ -84,5 +84,11 @@ SETTINGS = (
         False,
         help="The first three nodes are called phone, laptop and cloud.",
     ),
+    Setting(
+        "phones",
+        "Two phones",
+        False,
+        help="The only nodes are Ana's and Ben's phones, which talk when you sync them.",
+    ),
     *SWITCHES,
 )

@@ -6,6 +6,11 @@ membership:
   at_us: 2200001
   moves:
     - [1000001, "pause", {"node": "n5"}]
+phones:
+  at_us: 4000000
+  moves:
+    - [1000000, "sync_phones", {}]
+  opening: {"at_us": 500000, "question": "Both phones are offline. Can a sync lose an edit?"}
 rumour:
   step: 1
   at_us: 7550000
