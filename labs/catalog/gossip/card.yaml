@@ -3,4 +3,4 @@ position: 3
 difficulty: medium
 minutes: 35
 group: agreement
-replaced_figures: [tagged-set]
+replaced_figures: [membership, tagged-set]

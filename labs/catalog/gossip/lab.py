@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
-from labs.catalog.gossip import invariants, liveness, panels, phones
+from labs.catalog.gossip import invariants, liveness, panels, phones, silence, silence_figure
 from labs.catalog.gossip.actions import ACTIONS, SELECTORS
 from labs.catalog.gossip.challenges import CHALLENGES
 from labs.catalog.gossip.config import ROUND_US, Settings
@@ -23,6 +24,7 @@ from labs.catalog.gossip.spread import WINDOW_US, NeverForgets
 from labs.catalog.gossip.steps import STEPS
 from labs.engine.definition import Lab, Setup
 from labs.engine.network import LinkSpec
+from labs.engine.requirements import require
 
 DEVICES = ("phone", "laptop", "cloud")
 
@@ -34,6 +36,9 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     make_node: type[GossipNode] = GossipNode
     if parameters["phones"]:
         ids, make_node = phones.PHONES, phones.Phone
+    if parameters["customers"]:
+        ids, make_node = silence.NODES, silence.DrillNode
+        settings = replace(settings, nodes=len(ids), probes=True)
     latency_us = settings.latency_ms * 1000
     return Setup(
         nodes={id: make_node(settings) for id in ids},
@@ -50,8 +55,11 @@ LAB = Lab(
     lessons=("8.2", "8.3"),
     settings=SETTINGS,
     setup=setup,
-    scenarios=SCENARIOS,
-    actions=(*ACTIONS, phones.SYNC),
+    scenarios=(*SCENARIOS, silence_figure.SCENARIO),
+    actions=(*ACTIONS, phones.SYNC, *silence.ACTIONS),
+    requirements=(
+        require("silence try_timeout try_pause", "This scenario has no drills.", customers=True),
+    ),
     selectors=SELECTORS,
     steps=STEPS,
     invariants=(
@@ -65,13 +73,15 @@ LAB = Lab(
     ),
     transient=("convergence", "only-stopped-removed", "members-agree"),
     subjects=SUBJECTS,
-    figures=FIGURES,
+    figures=(*FIGURES, silence_figure.FIGURE),
     rows={
         "members": list[Belief],
         "inside": list[Stored],
         "items": list[phones.Item],
         "deeds": list[phones.Deed],
         "verdicts": list[phones.Verdict],
+        "drills": list[silence.Drill],
+        "opinions": list[silence.Opinion],
     },
     constants={"round_us": ROUND_US, "phones": phones.PHONES, "groceries": GROCERIES},
     challenges=CHALLENGES,

@@ -35,6 +35,8 @@ NOTES = style_notes(
     ("removed", "removal", "{node} believes that {member} is dead and removed it"),
     ("refuted", "", "{node} refutes being {state}, with incarnation {incarnation}"),
     ("cleared", "", "{node} believes again that {member} is alive"),
+    ("thawed", "", "{node} runs again after its pause"),
+    ("took_over", "", "{node} has removed {member} and takes over its customer {customer}"),
 )
 LABELS = {
     "says": "label",
@@ -45,6 +47,8 @@ LABELS = {
     "deeds": "edits since the last sync",
     "verdicts": "what the syncs did to the edits",
     "members": "membership list",
+    "opinions": "changes of the list",
+    "is_frozen": "frozen",
     "document": "state",
     "keep the newest copy": "keep the newest state (last write wins)",
     "PingReq": "Indirect ping",

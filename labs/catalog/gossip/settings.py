@@ -90,5 +90,11 @@ SETTINGS = (
         False,
         help="The only nodes are Ana's and Ben's phones, which talk when you sync them.",
     ),
+    Setting(
+        "customers",
+        "Ana and Ben shop",
+        False,
+        help="The cluster has five nodes, of which n4 serves Ana and n5 serves Ben.",
+    ),
     *SWITCHES,
 )

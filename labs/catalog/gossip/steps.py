@@ -19,6 +19,7 @@ STEPS = (
     step("pause-last", "Pause the last node", "pause", node="last"),
     step("resume-last", "Resume the last node", "resume", node="last"),
     step("wait-longer", "Suspect for 20 s", "set_suspicion", seconds=20),
+    step("silence", "Freeze n4 and kill n5", "silence"),
     step("cut-link", "Cut one link", "cut", a="first", b="last"),
     step("cut-off-first", "Cut the first node off", "partition", nodes=["first"]),
     step("cut-off-second", "Cut the second node off", "partition", nodes=["second"]),

@@ -14,6 +14,11 @@ phones:
 rumour:
   step: 1
   at_us: 7550000
+slow-or-dead:
+  step: 1
+  at_us: 5880001
+  moves:
+    - [1200001, "silence", {}]
 tagged-set:
   step: 1
   at_us: 2200002
