@@ -3,5 +3,5 @@ position: 1
 difficulty: easy
 minutes: 25
 group: failure
-replaced_figures: [failover, fencing]
+replaced_figures: [failover, fencing, health-checks]
 first_figures: [drills]
