@@ -3,5 +3,5 @@ position: 2
 difficulty: hard
 minutes: 30
 group: events
-replaced_figures: [replay, snapshots]
+replaced_figures: [replay, snapshots, watermark]
 first_figures: [wrong-balance]

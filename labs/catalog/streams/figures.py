@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.streams import repair
+from labs.catalog.streams import dashboard, repair
 from labs.catalog.streams.ledger import CORRECT, FAULTY, TODAY
 from labs.catalog.streams.messages import STREAM, TOTALS
 from labs.catalog.streams.projection import BEGINNING
@@ -91,6 +91,35 @@ FIGURES = (
                 decimals=1,
             ),
         ),
+    ),
+    Figure(
+        name="dashboard",
+        title="Early totals or complete ones",
+        task="Drag the watermark. Can the owner have the right totals within 3 seconds?",
+        alt="Payments fall into the windows of their event time. The watermark closes each window, "
+        "and its total appears on the owner's dashboard.",
+        scenario=dashboard.TOPIC,
+        controls=(
+            ALLOWANCE.control(
+                "allowance",
+                options={ms: f"{ms // 1000} s" for ms in dashboard.ALLOWANCES_MS},
+                restarts=True,
+            ).put_in_picture(),
+            LATE_EVENTS.control(
+                "late", "Corrections", {DROP: "Off", UPDATE: "On"}, kind="toggle", restarts=True
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("wait", "Wait for a total", "s", decimals=1, drawn=True),
+            readout("missing", "Missing from the totals", "€", drawn=True),
+            readout("corrections", "Corrections made", drawn=True),
+        ),
+        moments={
+            "window_closed": "window closed",
+            "late_dropped": "dropped",
+            "corrected": "corrected",
+        },
+        status="none",
     ),
     Figure(
         name="wrong-balance",

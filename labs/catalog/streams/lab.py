@@ -7,8 +7,8 @@ from typing import Any
 
 from msgspec import convert
 
+from labs.catalog.streams import dashboard, repair
 from labs.catalog.streams import messages as m
-from labs.catalog.streams import repair
 from labs.catalog.streams.actions import ACTIONS, STEPS
 from labs.catalog.streams.batch import Batch, BatchConfig
 from labs.catalog.streams.challenges import CHALLENGES
@@ -50,14 +50,17 @@ def setup(given: Mapping[str, Any]) -> Setup:
     """Phones are servers here, so that a student can stop them and cut them off."""
     if given["topic"] == repair.TOPIC:
         return Setup(nodes=repair.build_nodes(given), link=LINK)
-    nodes: dict[str, Node] = {account: Phone(convert(given, PhoneConfig)) for account in m.ACCOUNTS}
+    phone, link = Phone, LINK
+    if given["topic"] == dashboard.TOPIC:
+        phone, link = dashboard.TimetabledPhone, dashboard.LINK
+    nodes: dict[str, Node] = {account: phone(convert(given, PhoneConfig)) for account in m.ACCOUNTS}
     listed = LISTED_MAX if given["readers"] == "accounts" else 0
     nodes[m.LOG] = Log(LogConfig(store_once=given["store_once"], listed=listed))
     if given["readers"] != "counters":
         nodes |= accounts(given)
     if given["readers"] != "accounts":
         nodes |= counters(given)
-    return Setup(nodes=nodes, link=LINK)
+    return Setup(nodes=nodes, link=link)
 
 
 SCENARIOS = (
@@ -131,6 +134,15 @@ SCENARIOS = (
         why="Two of Ana's four refunds were subtracted, so the newer snapshots are wrong too.",
         steps=("deploy-fix", "replay-week"),
     ),
+    Scenario(
+        name=dashboard.TOPIC,
+        panel="Windows",
+        title="The owner's dashboard",
+        speed=1.5,
+        parameters=dashboard.PRESET,
+        why="The payments follow a timetable, so every seed has the same two late events.",
+        steps=("correct-late", "recount"),
+    ),
 )
 
 LAB = Lab(
@@ -156,7 +168,11 @@ LAB = Lab(
             "This run has no batch job or stream processor.",
             readers=("counters", "all"),
         ),
-        require("tunnel rebuild", "This experiment only replays Ana's week.", topic="payments"),
+        require(
+            "tunnel rebuild",
+            "This experiment only replays Ana's week.",
+            topic=("payments", dashboard.TOPIC),
+        ),
     ),
     steps=STEPS,
     messages=MESSAGES,
@@ -180,8 +196,13 @@ LAB = Lab(
         "progress": list[Progress],
         "windows": list[Window],
         "results": list[Window],
+        "uploads": list[dashboard.Upload],
     },
-    constants={repair.TOPIC: repair.CONSTANTS, "limits": {repair.TOPIC: repair.LIMITS}},
+    constants={
+        repair.TOPIC: repair.CONSTANTS,
+        dashboard.TOPIC: dashboard.CONSTANTS,
+        "limits": {repair.TOPIC: repair.LIMITS},
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

@@ -40,6 +40,7 @@ LABELS = {
     "resent": "receipts sent again",
     "entries": "changes of the balances",
     "progress": "processing time and watermark of each event",
+    "uploads": "when each payment happened and was sent",
     "says": "status",
     "made": "payments made",
     "stored": "events stored",

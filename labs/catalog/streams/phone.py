@@ -77,13 +77,16 @@ class Phone(Node):
         return f"{ctx.me} is in a tunnel for {seconds} s: the phone pays, but it cannot send"
 
     def pay(self, ctx: Context) -> None:
-        disk = self.disk
-        if len(disk.outbox) >= OUTBOX_MAX:
+        if len(self.disk.outbox) >= OUTBOX_MAX:
             return
-        disk.made += 1
         kind, amount = HABITS[ctx.random(0, len(HABITS) - 1)], 5 * ctx.random(1, 6)
-        payment = m.Payment(ctx.me, disk.made, event_time_ms(ctx), kind, amount, fee_today(kind))
         delay_ms = ctx.random(0, 1) * ctx.random(0, self.config.delay_ms)
+        self.add_payment(kind, amount, delay_ms, ctx)
+
+    def add_payment(self, kind: str, amount: int, delay_ms: int, ctx: Context) -> None:
+        disk = self.disk
+        disk.made += 1
+        payment = m.Payment(ctx.me, disk.made, event_time_ms(ctx), kind, amount, fee_today(kind))
         operation = ctx.invoke(kind, "amount", amount)
         disk.outbox += (Unsent(payment, operation, ctx.now_us // 1000 + delay_ms),)
         ctx.sync()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from labs.catalog.streams import repair
+from labs.catalog.streams import dashboard, repair
 from labs.catalog.streams.actions import ask
 from labs.catalog.streams.ledger import CODES, CORRECT
 from labs.catalog.streams.messages import STREAM, TOTALS
@@ -85,7 +85,12 @@ SETTINGS = (
         "topic",
         "Experiment",
         "payments",
-        choices={"payments": "Live payments", repair.TOPIC: "A wrong balance"},
-        help="The wrong balance has its own log and a projection, and no new payments.",
+        choices={
+            "payments": "Live payments",
+            repair.TOPIC: "A wrong balance",
+            dashboard.TOPIC: "The owner's dashboard",
+        },
+        help="The wrong balance has its own log and a projection, and no new payments. "
+        "The dashboard gets the same payments in every run.",
     ),
 )

@@ -1,3 +1,7 @@
+dashboard:
+  step: 2
+  at_us: 14925000
+  opening: {"at_us": 4950000, "question": "Two payments are still on their way. When should the window close?"}
 replay:
   step: 1
   at_us: 6625001

@@ -94,7 +94,7 @@ def all_readers_caught_up(played):
 
 
 def only_long_delays_lose_events(scenario, played):
-    assert bool(played.notes("late_dropped")) == (scenario in ("tunnel", "rush"))
+    assert bool(played.notes("late_dropped")) == (scenario in ("tunnel", "rush", "dashboard"))
 
 
 SHORT = [(S, "handle_late", {}), (2 * S, "set_allowance", {"ms": 500})]
