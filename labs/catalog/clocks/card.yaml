@@ -3,3 +3,4 @@ position: 3
 difficulty: hard
 minutes: 30
 group: agreement
+replaced_figures: [happened-before]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.clocks.settings import CLOCK, SKEW
-from labs.engine.figures import Figure, button
+from labs.engine.figures import Figure, button, readout
 from labs.engine.subjects import Subject
 
 FIGURES = (
@@ -25,6 +25,21 @@ FIGURES = (
             ),
         ),
         status="guarantees",
+    ),
+    Figure(
+        name="causality",
+        title="Vector clocks",
+        task="Write titles and send messages. Make two writes concurrent, and then two ordered.",
+        alt="A space-time diagram of three servers, in which every event has its vector. Below it "
+        "are the titles that Ana, Ben and Carla see.",
+        scenario="by-hand",
+        numbers=(
+            readout("concurrent", "Concurrent pairs"),
+            readout("messages", "Messages"),
+            readout("final", "People who see the final title", drawn=True),
+        ),
+        status="none",
+        moments={"conflict": "conflict", "new_try": "new try", "write": "", "send": "", "cut": ""},
     ),
     Figure(
         name="happened-before",

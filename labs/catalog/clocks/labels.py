@@ -16,6 +16,8 @@ LABELS = {
     "number": "version number",
     "shows": "data",
     "refused": "refused requests",
+    "UpdateByHand": "update by hand",
+    "attempt": "try",
     "answer": "last comparison",
 }
 

@@ -29,3 +29,7 @@ class Update(Message, frozen=True):
     versions: tuple[Version, ...] = ()
     bookings: tuple[Booking, ...] = ()
     confirms: int = 0  # so many of the receiver's bookings are done at the sender
+
+
+class UpdateByHand(Update, frozen=True):
+    attempt: int = 0  # a receiver ignores what is left of an earlier try

@@ -6,6 +6,7 @@ from labs.engine.actions import at
 from labs.engine.definition import Scenario, step
 
 QUIET = {"write_every_ms": 0}
+BY_HAND = QUIET | {"by_hand": True, "conflicts": "siblings", "skew_ms": 0, "latency_ms": 300}
 
 
 QUEEN = at(0.5, "write", node="A", title="Queen")
@@ -69,6 +70,13 @@ SCENARIOS = (
         parameters=QUIET | {"causal_delivery": False},
         script=(at(0, "cut", a="A", b="C"), at(0.5, "deposit", node="A", euros=100)),
         why="Under every seed, Ana's deposit reaches B and does not reach C.",
+    ),
+    Scenario(
+        name="by-hand",
+        title="Messages by hand",
+        parameters=BY_HAND,
+        script=(at(0, "cut", a="A", b="C"),),
+        why="Ana's title reaches B, and nothing else happens until you write or send.",
     ),
 )
 

@@ -76,5 +76,11 @@ SETTINGS = (
         help="How long each server waits, on average. With 0, only you write.",
     ),
     Setting("latency_ms", "Link latency", 600, 10, 2000, "ms"),
+    Setting(
+        "by_hand",
+        "Messages by hand",
+        False,
+        help="A writes one title and sends it to B. All other writes and messages are up to you.",
+    ),
     *SWITCHES,
 )

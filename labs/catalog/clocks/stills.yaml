@@ -1,3 +1,10 @@
+causality:
+  at_us: 4000000
+  moves:
+    - [1500000, "write", {"node": "B", "title": "Tiger"}]
+    - [2000000, "write", {"node": "C", "title": "Boss"}]
+    - [2500000, "send", {"link": "C to B"}]
+  opening: {"at_us": 750000}
 happened-before:
   step: 2
   at_us: 2825001
