@@ -3,3 +3,4 @@ position: 2
 difficulty: easy
 minutes: 35
 group: traffic
+replaced_figures: [versions]

@@ -74,6 +74,20 @@ FIGURES = (
         status="none",
     ),
     Figure(
+        name="race",
+        title="HTTP/1.1, 2 and 3 in a race",
+        task="Drop one packet, and see which images wait for it under each version of HTTP.",
+        alt="Nine packets of three images, and a lane for each version of HTTP with its queue of "
+        "packets, Ama's page and a waterfall.",
+        scenario="race",
+        numbers=(
+            readout("lost", "Dropped packet", drawn=True),
+            readout("late", "Late images under HTTP/2", drawn=True),
+        ),
+        status="none",
+        moments={"race": "new race", "timed_out": "timeout"},
+    ),
+    Figure(
         name="versions",
         title="HTTP/1.1, 2 and 3",
         task="Drop one packet under each version of HTTP. Which images wait for it?",
@@ -149,7 +163,7 @@ FIGURES = (
 )
 SUBJECTS = (
     Subject(
-        "versions",
-        task="A browser loads images. Drop a packet: which images wait in each HTTP version?",
+        "race",
+        task="Three browsers load a page. Drop a packet: which images wait in each HTTP version?",
     ),
 )

@@ -1,4 +1,4 @@
-"""Network protocols: two machines, and six topics that they can show."""
+"""Network protocols: six topics between two machines, and a race of three such pairs."""
 
 from __future__ import annotations
 
@@ -6,7 +6,17 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from labs.catalog.protocols import api, call, labels, page, schema, settings, updates, webhooks
+from labs.catalog.protocols import (
+    api,
+    call,
+    labels,
+    page,
+    race,
+    schema,
+    settings,
+    updates,
+    webhooks,
+)
 from labs.catalog.protocols.challenges import CHALLENGES
 from labs.catalog.protocols.figures import FIGURES, SUBJECTS
 from labs.catalog.protocols.invariants import INVARIANTS
@@ -33,7 +43,7 @@ TOPICS: dict[str, dict[str, type[Node]]] = {
     "webhooks": {webhooks.PROVIDER: webhooks.Provider, webhooks.SHOP: webhooks.TicketShop},
 }
 SETTINGS = (
-    Setting("topic", "Topic", "page", choices=tuple(TOPICS)),
+    Setting("topic", "Topic", "page", choices=(*TOPICS, "race")),
     settings.ROUND_TRIP,
     Setting("files", "Images on the page", 3, 1, 6),
     Setting("connections", "Connections for HTTP/1.1", 1, 1, 6, help="Browsers open up to six."),
@@ -87,6 +97,12 @@ SCENARIOS = (
         parameters={"topic": "webhooks", "rtt_ms": 400},
         why="A payment arrives about every three seconds, and nothing fails until you make it.",
     ),
+    page_load(
+        name="race",
+        title="Three versions of HTTP in a race",
+        parameters={"topic": "race"},
+        why="The first race loses nothing, and the next begins when you choose a packet.",
+    ),
 )
 PANELS = (
     FIGURE,
@@ -128,7 +144,10 @@ def outage(simulation: Simulation, args: dict[str, Any]) -> str:
 
 
 def setup(parameters: Mapping[str, Any]) -> Setup:
-    nodes = {id: kind(parameters) for id, kind in TOPICS[parameters["topic"]].items()}
+    if parameters["topic"] == "race":
+        nodes = race.make_nodes(parameters)
+    else:
+        nodes = {id: kind(parameters) for id, kind in TOPICS[parameters["topic"]].items()}
     return Setup(nodes=nodes, link=LinkSpec(latency_us=parameters["rtt_ms"] * 500))
 
 
@@ -161,13 +180,14 @@ LAB = Lab(
             apply=lose_response,
             help="The next webhook or poll is handled, but its response never arrives.",
         ),
+        race.RACE,
         *faults.PROCESS_FAULTS,
         *faults.named(faults.LINK_FAULTS, "cut", "slow_link", "lossy_link", "heal"),
     ),
     selectors={"sender": lambda simulation: [simulation.servers[0]]},
     requirements=(
         require(
-            "lose_packet", "This scenario does not simulate single packets.", topic=("page", "call")
+            "lose_packet", "This scenario has no single page load or call.", topic=("page", "call")
         ),
     ),
     steps=(
@@ -181,6 +201,8 @@ LAB = Lab(
     figures=FIGURES,
     rows={
         "downloads": list[page.DownloadRow],
+        "handshakes": list[race.Handshake],
+        "last_try": race.Result,
         "played": list[call.Played],
         "exchanges": list[api.ExchangeRow],
         "sent": list[schema.SentField],

@@ -64,6 +64,9 @@ LABELS = value_labels(SETTINGS) | {
     "receipt_cents": "price on the receipt in cents",
     "duplicates": "number of duplicate tickets",
     "retrying": "number of events being retried",
+    "lost": "dropped packet",
+    "waited": "packets that waited",
+    "usual_us": "times without a loss",
     "held": "frames held back",
     "buffered": "jitter buffer",
 }

@@ -74,6 +74,10 @@ class Browser(Loader):
         connections: list[Connection] = []
         trips: int = 0
 
+    @property
+    def server(self) -> str:
+        return SERVER
+
     def request(self, ctx: Context) -> None:
         memory, packets = self.memory, packets_of(self.setting("file_kb"))
         memory.http = self.setting("http")
@@ -113,7 +117,7 @@ class Browser(Loader):
         if memory.http == "http3":  # QUIC keeps order only within a stream
             ready = download.stream.receive(segment.offset, payload)
         ack = segment.load, segment.connection, segment.trip + 1
-        ctx.send(SERVER, m.Ack(*ack, receiver.expected, receiver.above()))
+        ctx.send(self.server, m.Ack(*ack, receiver.expected, receiver.above()))
         if segment.offset in download.arrived:
             return
         connection.unanswered = None
@@ -149,7 +153,7 @@ class Browser(Loader):
 
     def ask(self, message: m.Hello | m.Get, ctx: Context) -> None:
         self.memory.connections[message.connection].unanswered = message
-        ctx.send(SERVER, message)
+        ctx.send(self.server, message)
         ctx.set_timer(f"resend {message.connection + 1}", TIMEOUT_US)
 
     def snapshot(self) -> dict[str, Any]:
@@ -178,6 +182,10 @@ class WebServer(Tunable):
         transmitted: int = 0
         trip: int = 0
         lose_next: bool = False
+
+    @property
+    def browser(self) -> str:
+        return BROWSER
 
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
         if body.load < self.memory.load:
@@ -235,14 +243,19 @@ class WebServer(Tunable):
             return
         segment = memory.queue.pop(0)
         memory.transmitted += 1
-        chosen = self.setting("drop") == "on" and memory.transmitted == DROPPED_PACKET
+        chosen = self.is_chosen(segment)
         if chosen or memory.lose_next or ctx.random(1, 100) <= self.setting("loss_percent"):
             memory.lose_next = False
             ctx.note("packet_lost", packet=segment.seq + 1, load=segment.load, trip=segment.trip)
         else:
-            ctx.send(BROWSER, segment)
+            ctx.send(self.browser, segment)
         if memory.queue:
             ctx.set_timer("transmit", TRANSMIT_US)
+
+    def is_chosen(self, segment: m.Segment) -> bool:
+        """Whether the student has asked the network to drop this packet."""
+        is_dropping: bool = self.setting("drop") == "on"
+        return is_dropping and self.memory.transmitted == DROPPED_PACKET
 
     def snapshot(self) -> dict[str, Any]:
         window = self.memory.senders.get("0", Sender()).window

@@ -10,6 +10,11 @@ call:
   moves:
     - [100001, "lose_packet", {}]
   opening: {"at_us": 300000}
+race:
+  at_us: 2000000
+  moves:
+    - [750000, "race", {"packet": 2}]
+  opening: {"at_us": 600000}
 schema:
   step: 1
   at_us: 1650001

@@ -54,7 +54,19 @@ def add_a_field(solver):
     solver.choose("change", "add")
 
 
+def spare_one_image(solver):
+    for packet in (1, 5, 7):
+        solver.tap(f"packet {packet}")
+        solver.expect_unsolved(10)
+    solver.tap("packet 8")
+
+
 SOLUTIONS = {
+    "race": {
+        1: lambda solver: solver.tap("packet 2"),
+        2: lambda solver: solver.tap("packet 9"),
+        3: spare_one_image,
+    },
     "slow-start": {3: find_the_largest_image},
     "call": {3: hide_the_retransmission},
     "updates": {3: choose_the_interval},
