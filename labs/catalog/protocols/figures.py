@@ -165,5 +165,6 @@ SUBJECTS = (
     Subject(
         "race",
         task="Three browsers load a page. Drop a packet: which images wait in each HTTP version?",
+        controls=(button("again", "Race without a loss", "race", packet=0), ROUND_TRIP),
     ),
 )
