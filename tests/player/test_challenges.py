@@ -122,20 +122,20 @@ def test_the_buttons_on_the_picture_are_those_of_the_runs_topic(stage):
 
 def test_a_challenge_is_met_with_the_controls_of_its_figure(stage):
     stage.lab, page = "protocols", stage.page
-    stage.open("images")
+    stage.open("call")
     until(page, "true")
     page.locator(".head .fault").click()
-    expect(page.locator(".popover")).to_contain_text("HTTP version")
+    expect(page.locator(".popover")).to_contain_text("TCP or UDP")
     expect(page.locator(".popover")).not_to_contain_text("webhook", ignore_case=True)
     page.keyboard.press("Escape")
 
     show_picture(page)
-    page.locator('.free-play [data-control="drop"]').get_by_role("switch").check()
-    page.locator(".free-play").get_by_role("radio", name="HTTP/3").check()
+    page.locator(".free-play").get_by_role("radio", name="UDP").check()
+    page.locator('.free-play [data-action="lose_packet"]').first.click()
     until(page, "p.session.marks().filter((one) => one.action).length === 2")
-    play_to_goal(page, "unblock", 0)
+    play_to_goal(page, "clear-call", 0)
 
-    assert player(page, "p.viewer.now.state.goals.unblock.progress") == 1
+    assert player(page, "p.viewer.now.state.goals['clear-call'].progress") == 1
 
 
 @pytest.mark.slow
