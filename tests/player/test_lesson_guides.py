@@ -235,7 +235,9 @@ def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
 
 
 def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader):
-    steps = "1. Slow it. {see: speed >= 4}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}"
+    steps = (
+        "1. Slow it. {see: speed >= 4}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}\n\n   Fast."
+    )
     reader, speed = engine_reader, open_guide(engine_reader, steps)
     slow = option_for(speed, "speed >= 4")
     reader.operate(speed, slow)
@@ -248,6 +250,7 @@ def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader
     assert reader.advance(1_000_000, 0)
     reader.operate(speed, slow)
     assert reader.page.locator(STRIP).is_hidden()
+    assert "Fast." in reader.page.locator(".figure-task").inner_text()
 
 
 def test_a_second_click_does_not_count_for_the_next_step(engine_reader):

@@ -247,7 +247,8 @@ export class Guide {
     this.advance();
   }
 
-  advance() {
+  advance({ byMove = false } = {}) {
+    this.interruptedStep = byMove ? this.step : null; // whose result the reader has not dismissed
     this.enter(this.following);
     this.remember();
     if (!this.finished) return this.phase === "watch" ? this.watch() : this.changed();
@@ -287,7 +288,7 @@ export class Guide {
     const { isReviewing } = this.viewer;
     if (this.early && !move.isPlay) this.leaveEarlyResult();
     if (this.detour || lab.real || (move.isPlay && (isReviewing || !this.holdsRun))) return;
-    if (phase === "result" && this.leadsOn(move)) return void this.advance();
+    if (phase === "result" && this.leadsOn(move)) return void this.advance({ byMove: true });
     if (phase !== "result" && this.isGoal) return void (this.isBeforeProgress && this.restarted());
     if (
       phase !== "result" &&

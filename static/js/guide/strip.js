@@ -57,6 +57,7 @@ export class GuideStrip {
     const hadFocus = this.element.contains(document.activeElement);
     if (!guide && !this.element.hidden) this.handOverToTask();
     this.element.hidden = !guide;
+    this.guide = guide;
     const isIntroducing = Boolean(guide?.isOwn) && !this.lab.dataset.figure;
     this.pause.hidden = !isIntroducing;
     this.lab.classList.toggle("introducing", isIntroducing);
@@ -83,7 +84,13 @@ export class GuideStrip {
     if (!task || this.lab.classList.contains("introducing")) return;
     task.style.minHeight = `${this.element.offsetHeight}px`;
     const link = task.querySelector("a") ?? this.buttons.querySelector("a");
-    task.replaceChildren(FINISHED, link ?? "");
+    // A move that ends the guide may have come before the reader saw its conclusion.
+    const { interruptedStep } = this.guide;
+    const result = interruptedStep ? copyOf(interruptedStep, ".guide-result") : [];
+    const words = result.length
+      ? [el("b", {}, "You have finished the steps. "), ...result]
+      : [FINISHED];
+    task.replaceChildren(...words, link ?? "");
   }
 
   /** The picture learns what the step waits for, and is framed while it shows a reached goal. */
@@ -149,11 +156,12 @@ function choosePhase({ detour, early, tense, phase }) {
  * A move can take seconds to show its effect, and the reader must not repeat it meanwhile.
  * @param {import("./guide.js").Guide} guide
  */
-function acknowledgeMoves({ progress, coach }) {
-  if (!progress.met.some((term) => term.isReaders)) return "";
+function acknowledgeMoves({ progress, coach, hasActed }) {
+  // A control may already stand where the step wants it.
+  if (!hasActed || !progress.met.some((term) => term.isReaders)) return "";
   if (coach.comment) return "Not there yet: see below the figure";
   const isReadersTurn = progress.due.some((term) => term.isReaders);
-  return isReadersTurn ? "✓ Right, now the next move" : "✓ Move made";
+  return isReadersTurn ? "✓ Now make the next move" : "✓ Move made";
 }
 
 /** [words, buttons] of each phase. */
