@@ -131,6 +131,7 @@ ERRORS = Number(
     name="errors", label="Failed orders", source="operations", of="failed_percent", unit="%", most=0
 )
 BACKLOG = Number(name="backlog", label="Backlog")
+LOADS_PER_MINUTE = (30, 40, 50, 60, 75, 100, 120, 150, 200, 300)
 
 
 def make_load_slider(rates_per_minute: tuple[int, ...], start: int) -> Control:
@@ -165,7 +166,7 @@ FIGURES = (
             ),
         ),
         numbers=(
-            LAG,
+            Number(name="lag", label="Consumer lag"),
             Number(name="uncommitted", label="Uncommitted"),
             readout("twice", "Charged twice, last crash", most=0),
         ),
@@ -184,7 +185,7 @@ FIGURES = (
             ORDERS.control(
                 "load",
                 "Load",
-                {rate: f"{rate} orders/min" for rate in (30, 40, 50, 75, 100, 150, 300)},
+                {rate: f"{rate} orders/min" for rate in LOADS_PER_MINUTE},
                 restarts=True,
             ),
         ),
@@ -213,10 +214,14 @@ FIGURES = (
             BACKPRESSURE,
             make_load_slider((30, 60, 120, 180), 180),
             slider(
-                "room", "Limit", {room: f"{room} orders" for room in range(2, 8)}, 3, arg="room"
+                "room", "Limit", {room: f"{room} orders" for room in range(2, 13)}, 3, arg="room"
             ),
         ),
-        numbers=(BACKLOG, replace(AGE, most=8), replace(ERRORS, label="Refused")),
+        numbers=(
+            BACKLOG,
+            replace(AGE, label="Oldest unpaid order", most=12),
+            replace(ERRORS, label="Refused", most=None),
+        ),
         show={"buffer": "Buffer"},
         status="none",
     ),

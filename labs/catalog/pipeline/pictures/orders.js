@@ -5,8 +5,9 @@ export function consumersOf(state) {
   return Object.values(state.nodes).filter(({ id }) => /^pay\d$/.test(id));
 }
 
+/** The broker names the group itself as the reader of a partition that no consumer has. */
 export function consumerName(id) {
-  return id.replace("pay", "Consumer ");
+  return id === "payment" ? "nobody" : id.replace("pay", "Consumer ");
 }
 
 /** A consumer of payment, with the event that it is working on. */

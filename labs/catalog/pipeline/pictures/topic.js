@@ -24,6 +24,8 @@ import { consumer, consumerName, consumersOf, describeConsumer, labelOf } from "
 
 const [TOP, LANE, CELL] = [22, 62, 34];
 const HISTORY_US = 60_000_000;
+const RECOVERY_US_MAX = 15_000_000; // from a crash to the last repeated order
+const ORDER_US_MAX = 1_500_000; // for an order that was in progress during a rebalance
 const BANK = {
   charged: ["ok", "✓ charged"],
   opened: ["ok", "✓ opened the account"],
@@ -32,18 +34,19 @@ const BANK = {
   no_account: ["bad", "✕ has no account for"],
 };
 
-function partitionsOf(state) {
+/** Where commits are shown, the lag counts from the committed offset, as in Kafka's tools. */
+function partitionsOf({ state, show }) {
   const { strips = [], readers = [], committed = [] } = state.nodes.broker.state;
   return readers.map(({ owner, position }, i) => {
     const { first, labels } = strips[i];
-    const lag = first + labels.length - position;
+    const lag = first + labels.length - (show.commits ? committed[i] : position);
     return { owner, position, first, labels, lag, committed: committed[i] };
   });
 }
 
 function draw(scene, view) {
   const { state, width, narrow, show } = view;
-  const partitions = partitionsOf(state);
+  const partitions = partitionsOf(view);
   const consumers = consumersOf(state);
   const room = width - (narrow ? (show.commits ? 156 : 126) : 190);
   const count = Math.floor(room / (show.commits ? 38 : narrow ? (show.dead ? 44 : 56) : 58));
@@ -84,27 +87,30 @@ function draw(scene, view) {
 
 function lane(scene, view, row, number, { position, first, labels, lag, committed }) {
   const { count, pitch, y } = row;
-  const start = Math.max(first, Math.min(position, position + lag + 1 - count));
+  const { commits } = view.show;
+  const oldest = commits ? Math.max(committed, position - 1) : position;
+  const start = Math.max(first, Math.min(oldest, first + labels.length + 1 - count));
+  // Uncommitted events that do not fit share the first place, so that the commit stays in view.
+  const folded = commits && committed < start ? start + 1 - committed : 0;
   const xOf = (offset) => 2 + (offset - start) * pitch;
   text(scene, 2, y - 9, `Partition ${number}`, NOTE);
   if (lag > 0)
     text(scene, count * pitch, y - 9, `lag ${lag}`, {
       ...SMALL,
       anchor: "end",
-      tone: lag > 1 ? "warn" : "muted",
+      tone: first + labels.length - position > 1 ? "warn" : "muted",
     });
   for (let offset = start; offset < start + count; offset++) {
-    const label = labels[offset - first];
     const isRead = offset < position;
-    const tone = !isRead
-      ? "info"
-      : view.show.commits && offset >= committed
-        ? "highlight"
-        : "muted";
-    event(scene, view, row, offset - start, label, tone, view.show.commits ? offset : undefined);
+    const tone = !isRead ? "info" : commits && offset >= committed ? "highlight" : "muted";
+    const [label, below] =
+      folded && offset === start
+        ? [`+${folded}`, committed]
+        : [labels[offset - first], commits ? offset : undefined];
+    event(scene, view, row, offset - start, label, tone, below);
   }
   pointer(scene, xOf(position) + pitch / 2, y + CELL + 1);
-  if (view.show.commits && committed >= start) bar(scene, xOf(committed), y + CELL / 2, CELL + 6);
+  if (commits) bar(scene, xOf(Math.max(committed, start)), y + CELL / 2, CELL + 6);
 }
 
 function event(scene, view, { pitch, y }, place, label, tone, offset) {
@@ -166,12 +172,27 @@ function listCharges({ store, t_us }) {
     });
 }
 
-/** The double charges since the reader last stopped a consumer. */
+/** The double charges since the reader last stopped a consumer, once the count is complete. */
 function countTwice(view) {
   const crash = commandsSoFar(view).findLast(({ action }) => action === "crash");
   if (!crash) return null;
-  return listCharges(view).filter(({ outcome, t_us }) => outcome === "twice" && t_us > crash.t_us)
-    .length;
+  const repeats = listCharges(view).filter(
+    ({ outcome, t_us }) => outcome !== "paid" && t_us > crash.t_us,
+  );
+  if (isRecovering(view, crash, repeats)) return null;
+  return repeats.filter(({ outcome }) => outcome === "twice").length;
+}
+
+/** Whether the broker has yet to notice the crash, or to redeliver an uncommitted event. */
+function isRecovering({ store, t_us }, crash, repeats) {
+  if (t_us > crash.t_us + RECOVERY_US_MAX) return false;
+  const notes = eventsIn(store, "note", crash.t_us, t_us);
+  const left = notes.find(({ name }) => name === "left");
+  const due = notes
+    .filter(({ name }) => name === "uncommitted")
+    .reduce((sum, { fields }) => sum + fields.events, 0);
+  const last = due ? repeats[due - 1] : left;
+  return !last || t_us < last.t_us + ORDER_US_MAX;
 }
 
 /** The customers whose orders reached the bank last. Returns the picture's height. */
@@ -209,16 +230,10 @@ function describe(view) {
   const kinds = new Map(unusual);
   const nameEvent = (label) => (kinds.has(label) ? `${label} (${kinds.get(label)})` : label);
   const failed = recentNotes(view, "retry", 10_000_000).map(labelOf);
-  const rows = partitionsOf(state).map(({ owner, position, first, labels, lag, committed }, i) => {
+  const rows = partitionsOf(view).map(({ owner, position, first, labels, lag, committed }, i) => {
     const head = labels[position - first] ?? "none";
     const next = `${nameEvent(head)}${failed.includes(head) ? ", failed and will be retried" : ""}`;
-    return [
-      i,
-      consumerName(owner || "nobody"),
-      next,
-      lag,
-      ...(show.commits ? [position, committed] : []),
-    ];
+    return [i, consumerName(owner), next, lag, ...(show.commits ? [position, committed] : [])];
   });
   const offsets = show.commits ? ["Position", "Committed offset"] : [];
   const dead = strips.find(({ first }) => first === null)?.labels ?? [];
@@ -247,9 +262,10 @@ export default definePicture(
   draw,
   {
     twice: countTwice,
-    worst: ({ state }) => Math.max(0, ...partitionsOf(state).map(({ lag }) => lag)),
-    uncommitted: ({ state }) =>
-      partitionsOf(state).reduce((sum, one) => sum + one.position - one.committed, 0),
+    lag: (view) => partitionsOf(view).reduce((sum, { lag }) => sum + lag, 0),
+    worst: (view) => Math.max(0, ...partitionsOf(view).map(({ lag }) => lag)),
+    uncommitted: (view) =>
+      partitionsOf(view).reduce((sum, one) => sum + one.position - one.committed, 0),
   },
   describe,
 );
