@@ -41,19 +41,23 @@ def stop_with_an_uncommitted_event(solver):
 def stop_long_after_a_commit(solver):
     solver.choose("commit", 10)
     stop_when(solver, "pay1", lambda counts: sum(counts) == 7)
+    for _ in range(8):
+        solver.wait(1)
+        assert not solver.page.locator(".guide-remarks").inner_text(), "It is no near miss."
 
 
 def find_the_sustainable_load(solver):
-    for load in (75, 30):
+    for load in (75, 50):
         solver.choose("load", load)
         solver.expect_unsolved(10)
-    solver.choose("load", 50)
+    solver.choose("load", 60)
 
 
 def find_the_longest_queue(solver):
-    solver.choose("room", 5)
-    solver.expect_unsolved(15)
-    solver.choose("room", 4)
+    for room in (4, 12, 7):
+        solver.choose("room", room)
+        solver.expect_unsolved(15)
+    solver.choose("room", 6)
 
 
 SOLUTIONS = {

@@ -27,6 +27,7 @@ const SERVICES = [
   { id: "mail", group: "mail", title: "Mail" },
 ];
 const PITCH = 16; // of the places in a queue
+const BUFFER_COLUMNS = 7;
 const REPLY = { tone: "ok", r: 4, leg: 0 };
 
 function draw(scene, view) {
@@ -80,6 +81,10 @@ function draw(scene, view) {
   return HEIGHT + 20;
 }
 
+function describeResponseTime({ t_us, invoke }) {
+  return `after ${((t_us - invoke.t_us) / 1e6).toFixed(1)} s`;
+}
+
 function customers(scene, view, area, shop) {
   const [out, into] = view.narrow ? ["bottom", "top"] : ["right", "left"];
   const way = wire(scene, side(area, out), side(shop, into));
@@ -88,9 +93,11 @@ function customers(scene, view, area, shop) {
   traffic(scene, view, (part) => way(1 - part), "shop", "people", answer);
   const last = recentOperations(view, 6_000_000).at(-1);
   const failure = view.state.nodes.broker ? "✕ refused" : "✕ error";
+  // Beside a buffer, the response time would read as the wait of the order.
+  const success = view.show.buffer ? "accepted" : last && describeResponseTime(last);
   const outcome =
     last?.type === "ok"
-      ? { text: `✓ after ${((last.t_us - last.invoke.t_us) / 1e6).toFixed(1)} s`, tone: "ok" }
+      ? { text: `✓ ${success}`, tone: "ok" }
       : { text: last ? failure : "ordering", tone: last ? "bad" : "muted" };
   server(scene, view, area, {
     title: "Customers",
@@ -103,10 +110,17 @@ function customers(scene, view, area, shop) {
 
 function buffer(scene, { state, settings, show }, shop) {
   const { unsent = 0 } = state.nodes.shop.state;
-  const y = shop.y + shop.height + 16;
   const isFull = unsent >= settings.room;
   const tone = isFull ? "warn" : "info";
-  queue(scene, { x: shop.x + shop.width, y }, { x: shop.x, y }, settings.room, unsent, { tone });
+  const columns = Math.min(settings.room, BUFFER_COLUMNS);
+  const right = shop.x + shop.width;
+  let y = shop.y + shop.height;
+  for (let first = 0; first < settings.room; first += columns) {
+    const places = Math.min(columns, settings.room - first);
+    y += PITCH;
+    const tail = { x: right - (shop.width * places) / columns, y };
+    queue(scene, { x: right, y }, tail, places, Math.max(0, unsent - first), { tone });
+  }
   const words = isFull ? `${show.buffer} is full` : show.buffer;
   text(scene, shop.x + shop.width / 2, y + 19, words, { ...SMALL, tone: isFull ? tone : "muted" });
 }
@@ -116,8 +130,9 @@ function backlog(scene, { state, settings }, { left, right, y }, group) {
   const waiting = state.nodes.broker.state[`${group}_lag`] ?? 0;
   const isAlone = settings.services === 1;
   const isBounded = isAlone && !state.nodes.shop.state.rules_off.includes("backpressure");
-  const rows = isAlone && (!isBounded || waiting > settings.room) ? 7 : 1;
   const columns = Math.floor((right - left - 10) / PITCH);
+  const overflows = isAlone && (!isBounded || waiting > settings.room);
+  const rows = overflows ? 7 : isBounded ? Math.ceil(settings.room / columns) : 1;
   const drawn = isBounded ? settings.room : rows > 1 ? rows * Math.ceil(waiting / rows) : columns;
   const places = Math.min(Math.max(drawn, waiting, rows), rows * columns);
   for (let i = 0; i < places; i++) {
@@ -148,7 +163,7 @@ function describe(view) {
     return [title, status === "down" ? "stopped" : work, waiting];
   });
   const last = recentOperations(view, 6_000_000).at(-1);
-  const took = last && `after ${((last.t_us - last.invoke.t_us) / 1e6).toFixed(1)} s`;
+  const took = last && describeResponseTime(last);
   const sentences = [
     nodes.broker
       ? "The shop publishes each order to a broker, which has a queue for each service."
@@ -157,7 +172,7 @@ function describe(view) {
     nodes.broker &&
       view.show.buffer &&
       `${view.show.buffer}: ${nodes.shop.state.unsent ?? 0} of ${view.settings.room} places taken.`,
-    last && `The last order ${last.type === "ok" ? "succeeded" : "failed"} ${took}.`,
+    last && `The last order ${last.type === "ok" ? "was accepted" : "failed"} ${took}.`,
   ];
   return {
     summary: sentences.filter(Boolean).join(" "),
