@@ -212,6 +212,7 @@ FIGURES = (
             shop.SESSIONS.control("kept", restarts=True),
         ),
         show={"alone": True},
+        moments={"reboot": "restart", "logged_out": "logged out"},
     ),
     Figure(
         name="cors",

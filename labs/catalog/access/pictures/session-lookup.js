@@ -6,6 +6,7 @@ import {
   clamp,
   cross,
   definePicture,
+  drawOutcome,
   drawRoad,
   drawTag,
   eventsIn,
@@ -18,7 +19,7 @@ import {
   settingsOf,
   text,
 } from "/static/player/drawing.js";
-import { aliceLine, positionOf } from "./exchange.js";
+import { positionOf } from "./exchange.js";
 import { CALLERS } from "./shop-route.js";
 
 const [PAST_US, FUTURE_US] = [18_000_000, 7_000_000];
@@ -47,7 +48,9 @@ function traceRequest(view, who, isToken) {
   const login = loginOf(node);
   const { tone } = CALLERS[who];
   if (!login) return { at: 0, tone, cargo: [[{ text: "Mallory does not have Alice's cookie" }]] };
-  const words = isToken ? `JWT: Alice, until ${login.expires_s} s` : `session ID ${login.session}`;
+  // Only a thief cares about the expiry, because Alice's browser renews her token in time.
+  const token = view.show.alone ? "JWT: Alice, signed" : `JWT: Alice, until ${login.expires_s} s`;
+  const words = isToken ? token : `session ID ${login.session}`;
   const request = {
     tone,
     badge: "cookie",
@@ -81,6 +84,7 @@ function theftOf({ state }, isToken) {
   return {
     whose: "Mallory's requests:",
     colour: "accent",
+    failure: "failed",
     requests: Mallory.state.attempts,
     moments: [
       [identity.state.revoked_us, "revoked", 35, "info"],
@@ -89,17 +93,37 @@ function theftOf({ state }, isToken) {
   };
 }
 
+/** Leaves out a request that the restart itself cut off, which says nothing about her session. */
 function visitsOf({ store, t_us }) {
   const recent = (kind) => eventsIn(store, kind, t_us - PAST_US, t_us);
-  const restart = recent("fault").findLast(({ name }) => name === "reboot");
+  const restart_us = recent("fault").findLast(({ name }) => name === "reboot")?.t_us;
   return {
     whose: "Alice's requests:",
     colour: "info",
+    failure: "logged out",
     requests: recent("note")
-      .filter(({ node, name }) => node === "Alice" && ["served", "refused"].includes(name))
+      .filter(({ node, name }) => node === "Alice" && ["served", "logged_out"].includes(name))
       .map((note) => ({ at_us: note.t_us, accepted: note.name === "served" })),
-    moments: [[restart?.t_us, "restart", 35, "info"]],
+    moments: [[restart_us, "restart", 35, "info"]],
+    restart_us,
   };
+}
+
+function describeLogin({ requests }) {
+  return requests.at(-1)?.accepted === false
+    ? { text: "logged out", tone: "bad" }
+    : { text: "logged in", tone: "ok" };
+}
+
+/** The first response after a restart may have left the gateway before it. */
+function judgeRestart({ requests, restart_us }) {
+  if (restart_us === undefined) return ["Alice is shopping", { words: "", tone: "muted" }];
+  const since = requests.filter(({ at_us }) => at_us > restart_us);
+  if (since.some(({ accepted }) => !accepted))
+    return ["Alice had to log in again", { words: "✗ session lost", tone: "bad" }];
+  return since.length > 1
+    ? ["Alice stayed logged in", { words: "✓ session kept", tone: "ok" }]
+    : ["The gateway has restarted", { words: "", tone: "muted" }];
 }
 
 function draw(scene, view) {
@@ -107,9 +131,10 @@ function draw(scene, view) {
   const { sessions } = settingsOf(state.nodes.gateway);
   const isToken = sessions === "jwt";
   const who = show.alone ? "Alice" : "Mallory";
+  const history = show.alone ? visitsOf(view) : theftOf(view, isToken);
   const stops = [
-    { ...CALLERS[who], lines: show.alone ? [aliceLine(state)] : [] },
-    { title: "Gateway", lines: [CHECKS[sessions]], control: show.alone ? "kept" : "sessions" },
+    { ...CALLERS[who], lines: show.alone ? [describeLogin(history)] : [] },
+    { title: "Gateway", lines: [CHECKS[sessions]], control: show.alone ? undefined : "sessions" },
     { title: "Alice's", icon: "ticket", lines: ["account"] },
   ];
   const road = drawRoad(scene, view, stops, traceRequest(view, who, isToken), {
@@ -123,11 +148,12 @@ function draw(scene, view) {
     describeSessions(state, sessions),
   );
   const axis = road.bottom + road.row + 46;
-  drawTimeline(scene, view, axis, show.alone ? visitsOf(view) : theftOf(view, isToken));
-  return axis + 54;
+  drawTimeline(scene, view, axis, history);
+  return show.alone ? drawOutcome(scene, view, axis + 56, ...judgeRestart(history)) : axis + 54;
 }
 
-function drawTimeline(scene, { t_us, width: span }, axis, { whose, colour, requests, moments }) {
+function drawTimeline(scene, { t_us, width: span }, axis, history) {
+  const { whose, colour, failure, requests, moments } = history;
   const from_us = Math.max(0, t_us - PAST_US);
   const xOf = (at_us) => 8 + ((span - 16) * (at_us - from_us)) / (PAST_US + FUTURE_US);
   const isShown = (at_us) => at_us >= from_us && at_us <= from_us + PAST_US + FUTURE_US;
@@ -153,7 +179,7 @@ function drawTimeline(scene, { t_us, width: span }, axis, { whose, colour, reque
   text(scene, 0, y, whose, NOTE);
   legend(scene, 126, y, [
     { text: "accepted", tone: colour },
-    { text: "failed", tone: "warn", cross: true },
+    { text: failure, tone: "warn", cross: true },
   ]);
 }
 
