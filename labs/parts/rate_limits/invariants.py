@@ -83,7 +83,7 @@ class AnyWindow(Passes):
 
     name = "any-window"
     title = "The limit holds in every window"
-    failure = "A window holds too many requests"
+    failure = "Too many requests pass in a short time"
     text = (
         "in any window, wherever it begins, no client gets more requests through than the limit "
         "plus the bucket's capacity"

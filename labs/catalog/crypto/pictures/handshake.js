@@ -19,11 +19,11 @@ const [EXCHANGE, SHARES, KEYS, CIPHER, BOTTOM] = [61, 93, 198, 235, 282];
 const SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
 /** A box with each of the `bases` to the power of the party's secret. */
-function powers(scene, { constants: { prime }, narrow }, at, name, bases, secret, tone) {
+function powers(scene, { constants: { prime }, width }, at, name, bases, secret, tone) {
   const results = bases.map((base) => BigInt(base) ** BigInt(secret) % BigInt(prime));
   const power = [...String(secret)].map((digit) => SUPERSCRIPTS[digit]).join("");
-  const how = bases.length > 1 ? "one for each side" : `= ${bases[0]}${power} mod ${prime}`;
-  rect(scene, around(at, narrow ? 114 : 132, 38), { tone });
+  const how = bases.length > 1 ? "one per side" : `= ${bases[0]}${power} mod ${prime}`;
+  rect(scene, around(at, Math.min(width / 3 - 5, 132), 38), { tone });
   text(scene, at.x, at.y - 8, `${name} ${results.join(" and ")}`, { ...SMALL, strong: true });
   text(scene, at.x, at.y + 8, how, SMALL);
 }
