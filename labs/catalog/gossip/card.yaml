@@ -3,4 +3,5 @@ position: 3
 difficulty: medium
 minutes: 35
 group: agreement
-replaced_figures: [membership, tagged-set]
+replaced_figures: [membership, tagged-set, rumour, anti-entropy]
+first_figures: [sold-out, slow-or-dead, phones]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.gossip.phones_figure import PHONES_FIGURE
+from labs.catalog.gossip.sales_figure import SALES_FIGURE
 from labs.catalog.gossip.settings import FAN_OUT, SUSPICION
 from labs.catalog.gossip.switches import ANTI_ENTROPY, TAGS
 from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
@@ -94,13 +95,7 @@ FIGURES = (
         numbers=(readout("tuna", "Lists with tuna", "of 3"),),
         status="guarantees",
     ),
+    SALES_FIGURE,
     PHONES_FIGURE,
 )
-SUBJECTS = (
-    Subject(
-        "rumour",
-        title="Spreading a rumour",
-        task="Send a new update, and watch nodes pass it to random peers. Can it go faster?",
-        controls=("update", "fan-out", "stop"),
-    ),
-)
+SUBJECTS = (Subject("sold-out"),)

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from labs.catalog.gossip import invariants, liveness, panels, phones, silence, silence_figure
+from labs.catalog.gossip import invariants, liveness, panels, phones, sales, silence, silence_figure
 from labs.catalog.gossip.actions import ACTIONS, SELECTORS
 from labs.catalog.gossip.challenges import CHALLENGES
 from labs.catalog.gossip.config import ROUND_US, Settings
@@ -34,6 +34,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     named = DEVICES if parameters["devices"] else ()
     ids: tuple[str, ...] = (*named, *(f"n{i + 1}" for i in range(len(named), settings.nodes)))
     make_node: type[GossipNode] = GossipNode
+    if parameters["trace_sales"]:
+        make_node = sales.Replica
     if parameters["phones"]:
         ids, make_node = phones.PHONES, phones.Phone
     if parameters["customers"]:
@@ -56,7 +58,7 @@ LAB = Lab(
     settings=SETTINGS,
     setup=setup,
     scenarios=(*SCENARIOS, silence_figure.SCENARIO),
-    actions=(*ACTIONS, phones.SYNC, *silence.ACTIONS),
+    actions=(*ACTIONS, phones.SYNC, *sales.ACTIONS, *silence.ACTIONS),
     requirements=(
         require("silence try_timeout try_pause", "This scenario has no drills.", customers=True),
     ),
@@ -82,8 +84,15 @@ LAB = Lab(
         "verdicts": list[phones.Verdict],
         "drills": list[silence.Drill],
         "opinions": list[silence.Opinion],
+        "heard": list[sales.Heard],
     },
-    constants={"round_us": ROUND_US, "phones": phones.PHONES, "groceries": GROCERIES},
+    constants={
+        "round_us": ROUND_US,
+        "phones": phones.PHONES,
+        "groceries": GROCERIES,
+        "owner": sales.OWNER,
+        "budget": sales.BUDGET,
+    },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,

@@ -44,6 +44,8 @@ LABELS = {
     "changes": "number of changes",
     "inside": "stored data",
     "items": "items and their tags",
+    "heard": "sales heard of",
+    "telling": "rounds left to gossip",
     "deeds": "edits since the last sync",
     "verdicts": "what the syncs did to the edits",
     "members": "membership list",

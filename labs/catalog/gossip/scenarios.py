@@ -88,4 +88,12 @@ SCENARIOS = (
         why="Both phones are offline. Ana has added milk, and then Ben has added rice. When you "
         "sync them, the last write wins.",
     ),
+    Scenario(
+        name="sold-out",
+        title="Thirty replicas and one owner",
+        parameters=SHOP | {"nodes": 30, "rounds": 5, "anti_entropy": False, "trace_sales": True},
+        speed=2,
+        why="All replicas offer the last jacket until you set the stock at its owner, n1. Each "
+        "node then sends ten messages, which is more than the rumour needs.",
+    ),
 )

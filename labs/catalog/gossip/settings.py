@@ -96,5 +96,11 @@ SETTINGS = (
         False,
         help="The cluster has five nodes, of which n4 serves Ana and n5 serves Ben.",
     ),
+    Setting(
+        "trace_sales",
+        "Trace the rumours",
+        False,
+        help="Each node records who told it of n1's latest updates, and its own messages.",
+    ),
     *SWITCHES,
 )

@@ -19,6 +19,11 @@ slow-or-dead:
   at_us: 5880001
   moves:
     - [1200001, "silence", {}]
+sold-out:
+  at_us: 3200000
+  moves:
+    - [500000, "set", {"node": "n1", "name": "jackets", "number": 0}]
+  opening: {"at_us": 500000, "question": "How few messages can tell all thirty nodes?"}
 tagged-set:
   step: 1
   at_us: 2200002

@@ -33,7 +33,34 @@ def find_the_shortest_safe_timeout(solver):
     solver.choose("timeout", 3)
 
 
+def sell(solver):
+    solver.tap("sell")
+
+
+def wait_for_the_rumour(solver):
+    solver.wait(1)
+    solver.wait_until(lambda: solver.is_solved or "sell" in solver.list_targets())
+    solver.wait(0.5)
+
+
+def spend_four_messages_each(solver):
+    solver.choose("rounds", 2)
+    for _ in range(12):
+        sell(solver)
+        wait_for_the_rumour(solver)
+        if solver.is_solved:
+            return
+
+
+def miss_the_rumour(solver):
+    solver.tap("node n8")
+    sell(solver)
+    wait_for_the_rumour(solver)
+    solver.tap("node n8")
+
+
 SOLUTIONS = {
+    "sold-out": {1: sell, 2: spend_four_messages_each, 3: miss_the_rumour},
     "slow-or-dead": {1: freeze_and_kill, 2: find_the_shortest_safe_timeout},
     "phones": {1: sync_after, 2: bring_tuna_back, 3: lose_the_new_tuna, 4: add_and_delete_tuna},
 }

@@ -1,0 +1,255 @@
+// The news of a sale spreads over thirty replicas, and a line remains from each to the one that
+// told it. Beside them are the rumour's settings, and what the latest rumours have cost.
+import {
+  around,
+  between,
+  CAPTION,
+  circle,
+  clamp,
+  cross,
+  definePicture,
+  dragAlong,
+  drawButton,
+  drawHandle,
+  drawPerson,
+  drawProduct,
+  drawSwitch,
+  inFlight,
+  LABEL,
+  NOTE,
+  offerTap,
+  path,
+  rect,
+  SMALL,
+  text,
+} from "/static/player/drawing.js";
+import { describeBen, isSpreading, listReplicas, listTries, NUMBERS } from "./sold-out_sales.js";
+
+// Each part's distance from the top.
+const NARROW = {
+  field: 174,
+  radius: 14,
+  ben: 204,
+  sliders: 260,
+  step: 33,
+  button: 328,
+  switch: 328,
+  tries: 360,
+  shown: 2,
+  height: 408,
+};
+const WIDE = {
+  field: 250,
+  radius: 17,
+  ben: 282,
+  sliders: 22,
+  step: 42,
+  button: 112,
+  switch: 160,
+  tries: 208,
+  shown: 4,
+  height: 322,
+};
+const PANEL_WIDTH = 290;
+const ROWS = [6, 6, 6, 6, 6];
+const OWNER_PLACE = 14;
+const BAR_MESSAGES = 300; // a longer bar is cut off
+
+function draw(scene, view) {
+  const sizes = view.narrow ? NARROW : WIDE;
+  const width = Math.min(view.width - 4, 720);
+  const left = (view.width - width) / 2;
+  const fieldWidth = view.narrow ? width : width - PANEL_WIDTH - 20;
+  const panel = view.narrow
+    ? { x: left, width }
+    : { x: left + width - PANEL_WIDTH, width: PANEL_WIDTH };
+  const replicas = listReplicas(view);
+  const field = { x: left, y: 23, width: fieldWidth, height: sizes.field };
+  const points = new Map(replicas.map(({ id }, index) => [id, locate(field, index)]));
+  drawCounts(scene, replicas, field);
+  drawMessages(scene, view, replicas, points);
+  for (const replica of replicas)
+    drawReplica(scene, view, replica, points.get(replica.id), sizes.radius);
+  const ben = { x: left, y: sizes.ben, width: fieldWidth, height: 36 };
+  drawPerson(scene, ben, { name: "Ben", ...describeBen(view) });
+  drawSlider(scene, view, "fan-out", "Fan-out", { ...panel, y: sizes.sliders });
+  drawSlider(scene, view, "rounds", "Gossip for", { ...panel, y: sizes.sliders + sizes.step });
+  drawSale(scene, view, {
+    x: panel.x,
+    y: sizes.button - 16,
+    width: view.narrow ? 172 : panel.width,
+    height: 32,
+  });
+  drawSwitch(scene, view, "anti-entropy", {
+    x: panel.x + (view.narrow ? 184 : 1),
+    y: sizes.switch,
+  });
+  drawTries(scene, view, { ...panel, y: sizes.tries }, sizes.shown);
+  return sizes.height;
+}
+
+/** The rows are staggered, and the owner, which is the first node, stands in the middle. */
+function locate(field, index) {
+  const place = index === 0 ? OWNER_PLACE : index - Number(index <= OWNER_PLACE);
+  const [row, column] = [Math.floor(place / ROWS[0]), place % ROWS[0]];
+  return {
+    x: field.x + ((column + (row % 2 ? 0.5 : 1)) * field.width) / (ROWS[0] + 0.5),
+    y: field.y + ((row + 0.5) * field.height) / ROWS.length,
+  };
+}
+
+function countReplicas(replicas) {
+  const knowing = replicas.filter(({ heard }) => heard).length;
+  const stopped = replicas.filter(({ isDown }) => isDown).length;
+  const offering = replicas.filter(({ heard, isDown }) => !heard && !isDown).length;
+  return { knowing, stopped, offering };
+}
+
+function drawCounts(scene, replicas, { x, width }) {
+  const { knowing, stopped, offering } = countReplicas(replicas);
+  const offers = `${offering} offer${offering === 1 ? "s" : ""} the jacket`;
+  drawProduct(scene, { x: x + 9, y: 10 }, "shirt", 16);
+  text(scene, x + 22, 10, offers, { ...LABEL, strong: true });
+  const right = { ...SMALL, anchor: "end" };
+  const parts = [knowing && `✓ ${knowing} know`, stopped && `✕ ${stopped} stopped`].filter(Boolean);
+  if (!parts.length)
+    text(scene, x + width, 10, "Tap a node to stop it", { ...right, tone: "muted" });
+  else text(scene, x + width, 10, parts.join(", "), { ...right, tone: "highlight", strong: true });
+}
+
+function drawMessages(scene, view, replicas, points) {
+  for (const { id, heard } of replicas.filter(({ heard }) => heard?.source)) {
+    const look = heard.is_repair ? { tone: "ok", thick: true } : { tone: "highlight", faint: true };
+    path(scene, [points.get(heard.source), points.get(id)], look);
+  }
+  const stale = new Set(replicas.filter(({ isStale }) => isStale).map(({ id }) => id));
+  for (const { src, dst, part, type } of inFlight(view)) {
+    const isNews = type !== "Compare" && stale.has(dst);
+    const tone = type === "Rumour" ? (isNews ? "highlight" : "wire") : "ok";
+    const tip = between(points.get(src), points.get(dst), part);
+    if (isNews) path(scene, [points.get(src), tip], { tone });
+    circle(scene, tip, isNews ? 4.5 : 2.5, { tone, fill: "solid", layer: "marks" });
+  }
+}
+
+function drawReplica(scene, view, { id, heard, isDown, isTelling, isStale }, point, radius) {
+  const isOwner = id === view.constants.owner;
+  const isLeftBehind = isStale && !isSpreading(view);
+  const area = around(point, isOwner ? 54 : 2 * radius, 2 * radius);
+  let look = { tone: isLeftBehind ? "bad" : "wire", thick: isLeftBehind };
+  if (heard)
+    look = { tone: heard.is_repair ? "ok" : "highlight", fill: isTelling ? "solid" : "soft" };
+  if (isDown) look = { tone: "muted", dashed: true };
+  rect(scene, area, { ...look, radius });
+  const words = { ...SMALL, strong: true, tone: isTelling ? "inverse" : heard && look.tone };
+  if (isDown) cross(scene, point, { r: 5, tone: "muted" });
+  else if (isOwner) text(scene, point.x, point.y, "Owner", words);
+  else if (heard) text(scene, point.x, point.y, "✓", words);
+  else if (describeBen(view).at === id)
+    text(scene, point.x, point.y, id, { ...words, tone: "bad" });
+  else drawProduct(scene, point, "shirt", radius + 4);
+  offerTap(scene, view, `node ${id}`, {
+    area,
+    label: `${isDown ? "Start" : "Stop"} ${isOwner ? "the owner" : id}`,
+    action: isDown ? "restart" : "crash",
+    args: { node: id },
+  });
+}
+
+function drawSlider(scene, view, name, label, { x, y, width }) {
+  const [from, to] = [x + 160, x + width - 20].map((end) => ({ x: end, y }));
+  const area = { x: from.x - 20, y: y - 16, width: to.x - from.x + 40, height: 32 };
+  const handle = dragAlong(scene, view, name, { from, to, area });
+  if (!handle) return;
+  text(scene, x, y, label, LABEL);
+  text(scene, x + 72, y, handle.option.label, { ...LABEL, strong: true });
+  path(scene, [from, to], { tone: "track", heavy: true });
+  path(scene, [from, handle.point], { tone: "info", heavy: true });
+  drawHandle(scene, handle);
+}
+
+function drawSale(scene, view, area) {
+  const { owner } = view.constants;
+  const [x, y] = [area.x + area.width / 2, area.y + area.height / 2];
+  const isDown = view.state.nodes[owner].status === "down";
+  if (isSpreading(view) || isDown) {
+    rect(scene, area, { tone: "empty", dashed: true, radius: area.height / 2 });
+    text(
+      scene,
+      x,
+      y,
+      isSpreading(view) ? "The rumour spreads" : "Start the owner to sell",
+      CAPTION,
+    );
+    return;
+  }
+  const label = view.state.nodes[owner].state.heard.length
+    ? "Sell another"
+    : "Sell the last jacket";
+  const args = { node: owner, name: "jackets", number: 0 };
+  drawButton(scene, view, "sell", { area, label, action: "set", args });
+}
+
+function describeResult({ missed, reached, took, isOver }) {
+  if (!isOver) return { tone: "muted", result: `${reached} so far` };
+  if (missed) return { tone: "bad", result: `missed ${missed}` };
+  return { tone: "ok", result: `all in ${took} rounds` };
+}
+
+function drawTries(scene, view, { x, y, width }, shown) {
+  const { budget } = view.constants;
+  const bar = { x: x + 40, width: width - 40 - 134 };
+  const measure = (messages) => clamp(messages / BAR_MESSAGES) * bar.width;
+  const limit = bar.x + measure(budget);
+  const step = view.narrow ? 19 : 24;
+  const tries = listTries(view).slice(-shown);
+  text(scene, x, y, `Budget: ${budget} messages`, NOTE);
+  text(scene, x + width, y, "Reached", { ...NOTE, anchor: "end" });
+  for (let row = 0; row < shown; row++) {
+    const middle = y + (row + 1) * step;
+    const track = { ...bar, y: middle - 6, height: 12 };
+    rect(scene, track, { tone: "track", radius: 3 });
+    if (!tries[row]) continue;
+    const { label, sent } = tries[row];
+    const { tone, result } = describeResult(tries[row]);
+    const cost = sent > budget ? "bad" : "highlight";
+    text(scene, x, middle, label, LABEL);
+    rect(scene, { ...track, width: measure(sent) }, { tone: cost, fill: "solid", radius: 3 });
+    text(scene, bar.x + bar.width + 4, middle, sent, { ...LABEL, tone: cost, strong: true });
+    text(scene, x + width, middle, result, { ...SMALL, anchor: "end", tone, strong: true });
+  }
+  path(scene, `M${limit} ${y + 9}V${y + shown * step + 9}`, { tone: "ink", layer: "shapes" });
+}
+
+function describe(view) {
+  const replicas = listReplicas(view);
+  const { knowing, stopped, offering } = countReplicas(replicas);
+  const name = (test) =>
+    replicas
+      .filter(test)
+      .map(({ id }) => id)
+      .join(", ") || "none";
+  const tries = listTries(view).map(
+    (one) => `Fan-out × rounds ${one.label}: ${one.sent} messages, ${describeResult(one).result}`,
+  );
+  return {
+    summary: `Nodes that know of the sale: ${knowing}. Nodes that offer the jacket: ${offering}. Stopped nodes: ${stopped}. Ben: “${describeBen(view).outcome}”`,
+    parts: [
+      {
+        title: "Nodes",
+        items: [
+          `Owner: ${view.constants.owner}`,
+          `Stale: ${name(({ isStale }) => isStale)}`,
+          `Stopped: ${name(({ isDown }) => isDown)}`,
+          `Repaired by anti-entropy: ${name(({ heard }) => heard?.is_repair)}`,
+        ],
+      },
+      {
+        title: `Budget: ${view.constants.budget} messages`,
+        items: tries.length ? tries : ["No sale yet"],
+      },
+    ],
+  };
+}
+
+export default definePicture(draw, NUMBERS, describe);
