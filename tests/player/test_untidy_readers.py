@@ -15,6 +15,7 @@ from tests.player.guide_steps import (
     press,
     read_phase,
 )
+from tests.player.readers import BrowserReader
 from tests.player.solver import Solver
 
 
@@ -129,3 +130,17 @@ def test_the_autoscalers_goal_is_not_shown_over_the_readers_failures(engine_read
     expect(page.locator(".goal-reached")).to_have_count(1)
     expect(page.locator(".figure-picture > svg")).to_contain_text("Your servers (not scored)")
     expect(page.locator(".figure-picture > svg path.tone-bad")).to_have_count(0)
+
+
+def test_going_on_uncovers_a_picture_that_was_scrolled_under_the_strip(stage):
+    reader, page = BrowserReader(stage), stage.page
+    speed = open_guide(reader, STEPS)
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    assert reader.advance(4_000_000, 0)
+    page.evaluate("""() => {
+      document.body.style.paddingBottom = "200vh";
+      const { top } = document.querySelector("lab-run").getBoundingClientRect();
+      scrollBy({ top: top + 60, behavior: "instant" });
+    }""")
+    page.get_by_role("button", name="Next", exact=True).dispatch_event("click")
+    page.wait_for_function("document.querySelector('lab-run').getBoundingClientRect().top > -2")

@@ -17,7 +17,10 @@ export class GuideStrip {
     // A lab's own guide hides the timeline, so its strip has to offer the pause.
     this.pause = button("Pause", () => lab.transport.toggle(), "strip-pause");
     lab.viewer.on("drawn", ({ playing }) => setText(this.pause, playing ? "Pause" : "Play"));
-    this.buttons.addEventListener("click", () => this.pause.hidden || lab.comeIntoSight());
+    this.buttons.addEventListener("click", () => {
+      if (this.pause.hidden) requestAnimationFrame(() => this.uncoverFigure());
+      else lab.comeIntoSight();
+    });
     // A hint opens over the picture, under its button, and joins the comments at the next touch.
     this.hint = el("div", { class: "strip-hint", "aria-live": "polite" });
     for (const type of ["pointerdown", "focusin"])
@@ -50,6 +53,14 @@ export class GuideStrip {
     if (covered <= 0 || !control.matches(":focus-visible")) return;
     const scroller = lab.classList.contains("whole") ? lab : window;
     scroller.scrollBy({ top: -covered - FOCUS_MARGIN_PX, behavior: "instant" });
+  }
+
+  /** The next step may need what the sticky strip covers, so use the room below the figure. */
+  uncoverFigure() {
+    const { top, bottom } = this.lab.getBoundingClientRect();
+    const covered = this.element.getBoundingClientRect().top - top - this.lab.clientTop;
+    const distance = Math.min(covered, innerHeight - bottom);
+    if (!this.element.hidden && distance >= 1) scrollBy({ top: -distance, behavior: "instant" });
   }
 
   /** `guide` is null where nothing is left to guide. */

@@ -12,7 +12,7 @@ from labs.live.quotas import LIVE_RUNS_MAX
 from lessons.authoring import checklist
 from lessons.content import blocks
 from lessons.content.pages import divide, section_at
-from tests.web.course.course_text import LESSONS, html_of
+from tests.web.course.course_text import LESSONS, html_of, list_essential_parts
 
 WORDS_MIN = 1800
 PAGE_MINUTES_MAX = 18  # with two puzzles
@@ -63,6 +63,14 @@ def test_a_lesson_names_its_sources_and_ends_with_a_summary_and_further_reading(
     assert any("summary" in words for words in headings)
     assert any("reading" in words for words in headings)
     assert sum(html.count('href="https://') for html in html_of(file.text.parts)) >= 3
+
+
+def test_a_guide_off_essentials_ends_with_a_goal_or_a_prediction():
+    essential = list_essential_parts()
+    guides = [part for file in LESSONS for part in file.text.parts if part.kind == "guide"]
+    last_steps = [(guide.name, guide.steps[-1]) for guide in guides if guide not in essential]
+    assert len(last_steps) > 90
+    assert [name for name, step in last_steps if not (step.is_goal or step.question)] == []
 
 
 def test_a_reader_may_have_all_labs_of_a_lesson_open():
