@@ -224,7 +224,7 @@ def crash_coordinator(simulation: Simulation, args: dict[str, Any]) -> str:
     assert isinstance(process.node, ManualCoordinator) and isinstance(shop.node, BusyShop)
     if process.status != UP:
         return "Nothing done: the coordinator does not run"
-    if process.node.list_moves():
+    if process.node.list_moves() and process.node.memory.start:
         crash = Crash(process.node.memory.start.round, process.node.name_moment())
         simulation.call(shop, shop.node.record_crash, crash, shop.context)
     simulation.power_loss(process)

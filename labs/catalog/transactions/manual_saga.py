@@ -262,6 +262,7 @@ def find_open_recovery(simulation: Simulation) -> Recovery | None:
     recovery: Recovery | None = process.node.disk.recovery if process.status == UP else None
     if recovery is None or recovery.stage != "choosing":
         return None
+    assert isinstance(process.node, ManualSaga)
     is_current = process.node.order(simulation.processes["shop"].node.memory.start.round)
     return recovery if is_current else None
 
@@ -272,9 +273,11 @@ def place_order(simulation: Simulation, args: dict[str, Any]) -> str:
     services, shop = [simulation.processes[id] for id in SERVICES], simulation.processes["shop"]
     if any(process.status != UP for process in (*services, shop)):
         return "Nothing done: the shop and all four services must be running"
+    assert isinstance(shop.node, JacketShop)
     start = shop.node.memory.start
     failing, _, how = args["failure"].partition(" ")
     for service in services:
+        assert isinstance(service.node, FailingService)
         fault = how if service.id == failing else ""
         simulation.call(service, service.node.prepare, start.round + 1, fault, service.context)
     simulation.call(shop, shop.node.begin, start.story, start.level, shop.context)
@@ -287,6 +290,7 @@ def compensate(simulation: Simulation, args: dict[str, Any]) -> str:
     recovery, process = find_open_recovery(simulation), simulation.processes["coordinator"]
     if recovery is None or args["service"] in recovery.chosen:
         return "Nothing done: this needs a halted order that has not had this compensation"
+    assert isinstance(process.node, ManualSaga)
     simulation.call(process, process.node.compensate, recovery, args["service"], process.context)
     return f"The coordinator sends a compensation: {WORK[args['service']].compensation}"
 
@@ -298,6 +302,7 @@ def close_order(simulation: Simulation, args: dict[str, Any]) -> str:
     if recovery is None:
         return "Nothing done: no order has halted"
     service = simulation.processes[recovery.service]
+    assert isinstance(process.node, ManualSaga) and isinstance(service.node, FailingService)
     if service.status == UP:
         simulation.call(service, service.node.wake, service.context)
     closing = replace(recovery, stage="closing")
