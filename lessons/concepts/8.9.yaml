@@ -21,7 +21,7 @@
   terms: [SLO, SLA, error budget, burn rate]
   search: [SLA, SLO, SLI, promise to customers, how reliable must it be, error budget, service level objective]
   section: slo
-  labs: [capacity]
+  labs: [autoscale, capacity]
   needs: [percentiles, high-availability]
   definition: >-
     A service level indicator (SLI) is a measurement, an objective (SLO) is your target for it, and an agreement (SLA) is a contract with a customer. The *error budget* is the failures that the SLO allows, for example 0.1 % of the requests.

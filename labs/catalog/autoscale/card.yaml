@@ -3,3 +3,4 @@ position: 2
 difficulty: medium
 minutes: 30
 group: traffic
+replaced_figures: [rollout]

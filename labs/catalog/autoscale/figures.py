@@ -122,6 +122,8 @@ FIGURES = (
 SUBJECTS = (
     Subject("advert"),
     Subject("placement"),
+    Subject("pods"),
+    Subject("releases"),
     Subject(
         "spike",
         task="Triple the load, or stop a replica. Do the new replicas arrive in time?",

@@ -11,7 +11,7 @@ from labs.catalog.autoscale.panels import LABELS, NOTES, OUTCOMES, PANELS, TOPOL
 from labs.catalog.autoscale.scenarios import SCENARIOS
 from labs.catalog.autoscale.service import WORKERS, ZONES, PlaceRow, setup
 from labs.catalog.autoscale.settings import SETTINGS
-from labs.catalog.autoscale.shop import advert, placement
+from labs.catalog.autoscale.shop import advert, placement, pods, releases
 from labs.catalog.autoscale.shop.figures import SHOP_FIGURES
 from labs.engine.definition import Lab, Objective, step
 from labs.engine.faults import DUPLICATION, PROCESS_FAULTS, SAMPLED_LINK_FAULTS, zone_faults
@@ -24,16 +24,23 @@ from labs.parts.servers.actions import FAIL, SLOW, TRAFFIC
 from labs.parts.servers.occupancy import OCCUPANCY_ROWS
 
 FAULTS = (*zone_faults(ZONES), *PROCESS_FAULTS, *SAMPLED_LINK_FAULTS, SLOW, FAIL)
-SETUPS = {"service": setup, advert.TOPIC: advert.setup, placement.TOPIC: placement.setup}
+SETUPS = {
+    "service": setup,
+    advert.TOPIC: advert.setup,
+    placement.TOPIC: placement.setup,
+    pods.TOPIC: pods.setup,
+    releases.TOPIC: releases.setup,
+}
+MOVES = (*advert.MOVES, *placement.MOVES, *pods.MOVES, *releases.MOVES)
 LAB = Lab(
     title="Autoscaling",
     version=7,
     summary="A controller starts, replaces and scales the replicas of a service, and somebody pays "
     "for them.",
-    lessons=("8.6", "8.7"),
+    lessons=("8.6", "8.7", "8.9"),
     settings=SETTINGS,
     scenarios=SCENARIOS,
-    actions=(*DOCUMENTS, TRAFFIC, RAMP, *FAULTS, *advert.MOVES, *placement.MOVES),
+    actions=(*DOCUMENTS, TRAFFIC, RAMP, *FAULTS, *MOVES),
     retired_actions=DUPLICATION,
     requirements=(
         require(
@@ -55,6 +62,8 @@ LAB = Lab(
         step("stabilise", "Set a stabilisation window of 10 s", "apply_scaler", **scaler()),
         step("advert", "Start the evening", "start_evening"),
         step("placement", "Test a power cut in zone a", "cut_power", zone="a"),
+        step("pods", "Let the controller deploy v2", "begin_update", mode=pods.GOOD),
+        step("releases", "Run the month", "start_round"),
     ),
     invariants=INVARIANTS,
     transient=("enough-ready", "budget", "safe-update", "steady"),
@@ -64,6 +73,8 @@ LAB = Lab(
         "places": list[PlaceRow],
         "usage": list[advert.UsageRow],
         "rival_usage": list[advert.UsageRow],
+        **pods.ROWS,
+        **releases.ROWS,
         **OCCUPANCY_ROWS,
     },
     constants={
@@ -71,12 +82,23 @@ LAB = Lab(
         "workers": WORKERS,
         advert.TOPIC: advert.CONSTANTS,
         placement.TOPIC: placement.CONSTANTS,
-        "limits": {advert.TOPIC: advert.Viewers.limits, placement.TOPIC: placement.Buyers.limits},
+        pods.TOPIC: pods.CONSTANTS,
+        releases.TOPIC: releases.CONSTANTS,
+        "limits": {
+            advert.TOPIC: advert.Viewers.limits,
+            placement.TOPIC: placement.Buyers.limits,
+            pods.TOPIC: pods.Shoppers.limits,
+            releases.TOPIC: releases.Month.limits,
+        },
     },
     challenges=CHALLENGES,
     measures=MEASURES,
     givens=GIVENS,
-    messages=messages.MESSAGES | replica.MESSAGES | advert.MESSAGES,
+    messages=messages.MESSAGES
+    | replica.MESSAGES
+    | advert.MESSAGES
+    | pods.MESSAGES
+    | releases.MESSAGES,
     notes=NOTES,
     labels=LABELS,
     outcomes=OUTCOMES,

@@ -82,6 +82,8 @@ NOTES |= style_notes(
     ("unhealthy", "fault", "{place} fails its probes and is replaced"),
     ("autoscaler_kept_up", "", "The autoscaler's servers turned nobody away"),
     ("first_zone_survived", "", "The shop no longer depends on the zone in which it began"),
+    ("replaced_by_hand", "", "You replaced every pod, and no customer failed"),
+    ("frozen", "fault", "The error budget is spent, so releases are frozen"),
     ("zone_missed", "", "Without zone {zone}, the shop lost orders"),
     ("zone_survived", "", "Without zone {zone}, the shop served every order"),
 )
@@ -100,4 +102,12 @@ LABELS = panels.LABELS | {
     "unavailable": "Max unavailable",
     "requests_per_s": "Requests per second for each replica",
     "says": "State",
+    "census": "state of each pod",
+    "updates": "latest updates",
+    "recent": "outcomes of the latest customers",
+    "failed_by_day": "failed orders on each day",
+    "failed_before": "failed orders on each day of the previous month",
+    "launches": "releases that have begun",
+    "costs": "failed orders of each release",
+    "is_frozen": "whether releases are frozen",
 }

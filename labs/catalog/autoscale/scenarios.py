@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.autoscale.shop import advert, placement
+from labs.catalog.autoscale.shop import advert, placement, pods, releases
 from labs.engine.actions import at
 from labs.engine.definition import Scenario
 
@@ -92,5 +92,19 @@ SCENARIOS = (
         parameters={"topic": placement.TOPIC, **placement.PRESET},
         why="Three services have just enough containers, and all of them are in one zone.",
         steps=("placement",),
+    ),
+    Scenario(
+        name=pods.TOPIC,
+        title="Replacing pods",
+        parameters={"topic": pods.TOPIC, **pods.PRESET},
+        why="Four pods run the old version, and the customers keep three of them busy.",
+        steps=("pods",),
+    ),
+    Scenario(
+        name=releases.TOPIC,
+        title="A month of releases",
+        parameters={"topic": releases.TOPIC, **releases.PRESET},
+        why="Six releases are planned, and their bugs would cost twice the month's error budget.",
+        steps=("releases",),
     ),
 )

@@ -6,7 +6,7 @@ from msgspec.structs import asdict
 
 from labs.catalog.autoscale.documents import service
 from labs.catalog.autoscale.service import LOADS, controller
-from labs.catalog.autoscale.shop import advert, placement
+from labs.catalog.autoscale.shop import advert, placement, pods, releases
 from labs.engine.actions import at
 from labs.engine.settings import Change, Counterexample, Setting, Shared
 from labs.engine.simulation import Simulation
@@ -181,6 +181,8 @@ SETTINGS = (
             "service": "The service",
             advert.TOPIC: "A TV advert",
             placement.TOPIC: "Containers in three zones",
+            pods.TOPIC: "Replacing pods",
+            releases.TOPIC: "A month of releases",
         },
         help="The shop's experiments bring their own servers and customers.",
     ),

@@ -51,7 +51,44 @@ def use_up_the_machines(solver):
         solver.reader.click(".target[data-action=crash]")
 
 
+def replace_pods_by_hand(solver):
+    for machines in ((5, 6), (1, 2), (1, 2), (3, 4)):
+        for machine in machines:
+            solver.tap(f"pod {machine}")
+        solver.wait(3)
+
+
+def deploy_the_broken_version(solver):
+    solver.tap("broken")
+
+
+def tune_the_rolling_update(solver):
+    solver.choose("probe", "on")
+    solver.choose("surge", 1)
+    for unavailable in (0, 1):
+        solver.expect_unsolved(1)
+        solver.choose("unavailable", unavailable)
+        solver.tap("good")
+        solver.wait(10)
+        solver.tap("broken")
+        solver.wait(7)
+
+
+def run_the_month(solver):
+    solver.tap("start")
+
+
+def guard_the_costly_releases(solver):
+    for releases in (("Basket", "Payment"), ("Prices",)):
+        for release in releases:
+            solver.tap(f"release {release}")
+        solver.expect_unsolved(10)
+    solver.tap("release Basket")
+
+
 SOLUTIONS = {
+    "pods": {1: replace_pods_by_hand, 2: deploy_the_broken_version, 3: tune_the_rolling_update},
+    "releases": {1: run_the_month, 2: guard_the_costly_releases},
     "healing": {2: fail_below_the_probe},
     "reconcile": {2: use_up_the_machines},
     "advert": {1: start_the_evening, 2: scale_ahead_of_the_advert, 3: lower_the_target},

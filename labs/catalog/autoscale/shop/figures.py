@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from labs.catalog.autoscale.shop import advert, placement
-from labs.engine.figures import Figure, readout, slider
+from labs.catalog.autoscale.shop import advert, placement, pods, releases
+from labs.engine.figures import Figure, readout, slider, toggle
 
 UNMARKED = dict.fromkeys(("enough-ready", "steady"), "")
 SHOP_FIGURES = (
@@ -58,6 +58,68 @@ SHOP_FIGURES = (
             "cut_power": "power cut",
             "restore_power": "power back",
             "round_ended": "{lost} lost",
+            **UNMARKED,
+        },
+        status="none",
+    ),
+    Figure(
+        name="pods",
+        title="Replace pods without failing a customer",
+        task="Tap to start and stop pods, or let the controller deploy. Can you fail nobody?",
+        alt="A load balancer sends customers to the ready pods on six machines. A chart stacks "
+        "the pods of each version over time, above the customers who failed.",
+        scenario=pods.TOPIC,
+        controls=(
+            *(
+                slider(
+                    name,
+                    label,
+                    {count: str(count) for count in range(most + 1)},
+                    pods.Shoppers.defaults[name],
+                    action=f"set_{name}",
+                    arg="pods",
+                ).put_in_picture()
+                for name, label, most in (
+                    ("surge", "Max surge", pods.SPARE),
+                    ("unavailable", "Max unavailable", pods.DESIRED),
+                )
+            ),
+            toggle(
+                "probe", "Readiness probe", "off", "on", "off", action="set_probe", arg="state"
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("lost", "Customers who failed", drawn=True),
+            readout("took", "Deploying v2 took", "s", decimals=1, drawn=True),
+            readout("peak", "Most pods at once", drawn=True),
+        ),
+        moments={
+            "toggle_pod": "",
+            "begin_update": "update begins",
+            "round_ended": "{lost} failed",
+            "safe-update": "",
+            **UNMARKED,
+        },
+        status="none",
+    ),
+    Figure(
+        name="releases",
+        title="Spend an error budget",
+        task="Tap a release to give it a canary. Can you ship all six within the error budget?",
+        alt="Six releases stand in a month's calendar. A chart above it shows how their bugs use "
+        "up an error budget of 30 failed orders.",
+        scenario=releases.TOPIC,
+        numbers=(
+            readout("lost", "Failed orders", drawn=True),
+            readout("unshipped", "Releases held back", drawn=True),
+            readout("canaries", "Canaries", drawn=True),
+        ),
+        moments={
+            "toggle_canary": "",
+            "start_round": "month begins",
+            "frozen": "release freeze",
+            "round_ended": "{lost} failed",
+            "safe-update": "",
             **UNMARKED,
         },
         status="none",
