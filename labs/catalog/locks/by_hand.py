@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from labs.catalog.locks import messages as m
+from labs.catalog.locks.lock_server import LockServer
 from labs.catalog.locks.shop import Job
 from labs.catalog.locks.single_sale import IDLE_US
 from labs.catalog.locks.store import Store
@@ -35,6 +36,26 @@ class HandStore(Store):
     def on_timer(self, timer: str, ctx: Context) -> None:
         """It calls nobody, because the student starts the transfers."""
         ctx.set_timer("round", IDLE_US)
+
+
+class HandLockServer(LockServer):
+    class Memory(LockServer.Memory):
+        renewals: dict[str, int] = {}  # key -> how often its present holder has renewed the lease
+
+    memory: Memory
+
+    def on_renew(self, src: str, ctx: Context) -> None:
+        super().on_renew(src, ctx)
+        for key, lock in self.disk.locks.items():
+            if lock.holder == src:
+                self.memory.renewals[key] = self.memory.renewals.get(key, 0) + 1
+
+    def hand_over(self, key: str, ctx: Context) -> None:
+        self.memory.renewals.pop(key, None)
+        super().hand_over(key, ctx)
+
+    def snapshot(self) -> dict[str, Any]:
+        return super().snapshot() | {"renewals": tuple(sorted(self.memory.renewals.items()))}
 
 
 class HandWorker(Worker):

@@ -19,6 +19,19 @@ NETWORK = Control(
     ),
     start="connected",
 )
+FENCE = Control(
+    name="fence",
+    kind="choice",
+    label="Fencing tokens",
+    options=(
+        Option(label="Off", value="off", parameters={"fencing": False}),
+        Option(label="Writes", value="writes", parameters={"fencing": True, "fence_reads": False}),
+        Option(
+            label="Reads and writes", value="all", parameters={"fencing": True, "fence_reads": True}
+        ),
+    ),
+    start="off",
+)
 FREEZE = button("freeze", "Freeze Ana for 6 s", "freeze", node="Ana", seconds=6)
 DEADLOCKED = readout("deadlocked", "Deadlocked workers", most=0)
 
@@ -49,15 +62,16 @@ FIGURES = (
         scenario="single-sale",
         controls=(
             settings.PAUSE.control("pause", options=settings.PAUSES_S).put_in_picture(),
-            RULES["fencing"].control(restarts=True).put_in_picture(),
-            RULES["fence_reads"].control("reads", "On reads too", restarts=True).put_in_picture(),
+            FENCE,
         ),
         numbers=(
             readout("sold", "Sales of the jacket", drawn=True),
             readout("answered", "Finished sales", drawn=True),
         ),
-        status="guarantees",
+        status="none",  # the picture shows the second sale, and who suffers from it
         moments={
+            "one-buyer": "",
+            "one-at-a-time": "",
             "expired": "lease expired",
             "sold": "sold to {worker}",
             "oversold": "sold twice",
@@ -69,11 +83,11 @@ FIGURES = (
         title="Deadlock and lock ordering",
         task="Take locks until the waiting forms a cycle. Then find orders that cannot form one.",
         alt="Four transfers and three accounts. Arrows show which locks each worker holds and "
-        "waits for.",
+        "waits for, and each lock shows its lease.",
         scenario="by-hand",
         controls=(RULES["detection"].control().put_in_picture(),),
         numbers=(
-            readout("cycle", "Workers in a cycle", most=0),
+            readout("cycle", "Workers in a cycle", drawn=True),
             readout("sent", "Sent at the first try", drawn=True),
             readout("retried", "Sent after an abort", drawn=True),
         ),

@@ -61,7 +61,7 @@ PANELS = (
 
 def choose_node_types(config: Config) -> tuple[type[LockServer], type[Worker], type[Store]]:
     if config.is_by_hand:
-        return LockServer, by_hand.HandWorker, by_hand.HandStore
+        return by_hand.HandLockServer, by_hand.HandWorker, by_hand.HandStore
     if config.pause_us:
         return single_sale.SaleLockServer, single_sale.SaleWorker, single_sale.SaleStore
     return LockServer, Worker, Store

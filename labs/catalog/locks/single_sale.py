@@ -30,6 +30,7 @@ class Lease(NamedTuple):
     from_us: int
     due_us: int  # when it expires unless it is renewed
     to_us: int  # 0 while it lasts
+    renewals_us: tuple[int, ...] = ()
 
 
 class Request(NamedTuple):
@@ -88,7 +89,9 @@ class SaleLockServer(LockServer):
         lock, leases, now_us = self.disk.locks[key], self.disk.leases, ctx.monotonic_us
         due_us = now_us + self.lease_us
         if leases and not leases[-1].to_us:
-            self.disk.leases = (*leases[:-1], leases[-1]._replace(due_us=due_us))
+            renewals_us = leases[-1].renewals_us + ((now_us,) if now_us < TIMELINE_US else ())
+            renewed = leases[-1]._replace(due_us=due_us, renewals_us=renewals_us)
+            self.disk.leases = (*leases[:-1], renewed)
         elif now_us < TIMELINE_US:
             self.disk.leases += (Lease(lock.holder, lock.token, now_us, due_us, 0),)
 

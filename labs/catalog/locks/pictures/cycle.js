@@ -6,42 +6,48 @@ import {
   between,
   CAPTION,
   centre,
+  circle,
   definePicture,
   drawButton,
   drawIcon,
   drawSwitch,
   edge,
+  gauge,
   HEADING,
+  inFlight,
   NOTE,
   offerTap,
   path,
   rect,
+  remaining,
   SMALL,
   text,
 } from "/static/player/drawing.js";
 import { lockOf } from "./lease.js";
 
+const ACCOUNTS = ["A", "B", "C"];
 const TONES = { Ana: 1, Ben: 5, Eva: 2, Tom: 4 };
 // Each place in the graph: x from -1 to 1, and y.
 const PLACES = {
-  A: [-1, 60],
-  B: [1, 60],
-  C: [0, 192],
-  Ana: [0, 22],
-  Tom: [0, 98],
-  Eva: [-1, 176],
-  Ben: [1, 176],
+  A: [-1, 70],
+  B: [1, 70],
+  C: [0, 212],
+  Ana: [0, 18],
+  Tom: [0, 108],
+  Eva: [-1, 188],
+  Ben: [1, 188],
 };
 // How far the label of each arrow stands from its middle: outwards, and down.
-const LABEL_SHIFTS = { Ana: [12, -16], Tom: [4, 17], Eva: [0, 17], Ben: [0, 17] };
-const [ROWS_TOP, ROW] = [228, 42];
+const LABEL_SHIFTS = { Ana: [20, -21], Tom: [16, 26], Eva: [15, 20], Ben: [15, 20] };
+const [ROWS_TOP, ROW] = [256, 42];
+const ACCOUNT = { width: 98, height: 74 };
 const HEIGHT = ROWS_TOP + 4 * ROW + 46;
 
 function draw(scene, view) {
   const transfers = readTransfers(view);
   const span = Math.min(view.width - 2, 520);
   const left = (view.width - span) / 2;
-  drawGraph(scene, view, transfers, span / 2 - 36);
+  drawGraph(scene, view, transfers, (span - ACCOUNT.width) / 2);
   for (const [index, transfer] of transfers.entries())
     drawRow(scene, view, transfer, {
       x: left,
@@ -76,7 +82,8 @@ function drawGraph(scene, view, transfers, reach) {
   const middle = view.width / 2;
   const locate = (name) => {
     const [across, y] = PLACES[name];
-    return around({ x: middle + across * reach, y }, 70, name in TONES ? 30 : 46);
+    const { width, height } = name in TONES ? { width: 70, height: 30 } : ACCOUNT;
+    return around({ x: middle + across * reach, y }, width, height);
   };
   for (const { id, keys, held, wanted, isInCycle } of transfers) {
     const box = locate(id);
@@ -84,6 +91,7 @@ function drawGraph(scene, view, transfers, reach) {
     rect(scene, box, { tone: TONES[id], radius: 15 });
     drawIcon(scene, { x: x - 18, y }, "person", 18, TONES[id]);
     text(scene, x - 6, y, id, HEADING);
+    const renewal = inFlight(view).find(({ type, src }) => type === "Renew" && src === id);
     for (const key of keys) {
       const ends = [edge(box, centre(locate(key))), edge(locate(key), centre(box))];
       const holds = held.includes(key);
@@ -93,22 +101,40 @@ function drawGraph(scene, view, transfers, reach) {
       }
       const tone = isInCycle ? "bad" : TONES[id];
       arrow(scene, ...(holds ? ends.toReversed() : ends), { tone, thick: true, dashed: !holds });
+      if (holds && renewal)
+        circle(scene, between(...ends, renewal.part), 5, { tone: TONES[id], fill: "solid" });
       const point = between(...ends, 0.5);
-      const [outwards, down] = PLACES[key][0] === PLACES[id][0] ? [-31, 8] : LABEL_SHIFTS[id];
+      const [outwards, down] = PLACES[key][0] === PLACES[id][0] ? [-31, 6] : LABEL_SHIFTS[id];
       const at = point.x + Math.sign(point.x - middle) * outwards;
       text(scene, at, point.y + down, holds ? "held by" : "waits for", { ...SMALL, tone });
     }
   }
-  for (const key of ["A", "B", "C"]) {
-    const { holder } = lockOf(view.state.nodes.lock1, key);
-    const { x, y } = centre(locate(key));
-    rect(scene, locate(key), { tone: TONES[holder], radius: 8 });
-    text(scene, x, y - 12, "account", CAPTION);
-    drawIcon(scene, { x: x - 10, y: y + 8 }, holder ? "lock" : "unlocked", 20, TONES[holder]);
-    text(scene, x + 5, y + 9, key, HEADING);
-  }
-  if (transfers.some(({ isInCycle }) => isInCycle))
-    text(scene, middle, 146, "Deadlock", { tone: "bad", strong: true });
+  for (const key of ACCOUNTS) drawAccount(scene, readLease(view, key), locate(key));
+  const { length } = transfers.filter(({ isInCycle }) => isInCycle);
+  if (!length) return;
+  text(scene, middle, 141, "Deadlock", { tone: "bad", strong: true });
+  text(scene, middle, 158, `${length} in a cycle`, { ...SMALL, tone: "bad" });
+}
+
+function readLease(view, key) {
+  const server = view.state.nodes.lock1;
+  const { holder } = lockOf(server, key);
+  const share = (holder && remaining(view, server.id, `lease of ${key}`)) || 0;
+  const timer = view.state.timers?.[server.id]?.[`lease of ${key}`];
+  const left_s = timer ? (timer.due_us - view.t_us) / 1_000_000 : 0;
+  const renewals = Object.fromEntries(server.state.renewals ?? [])[key] ?? 0;
+  return { key, holder, share, left_s, renewals };
+}
+
+function drawAccount(scene, { key, holder, share, left_s, renewals }, area) {
+  const [tone, { x }, { y }] = [TONES[holder], centre(area), area];
+  rect(scene, area, { tone, radius: 8 });
+  drawIcon(scene, { x: area.x + 14, y: y + 15 }, holder ? "lock" : "unlocked", 18, tone);
+  text(scene, area.x + 26, y + 16, `Account ${key}`, { ...SMALL, anchor: "start", strong: true });
+  if (!holder) return text(scene, x, y + 46, "not locked", CAPTION);
+  text(scene, x, y + 34, `lease: ${left_s.toFixed(1)} s`, SMALL);
+  gauge(scene, { x: area.x + 8, y: y + 44, width: area.width - 16, height: 7 }, share, { tone });
+  if (renewals) text(scene, x, y + 62, `renewed ${renewals}×`, SMALL);
 }
 
 function drawRow(scene, view, transfer, area) {
@@ -174,10 +200,16 @@ function describe(view) {
       judge(transfer)[0],
     ];
   });
+  const leases = ACCOUNTS.map((key) => readLease(view, key)).map(({ key, holder, renewals }) =>
+    holder
+      ? `Account ${key}: ${holder} holds the lease, renewed ${renewals}×`
+      : `Account ${key}: not locked`,
+  );
   return {
     summary: waits.length ? `Deadlock: ${waits.join("; ")}.` : "There is no deadlock.",
     parts: [
       { title: "Transfers", columns: ["Transfer", "Order", "Holds", "Waits for", "Result"], rows },
+      { title: "Leases", items: leases },
     ],
   };
 }

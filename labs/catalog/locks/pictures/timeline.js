@@ -11,7 +11,6 @@ import {
   drawHandle,
   drawIcon,
   drawPerson,
-  drawSwitch,
   keepTries,
   path,
   rect,
@@ -26,18 +25,9 @@ const NARROW = { gutter: 42, font: "small", person: 128 };
 const WIDE = { gutter: 64, font: "normal", person: 200 };
 const BAR = 28;
 // The middle of each row.
-const Y = {
-  lock: 32,
-  track: 88,
-  Ana: 124,
-  store: 204,
-  Ben: 284,
-  axis: 308,
-  people: 364,
-  rules: 418,
-};
+const Y = { lock: 32, track: 102, Ana: 136, store: 214, Ben: 292, axis: 314, people: 368 };
 const STORE_HEIGHT = 52;
-const HEIGHT = 438;
+const HEIGHT = 400;
 const TAIL_US = 200_000; // for the last answer to arrive
 const WORK = { labels: ["works"] };
 const BARS = {
@@ -62,9 +52,6 @@ function draw(scene, view) {
   for (const id in WORKER_TONES) drawWorker(sheet, id);
   for (const request of sale.requests) drawRequest(sheet, request);
   drawCustomers(sheet, person);
-  const middle = view.width / 2;
-  drawSwitch(scene, view, "fencing", { x: middle - 164, y: Y.rules });
-  drawSwitch(scene, view, "reads", { x: middle + 14, y: Y.rules });
   return HEIGHT;
 }
 
@@ -123,6 +110,14 @@ function hasExpired({ due_us, to_us }) {
   return to_us > 0 && to_us >= due_us;
 }
 
+function drawRenewals({ scene, sale, x }, { holder, renewals_us }) {
+  const [tone, top] = [WORKER_TONES[holder], Y.lock + BAR / 2];
+  const places = renewals_us.filter((at_us) => at_us <= sale.now_us).map(x);
+  for (const at of places) arrow(scene, { x: at, y: top + 17 }, { x: at, y: top + 1 }, { tone });
+  if (places.length)
+    text(scene, places.at(-1) + 7, top + 11, "renewed", { ...SMALL, anchor: "start", tone });
+}
+
 function drawLeases(sheet) {
   const { scene, view, sale, x } = sheet;
   for (const [index, lease] of sale.leases.entries()) {
@@ -133,6 +128,7 @@ function drawLeases(sheet) {
     drawBar(sheet, Y.lock, [from_us, end_us], { tone }, [...labels, holder]);
     if (!to_us && !sale.isOver)
       drawBar(sheet, Y.lock, [end_us, due_us], { tone, fill: "none", dashed: true });
+    drawRenewals(sheet, lease);
     if (index) continue;
     // Also after a release, because this is the line that a longer pause would have crossed.
     const isExpired = hasExpired(lease);
@@ -295,7 +291,8 @@ function describe(view) {
   const leases = sale.leases.map((lease) => {
     const end = hasExpired(lease) ? "expired" : lease.to_us ? "was released" : "will expire";
     const began = `${lease.holder}'s lease began at ${format(lease.from_us)}${showToken(lease.token)}`;
-    return `${began}, and ${end} at ${format(lease.to_us || lease.due_us)}`;
+    const renewals = lease.renewals_us.map((at_us) => `, was renewed at ${format(at_us)}`);
+    return `${began}${renewals.join("")}, and ${end} at ${format(lease.to_us || lease.due_us)}`;
   });
   const rows = sale.requests.map((request) => [
     format(request.at_us),

@@ -47,10 +47,16 @@ def test_a_worker_that_gets_both_locks_makes_its_transfer():
     assert not played.violations()
 
 
+def test_deadlocked_workers_renew_their_leases_every_second():
+    played = play(LAB, 10 * S, take("Ana", "Tom", "Ana", "Tom"), BY_HAND)
+    assert played.simulation.processes["lock1"].snapshot["renewals"] == (("A", 9), ("B", 8))
+
+
 @pytest.mark.parametrize("cycle", [("Ana", "Tom"), ("Ana", "Ben", "Eva")])
 def test_a_cycle_lasts_until_detection_aborts_a_worker_which_then_retries(cycle):
     script = [*take(*cycle, *cycle), at(12, "turn_on", rule="detection")]
     played = play(LAB, 22 * S, script, BY_HAND)
     assert not played.notes("expired")
+    assert not played.simulation.processes["lock1"].snapshot["renewals"]
     assert len(played.notes("victim")) == 1
     assert [note.t_us > 12 * S for note in played.notes("transferred")] == [True] * len(cycle)

@@ -34,6 +34,12 @@ def test_which_pauses_sell_the_jacket_twice(fencing, fence_reads, harmful_s, see
         assert sum(not write.is_refused for write in writes) == 1 + (pause_s in harmful_s)
 
 
+def test_the_lease_expires_three_seconds_after_its_last_renewal():
+    played = play(LAB, TIMELINE_US, [], SINGLE_SALE | {"pause_s": 5})
+    lease = played.simulation.processes["lock1"].snapshot["leases"][0]
+    assert lease.to_us == lease.renewals_us[-1] + 3_000_000
+
+
 def test_a_single_sale_is_not_followed_by_another_or_by_an_alarm():
     played = play(LAB, 60_000_000, [], SINGLE_SALE)
     assert len(played.notes("delivered")) == 1
