@@ -21,7 +21,7 @@ TURNS = buttons(
 ABORTS = readout("aborts", "Aborts")
 SALES = (readout("sold", "Calendars sold"), readout("lost", "Lost updates", most=0), ABORTS)
 SCHEDULE_ALT = "Six statements of Ana and Ben in an order that you choose, and their result."
-SCHEDULE_MOMENTS = {"reorder": "new order", "conflict": "abort", "round_wrong": "wrong result"}
+SCHEDULE_MOMENTS = {"reorder": "new schedule", "conflict": "abort", "round_wrong": "wrong result"}
 SESSION_ABORTS = tuple(
     readout(f"{who.lower()}_aborts", f"{who}'s aborts", drawn=True) for who in PEOPLE
 )
@@ -96,7 +96,7 @@ FIGURES = (
             Control(
                 name="timeout",
                 kind="toggle",
-                label="Shards abort after a timeout",
+                label="Time out and abort instead of asking",
                 options=(
                     Option(label="Off", value="off", parameters={"wait_in_doubt": True}),
                     Option(label="On", value="on", parameters={"wait_in_doubt": False}),

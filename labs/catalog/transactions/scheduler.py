@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from labs.catalog.transactions import messages as m
 from labs.catalog.transactions.shop import Shop
-from labs.catalog.transactions.stories import ANA, PEOPLE, is_right
+from labs.catalog.transactions.stories import PEOPLE, is_right
 from labs.engine.node import Context
 
 SERIAL = "AAABBB"
@@ -69,9 +69,12 @@ class Scheduler(Shop):
         results = {who: done.result for who, done in memory.told.items()}
         aborted = next((who for who, done in memory.told.items() if done.conflicts), "")
         latest = Try(start.level, memory.schedule, is_right(start.story, results), aborted)
+        victims = {one.aborted for one in memory.tries if one.schedule[0] == memory.schedule[0]}
         memory.tries = (*(one for one in memory.tries if one[:2] != latest[:2]), latest)
-        if aborted == SESSIONS[memory.schedule[0]] == ANA:
-            ctx.note("overtaken")
+        if aborted and victims - {"", aborted}:
+            ctx.note("other_aborted", who=aborted)
+        if not latest.is_right and memory.schedule.endswith("AA"):
+            ctx.note("wrote_late")
 
     def snapshot(self) -> dict[str, Any]:
         memory = self.memory

@@ -10,9 +10,15 @@ def choose_repeatable_read(solver):
 
 
 def let_ben_commit_first(solver):
-    solver.choose("level", "serializable")
+    solver.drop("Ana 3", "row 5")
     solver.expect_unsolved(6)
     solver.drop("Ana 3", "row 6")
+
+
+def let_ana_write_after_bens_commit(solver):
+    solver.drop("Ana 3", "row 6")
+    solver.expect_unsolved(6)
+    solver.drop("Ana 2", "row 5")
 
 
 PREPARE = ("prepare shard-1", "prepare shard-2")
@@ -104,5 +110,5 @@ SOLUTIONS = {
         5: tell_only_bens_shard,
     },
     "schedule": {1: overlap_the_transactions, 2: choose_repeatable_read, 3: let_ben_commit_first},
-    "rota": {1: overlap_the_transactions, 2: let_ben_commit_first},
+    "rota": {1: overlap_the_transactions, 2: let_ana_write_after_bens_commit},
 }

@@ -155,14 +155,23 @@ function drawWire(scene, view, id, x, lane) {
     text(scene, x + 6, y, "voted yes", { ...LABEL, tone: "ok", strong: true });
 }
 
+/** A shard that times out asks nobody, so it has no use for this wire. */
 function drawPeerWire(scene, view, [first, second]) {
   const { y } = centre(first);
   const ends = [first.x + first.width, second.x];
   const x = (ends[0] + ends[1]) / 2;
   const locate = (index) => [view.constants.shards[index], { x: ends[index], y }];
+  if (!view.settings.wait_in_doubt) {
+    text(scene, x, y - 8, "nobody", CAPTION);
+    text(scene, x, y + 8, "asks", CAPTION);
+    return;
+  }
   path(scene, [locate(0)[1], locate(1)[1]], { tone: "muted" });
-  drawMessage(scene, view, locate(0), locate(1), { x, y: y - 15, anchor: "middle" });
-  drawMessage(scene, view, locate(1), locate(0), { x, y: y + 16, anchor: "middle" });
+  const isTalking = [
+    drawMessage(scene, view, locate(0), locate(1), { x, y: y - 15, anchor: "middle" }),
+    drawMessage(scene, view, locate(1), locate(0), { x, y: y + 16, anchor: "middle" }),
+  ].includes(true);
+  if (!isTalking) text(scene, x, y - 12, "can ask", CAPTION);
 }
 
 function drawShard(scene, shard, area) {
@@ -225,8 +234,9 @@ function drawCrashes(scene, view, left, width) {
 function describe(view) {
   const { isDown, isWritten } = readCoordinator(view);
   const doing = isDown ? "have crashed" : `are running (${namePhase(view) || "idle"})`;
+  const rule = view.settings.wait_in_doubt ? "can ask each other" : "time out, and never ask";
   return {
-    summary: `You, the coordinator, ${doing}. Your disk holds ${isWritten ? "COMMIT" : "no decision"}. Ana: ${describeAna(view).outcome}.`,
+    summary: `You, the coordinator, ${doing}. Your disk holds ${isWritten ? "COMMIT" : "no decision"}. The shards ${rule}. Ana: ${describeAna(view).outcome}.`,
     parts: [
       {
         title: "Shards",

@@ -42,7 +42,7 @@ export function describeShard({ change, isInDoubt, ending }) {
   if (change) return { tone: "highlight", words: "prepared, locked" };
   if (!ending) return { tone: "plain", words: "not locked" };
   if (ending.outcome === "committed") return { tone: "ok", words: "committed" };
-  return { tone: "warn", words: ending.by === "timeout" ? "aborted alone" : "aborted" };
+  return { tone: "warn", words: ending.by === "timeout" ? "timeout: aborted" : "aborted" };
 }
 
 export function describeQueue({ waiting, served, turned_away }) {

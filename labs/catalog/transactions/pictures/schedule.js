@@ -29,7 +29,7 @@ import { STORIES } from "./schedule_stories.js";
 const TONES = { Ana: "info", Ben: "accent" };
 const NARROW = { top: 36, row: 38, middle: 76, panel: 0 };
 const WIDE = { top: 42, row: 46, middle: 120, panel: 262 };
-const [RETRY, OUTCOME, LEVELS] = [28, 92, 66];
+const [RETRY, VERDICT, LEVELS] = [28, 60, 66];
 
 function layOut({ narrow, width }) {
   const { top, row, middle, panel } = narrow ? NARROW : WIDE;
@@ -52,11 +52,12 @@ function draw(scene, view) {
   drawStatements(scene, view, layout, round);
   drawRetry(scene, { x: 1, y: bottom + 4, width: board - 2, height: RETRY - 4 }, round);
   const below = bottom + RETRY + 4;
+  const outcome = round.story.narrowHeight + VERDICT;
   const area = view.narrow
-    ? { x: 1, y: below, width: board - 2, height: OUTCOME }
+    ? { x: 1, y: below, width: board - 2, height: outcome }
     : { x: board + 18, y: 1, width: view.width - board - 19, height: below - 5 };
   drawOutcome(scene, view, area, round);
-  const top = below + (view.narrow ? OUTCOME : 8);
+  const top = below + (view.narrow ? outcome : 8);
   drawLevels(scene, view, top, round);
   return top + LEVELS;
 }
@@ -154,9 +155,10 @@ function drawOutcome(scene, view, area, round) {
   const { x, y, width, height } = area;
   const person = { name: "Mia", ...round.story.judge(round) };
   if (view.narrow) {
-    round.story.draw(scene, view, { x, y, width, height: 32 }, round);
-    drawPerson(scene, { x, y: y + 38, width, height: 36 }, person);
-    text(scene, x + width / 2, y + 85, describeBefore(round).join(" "), CAPTION);
+    const top = y + height - VERDICT;
+    round.story.draw(scene, view, { x, y, width, height: top - y }, round);
+    drawPerson(scene, { x, y: top + 6, width, height: 36 }, person);
+    text(scene, x + width / 2, top + 53, describeBefore(round).join(" "), CAPTION);
     return;
   }
   rect(scene, area, { tone: "track", fill: "tint", layer: "back", radius: 10 });
@@ -178,7 +180,7 @@ function scoreLevel({ tries }, level) {
   const own = tries.filter((one) => one.level === level);
   if (!own.length) return { words: "not tried", tone: "muted" };
   if (own.some((one) => !one.is_right)) return { words: "✕ beaten", tone: "bad" };
-  return { words: `✓ held ${own.length} ${own.length > 1 ? "orders" : "order"}`, tone: "ok" };
+  return { words: `✓ held ${own.length} ${own.length > 1 ? "tries" : "try"}`, tone: "ok" };
 }
 
 function drawLevels(scene, view, top, round) {

@@ -1,20 +1,9 @@
 // For each workload of the picture `schedule`: its words, and what its result means for Mia.
-import {
-  around,
-  CAPTION,
-  drawIcon,
-  HEADING,
-  LABEL,
-  path,
-  rect,
-  text,
-} from "/static/player/drawing.js";
-
-const VETS = { Ana: "info", Ben: "accent" };
+import { around, CAPTION, HEADING, path, rect, text } from "/static/player/drawing.js";
+import { describeRota, drawRota, listOnCall } from "./schedule_rota.js";
 
 const countShelf = ({ first, commits }) => first.stock - commits;
 const countLost = (round) => round.total - countShelf(round);
-const listOnCall = ({ rows }) => Object.keys(VETS).filter((who) => rows[`on call ${who}`]);
 
 /** A calendar that exists only in the database is a red outline. */
 function drawShelf(scene, view, { x, y, width, height }, round) {
@@ -38,20 +27,6 @@ function drawShelf(scene, view, { x, y, width, height }, round) {
   }
 }
 
-function drawRota(scene, view, { x, y, width, height }, round) {
-  for (const [index, [who, tone]] of Object.entries(VETS).entries()) {
-    const isOnCall = listOnCall(round).includes(who);
-    const area = view.narrow
-      ? { x: x + (index * (width + 6)) / 2, y: y + 1, width: width / 2 - 3, height: height - 3 }
-      : { x, y: y + (index * height) / 2, width, height: height / 2 - 10 };
-    const middle = area.y + area.height / 2;
-    rect(scene, area, isOnCall ? { tone } : { tone: "muted", fill: "none", dashed: true });
-    if (isOnCall) drawIcon(scene, { x: area.x + 20, y: middle }, "person", area.height * 0.6, tone);
-    const words = `${who} ${isOnCall ? "is on call" : "went home"}`;
-    text(scene, area.x + 42, middle, words, view.narrow ? LABEL : HEADING);
-  }
-}
-
 export const STORIES = {
   "lost sale": {
     total: "stock",
@@ -62,6 +37,7 @@ export const STORIES = {
     writes: (stock) => stock > 0,
     wrote: (stock) => `writes ${stock}`,
     draw: drawShelf,
+    narrowHeight: 32,
     countLost,
     summarise: (round) => `Calendars sold: ${round.commits}. Sales lost: ${countLost(round)}.`,
     judge: (round) => ({
@@ -71,14 +47,15 @@ export const STORIES = {
   },
   "missing vet": {
     total: "on call",
-    place: "Tonight at the clinic",
+    place: "The two rows of the rota",
     anomaly: "nobody was on call",
     listStatements: (who) => ["SELECT count", `UPDATE ${who}`, "COMMIT"],
     read: (count) => `sees ${count} on call`,
     writes: (count) => count > 1,
     wrote: () => "signs off",
     draw: drawRota,
-    summarise: (round) => `On call: ${listOnCall(round).join(" and ") || "nobody"}.`,
+    narrowHeight: 76,
+    summarise: describeRota,
     judge(round) {
       const [vet] = listOnCall(round);
       if (!vet) return { outcome: "no vet for her sick cat", tone: "bad" };

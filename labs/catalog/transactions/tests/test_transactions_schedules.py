@@ -43,8 +43,19 @@ def test_an_overlap_beats_a_weak_level_and_aborts_the_later_commit_at_a_strict_o
         overlaps = one.schedule in OVERLAPPING
         assert one.is_right == (holds or not overlaps), one
         assert one.aborted == (SESSIONS[one.schedule[-1]] if holds and overlaps else ""), one
-    assert len(played.notes("overtaken")) == (4 if holds else 0)
+    assert bool(played.notes("other_aborted")) == holds
+    assert len(played.notes("wrote_late")) == (0 if holds else 3)
     assert bool(played.violations()) != holds
+
+
+@pytest.mark.parametrize(
+    ("second", "counts"),
+    [("AABBBA", True), ("ABABAB", False), ("BBABAA", False), ("AAABBB", False)],
+)
+def test_the_other_sale_must_be_aborted_with_the_same_first_statement(second, counts):
+    script = [at(1, "reorder", schedule="AABABB"), at(6, "reorder", schedule=second)]
+    played = play_scheduled("scheduled-sales", 11, *script, isolation=REPEATABLE_READ)
+    assert bool(played.notes("other_aborted")) == counts
 
 
 def test_a_result_stays_until_a_new_level_plays_the_same_schedule():
