@@ -13,7 +13,6 @@ import {
   drawGhost,
   drawHandle,
   drawIcon,
-  drawOutcomes,
   drawPerson,
   drawProduct,
   drawScores,
@@ -29,22 +28,29 @@ import {
   SMALL,
   side,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
 
 /** @import { Area, DrawingView, Scene, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {{kind: string, began_us: number, callee: string}} Slot */
 
 const SCORES = [
-  { name: "orders", label: "Orders lost" },
-  { name: "pages", label: "Early pages lost" },
+  { name: "orders", label: "Orders refused" },
+  { name: "pages", label: "Early pages refused" },
 ];
 const KINDS = [
   { kind: "page", title: "Pages", service: "Reviews", name: "Ben", wish: "wants a page" },
   { kind: "order", title: "Orders", service: "Payment", name: "Ana", wish: "wants a shirt" },
 ];
-const NARROW = { row: 15, worker: 46, calls: 26 };
-const WIDE = { row: 20, worker: 58, calls: 32 };
-const [GUTTER, MARGIN] = [46, 19];
+/** @type {{letter: string, word: string, tone: Tone}[]} */
+const OUTCOMES = [
+  { letter: "s", word: "served", tone: "ok" },
+  { letter: "p", word: "waiting", tone: "info" },
+  { letter: "l", word: "refused", tone: "bad" },
+];
+const NARROW = { row: 14, worker: 46, calls: 26 };
+const WIDE = { row: 18, worker: 58, calls: 32 };
+const MARGIN = 19;
 
 /**
  * @param {number} number
@@ -91,12 +97,26 @@ const readOutcomes = (view, kind) =>
 
 /**
  * @param {View} view
+ * @param {string} kind
+ * @param {string} letter
+ */
+const countOutcomes = (view, kind, letter) => readOutcomes(view, kind).split(letter).length - 1;
+
+/**
+ * Ben's visit during the fault replaces his early one, unless that was refused.
+ * @param {View} view
  * @param {typeof KINDS[number]} customer
  * @returns {{name: string, outcome: string, tone: "ok" | "bad" | "plain"}}
  */
 function followCustomer(view, { kind, name, wish }) {
-  const letter = readRound(view).outcomes[view.constants.wall.followed[kind]];
-  if (letter === "l") return { name, outcome: `${kind} refused`, tone: "bad" };
+  const { outcomes } = readRound(view);
+  const [first, again] = view.constants.wall.followed[kind].map(
+    (/** @type {number} */ index) => outcomes[index],
+  );
+  if (first === "l")
+    return { name, outcome: kind === "page" ? "early page refused" : "order refused", tone: "bad" };
+  if (again === "l") return { name, outcome: "refused in the fault", tone: "bad" };
+  const letter = again ?? first;
   if (letter === "s")
     return { name, outcome: kind === "page" ? "sees his page" : "has her shirt", tone: "ok" };
   return { name, outcome: letter ? "is waiting" : wish, tone: "plain" };
@@ -110,9 +130,34 @@ function describeLastTry(view) {
   const { wall, orders, pages } = readRound(view).before;
   if (wall === undefined) return [];
   return [
-    `Last try, ${wall ? `${wall} for pages` : "no wall"}:`,
-    `lost ${count(orders, "order")}, ${count(pages, "early page")}`,
+    `Last try (${wall ? `${wall} for pages` : "no wall"}) refused`,
+    `${count(orders, "order")}, ${count(pages, "early page")}`,
   ];
+}
+
+/**
+ * What each pool needed by Little's law, and what it had. It is empty until the round is over.
+ * @param {View} view
+ * @returns {{words: string, tone: Tone}[]}
+ */
+function describeNeeds(view) {
+  const { is_over, choices } = readRound(view);
+  if (!is_over) return [];
+  const { workers, per_s, reviews_ms, slow_reviews_ms, payment_ms } = view.constants.wall;
+  const [pages, slow] = [reviews_ms, slow_reviews_ms].map((ms) => per_s.page * ms);
+  const orders = per_s.order * payment_ms;
+  const pools = choices.wall
+    ? [
+        [pages, slow, choices.wall],
+        [orders, orders, workers - choices.wall],
+      ]
+    : [[pages + orders, slow + orders, workers]];
+  return pools.map((pool) => {
+    const [healthy, faulty, has] = [pool[0] / 1000, pool[1] / 1000, pool[2]];
+    const fault = faulty > healthy ? ` (${faulty} in the fault)` : "";
+    const tone = has < healthy ? "bad" : has < faulty ? "warn" : "ok";
+    return { words: `needs ${healthy}${fault}, has ${has}`, tone };
+  });
 }
 
 /**
@@ -121,11 +166,11 @@ function describeLastTry(view) {
  */
 function draw(scene, view) {
   const { row, worker, calls } = view.narrow ? NARROW : WIDE;
-  const top = 3 * row + 92;
+  const top = 2 * row + 146;
   const below = top + worker + calls;
   const board = layOutBoard(view, below + 108);
   const { width } = board;
-  drawArrivals(scene, view, { x: GUTTER, y: 1, width: width - GUTTER - 1, height: 3 * row + 28 });
+  drawArrivals(scene, view, { x: 1, y: 1, width: width - 2, height: 2 * row + 66 });
   const pool = { x: MARGIN, y: top, width: width - 2 * MARGIN, height: worker };
   const services = divideArea({ x: 1, y: below, width: width - 2, height: 42 }, 2, 1, 12);
   drawWall(scene, view, pool);
@@ -147,7 +192,7 @@ function draw(scene, view) {
 }
 
 /**
- * Time runs to the right, with two pages for each order.
+ * Time runs to the right, with a mark for each request.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} area
@@ -156,20 +201,39 @@ function drawArrivals(scene, view, area) {
   const { round_ms, fault_ms, slow_reviews_ms, per_s } = view.constants.wall;
   const healthy = (area.width * fault_ms) / round_ms;
   const fault = { ...area, x: area.x + healthy, width: area.width - healthy };
-  rect(scene, fault, { tone: "warn", fill: "tint", radius: 4, layer: "back" });
   text(scene, area.x + healthy / 2, area.y + 10, "early: all healthy", CAPTION);
   const words = `fault: reviews take ${formatSeconds(slow_reviews_ms / 1000)}`;
   text(scene, centre(fault).x, area.y + 10, words, { ...SMALL, tone: "warn", strong: true });
-  const [columns, row] = [(per_s.order * round_ms) / 1000, (area.height - 28) / 3];
-  let y = area.y + 20;
-  for (const { kind, title } of KINDS) {
-    const rows = per_s[kind] / per_s.order;
-    const lane = { ...area, y, height: rows * row };
-    const cells = divideArea(lane, columns, rows, 1).sort((a, b) => a.x - b.x || a.y - b.y);
-    drawOutcomes(scene, cells, readOutcomes(view, kind));
-    text(scene, 1, centre(lane).y, title, LABEL);
-    y += lane.height + 5;
+  const row = (area.height - 66) / 2;
+  for (const [index, { kind, title }] of KINDS.entries()) {
+    const y = area.y + 20 + index * (row + 24);
+    const cells = divideArea({ ...area, y, height: row }, (per_s[kind] * round_ms) / 1000, 1, 2);
+    const top = index ? y - 2 : area.y;
+    const shade = { ...fault, y: top, height: y + row + 2 - top };
+    rect(scene, shade, { tone: "warn", fill: "tint", radius: 4, layer: "back" });
+    const outcomes = readOutcomes(view, kind);
+    for (const [place, cell] of cells.entries()) drawRequest(scene, cell, outcomes[place]);
+    text(scene, area.x, y + row + 11, `${title}:`, { ...LABEL, strong: true });
+    let x = area.x + 56;
+    for (const { letter, word, tone } of OUTCOMES) {
+      const number = countOutcomes(view, kind, letter);
+      text(scene, x, y + row + 11, `${number} ${word}`, number ? { ...LABEL, tone } : NOTE);
+      x += widthOf(`00 ${word}`, LABEL) + 12;
+    }
   }
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Area} cell
+ * @param {string | undefined} letter
+ */
+function drawRequest(scene, cell, letter) {
+  const tone = OUTCOMES.find((outcome) => outcome.letter === letter)?.tone ?? "track";
+  const [across, down] = [cell.width - 1, cell.height - 4];
+  const cross = `M${cell.x + 0.5} ${cell.y + 2}l${across} ${down}m0 ${-down}l${-across} ${down}`;
+  if (letter === "l") path(scene, cross, { tone, layer: "shapes" });
+  else rect(scene, cell, { tone, fill: letter === "p" ? "none" : "solid", radius: 2 });
 }
 
 /**
@@ -194,15 +258,20 @@ function drawWall(scene, view, pool) {
   const bar = { x: x - 3, y, width: 6, height: bottom - y };
   scene.lift(() => rect(scene, bar, { tone: "ink", fill: "solid", radius: 2 }));
   if (handle) drawHandle(scene, handle);
+  const needs = wall === choices.wall ? describeNeeds(view) : [];
+  for (const [index, { words, tone }] of needs.entries()) {
+    const anchor = index ? "end" : "start";
+    text(scene, index ? area.width - 1 : 1, y - 25, words, { ...LABEL, tone, anchor });
+  }
   if (!wall) {
-    text(scene, 1, y - 25, `No wall: all share ${workers} workers`, HEADING);
+    text(scene, 1, y - 43, `No wall: all share ${workers} workers`, HEADING);
     if (handle && !handle.isHeld) text(scene, x + 26, y, "drag the wall into the workers →", NOTE);
     return;
   }
   if (handle) path(scene, [from, to], { tone: "track", heavy: true });
-  text(scene, 1, y - 25, `Pages: ${count(wall, "worker")}`, HEADING);
+  text(scene, 1, y - 43, `Pages: ${count(wall, "worker")}`, HEADING);
   const orders = `Orders: ${count(workers - wall, "worker")}`;
-  text(scene, area.width - 1, y - 25, orders, { ...HEADING, anchor: "end" });
+  text(scene, area.width - 1, y - 43, orders, { ...HEADING, anchor: "end" });
 }
 
 /**
@@ -278,14 +347,21 @@ function describe(view) {
     title,
     `${service}: ${describeLoad(view, kind)}`,
     readSlots(view).filter((slot) => slot?.kind === kind).length,
-    ...["s", "l"].map((letter) => readOutcomes(view, kind).split(letter).length - 1),
+    ...["s", "l"].map((letter) => countOutcomes(view, kind, letter)),
   ]);
   const people = KINDS.map((customer) => followCustomer(view, customer));
   const lastTry = describeLastTry(view).join(" ");
+  const needs = describeNeeds(view).map(
+    ({ words }, index) => `The pool${wall ? ` for ${KINDS[index].kind}s` : ""} ${words}.`,
+  );
   return {
-    summary: [pools, fault, ...(lastTry ? [`${lastTry}.`] : [])].join(" "),
+    summary: [pools, fault, ...needs, ...(lastTry ? [`${lastTry}.`] : [])].join(" "),
     parts: [
-      { title: "Requests", columns: ["Kind", "Waits for", "Workers held", "Served", "Lost"], rows },
+      {
+        title: "Requests",
+        columns: ["Kind", "Waits for", "Workers held", "Served", "Refused"],
+        rows,
+      },
       { title: "Customers", items: people.map(({ name, outcome }) => `${name}: ${outcome}`) },
       describeScores(view, SCORES),
     ],

@@ -109,13 +109,13 @@ SHOP_FIGURES = (
             ).put_in_picture(),
         ),
         numbers=(
-            readout("orders", "Orders lost", drawn=True),
-            readout("pages", "Early pages lost", drawn=True),
+            readout("orders", "Orders refused", drawn=True),
+            readout("pages", "Early pages refused", drawn=True),
         ),
         moments={
             "open_shop": "shop opens",
             "move_wall": "wall moved",
-            "round_ended": "{orders} orders lost",
+            "round_ended": "{orders} orders refused",
             **UNMARKED,
         },
         status="none",

@@ -32,7 +32,8 @@ PAGE_GAP_MS, ORDER_GAP_MS = 125, 250
 REVIEWS_MS, SLOW_REVIEWS_MS, PAYMENT_MS = 300, 4_000, 1_600
 PAGES = tuple(rounds.Visit(at_ms, kind=PAGE) for at_ms in range(0, ROUND_MS, PAGE_GAP_MS))
 ORDERS = tuple(rounds.Visit(at_ms, kind=ORDER) for at_ms in range(60, ROUND_MS, ORDER_GAP_MS))
-BEN, ANA = PAGES[5], ORDERS[13]  # whom the picture follows
+# The picture follows Ana, and Ben, who comes once before the fault and once during it.
+BEN, BEN_AGAIN, ANA = PAGES[5], PAGES[34], ORDERS[13]
 
 
 class Reviews(Server):
@@ -80,7 +81,7 @@ class Gateway(Occupancy):
 
 
 class Customers(rounds.RoundUsers):
-    """Pages lost during the fault are not scored, because no wall can save most of them."""
+    """Pages refused during the fault are not scored, because no wall can save most of them."""
 
     visits = tuple(sorted(PAGES + ORDERS))
     defaults: ClassVar = {"wall": NO_WALL}
@@ -155,5 +156,8 @@ CONSTANTS = {
     "payment_ms": PAYMENT_MS,
     "per_s": {PAGE: 1000 // PAGE_GAP_MS, ORDER: 1000 // ORDER_GAP_MS},
     "kinds": [visit.kind for visit in Customers.visits],
-    "followed": {PAGE: Customers.visits.index(BEN), ORDER: Customers.visits.index(ANA)},
+    "followed": {
+        PAGE: [Customers.visits.index(BEN), Customers.visits.index(BEN_AGAIN)],
+        ORDER: [Customers.visits.index(ANA)],
+    },
 }

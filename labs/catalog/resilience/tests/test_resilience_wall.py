@@ -30,6 +30,7 @@ def test_pages_need_three_workers_and_orders_seven(workers):
     lost = list_lost(played)
     assert (ended.fields["orders"] > 0) == (wall.ANA in lost) == (workers not in (1, 2, 3))
     assert (ended.fields["pages"] > 0) == (wall.BEN in lost) == (workers in (1, 2))
+    assert wall.BEN_AGAIN in lost
     assert bool(played.notes("goal_met")) == (workers == 3)
 
 
