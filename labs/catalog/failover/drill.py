@@ -138,6 +138,7 @@ class DrillDatabase(Database):
     def snapshot(self) -> dict[str, Any]:
         return super().snapshot() | {
             "lost": self.disk.lost,
+            "lease_us": self.memory.lease_us,
             "stalled_checks": len(self.memory.stalled_checks),
         }
 

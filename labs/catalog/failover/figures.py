@@ -125,10 +125,10 @@ FIGURES = (
     Figure(
         name="drills",
         title="A quick failover with one primary",
-        task="Try all three faults. How short can the outage be without a lost order or a "
-        "needless failover?",
+        task="Try all three faults. How short can the outage be without losing a "
+        "confirmed order, and without a needless failover?",
         alt="Ana and Ben send orders to a primary database, which has a standby and a monitor. "
-        "Below them is a timeline of the failover after each of three faults.",
+        "Below them are a timeline of the failover and the results of three faults.",
         scenario="drills",
         # Each change begins a new run, so that all results of a run have the same settings.
         controls=(

@@ -5,7 +5,7 @@ arrangements:
     - [1000001, "crash", {"node": "s1"}]
 drills:
   step: 2
-  at_us: 18400002
+  at_us: 17200002
   moves:
     - [1000001, "pull_plug", {}]
     - [9700002, "cut_wire", {}]

@@ -17,9 +17,13 @@ def cut_the_wire(solver):
     solver.tap("wire")
 
 
+def fence_and_cut_the_wire(solver):
+    solver.choose("fencing", True)
+    solver.tap("wire")
+
+
 def pass_all_drills(solver):
     solver.choose("routing", "virtual IP")
-    solver.choose("fencing", True)
     for threshold in (2, 3):
         solver.expect_unsolved(4)
         solver.choose("threshold", threshold)
@@ -29,6 +33,6 @@ def pass_all_drills(solver):
 
 
 SOLUTIONS = {
-    "drills": {1: pull_the_plug, 2: cut_the_wire, 3: pass_all_drills},
+    "drills": {1: pull_the_plug, 2: cut_the_wire, 3: fence_and_cut_the_wire, 4: pass_all_drills},
     "spares": {3: buy_a_spare_and_faster_repairs},
 }

@@ -1,11 +1,12 @@
-// Ana and Ben above a primary, its standby and their monitor. Below them, each of three faults has
-// a timeline of its latest failover.
+// Ana and Ben above a primary, its standby and their monitor. Below them are the timeline of the
+// latest failover, and the result of each of three faults.
 import {
   around,
   CAPTION,
   cells,
   centre,
   circle,
+  clamp,
   definePicture,
   divideArea,
   dragUnderCells,
@@ -36,8 +37,8 @@ import {
 const PEOPLE = { A: "Ana", B: "Ben" };
 const FAULTS = {
   plug: { label: "Pull the plug", action: "pull_plug", asks: "How long is the outage?" },
-  wire: { label: "Cut the wire", action: "cut_wire", asks: "Is an order lost?" },
-  stall: { label: "Stall briefly", action: "stall", asks: "Is there a needless failover?" },
+  wire: { label: "Cut the wire", action: "cut_wire", asks: "Is a confirmed order lost?" },
+  stall: { label: "Stall for 1 s", action: "stall", asks: "Is there a needless failover?" },
 };
 const STEPS = [
   { name: "Detect", tone: "warn" },
@@ -53,8 +54,8 @@ const ROLES = {
 };
 const THRESHOLD_MAX = 8;
 const AXIS_US = 8_200_000;
-const ROW = 44;
-const TOP = { databases: 84, monitor: 192, switches: 288, steps: 319, rows: 330 };
+const ROW = 42;
+const TOP = { databases: 84, monitor: 196 };
 
 const titleOf = (id) => `Database ${id.at(-1)}`;
 const countOf = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
@@ -62,6 +63,12 @@ const drillsOf = ({ state }) => state.nodes.monitor.state.drills ?? [];
 const databasesOf = ({ state, constants }) => constants.databases.map((id) => state.nodes[id]);
 const isPrimary = ({ status, state }) => status === "up" && state.role === "primary";
 const isReady = (view) => drillsOf(view).every((drill) => drill.is_over);
+
+/** A guide's step that asks for a drill shows only the drills and controls that it names. */
+function isOffered({ awaited = [] }, name) {
+  const names = awaited.map((term) => term.split(" ")[0]);
+  return names.includes(name) || !Object.values(FAULTS).some((one) => names.includes(one.action));
+}
 
 /** The orders that an old primary confirmed in this drill, and that its successor lacks. */
 function listLost(view, fault = drillsOf(view).at(-1)?.fault) {
@@ -96,34 +103,39 @@ function findLimit({ awaited }) {
   return bound ? Number(bound[1]) : undefined;
 }
 
+/** `brief` is what stays visible during the next try. */
 function judge(view, fault, { outage, failed, lost, needless, isOver }) {
   const passed = isOver ? "ok" : undefined;
+  const detail = `${countOf(failed, "order")} refused, ${lost || "none"} lost`;
   if (fault === "plug") {
     const [brief, limit] = [`${outage.toFixed(1)} s`, findLimit(view)];
     const tone = limit === undefined ? undefined : outage > limit ? "bad" : passed;
-    return { brief, words: `${brief} outage, ${countOf(failed, "order")} failed`, tone };
+    return { brief, words: `${brief} outage`, detail, tone };
   }
   if (fault === "wire") {
-    const brief = `${lost} lost`;
-    if (lost) return { brief, words: `${countOf(lost, "confirmed order")} lost`, tone: "bad" };
-    return { brief, words: isOver ? "one primary, no order lost" : "none lost yet", tone: passed };
+    const [brief, words] = [`${lost} lost`, `${countOf(lost, "order")} lost`];
+    if (lost) return { brief, words, detail: "confirmed, but on the old primary", tone: "bad" };
+    return { brief, words, detail: `${failed} refused, and can be retried`, tone: passed };
   }
-  if (needless) return { brief: "failover", words: "a needless failover", tone: "bad" };
-  const words = isOver ? "no failover, nobody noticed" : "the monitor waits";
-  return { brief: "no failover", words, tone: passed };
+  if (needless) return { brief: "failover", words: "failed over", detail, tone: "bad" };
+  const waits = isOver ? "the primary answered in time" : "the monitor waits";
+  return { brief: "none", words: "no failover", detail: waits, tone: passed };
 }
 
 function describePerson(view, id) {
   const lost = listLost(view).filter(({ client }) => client === id).length;
   if (view.state.nodes[id].state.is_served === false)
-    return { outcome: "cannot order", tone: "bad" };
+    return { outcome: "order refused", tone: "bad" };
   if (lost) return { outcome: `${countOf(lost, "order")} lost`, tone: "bad" };
   return { outcome: "order confirmed", tone: "ok" };
 }
 
-function describeRole(view, { status, state }) {
+function describeRole(view, { id, status, state }) {
   if (status !== "up") return { words: status === "down" ? "no power" : "paused", tone: "bad" };
-  if (databasesOf(view).every(isPrimary)) return { words: "one of two primaries", tone: "bad" };
+  if (databasesOf(view).every(isPrimary))
+    return id === view.state.nodes.monitor.state.primary
+      ? { words: "new primary", tone: "leader" }
+      : { words: "old primary, still on", tone: "bad" };
   if (state.stalled_checks) return { words: "primary, stalling", tone: "warn" };
   return ROLES[state.role];
 }
@@ -136,7 +148,8 @@ function draw(scene, view) {
   const column = (i, y, height) => ({ x: left + i * (span - width), y, width, height });
   const databases = databasesOf(view);
   const boxes = databases.map((_, i) => column(i, TOP.databases, 72));
-  const monitor = { x: left, y: TOP.monitor, width: span, height: 76 };
+  const height = isOffered(view, "threshold") ? 76 : 52;
+  const monitor = { x: left, y: TOP.monitor, width: span, height };
 
   for (const [i, id] of Object.keys(PEOPLE).entries()) {
     const target = boxes[view.constants.databases.indexOf(nodes[id].state.primary)];
@@ -151,22 +164,29 @@ function draw(scene, view) {
     const way = link(scene, view, ["monitor", { x: foot.x, y: monitor.y }], [node.id, foot], {
       look: (kind) => kind === "Probe" && { tone: "plain", r: 4 },
     });
-    const { x, y } = way(0.5);
-    text(scene, x + (i ? -16 : 16), y, "checks", { ...CAPTION, anchor: i ? "end" : "start" });
     drawServer(scene, view, boxes[i], node);
+    if (isPrimary(node) && nodes.monitor.state.fencing) drawLease(scene, view, boxes[i], node);
     if (!isReady(view) || node.id !== nodes.monitor.state.primary) continue;
     const corner = { x: boxes[i].x + width - 11, y: boxes[i].y + 8 };
     const tap = { action: FAULTS.plug.action, args: {} };
-    drawPowerButton(scene, view, node, corner, "the primary", tap);
-    drawScissors(scene, view, { x, y });
+    if (isOffered(view, tap.action)) drawPowerButton(scene, view, node, corner, "the primary", tap);
+    if (isOffered(view, FAULTS.wire.action)) drawScissors(scene, view, way(0.5));
   }
+  const checks = `a check every ${nodes.monitor.state.interval_ms / 1000} s`;
+  text(scene, view.width / 2, monitor.y - 18, checks, CAPTION);
   drawMonitor(scene, view, monitor);
-  drawSwitch(scene, view, "fencing", { x: left + 2, y: TOP.switches });
-  drawSwitch(scene, view, "routing", { x: boxes[1].x, y: TOP.switches });
-  drawSteps(scene, view, { x: left, y: TOP.steps, width: span });
-  for (const [i, fault] of Object.keys(FAULTS).entries())
-    drawDrill(scene, view, fault, { x: left, y: TOP.rows + i * ROW, width: span });
-  return TOP.rows + 3 * ROW;
+
+  let y = monitor.y + monitor.height;
+  const switches = ["fencing", "routing"].filter((name) => isOffered(view, name));
+  for (const [i, name] of switches.entries())
+    drawSwitch(scene, view, name, { x: boxes[i].x + 2, y: y + 21 });
+  y += switches.length ? 38 : 6;
+  drawTimeline(scene, view, { x: left, y: y + 22, width: span, height: 14 });
+  y += 56;
+  const faults = Object.keys(FAULTS).filter((fault) => isOffered(view, FAULTS[fault].action));
+  for (const [i, fault] of faults.entries())
+    drawDrill(scene, view, fault, { x: left, y: y + i * ROW, width: span });
+  return y + faults.length * ROW;
 }
 
 function drawCustomer(scene, view, id, area, end) {
@@ -175,8 +195,10 @@ function drawCustomer(scene, view, id, area, end) {
   drawPerson(scene, area, { name: PEOPLE[id], ...person });
   const { x, y } = side(area, "bottom");
   const isLeft = x < view.width / 2;
-  const way = wire(scene, { x: x + (isLeft ? -14 : 14), y }, end, { bend: "y", tone: person.tone });
-  traffic(scene, view, way, id, nodes[id].state.primary, () => ({ tone: "info", r: 5 }));
+  const { primary, is_served } = nodes[id].state;
+  const tone = is_served !== false && primary === nodes.monitor.state.primary ? "ok" : "bad";
+  const way = wire(scene, { x: x + (isLeft ? -14 : 14), y }, end, { bend: "y", tone });
+  traffic(scene, view, way, id, primary, () => ({ tone: "info", r: 5 }));
   if (nodes.monitor.state.routing !== "DNS") return;
   const label = { x: isLeft ? area.x + 4 : area.x + area.width - 30, y: y + 10 };
   text(scene, label.x, label.y, "DNS", NOTE);
@@ -200,6 +222,15 @@ function drawServer(scene, view, box, node) {
   cells(scene, around({ x, y: box.y + 53 }, 132, 18), [orders[0] ?? null, orders[1] ?? null]);
 }
 
+function drawLease(scene, view, box, { state }) {
+  const { threshold, interval_ms } = view.state.nodes.monitor.state;
+  const part = (state.lease_us - view.t_us) / ((threshold + 1) * interval_ms * 1000);
+  const x = centre(box).x < view.width / 2 ? box.x + 4 : box.x + box.width - 48;
+  const y = box.y + box.height + 14;
+  text(scene, x, y, "lease", NOTE);
+  gauge(scene, { x, y: y + 9, width: 44, height: 6 }, clamp(part), { tone: "accent" });
+}
+
 function drawScissors(scene, view, point) {
   const { x, y } = point;
   scene.lift(() => {
@@ -213,36 +244,55 @@ function drawScissors(scene, view, point) {
 
 function drawMonitor(scene, view, box) {
   const { misses, threshold } = view.state.nodes.monitor.state;
-  rect(scene, box, { radius: 8 });
+  rect(scene, box, { fill: "none", radius: 8 });
   const row = { x: box.x + 8, y: box.y + 24, width: box.width - 16, height: 20 };
   const places = divideArea(row, THRESHOLD_MAX, 1, 3);
-  const count = dragUnderCells(scene, view, "threshold", places)?.option.value ?? threshold;
+  const handle = isOffered(view, "threshold") && dragUnderCells(scene, view, "threshold", places);
+  const count = handle ? handle.option.value : threshold;
   text(scene, row.x, box.y + 13, "Monitor", HEADING);
-  const rule = `fails over after ${countOf(count, "missed check")}`;
+  const rule = `${Math.min(misses, count)} missed, fails over at ${count}`;
   text(scene, row.x + row.width, box.y + 13, rule, { ...SMALL, anchor: "end" });
-  for (const [i, place] of places.entries()) {
-    const [isUsed, isMissed] = [i < count, i < Math.min(misses, count)];
-    const fill = isMissed ? "solid" : isUsed ? "soft" : "none";
-    rect(scene, place, { tone: isUsed ? "warn" : "empty", fill, dashed: !isUsed, radius: 4 });
+  for (const [i, place] of places.slice(0, count).entries()) {
     const { x, y } = centre(place);
-    const tone = isMissed ? "inverse" : isUsed ? undefined : "muted";
-    text(scene, x, y, isMissed ? "✕" : i + 1, { ...SMALL, tone });
+    if (i < misses) {
+      rect(scene, place, { tone: "warn", fill: "solid", radius: 4 });
+      text(scene, x, y, "✕", { ...SMALL, tone: "inverse" });
+    } else rect(scene, place, { tone: "muted", fill: "none", dashed: true, radius: 4 });
   }
 }
 
-function drawSteps(scene, view, { x, y, width }) {
-  const { fencing } = view.state.nodes.monitor.state;
+/** The steps of the drill that is running, or else of the latest failover. */
+function drawTimeline(scene, view, track) {
+  const locate = (t_us) => track.x + track.width * Math.min(1, t_us / AXIS_US);
+  const [above, below] = [track.y - 11, track.y + track.height + 10];
+  rect(scene, track, { tone: "track", fill: "tint", radius: 3 });
+  text(scene, track.x, below, "0 s", NOTE);
+  text(scene, track.x + track.width, below, "8 s", { ...CAPTION, anchor: "end" });
+  const drill = drillsOf(view).findLast((one) => !one.is_over || one.steps_us.length > 1);
+  if (!drill) text(scene, track.x, above, "No failover yet", NOTE);
+  const edges = drill ? readResult(view, drill.fault).moments_us.map(locate) : [];
+  let free = track.x;
   for (const [i, { name, tone }] of STEPS.entries()) {
-    const struck = name === "Fence" && !fencing;
-    const area = { x: x + (i * width) / 4, y: y - 9, width: width / 4 - 3, height: 18 };
-    rect(scene, area, { tone, fill: struck ? "none" : "tint", dashed: struck, radius: 3 });
-    text(scene, centre(area).x, y, `${i + 1} ${name}`, { ...SMALL, struck });
+    const width = edges[i + 1] - edges[i];
+    if (!(width >= 1)) continue;
+    rect(scene, { ...track, x: edges[i], width }, { tone, fill: "solid", radius: 2 });
+    // A label leaves room for those of the later steps, which may be too short for their own.
+    const style = { ...LABEL, strong: true, tone };
+    const latest = track.x + track.width - 62 * (STEPS.length - i);
+    const x = Math.max(free, Math.min(latest, edges[i] + (width - widthOf(name, style)) / 2 - 8));
+    text(scene, x, above, name, style);
+    free = x + widthOf(name, style) + 8;
   }
+  const limit = findLimit(view);
+  if (!limit) return;
+  const x = locate(limit * 1e6);
+  path(scene, `M${x} ${track.y - 2}V${below + 5}`, { tone: "ok", thick: true, layer: "shapes" });
+  text(scene, x + 6, below, `goal: ${limit} s`, { ...LABEL, tone: "ok" });
 }
 
 function drawDrill(scene, view, fault, { x, y, width }) {
   const { label, action, asks } = FAULTS[fault];
-  const area = { x, y: y + 6, width: 106, height: 34 };
+  const area = { x, y: y + 4, width: 106, height: 34 };
   if (isReady(view)) drawButton(scene, view, fault, { area, label, action });
   else {
     const tone = drillsOf(view).at(-1).fault === fault ? "plain" : "muted";
@@ -250,52 +300,23 @@ function drawDrill(scene, view, fault, { x, y, width }) {
     text(scene, centre(area).x, centre(area).y, label, { tone, strong: true });
   }
 
-  const track = { x: x + 112, y: y + 22, width: width - 115, height: 17 };
-  const locate = (t_us) => track.x + track.width * Math.min(1, t_us / AXIS_US);
-  rect(scene, track, { tone: "track", fill: "tint", radius: 3 });
   const result = readResult(view, fault);
   const verdict = result && judge(view, fault, result);
   const { threshold, fencing, routing } = view.state.nodes.monitor.state;
   const key = `${threshold} ${fencing} ${routing}`;
-  const tries = result?.isOver
-    ? [{ key, brief: verdict.brief, end_us: result.moments_us.at(-1) }]
-    : [];
+  const tries = result?.isOver || result?.lost ? [{ key, brief: verdict.brief }] : [];
   const before = keepTries(view, fault, tries, (one) => one.key).findLast((one) => one.key !== key);
-  if (before) {
-    const outline = { ...track, width: locate(before.end_us) - track.x };
-    rect(scene, outline, { tone: "muted", fill: "none", dashed: true, radius: 3 });
-    const words = `before: ${before.brief}`;
-    const right = track.x + track.width - 4;
-    if (locate(result?.moments_us.at(-1) ?? 0) < right - widthOf(words, SMALL) - 4)
-      text(scene, right, centre(track).y, words, { ...CAPTION, anchor: "end" });
+  const [left, first, second] = [x + 114, y + 12, y + 30];
+  const earlier = before && `before: ${before.brief}`;
+  if (!result) {
+    text(scene, left, before ? first : centre(area).y, asks, LABEL);
+    if (before) text(scene, left, second, earlier, NOTE);
+    return;
   }
-  if (result) {
-    const sign = { ok: "✓ ", bad: "✕ " }[verdict.tone] ?? "";
-    const style = { ...LABEL, strong: true, tone: verdict.tone };
-    text(scene, track.x, y + 12, sign + verdict.words, style);
-    drawBar(scene, track, result.moments_us.map(locate));
-  } else text(scene, track.x, y + 12, asks, NOTE);
-  const limit = fault === "plug" && findLimit(view);
-  if (!limit) return;
-  const mark = `M${locate(limit * 1e6)} ${track.y}v${track.height + 3}`;
-  path(scene, mark, { tone: "ok", thick: true, layer: "shapes" });
-  if (!result && !before)
-    text(scene, locate(limit * 1e6) + 6, centre(track).y, `goal: ${limit} s`, {
-      ...LABEL,
-      tone: "ok",
-    });
-}
-
-/** `edges` are where the drill began, and where each of its steps has ended. */
-function drawBar(scene, track, edges) {
-  for (const [i, { name, tone }] of STEPS.slice(0, edges.length - 1).entries()) {
-    const area = { ...track, x: edges[i], width: edges[i + 1] - edges[i] };
-    if (area.width < 1) continue;
-    rect(scene, area, { tone, radius: 3 });
-    const fits = (words) => widthOf(words, SMALL) + 4 <= area.width;
-    const words = [`${i + 1} ${name}`, `${i + 1}`].find(fits) ?? "";
-    text(scene, centre(area).x, centre(area).y, words, SMALL);
-  }
+  const sign = { ok: "✓ ", bad: "✕ " }[verdict.tone] ?? "";
+  text(scene, left, first, sign + verdict.words, { ...LABEL, strong: true, tone: verdict.tone });
+  text(scene, left, second, verdict.detail, LABEL);
+  if (before) text(scene, x + width, first, earlier, { ...CAPTION, anchor: "end" });
 }
 
 function describeDrill(view, fault) {
@@ -306,7 +327,8 @@ function describeDrill(view, fault) {
   const steps = STEPS.slice(0, moments_us.length - 1).map(
     ({ name }, i) => `${name} ${((moments_us[i + 1] - moments_us[i]) / 1e6).toFixed(1)} s`,
   );
-  return [label, judge(view, fault, result).words, steps.join(", ")];
+  const { words, detail } = judge(view, fault, result);
+  return [label, `${words}: ${detail}`, steps.join(", ")];
 }
 
 function describe(view) {
