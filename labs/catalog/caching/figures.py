@@ -17,7 +17,9 @@ POWER = buttons(
     option("Stop the cache", "crash", node="n1"),
     option("Start it", "restart", node="n1"),
 )
-FLUSHES = {ms: f"every {ms / 1000:g} s" for ms in (500, 1_000, 2_000, 5_000, 10_000, 15_000)}
+FLUSHES = {
+    ms: f"every {ms / 1000:g} s" for ms in (100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000)
+}
 QUEUE = Number(name="queue", label="Database queue", source="field", most=2)
 
 entries = partial(

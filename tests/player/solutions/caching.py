@@ -63,7 +63,7 @@ def evict_without_single_flight(solver):
 
 
 def balance_the_flushes(solver):
-    for flush_ms in (1000, 15000):
+    for flush_ms in (1000, 2000, 15000):
         solver.choose("flush", flush_ms)
         solver.expect_unsolved(17)
     solver.choose("flush", 5000)
