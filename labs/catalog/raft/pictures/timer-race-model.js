@@ -95,9 +95,15 @@ export function findFault(view) {
  */
 export function readAna(view) {
   const wait_ms = measureWaiting(view);
-  if (wait_ms <= computeUsualWait(view))
+  if (wait_ms > computeUsualWait(view))
+    return {
+      name: "Ana",
+      outcome: `waiting for ${Math.round(wait_ms / 10) * 10} ms`,
+      tone: "warn",
+    };
+  if (listServers(view).some((server) => server.status === "up" && isLeader(server)))
     return { name: "Ana", outcome: "payments go through", tone: "ok" };
-  return { name: "Ana", outcome: `waiting for ${Math.round(wait_ms / 10) * 10} ms`, tone: "warn" };
+  return { name: "Ana", outcome: "has no leader", tone: "warn" };
 }
 
 /** @param {View} view */
