@@ -39,6 +39,7 @@ export function consolesPanel(parts) {
   const all = consoles.map((spec) => new Console(spec, parts, choose));
   const titles = all.map((one) => button(one.spec.title, () => choose(one)));
   let current = null;
+  let wasLive = false;
 
   /** The current console receives a guide's commands, and is the only one that a phone shows. */
   function choose(chosen) {
@@ -59,6 +60,14 @@ export function consolesPanel(parts) {
     current.offer(line);
   }
 
+  /** A recording leaves its last console chosen, but the reader's own run begins at the first. */
+  function update(view) {
+    const isLive = parts.runs.isReady || parts.runs.isStarting;
+    if (isLive && !wasLive) choose(all[0]);
+    wasLive = isLive;
+    return all.map((one) => one.update(view));
+  }
+
   choose(all[0]);
   return {
     element: el(
@@ -67,7 +76,7 @@ export function consolesPanel(parts) {
       all.length > 1 && el("div", { class: "console-titles" }, ...titles),
       el("div", { class: "consoles" }, ...all.map(({ element }) => element)),
     ),
-    update: (view) => all.map((one) => one.update(view)),
+    update,
     offer,
     pointAt: (id) => current.pointAt(id),
   };
