@@ -73,9 +73,9 @@ export function describePayer(view) {
     readMove(view).payments.find(({ outcome }) => outcome === "lost") ??
     view.state.nodes.c1.state.latest;
   const words = {
-    paid: `paid in $${payment}`,
+    paid: `paid in €${payment}`,
     refused: "can’t pay right now",
-    lost: `“Where is my $${payment}?”`,
+    lost: `“Where is my €${payment}?”`,
   };
   return { name: payers[payer], outcome: words[outcome] ?? "about to pay", tone: TONES[outcome] };
 }
@@ -94,8 +94,8 @@ export function measureRefused(view) {
 /** @param {View} view */
 export function describe(view) {
   const { owner, other, isMoving, isPaused, payments, earlier } = readMove(view);
-  const showMoney = (/** @type {number | undefined} */ dollars) =>
-    dollars === undefined ? "none" : `$${dollars}`;
+  const showMoney = (/** @type {number | undefined} */ euros) =>
+    euros === undefined ? "none" : `€${euros}`;
   const moves = [payments, ...earlier]
     .filter(({ length }) => length)
     .map((move) => {

@@ -169,16 +169,16 @@ function locateRow({ narrow }, { x, y, width }, index) {
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} area
- * @param {{name: string, dollars?: number, remark?: string, tone?: Tone}} row
+ * @param {{name: string, euros?: number, remark?: string, tone?: Tone}} row
  */
-function drawRow(scene, view, area, { name, dollars, remark = "", tone }) {
+function drawRow(scene, view, area, { name, euros, remark = "", tone }) {
   const { x, y } = centre(area);
   const font = chooseFont(view);
   if (remark) rect(scene, area, { tone, fill: "tint" });
   text(scene, area.x + 4, y, name, { ...font, anchor: "start" });
   text(scene, x - 2, y, remark, { ...font, tone, strong: true });
-  if (dollars !== undefined)
-    text(scene, area.x + area.width - 4, y, `$${dollars}`, {
+  if (euros !== undefined)
+    text(scene, area.x + area.width - 4, y, `€${euros}`, {
       ...font,
       anchor: "end",
       strong: true,
@@ -199,13 +199,13 @@ function drawShard(scene, view, card) {
   rect(scene, { ...card, height: TITLE - 2 }, { tone, fill: "solid", radius: 10 });
   if (!awaitsHand) text(scene, centre(card).x, card.y + 13, title, { tone: "inverse" });
   const written = listWrites(view, FLASH_US).map(({ fields }) => fields.key);
-  const amount = `$${view.constants.payment}`;
+  const amount = `€${view.constants.payment}`;
   for (const [index, { name, key, balance, isLost }] of readAccounts(view).entries()) {
     const isWritten = written.includes(key);
     const remark = isWritten ? `+${amount}` : isLost ? `${amount} lost` : "";
     drawRow(scene, view, locateRow(view, card, index), {
       name,
-      dollars: balance,
+      euros: balance,
       remark,
       tone: isWritten ? "ok" : "bad",
     });
@@ -232,7 +232,7 @@ function drawCopy(scene, view, card) {
     if (copy !== undefined)
       drawRow(scene, view, locateRow(view, card, index), {
         name,
-        dollars: copy,
+        euros: copy,
         remark,
         tone: "bad",
       });
@@ -254,7 +254,7 @@ function drawDeleted(scene, view, card) {
     const row = locateRow(view, card, index);
     const { y } = centre(row);
     text(scene, row.x + 4, y, name, { ...style, anchor: "start" });
-    text(scene, row.x + row.width - 4, y, `$${deleted}`, {
+    text(scene, row.x + row.width - 4, y, `€${deleted}`, {
       ...style,
       anchor: "end",
       tone: isLost ? "bad" : "muted",
