@@ -1,8 +1,9 @@
 lazy-loading:
-  step: 1
-  at_us: 3250001
+  step: 2
+  at_us: 5250002
   moves:
-    - [1250001, "set_rule", {"rule": "lazy_loading", "state": "on"}]
+    - [1250001, "set_rule", {"rule": "compression", "state": "on"}]
+    - [3250002, "set_rule", {"rule": "lazy_loading", "state": "on"}]
 round-trips:
   step: 1
   at_us: 3475000
