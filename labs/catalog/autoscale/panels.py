@@ -108,6 +108,5 @@ LABELS = panels.LABELS | {
     "failed_by_day": "failed orders on each day",
     "failed_before": "failed orders on each day of the previous month",
     "launches": "releases that have begun",
-    "costs": "failed orders of each release",
     "is_frozen": "whether releases are frozen",
 }

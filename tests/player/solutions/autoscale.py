@@ -62,8 +62,12 @@ def deploy_the_broken_version(solver):
     solver.tap("broken")
 
 
-def tune_the_rolling_update(solver):
+def probe_the_broken_version(solver):
     solver.choose("probe", "on")
+    solver.tap("broken")
+
+
+def tune_the_rolling_update(solver):
     solver.choose("surge", 1)
     for unavailable in (0, 1):
         solver.expect_unsolved(1)
@@ -79,7 +83,7 @@ def run_the_month(solver):
 
 
 def guard_the_costly_releases(solver):
-    for releases in (("Basket", "Payment"), ("Prices",)):
+    for releases in (("Basket", "Login"), ("Prices",)):
         for release in releases:
             solver.tap(f"release {release}")
         solver.expect_unsolved(10)
@@ -87,7 +91,12 @@ def guard_the_costly_releases(solver):
 
 
 SOLUTIONS = {
-    "pods": {1: replace_pods_by_hand, 2: deploy_the_broken_version, 3: tune_the_rolling_update},
+    "pods": {
+        1: replace_pods_by_hand,
+        2: deploy_the_broken_version,
+        3: probe_the_broken_version,
+        4: tune_the_rolling_update,
+    },
     "releases": {1: run_the_month, 2: guard_the_costly_releases},
     "healing": {2: fail_below_the_probe},
     "reconcile": {2: use_up_the_machines},

@@ -1,6 +1,6 @@
 // @ts-check
-// Customers above a load balancer and six machines for pods, with a chart of the update so far.
-// Beside or below them are the controller's settings, and the result of each kind of update.
+// Customers above a load balancer and six machines for pods, with their probe and a chart of the
+// update so far. Beside or below them are the controller's settings, and each update's result.
 import {
   around,
   CAPTION,
@@ -15,7 +15,6 @@ import {
   drawIcon,
   drawOutcomes,
   drawPerson,
-  drawSwitch,
   findLimits,
   formatSeconds,
   gauge,
@@ -34,20 +33,22 @@ import {
   text,
   wire,
 } from "/static/player/drawing.js";
+import { describeProbe, drawProbe } from "./readiness-probe.js";
 
 /** @import { Area, DrawingView, Point, Scene, Tone, View } from "/static/player/figure/types.js" */
 /** @typedef {{mode: string, strategy: string, lost: number, took_ms: number, peak: number}} Update */
 
 /** @type {Record<string, string>} For the letters of the controller's census. */
-const STATES = { o: "ready", n: "ready", s: "starting", u: "unready", t: "stops" };
+const STATES = { o: "ready", n: "ready", s: "starts", u: "not ready", t: "stops" };
 /** @type {Record<string, {label: string, asks: string}>} */
 const MODES = {
   hand: { label: "v2 by hand", asks: "Tap the pods yourself" },
   good: { label: "Deploy v2", asks: "It works. How long does it take?" },
   broken: { label: "Deploy v3", asks: "It fails every order. Who notices?" },
 };
-const NARROW = { strip: 38, balancer: 62, pods: 110, pod: 66, chart: 192, cell: 8, row: 38 };
-const WIDE = { strip: 42, balancer: 76, pods: 144, pod: 80, chart: 246, cell: 12, row: 56 };
+const NARROW = { strip: 38, balancer: 62, pods: 108, pod: 64, probe: 26, cell: 8, row: 37 };
+const WIDE = { strip: 42, balancer: 76, pods: 140, pod: 76, probe: 38, cell: 12, row: 66 };
+const LEVEL_GAP = 6; // between the pods that are needed and the rest, for the chart's line
 const PANEL = 316;
 const GLIDE_US = 250_000;
 
@@ -65,8 +66,8 @@ const nameVersion = (view, letter) =>
 /** @type {(view: View, letter: string) => Tone} */
 function chooseTone(view, letter) {
   if (letter === "o") return "info";
-  if (letter === "n") return readUpdate(view).mode === "broken" ? "bad" : "ok";
-  return letter === "t" ? "muted" : "warn";
+  if (letter === "t") return "muted";
+  return readUpdate(view).mode === "broken" ? "bad" : 2;
 }
 
 /**
@@ -138,11 +139,15 @@ function draw(scene, view) {
   for (const [index, area] of machines.entries())
     drawMachine(scene, view, area, index, side(balancer, "bottom"));
 
-  const bottom = size.chart + places.length * size.cell;
-  drawChart(scene, view, { ...across, y: size.chart, height: bottom - size.chart });
+  const answers = size.pods + size.pod + size.probe;
+  drawProbe(scene, view, machines, answers);
+
+  const chart = { ...across, y: answers + 44, height: places.length * size.cell + LEVEL_GAP };
+  const bottom = chart.y + chart.height;
+  drawChart(scene, view, chart);
   const panel = isWide
     ? { x: view.width - PANEL - 1, y: 0, width: PANEL, height: size.row }
-    : { ...across, y: bottom + 24, height: size.row };
+    : { ...across, y: bottom + 22, height: size.row };
   const end = drawPanel(scene, view, panel, isWide);
   return Math.max(end, bottom + 26);
 }
@@ -164,8 +169,10 @@ function drawMachine(scene, view, area, index, outlet) {
   } else {
     rect(scene, area, { tone, thick: isReady, dashed: !isReady, radius: 8 });
     const version = letter === "t" ? "" : nameVersion(view, letter);
-    text(scene, x, y - 2, version, { size: "big", strong: true, tone });
-    text(scene, x, y + 15, STATES[letter], SMALL);
+    const lines = STATES[letter].split(" ");
+    const top = y - 2 - 11 * (lines.length - 1);
+    text(scene, x, top, version, { size: "big", strong: true, tone });
+    for (const [line, word] of lines.entries()) text(scene, x, top + 17 + 14 * line, word, SMALL);
   }
   if (letter === "s") {
     const bar = { x: area.x + 6, y: area.y + 9, width: area.width - 12, height: 5 };
@@ -202,8 +209,8 @@ function drawMachine(scene, view, area, index, outlet) {
 function drawChart(scene, view, area) {
   const { places, needed, samples } = view.constants.pods;
   const plot = { ...area, x: area.x + 62, width: area.width - 62 };
-  const [bottom, cell] = [area.y + area.height, area.height / places.length];
-  const level = bottom - needed * cell;
+  const [bottom, cell] = [area.y + area.height, (area.height - LEVEL_GAP) / places.length];
+  const level = bottom - needed * cell - LEVEL_GAP / 2;
   rect(scene, plot, { tone: "track", fill: "tint", layer: "back", radius: 3 });
   text(scene, area.x, area.y + 5, "Pods", NOTE);
   text(scene, area.x, level, `${needed} needed`, LABEL);
@@ -212,13 +219,14 @@ function drawChart(scene, view, area) {
   for (const [index, { pods, lost }] of readRound(view).samples.entries()) {
     const stack = [..."nosu"].flatMap((letter) => [...pods].filter((one) => one === letter));
     for (const [floor, letter] of stack.entries()) {
-      const brick = { ...columns[index], y: bottom - (floor + 1) * cell + 1, height: cell - 2 };
+      const y = bottom - (floor + 1) * cell - (floor < needed ? 0 : LEVEL_GAP);
+      const brick = { ...columns[index], y: y + 1, height: cell - 2 };
       const fill = STATES[letter] === "ready" ? "solid" : "none";
       rect(scene, brick, { tone: chooseTone(view, letter), fill, radius: 2 });
     }
     if (lost) cross(scene, { x: centre(columns[index]).x, y: bottom + 11 }, { r: 4 });
   }
-  path(scene, `M${plot.x} ${level}h${plot.width}`, { tone: "ink", dashed: true, layer: "shapes" });
+  path(scene, `M${plot.x} ${level}h${plot.width}`, { tone: "plain", layer: "shapes" });
 }
 
 /**
@@ -233,10 +241,8 @@ function drawPanel(scene, view, first, isWide) {
   drawResult(scene, view, first, "hand");
   const top = first.y + height + (isWide ? 12 : 2);
   path(scene, `M${x} ${top}h${width}`, { tone: "track" });
-  const heading = top + (isWide ? 26 : 18);
-  text(scene, x, heading, "Controller", HEADING);
-  drawSwitch(scene, view, "probe", { x: x + width - 172, y: heading });
-  const sliders = { x, y: heading + (isWide ? 42 : 24), width, height: 40 };
+  if (isWide) text(scene, x, top + 28, "Controller", HEADING);
+  const sliders = { x, y: top + (isWide ? 66 : 14), width, height: 40 };
   const halves = divideArea(sliders, 2, 1, 18);
   drawSlider(scene, view, halves[0], "surge", "Max surge");
   drawSlider(scene, view, halves[1], "unavailable", "Max unavailable");
@@ -302,7 +308,7 @@ function describe(view) {
     ];
   });
   const settings = [
-    `Readiness probe: ${choices.probe}`,
+    `Readiness probe: ${choices.probe} (${describeProbe(view).words})`,
     `Max surge: ${choices.surge}`,
     `Max unavailable: ${choices.unavailable}`,
   ];

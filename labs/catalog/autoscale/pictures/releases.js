@@ -1,5 +1,5 @@
 // @ts-check
-// The error budget falls through a month, above a calendar of its releases and a card for each.
+// The error budget falls through a month, above a calendar of its releases and a table of their risks.
 import {
   around,
   CAPTION,
@@ -33,9 +33,9 @@ const SCORES = [
   { name: "lost", label: "Failed orders" },
   { name: "unshipped", label: "Releases held back" },
 ];
-const NARROW = { chart: 118, card: 58 };
-const WIDE = { chart: 150, card: 62 };
-const [TOP, CALENDAR] = [50, 44];
+const NARROW = { chart: 92, row: 27, name: 7, glyph: 56, day: 9, words: 90, result: 112 };
+const WIDE = { chart: 124, row: 30, name: 12, glyph: 100, day: 16, words: 160, result: 150 };
+const [TOP, CALENDAR, HEADER] = [48, 38, 26];
 const OVERDRAFT_MAX = 10; // failed orders beyond the budget for which the chart has room
 
 /** @param {number[]} numbers */
@@ -46,32 +46,31 @@ const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
  * @param {View} view
  */
 function listReleases(view) {
-  const { choices, launches, costs, is_frozen, failed_by_day } = readRound(view);
+  const { choices, launches, is_frozen, failed_by_day } = readRound(view);
   const { days, release_days, canary_days } = view.constants.releases;
-  /** @type {string[]} */
-  const names = view.constants.releases.names;
+  /** @type {{name: string, failing_percent: number, bug_days: number}[]} */
+  const risks = view.constants.releases.risks;
   let next = 0;
-  return names.map((name, index) => {
-    const hasCanary = choices.canaries.includes(name);
+  return risks.map((risk, index) => {
+    const hasCanary = choices.canaries.includes(risk.name);
     const day = launches[index]?.day ?? next;
     const everywhere = day + (hasCanary ? canary_days : 0);
     next = everywhere + release_days;
     const hasBegun = index < launches.length;
-    const obstacle = next > days ? "no time left" : is_frozen && !hasBegun ? "frozen" : "";
-    /** @type {number | undefined} */
-    const cost = hasBegun
-      ? sum(failed_by_day.slice(day, next))
-      : costs[hasCanary ? `${name} canary` : name];
-    return { name, hasCanary, day, everywhere, end: next, hasBegun, obstacle, cost };
+    const obstacle = next > days ? "no time" : is_frozen && !hasBegun ? "frozen" : "";
+    const cost = sum(failed_by_day.slice(day, next));
+    return { ...risk, hasCanary, day, everywhere, end: next, hasBegun, obstacle, cost };
   });
 }
 
 /** @param {Release} release */
-function describeCost({ obstacle, cost, hasBegun }) {
-  if (obstacle) return obstacle;
-  if (cost === undefined) return "not tried";
-  return hasBegun ? `${cost} failed` : `before: ${cost}`;
+function describeRisk({ failing_percent, bug_days }) {
+  if (!failing_percent) return "no orders";
+  return `${failing_percent} % for ${bug_days} ${bug_days === 1 ? "day" : "days"}`;
 }
+
+/** @type {(release: Release) => string} */
+const describeCost = ({ obstacle, cost, hasBegun }) => obstacle || (hasBegun ? `${cost}` : "");
 
 /**
  * A customer of the newest release, or one who waits for a release that was held back.
@@ -97,16 +96,18 @@ function describeCustomer(view) {
  */
 function draw(scene, view) {
   const size = view.narrow ? NARROW : WIDE;
-  const cards = TOP + size.chart + CALENDAR + 26;
-  const board = layOutBoard(view, cards + 2 * size.card + 8);
+  const releases = listReleases(view);
+  const table = TOP + size.chart + CALENDAR + HEADER;
+  const board = layOutBoard(view, table + releases.length * size.row - 1);
   const across = { x: 1, width: board.width - 2 };
   drawBudget(scene, view, { ...across, y: 0, height: TOP - 8 });
   const chart = { x: 24, y: TOP, width: board.width - 26, height: size.chart };
   drawChart(scene, view, chart);
-  drawCalendar(scene, view, { ...chart, y: TOP + size.chart + 2, height: CALENDAR - 4 });
-  const cells = divideArea({ ...across, y: cards, height: 2 * size.card + 6 }, 3, 2, 6);
-  for (const [index, release] of listReleases(view).entries())
-    drawCard(scene, view, cells[index], release, index);
+  drawCalendar(scene, view, { ...chart, y: TOP + size.chart + 3, height: 16 });
+  text(scene, across.x + size.glyph, table - 9, "A bug would fail", NOTE);
+  text(scene, across.x + across.width - size.result, table - 9, "Failed", CAPTION);
+  for (const [index, release] of releases.entries())
+    drawRow(scene, view, { ...across, y: table + index * size.row, height: size.row - 2 }, release);
   const person = { x: 1, y: board.controls - 17, width: board.width - 92, height: 34 };
   drawPerson(scene, person, describeCustomer(view));
   drawStart(scene, view, board, "Run", "Run");
@@ -124,6 +125,9 @@ function drawBudget(scene, view, area) {
   const { budget, slo_percent, days, orders_per_day } = view.constants.releases;
   const rule = `SLO ${slo_percent} %: ${budget} of ${days * orders_per_day} orders may fail`;
   text(scene, area.x, area.y + 9, rule, { anchor: "start", strong: true });
+  const { failed_by_day, round, is_over } = readRound(view);
+  const today = round && !is_over ? `Day ${failed_by_day.length + 1} of ${days}` : `${days} days`;
+  text(scene, area.x + area.width, area.y + 9, today, { ...CAPTION, anchor: "end" });
   const row = divideArea({ ...area, y: area.y + 22, height: 18 }, budget, 1, 0);
   for (const [index, cell] of row.entries()) {
     if (budget - index <= readRound(view).scores.lost) cross(scene, centre(cell), { r: 3.5 });
@@ -175,7 +179,10 @@ function drawChart(scene, view, area) {
   const floor = line.map(({ x }) => ({ x, y: zero })).toReversed();
   const left = line.map(({ x, y }) => ({ x, y: Math.min(y, zero) }));
   path(scene, [...left, ...floor], { tone: "ok", fill: "tint" });
-  path(scene, line, { tone: "ok", thick: true, layer: "shapes" });
+  const spent = line.findIndex(({ y }) => y >= zero);
+  const solvent = spent < 0 ? line : line.slice(0, spent);
+  path(scene, solvent, { tone: "ok", thick: true, layer: "shapes" });
+  if (spent >= 0) path(scene, line.slice(spent), { tone: "bad", thick: true, layer: "shapes" });
   for (const [day, failed] of failed_by_day.entries())
     if (failed)
       path(scene, line.slice(day, day + 2), { tone: "bad", heavy: true, layer: "shapes" });
@@ -201,19 +208,15 @@ function drawCalendar(scene, view, area) {
   const { failed_by_day, round, is_over } = readRound(view);
   const locate = (/** @type {number} */ day) => area.x + (area.width * Math.min(day, days)) / days;
   const [bottom, pod] = [area.y + area.height, area.height / places.length];
-  text(scene, area.x - 5, area.y + 7, places.length, { ...CAPTION, anchor: "end" });
-  text(scene, 1, bottom + 11, "Pods that run each release", NOTE);
-  const today = round && !is_over ? `Day ${failed_by_day.length + 1} of ${days}` : `${days} days`;
-  text(scene, area.x + area.width, bottom + 11, today, { ...CAPTION, anchor: "end" });
-  for (const [index, release] of listReleases(view).entries()) {
+  rect(scene, area, { tone: "track", fill: "tint", layer: "back", radius: 0 });
+  for (const release of listReleases(view)) {
     if (release.day >= days) continue;
     const [from, step, to] = [release.day, release.everywhere, release.end].map(locate);
-    const outline = `M${from + 1} ${bottom}v${-pod}H${step + 1}V${area.y + 2}H${Math.max(step + 1, to - 1)}V${bottom}z`;
-    const fill = release.hasBegun ? "soft" : "none";
+    const outline = `M${from + 2} ${bottom}v${-pod}H${Math.min(step + 2, to - 2)}V${area.y}H${to - 2}V${bottom}z`;
+    const fill = release.hasBegun ? "solid" : "soft";
     const dashed = Boolean(release.obstacle);
     path(scene, outline, { tone: chooseTone(release), fill, dashed, layer: "shapes" });
-    if (to - step > 18)
-      text(scene, (step + to) / 2, centre(area).y + 1, index + 1, { strong: true });
+    if (release.end <= days) text(scene, (from + to) / 2, bottom + 10, release.name, SMALL);
   }
   if (!round || is_over) return;
   path(scene, `M${locate(failed_by_day.length)} ${TOP}V${bottom}`, { tone: "wire" });
@@ -224,30 +227,36 @@ const chooseTone = ({ obstacle, hasCanary }) =>
   obstacle ? "muted" : hasCanary ? "accent" : "info";
 
 /**
+ * A bug is a block for each day, as high as the share of orders that it fails.
  * @param {Scene} scene
  * @param {DrawingView} view
  * @param {Area} area
  * @param {Release} release
- * @param {number} index
  */
-function drawCard(scene, view, area, release, index) {
-  const { name, hasCanary, obstacle, cost, hasBegun } = release;
-  const { x, y } = centre(area);
-  const fill = hasBegun ? "soft" : "none";
-  rect(scene, area, { tone: chooseTone(release), fill, dashed: Boolean(obstacle), radius: 8 });
-  text(scene, x, y - 18, `${index + 1}. ${name}`, { strong: true });
-  const isBad = obstacle || (hasBegun && cost);
-  text(
-    scene,
-    x,
-    y - 2,
-    describeCost(release),
-    isBad ? { ...SMALL, tone: "bad", strong: true } : CAPTION,
-  );
-  const pill = around({ x, y: y + 16 }, 80, 18);
-  rect(scene, pill, { tone: "ink", fill: hasCanary ? "solid" : "none", radius: 9 });
+function drawRow(scene, view, area, release) {
+  const { name, failing_percent, bug_days, hasCanary, obstacle, cost } = release;
+  const size = view.narrow ? NARROW : WIDE;
+  const [{ y }, right] = [centre(area), area.x + area.width];
+  rect(scene, area, { tone: hasCanary ? "accent" : "track", fill: "tint" });
+  text(scene, area.x + size.name, y, name, { ...LABEL, strong: true });
+  const height = ((area.height - 4) * failing_percent) / 100;
+  for (let day = 0; day < bug_days; day++) {
+    const corner = {
+      x: area.x + size.glyph + day * size.day,
+      y: area.y + area.height - 2 - height,
+    };
+    const block = { ...corner, width: size.day - 1, height };
+    rect(scene, block, { tone: "warn", fill: "solid", radius: 1 });
+  }
+  text(scene, area.x + size.words, y, describeRisk(release), bug_days ? LABEL : NOTE);
+  const isBad = cost > 0 && !obstacle;
+  const result = describeCost(release);
+  text(scene, right - size.result, y, result, isBad ? { tone: "bad", strong: true } : CAPTION);
+  const pill = around({ x: right - 41, y }, 76, 20);
+  const fill = hasCanary ? "solid" : "none";
+  rect(scene, pill, { tone: hasCanary ? "accent" : "ink", fill, radius: 10 });
   const tone = hasCanary ? "inverse" : undefined;
-  text(scene, x, y + 16, `${hasCanary ? "✓" : "+"} canary`, { ...SMALL, strong: true, tone });
+  text(scene, right - 41, y, `${hasCanary ? "✓" : "+"} canary`, { ...SMALL, strong: true, tone });
   offerTap(scene, view, `release ${name}`, {
     area,
     label: `${hasCanary ? "Remove the" : "Add a"} canary for ${name}`,
@@ -263,14 +272,19 @@ function describe(view) {
   const spent = `After ${failed_by_day.length} of ${days} days, ${scores.lost} orders have failed, of a budget of ${budget}.`;
   const rows = listReleases(view).map((release) => [
     release.name,
+    describeRisk(release),
     release.hasCanary ? "yes" : "no",
     `${release.day + 1} to ${release.end}`,
-    describeCost(release),
+    describeCost(release) || "not begun",
   ]);
   return {
     summary: is_frozen ? `${spent} Releases are frozen.` : spent,
     parts: [
-      { title: "Releases", columns: ["Release", "Canary", "Days", "Result"], rows },
+      {
+        title: "Releases",
+        columns: ["Release", "A bug would fail", "Canary", "Days", "Failed"],
+        rows,
+      },
       describeScores(view, SCORES),
     ],
   };

@@ -66,8 +66,8 @@ SHOP_FIGURES = (
         name="pods",
         title="Replace pods without failing a customer",
         task="Tap to start and stop pods, or let the controller deploy. Can you fail nobody?",
-        alt="A load balancer sends customers to the ready pods on six machines. A chart stacks "
-        "the pods of each version over time, above the customers who failed.",
+        alt="A load balancer sends customers to the ready pods on six machines, which a readiness "
+        "probe can test. A chart stacks the pods of each version over time.",
         scenario=pods.TOPIC,
         controls=(
             *(
@@ -106,8 +106,8 @@ SHOP_FIGURES = (
         name="releases",
         title="Spend an error budget",
         task="Tap a release to give it a canary. Can you ship all six within the error budget?",
-        alt="Six releases stand in a month's calendar. A chart above it shows how their bugs use "
-        "up an error budget of 30 failed orders.",
+        alt="A table lists six releases and the risk of each. A chart shows how their bugs use up "
+        "a month's error budget of 30 failed orders.",
         scenario=releases.TOPIC,
         numbers=(
             readout("lost", "Failed orders", drawn=True),

@@ -44,6 +44,7 @@ PRESET = {
     "room": 2,
     "replicas": DESIRED,
     "busy_percent": 0,
+    "probes": False,
     "broken_version": VERSIONS[BROKEN],
 }
 

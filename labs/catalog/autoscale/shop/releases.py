@@ -49,12 +49,12 @@ class Release(NamedTuple):
 
 
 RELEASES = (
-    Release("Search", 20, 1),
+    Release("Menu", 20, 1),
     Release("Basket", 60, 1),
     Release("Fonts"),
-    Release("Payment", 100, 1),
+    Release("Login", 100, 1),
     Release("Prices", 40, 3),
-    Release("Reviews"),
+    Release("Logo"),
 )
 NAMES = tuple(release.name for release in RELEASES)
 
@@ -129,7 +129,6 @@ class Month(rounds.RoundUsers):
     limits: ClassVar = {"lost": BUDGET, "unshipped": 0}
 
     class Disk(rounds.RoundUsers.Disk):
-        costs: dict[str, int] = {}  # "Basket" or "Basket canary" -> its failed orders in any month
         failed_before: tuple[int, ...] = ()
 
     class Memory(rounds.RoundUsers.Memory):
@@ -164,12 +163,6 @@ class Month(rounds.RoundUsers):
         memory = self.memory
         lost = memory.latencies_ms.count(rounds.LOST)
         memory.failed_by_day += (lost - sum(memory.failed_by_day),)
-        if memory.launches:
-            launch, name = memory.launches[-1], NAMES[len(memory.launches) - 1]
-            if len(memory.failed_by_day) == launch.end_day:
-                key = f"{name} canary" if launch.canary_days else name
-                self.disk.costs = self.disk.costs | {key: sum(memory.failed_by_day[launch.day :])}
-                ctx.sync()
         if lost >= BUDGET and not memory.is_frozen:
             memory.is_frozen = True
             ctx.note("frozen")
@@ -216,7 +209,6 @@ class Month(rounds.RoundUsers):
             "failed_by_day": memory.failed_by_day,
             "failed_before": self.disk.failed_before,
             "launches": memory.launches,
-            "costs": self.disk.costs,
             "is_frozen": memory.is_frozen,
         }
 
@@ -252,7 +244,7 @@ MOVES = (
     ),
 )
 CONSTANTS = {
-    "names": NAMES,
+    "risks": [release._asdict() for release in RELEASES],
     "places": PLACES,
     "days": DAYS,
     "orders_per_day": ORDERS_PER_DAY,

@@ -12,9 +12,9 @@ from labs.engine.testing import play
 
 S = 1_000_000
 STRATEGIES = list(product(range(pods.SPARE + 1), range(pods.DESIRED + 1)))
-COSTS = {"Search": 4, "Basket": 12, "Fonts": 0, "Payment": 20, "Prices": 24, "Reviews": 0}
+COSTS = {"Menu": 4, "Basket": 12, "Fonts": 0, "Login": 20, "Prices": 24, "Logo": 0}
 PLANS = [plan for count in range(7) for plan in combinations(releases.NAMES, count)]
-BEST_PLAN = ("Payment", "Prices")
+BEST_PLAN = ("Login", "Prices")
 
 
 def play_topic(topic, seconds, script, seed=1):
@@ -82,13 +82,20 @@ def count_month(plan):
     return lost, len(COSTS) - shipped
 
 
+def test_the_risks_that_the_reader_sees_multiply_to_the_costs():
+    shown = releases.CONSTANTS
+    for risk in shown["risks"]:
+        orders = shown["orders_per_day"] * risk["bug_days"]
+        assert orders * risk["failing_percent"] / 100 == COSTS[risk["name"]]
+
+
 def test_only_the_two_most_costly_releases_should_get_the_canaries():
     months = {plan: count_month(plan) for plan in PLANS}
     winners = [plan for plan, (lost, unshipped) in months.items() if lost <= 30 and not unshipped]
     assert winners == [BEST_PLAN]
 
 
-@pytest.mark.parametrize("plan", [(), BEST_PLAN, ("Basket", "Payment"), PLANS[-1]])
+@pytest.mark.parametrize("plan", [(), BEST_PLAN, ("Basket", "Login"), PLANS[-1]])
 def test_a_month_costs_what_the_arithmetic_predicts(plan):
     script = [at(0, "start_round"), *(at(0.4, "toggle_canary", release=name) for name in plan)]
     played = play_topic(releases.TOPIC, 10, script, seed=len(plan) + 1)
