@@ -145,3 +145,11 @@ def operate(page: Any, control: dict[str, Any], index: int) -> None:
 
 def settle(page: Any) -> None:
     until(page, "!p.view.controls.sending && !p.clock.held && p.playback.here")
+
+
+def open_on_phone(reader, slug, name, **parameters):
+    """Returns the figure's controls by their names."""
+    figure = next(one for one in find(slug).info()["figures"] if one["name"] == name)
+    reader.open(slug, figure | {"parameters": figure["parameters"] | parameters})
+    reader.resize(390, 800)
+    return {one["name"]: one for one in figure["controls"]}

@@ -4,17 +4,9 @@ import re
 
 import pytest
 
-from labs.catalog import find
+from tests.player.figure_page import open_on_phone
 
 pytestmark = pytest.mark.slow
-
-
-def open_figure(reader, slug, name, **parameters):
-    """Returns the figure's controls by their names."""
-    figure = next(one for one in find(slug).info()["figures"] if one["name"] == name)
-    reader.open(slug, figure | {"parameters": figure["parameters"] | parameters})
-    reader.resize(390, 800)
-    return {one["name"]: one for one in figure["controls"]}
 
 
 def read_start(reader):
@@ -25,7 +17,7 @@ def read_start(reader):
 
 
 def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader):
-    controls = open_figure(engine_reader, "capacity", "knee")
+    controls = open_on_phone(engine_reader, "capacity", "knee")
     paths = engine_reader.page.locator(".figure-picture path")
     rise = """(all) => all.find((one) => one.getAttribute("d").split("L").length > 20)
       .getBBox().height"""
@@ -36,7 +28,7 @@ def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader
 
 
 def test_a_long_log_scrolls_back_for_a_time_travel(engine_reader):
-    controls = open_figure(engine_reader, "streams", "snapshots")
+    controls = open_on_phone(engine_reader, "streams", "snapshots")
     picture = engine_reader.page.locator(".figure-picture")
     engine_reader.pause(90_000_000)
     engine_reader.advance(0)
@@ -47,14 +39,14 @@ def test_a_long_log_scrolls_back_for_a_time_travel(engine_reader):
 
 
 def test_a_stopped_projection_does_not_claim_that_it_must_apply_every_event(engine_reader):
-    controls = open_figure(engine_reader, "streams", "snapshots")
+    controls = open_on_phone(engine_reader, "streams", "snapshots")
     engine_reader.operate(controls["projection"], 1)
     engine_reader.advance(500_000)
     assert not engine_reader.page.locator("[data-number=lag] b").inner_text().isdigit()
 
 
 def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
-    open_figure(engine_reader, "request-path", "lazy-loading")
+    open_on_phone(engine_reader, "request-path", "lazy-loading")
     assert "Servers: $311" in read_start(engine_reader)
     for _ in range(2):
         engine_reader.advance(2_000_000)
@@ -62,12 +54,12 @@ def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
 
 
 def test_a_controller_that_has_not_probed_yet_misses_no_replica(engine_reader):
-    open_figure(engine_reader, "autoscale", "healing")
+    open_on_phone(engine_reader, "autoscale", "healing")
     assert "sees 0" not in engine_reader.page.locator(".figure-picture").text_content()
 
 
 def test_a_consumer_behind_a_poison_message_is_not_called_idle(engine_reader):
-    open_figure(engine_reader, "pipeline", "dead-letters")
+    open_on_phone(engine_reader, "pipeline", "dead-letters")
     engine_reader.click('[data-action="poison"]')
     engine_reader.advance(6_000_000)
     for _ in range(4):
@@ -76,7 +68,7 @@ def test_a_consumer_behind_a_poison_message_is_not_called_idle(engine_reader):
 
 
 def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
-    controls = open_figure(engine_reader, "identity", "factors")
+    controls = open_on_phone(engine_reader, "identity", "factors")
     engine_reader.operate(controls["method"], 1)
     engine_reader.click('[data-action="phish"]')
     engine_reader.advance(30_000_000)
@@ -86,7 +78,7 @@ def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
 
 
 def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
-    controls = open_figure(engine_reader, "sharding", "geo")
+    controls = open_on_phone(engine_reader, "sharding", "geo")
     picture = engine_reader.page.locator(".figure-picture")
     assert "detour" not in picture.text_content()
     engine_reader.operate(controls["scheme"], 0)
@@ -95,7 +87,7 @@ def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
 
 
 def test_with_keys_placed_by_hash_most_reads_keep_crossing_an_ocean(engine_reader):
-    open_figure(engine_reader, "sharding", "geo")
+    open_on_phone(engine_reader, "sharding", "geo")
     number = engine_reader.page.locator("[data-number=far] b")
     engine_reader.advance(4_000_000)
     for _ in range(6):
@@ -104,17 +96,17 @@ def test_with_keys_placed_by_hash_most_reads_keep_crossing_an_ocean(engine_reade
 
 
 def test_the_store_is_not_sold_out_before_its_first_delivery(engine_reader):
-    open_figure(engine_reader, "locks", "fencing")
+    open_on_phone(engine_reader, "locks", "fencing")
     assert "0 left" not in read_start(engine_reader)
 
 
 def test_nobody_agrees_on_a_key_without_encryption(engine_reader):
-    open_figure(engine_reader, "crypto", "cipher", tls="off")
+    open_on_phone(engine_reader, "crypto", "cipher", tls="off")
     assert "agree on a key" not in read_start(engine_reader)
 
 
 def test_a_mean_is_not_shown_while_chance_could_reverse_two_loads(engine_reader):
-    controls = open_figure(engine_reader, "capacity", "knee")
+    controls = open_on_phone(engine_reader, "capacity", "knee")
     engine_reader.operate(controls["load"], 1)
     engine_reader.pause(14_000_000)
     assert not engine_reader.page.locator("[data-number=latency] b").inner_text().isdigit()

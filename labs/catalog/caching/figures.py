@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from functools import partial
 
-from labs.catalog.caching.settings import POLICY, TTL, WRITES
+from labs.catalog.caching.settings import FLUSH, POLICY, TTL, WRITES
 from labs.catalog.caching.switches import JOURNAL, SINGLE_FLIGHT
-from labs.engine.figures import Figure, Number, button, buttons, option, readout, slider
+from labs.engine.figures import Figure, Number, button, buttons, option, readout
 
 HERD = "Clients read one key from a cache. After a miss they wait in the queue of the database."
 
@@ -97,7 +97,7 @@ FIGURES = (
             "timeout_ms": 300,
         },
         controls=(
-            slider("flush", "Flush", FLUSHES, 5_000, arg="flush_ms"),
+            FLUSH.control("flush", "Flush", FLUSHES, start=5_000),
             JOURNAL.control(),
             POWER,
         ),

@@ -148,6 +148,7 @@ TTL = Setting(
     help="How long a value stays fresh. Values that are already cached expire no later.",
     live=Change("Set the TTL", set_ttl, action="set_ttl", arg="ms", suggested=3_000),
 )
+FLUSH = Setting("flush_ms", "Flush every", 500, 10, 60_000, "ms", "Write-back.")
 SETTINGS = (
     RATE,
     Setting("clients", "Clients", 2, 1, 4),
@@ -191,7 +192,7 @@ SETTINGS = (
         "ms",
         "How long an expired value is given out while it is revalidated.",
     ),
-    Setting("flush_ms", "Flush every", 500, 10, 60_000, "ms", "Write-back."),
+    FLUSH,
     Setting(
         "dirty_max",
         "Dirty keys at most",

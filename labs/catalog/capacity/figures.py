@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from labs.catalog.capacity.service import DATABASE, IMAGE, PAGE, POOL, SERVICE
-from labs.catalog.capacity.settings import CONNECTIONS, DATABASE_WORKERS, WORKERS
-from labs.engine.figures import Control, Figure, Number, readout, slider
+from labs.catalog.capacity.settings import CONNECTIONS, CONTENTION, DATABASE_WORKERS, WORKERS
+from labs.engine.figures import Control, Figure, Number, readout
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate, make_latency, make_load_slider
 
@@ -119,12 +119,11 @@ FIGURES = (
         scenario="slow-workers",
         controls=(
             WORKERS.control(SERVICE, "Service", label_sizes("worker", (1, 2, 4, 8, 16, 24, 32))),
-            slider(
+            CONTENTION.control(
                 "serial",
                 "Serial share",
                 {share: f"{share} % for ${dollars}" for share, dollars in TUNING_DOLLARS.items()},
-                5,
-                arg="service_contention_percent",
+                start=5,
             ),
         ),
         numbers=(

@@ -19,6 +19,15 @@ CONNECTIONS = Setting("connections", "Connections in the pool", 12, 1, 200, live
 DATABASE_WORKERS = Setting(
     "database_workers", "Workers of the database", 8, 1, 200, live=resizing(DATABASE)
 )
+CONTENTION = Setting(
+    "service_contention_percent",
+    "Contention of the service",
+    0,
+    0,
+    100,
+    "%",
+    "The part of the work that only one worker can do at a time.",
+)
 SETTINGS = (
     Setting(
         "load",
@@ -55,15 +64,7 @@ SETTINGS = (
         choices=service_time.SHAPES,
         help="How much the times of single requests differ. Their mean stays the same.",
     ),
-    Setting(
-        "service_contention_percent",
-        "Contention of the service",
-        0,
-        0,
-        100,
-        "%",
-        "The part of the work that only one worker can do at a time.",
-    ),
+    CONTENTION,
     Setting(
         "service_coherence_ppm",
         "Coherence of the service",

@@ -8,7 +8,7 @@ from functools import partial
 from labs.catalog.pipeline import flash_sale, settings, switches
 from labs.catalog.pipeline.config import BROKER, CALLS, LOG, QUEUE, SHOP
 from labs.catalog.pipeline.consumer import BEFORE_CHARGE
-from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, TRANSPORT
+from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, ROOM, TRANSPORT
 from labs.engine.figures import (
     Control,
     Figure,
@@ -19,7 +19,6 @@ from labs.engine.figures import (
     click,
     option,
     readout,
-    slider,
 )
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_running_control
@@ -213,8 +212,8 @@ FIGURES = (
         controls=(
             BACKPRESSURE,
             make_load_slider((30, 60, 120, 180), 180),
-            slider(
-                "room", "Limit", {room: f"{room} orders" for room in range(2, 13)}, 3, arg="room"
+            ROOM.control(
+                "room", "Limit", {room: f"{room} orders" for room in range(2, 13)}, start=3
             ),
         ),
         numbers=(

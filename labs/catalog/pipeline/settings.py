@@ -116,6 +116,7 @@ CHECK_SEQUENCE = Setting(
     "newer one is retried.",
     live=SET_SWITCH,
 )
+ROOM = Setting("room", "Buffer size", 20, 2, 50, help="In the shop, and before payment.")
 SETTINGS = (
     TRANSPORT,
     Setting("services", "Services", 4, 1, len(SERVICES), help="Payment, stock, shipping and mail."),
@@ -135,7 +136,7 @@ SETTINGS = (
     ),
     Setting("latency_ms", "Link latency", 100, 10, 300, "ms"),
     Setting("linger_ms", "Producer linger time", 100, 0, 1000, "ms"),
-    Setting("room", "Buffer size", 20, 2, 50, help="In the shop, and before payment."),
+    ROOM,
     Setting("ack_timeout_ms", "Acknowledgement timeout", 3000, 500, 10_000, "ms"),
     COMMITS,
     FAILURES,

@@ -21,8 +21,7 @@ from lessons.publishing import revisions
 from lessons.routes.files import Route, list_routes
 from lessons.search import indexing
 from tests.web.course.course_text import LESSONS
-from tests.web.planning.plan_steps import make_plan
-from tests.web.planning.test_page_identity import write
+from tests.web.planning.plan_steps import make_plan, write_lesson
 
 pytestmark = pytest.mark.django_db
 BACKUP = ROOT / "tests/compatibility/made_with_0.6.0/site.backup"
@@ -74,11 +73,11 @@ def make_route(name):
 )
 @pytest.mark.parametrize("is_longer", [False, True])
 def test_only_those_who_had_finished_a_page_have_finished_its_successor(change, read, is_longer):
-    revisions.take_file(write("8.2", "x"))
-    revisions.take_file(write("8.1", "a b=pq c"))
+    revisions.take_file(write_lesson("8.2", "x"))
+    revisions.take_file(write_lesson("8.1", "a b=pq c"))
     alice, bob = make_reader("alice", {"8.1": read}), make_reader("bob", {})
     added = "## Added\n\nNew words.\n\n" * is_longer
-    revisions.take_file(write("8.1", *change).replace("## c", f"{added}## c"))
+    revisions.take_file(write_lesson("8.1", *change).replace("## c", f"{added}## c"))
     assert list_unread(alice, make_route(f"8.1/{read}")) == []
     assert len(list_unread(bob, make_route(f"8.1/{read}"))) == 1
 

@@ -36,3 +36,14 @@ def make_plan(school, weeks=WEEKS, began_days_ago=10, route="essentials"):
 def set_quiz(school, **dates):
     quiz = Quiz.objects.get(name="check-9-1")
     return QuizSchedule.objects.create(quiz=quiz, school_class=school, **dates)
+
+
+def write_lesson(number, pages, matter=""):
+    """In `pages`, "b=pq" is the page b with the paragraphs p and q, and "a" is short for "a=a"."""
+    topics = {page.partition("=")[0]: page.rpartition("=")[2] for page in pages.split()}
+    marks = ", ".join(f"{id}: Page {id}" for id in topics)
+    body = "".join(
+        f"## {id}\n\n" + "".join(" ".join(f"{t}{n}" for n in range(20)) + "\n\n" for t in letters)
+        for id, letters in topics.items()
+    )
+    return f'---\nid: "{number}"\ntitle: Title\npages: {{{marks}}}\n{matter}---\n# Title\n\n{body}'

@@ -19,24 +19,14 @@ from lessons.publishing import page_uses, revisions
 from lessons.routes import files
 from lessons.routes.steps import list_steps
 from tests.web.learning.small_course import make_route
+from tests.web.planning.plan_steps import write_lesson
 
 pytestmark = pytest.mark.django_db
 ROUTE = make_route("essentials", "page 9.1/a", "page 9.1/b", "page 9.2/x")
 
 
-def write(number, pages, matter=""):
-    """In `pages`, "b=pq" is the page b with the paragraphs p and q, and "a" is short for "a=a"."""
-    topics = {page.partition("=")[0]: page.rpartition("=")[2] for page in pages.split()}
-    marks = ", ".join(f"{id}: Page {id}" for id in topics)
-    body = "".join(
-        f"## {id}\n\n" + "".join(" ".join(f"{t}{n}" for n in range(20)) + "\n\n" for t in letters)
-        for id, letters in topics.items()
-    )
-    return f'---\nid: "{number}"\ntitle: Title\npages: {{{marks}}}\n{matter}---\n# Title\n\n{body}'
-
-
 def publish(*described):
-    return revisions.take_file(write(*described))[0]
+    return revisions.take_file(write_lesson(*described))[0]
 
 
 @pytest.fixture
@@ -137,7 +127,7 @@ def test_a_route_that_is_edited_after_a_split_is_taken_as_written(school):
 def test_the_editor_shows_the_uses_before_it_publishes(school, admin_client, bob, pages, said):
     course = Course.objects.create(platform=Platform.objects.create(), school_class=school)
     page_links.record_links(course, ["/lessons/9.1/page/b/", "/quizzes/b/"])
-    lesson, source = Lesson.objects.get(number="9.1"), write("9.1", pages)
+    lesson, source = Lesson.objects.get(number="9.1"), write_lesson("9.1", pages)
     address = f"/admin/lessons/lesson/{lesson.pk}/change/"
     sent = {"action": "publish", "source": source, "base": 1, "pages_seen": "others"}
     asked = admin_client.post(address, sent)
@@ -151,7 +141,7 @@ def test_the_editor_shows_the_uses_before_it_publishes(school, admin_client, bob
 
 def test_the_commands_name_the_uses_of_a_page_that_moves_between_files(school, alice, tmp_path):
     for number, pages in (CUT, PASTE):
-        (tmp_path / f"{number}.md").write_text(write(number, pages))
+        (tmp_path / f"{number}.md").write_text(write_lesson(number, pages))
     for command, page in ((["validate"], "9.1/b"), (["import", "--no-posters"], "9.2/z")):
         out = StringIO()
         call_command("content", *command, "--folder", tmp_path, stdout=out)
