@@ -82,10 +82,11 @@ FIGURES = (
         scenario="race",
         numbers=(
             readout("lost", "Dropped packet", drawn=True),
-            readout("late", "Late images under HTTP/2", drawn=True),
+            readout("http2", "Delay of the umbrella under HTTP/2", "ms", drawn=True),
+            readout("http3", "Delay of the umbrella under HTTP/3", "ms", drawn=True),
         ),
         status="none",
-        moments={"race": "new race", "timed_out": "timeout"},
+        moments={"race": "new race", "reorder": "new order"},
     ),
     Figure(
         name="versions",

@@ -181,6 +181,7 @@ LAB = Lab(
             help="The next webhook or poll is handled, but its response never arrives.",
         ),
         race.RACE,
+        race.REORDER,
         *faults.PROCESS_FAULTS,
         *faults.named(faults.LINK_FAULTS, "cut", "slow_link", "lossy_link", "heal"),
     ),

@@ -14,7 +14,7 @@ import msgspec
 
 from labs.catalog.protocols import messages as m
 from labs.catalog.protocols.loader import BROWSER, SERVER, Loader
-from labs.catalog.protocols.transport import TIMEOUT_US, Receiver, Sender, packets_of
+from labs.catalog.protocols.transport import TIMEOUT_US, Payload, Receiver, Sender, packets_of
 from labs.engine.node import Context
 from labs.engine.tunable import Tunable
 
@@ -198,10 +198,13 @@ class WebServer(Tunable):
         elif isinstance(body, m.Get):
             streams = [stream for stream in body.streams if stream not in self.memory.served]
             self.memory.served += streams
-            sender.unsent += [(s, offset) for offset, s in product(range(body.packets), streams)]
+            sender.unsent += self.order_packets(streams, body.packets)
             self.send_more(body.connection, body.trip, ctx)
         elif isinstance(body, m.Ack):
             self.on_ack(body, sender, ctx)
+
+    def order_packets(self, streams: list[int], packets: int) -> list[Payload]:
+        return [(stream, offset) for offset, stream in product(range(packets), streams)]
 
     def on_ack(self, ack: m.Ack, sender: Sender, ctx: Context) -> None:
         window = sender.window

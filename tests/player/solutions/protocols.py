@@ -54,18 +54,20 @@ def add_a_field(solver):
     solver.choose("change", "add")
 
 
-def spare_one_image(solver):
-    for packet in (1, 5, 7):
-        solver.tap(f"packet {packet}")
+def get_ahead_of_the_gap(solver):
+    solver.tap("packet 5")
+    solver.expect_unsolved(10)
+    for packet in (6, 9):
+        solver.drop(f"move {packet}", "place 1")
         solver.expect_unsolved(10)
-    solver.tap("packet 8")
+    solver.drop("move 5", "place 4")
 
 
 SOLUTIONS = {
     "race": {
         1: lambda solver: solver.tap("packet 2"),
         2: lambda solver: solver.tap("packet 9"),
-        3: spare_one_image,
+        3: get_ahead_of_the_gap,
     },
     "slow-start": {3: find_the_largest_image},
     "call": {3: hide_the_retransmission},

@@ -1,5 +1,5 @@
 // Three versions of HTTP load one page. Each lane has the browser's queue of packets, the page as
-// Ama sees it, and a waterfall. Above them are the server's packets, of which the reader drops one.
+// Ama sees it, and a waterfall. Above them are the server's packets, which the reader orders and drops.
 import {
   around,
   between,
@@ -7,32 +7,26 @@ import {
   clamp,
   cross,
   definePicture,
+  dragOnto,
+  drawIcon,
   drawProduct,
   HEADING,
   offerTap,
   path,
   rect,
+  SMALL,
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import {
-  count,
-  describeLastTry,
-  explain,
-  imageOf,
-  markOf,
-  numberPacket,
-  PACKETS,
-  PRODUCTS,
-  readLanes,
-} from "./race_lanes.js";
+import { count, explain, markOf, PACKETS, PRODUCTS, productOf, readLanes } from "./race_lanes.js";
 
 const TONES = ["info", "ok", "term-4"]; // those of the products
-const NARROW = { cell: 21, tile: 42, gap: 4 };
+const NARROW = { cell: 20, tile: 43, gap: 4 };
 const WIDE = { cell: 34, tile: 74, gap: 10 };
-const [TOP, LANE, BAR] = [76, 131, 7];
+const [TOP, LANE, BAR] = [98, 132, 7];
+const [PADDING, TIME_WIDTH] = [4, 60];
 const GREY = { anchor: "start", tone: "muted" };
-const SPAN_TRIPS_MIN = 6.5;
+const SPAN_TRIPS_MIN = 7.25; // the slowest race with one loss
 
 function draw(scene, view) {
   const lanes = readLanes(view);
@@ -46,12 +40,11 @@ function draw(scene, view) {
     path(scene, `M${x} ${y}h${width}`, { tone: "track" });
     text(scene, x, y + 15, lane.title, HEADING);
     text(scene, x + widthOf(lane.title, HEADING) + 6, y + 15, lane.way, GREY);
-    const slots = drawQueues(scene, lane, { x, y: y + 27 }, sizes);
+    const slots = drawQueues(scene, lane, { x, y: y + 34 }, sizes);
+    drawPage(scene, lane, { x: x + width - 3 * sizes.tile - 2 * PADDING, y }, sizes.tile);
+    drawWaterfall(scene, lane, { x, y: y + 84, width: width - TIME_WIDTH }, span_ms);
     const [words, tone] = explain(lane);
-    text(scene, x, y + 69, words, { anchor: "start", tone });
-    drawPage(scene, lane, { x: x + width - 3 * sizes.tile, y: y + 7 }, sizes.tile);
-    drawWaterfall(scene, lane, { x, y: y + 84, width: width - 62 }, span_ms);
-    text(scene, x, y + 118, describeLastTry(lane), GREY);
+    text(scene, x, y + 120, words, { anchor: "start", tone });
     drawFlight(scene, view, lane, sources, slots);
   }
   return TOP + lanes.length * LANE;
@@ -59,24 +52,42 @@ function draw(scene, view) {
 
 /** Returns the middle of each packet. */
 function drawPackets(scene, view, { x, width }, lost) {
-  text(scene, x, 9, "Tap the packet that the network will drop", HEADING);
+  text(scene, x, 9, "Drag a packet, or tap its number to drop it", HEADING);
+  const order = view.state.nodes.browser2.state.next_order;
   const pitch = (width + 3) / PACKETS.length;
-  return PACKETS.map((packet, index) => {
-    const area = { x: x + index * pitch, y: 22, width: pitch - 3, height: 46 };
-    const middle = { x: centre(area).x, y: area.y + 16 };
-    const [product, isLost] = [PRODUCTS[imageOf(packet)], packet === lost];
-    rect(scene, area, { tone: isLost ? "bad" : "ink", thick: isLost });
-    drawProduct(scene, middle, product, 21);
-    if (isLost) cross(scene, middle, { r: 9 });
-    text(scene, middle.x, area.y + 37, packet, { strong: true });
+  const homeOf = (packet) => ({ x: x + (packet - 1) * pitch, y: 22, width: pitch - 3, height: 36 });
+  const points = PACKETS.map((packet) => {
+    const [home, product] = [homeOf(packet), productOf(order, packet)];
+    const zones = PACKETS.filter((place) => place !== packet).map((place) => ({
+      key: `place ${place}`,
+      label: `Move to place ${place}`,
+      area: homeOf(place),
+      action: "reorder",
+      args: { packet, place },
+    }));
+    const label = `Move packet ${packet}, a part of the ${product}`;
+    const { area, isHeld } = dragOnto(scene, view, `move ${packet}`, { area: home, label, zones });
+    const drawPacket = () => {
+      rect(scene, area, { tone: packet === lost ? "bad" : "ink" });
+      drawProduct(scene, centre(area), product, 22);
+      if (packet === lost) cross(scene, centre(area), { r: 9 });
+    };
+    if (isHeld) scene.lift(drawPacket);
+    else drawPacket();
+    return centre(home);
+  });
+  for (const packet of PACKETS) {
+    const area = { ...homeOf(packet), y: 61, height: 30 };
+    rect(scene, area, { tone: packet === lost ? "bad" : "ink", fill: "solid", radius: 15 });
+    text(scene, centre(area).x, centre(area).y, packet, { tone: "inverse", strong: true });
     offerTap(scene, view, `packet ${packet}`, {
       area,
-      label: `Drop packet ${packet}, a part of the ${product}`,
+      label: `Drop packet ${packet}, a part of the ${productOf(order, packet)}`,
       action: "race",
       args: { packet },
     });
-    return middle;
-  });
+  }
+  return points;
 }
 
 /** A packet that had to wait stays marked, so that the finished race shows why. */
@@ -93,7 +104,7 @@ function drawQueues(scene, lane, { x, y }, { cell, gap }) {
       if (isLost) rect(scene, box, { tone: "bad", radius: 4 });
       if (lane.waited.includes(packet)) rect(scene, box, { tone: "warn", radius: 4 });
       if (mark !== "-")
-        drawProduct(scene, point, PRODUCTS[imageOf(packet)], Math.min(cell - 6, 20));
+        drawProduct(scene, point, productOf(lane.order, packet), Math.min(cell - 6, 20));
       else if (!isLost) text(scene, point.x, point.y, packet, { tone: "muted" });
       if (isLost) cross(scene, point, { r: 5, faint: mark !== "-" });
     }
@@ -103,15 +114,16 @@ function drawQueues(scene, lane, { x, y }, { cell, gap }) {
 
 /** An image is revealed from the top, as far as its packets have been delivered. */
 function drawPage(scene, lane, { x, y }, tile) {
-  const frame = { x, y, width: 3 * tile, height: 68 };
+  const frame = { x, y: y + 25, width: 3 * tile + 2 * PADDING, height: 52 };
   const tone = !lane.isDone && !lane.late ? "plain" : lane.late ? "bad" : "ok";
   rect(scene, frame, { tone, fill: "none", radius: 8 });
-  const verdict = lane.late ? `: ${lane.late} late` : lane.isDone ? ": on time" : "'s page";
-  text(scene, centre(frame).x, y + 11, `Ama${verdict}`, { tone, strong: true });
+  const left = centre(frame).x - widthOf("Ama's page") / 2 + 10;
+  drawIcon(scene, { x: left - 12, y: y + 14 }, "person", 16, tone);
+  text(scene, left, y + 15, "Ama's page", { anchor: "start" });
   for (const [index, { product, marks, isDone, late_ms }] of lane.images.entries()) {
-    const point = { x: x + (index + 0.5) * tile, y: y + 36 };
-    const box = around(point, 28, 28);
-    if (isDone) drawProduct(scene, point, product, 28);
+    const point = { x: x + PADDING + (index + 0.5) * tile, y: y + 43 };
+    const box = around(point, 26, 26);
+    if (isDone) drawProduct(scene, point, product, 26);
     else {
       const height = (box.height * marks.replace(/[^d]/g, "").length) / marks.length;
       rect(scene, box, { tone: "empty", dashed: true, radius: 3 });
@@ -119,8 +131,8 @@ function drawPage(scene, lane, { x, y }, tile) {
     }
     const unit = tile === WIDE.tile ? " ms" : "";
     const delay = late_ms < 1000 ? `+${late_ms}${unit}` : `+${(late_ms / 1000).toFixed(1)}s`;
-    if (late_ms) text(scene, point.x, y + 59, delay, { tone: "bad" });
-    else if (isDone) text(scene, point.x, y + 59, "✓", { tone: "ok" });
+    if (late_ms) text(scene, point.x, y + 65, delay, { tone: "bad" });
+    else if (isDone) text(scene, point.x, y + 65, "✓", { tone: "ok" });
   }
 }
 
@@ -133,7 +145,9 @@ function drawWaterfall(scene, lane, { x, y, width }, span_ms) {
   for (const [protocol, to_ms] of lane.handshakes) {
     const box = stretch(from_ms, to_ms, y, 3 * BAR);
     rect(scene, box, { tone: "wire", radius: 3 });
-    if (widthOf(protocol) < box.width - 2) text(scene, centre(box).x, centre(box).y, protocol);
+    const middle = centre(box);
+    const style = [{}, SMALL].find((one) => widthOf(protocol, one) < box.width - 2);
+    if (style) text(scene, middle.x, middle.y, protocol, style);
     from_ms = to_ms;
   }
   if (lane.images[0].asked_ms === null)
@@ -145,26 +159,28 @@ function drawWaterfall(scene, lane, { x, y, width }, span_ms) {
     const due_ms = Math.max(asked_ms, end_ms - late_ms);
     if (late_ms) rect(scene, stretch(due_ms, end_ms, top, BAR - 1), { ...look, tone: "bad" });
   }
-  const style = { anchor: "start", strong: lane.isDone };
-  text(scene, xOf(lane.end_ms) + 4, y + 1.5 * BAR, `${lane.end_ms} ms`, style);
+  const differs = lane.last_ms && !(lane.isDone && lane.last_ms === lane.end_ms);
+  const [left, top] = [xOf(lane.end_ms) + 4, y + (differs ? 4 : 1.5 * BAR)];
+  text(scene, left, top, `${lane.end_ms} ms`, { anchor: "start", strong: lane.isDone });
+  if (differs) text(scene, left, top + 16, `was ${lane.last_ms}`, GREY);
 }
 
 function drawFlight(scene, view, lane, sources, slots) {
   for (const { type, dst, fields, t_us, arrives_us } of view.state.flight) {
     if (type !== "Segment" || dst !== `browser${lane.version}` || fields.load !== lane.load)
       continue;
-    const packet = numberPacket(fields);
+    const packet = lane.byImage[fields.stream][fields.offset];
     const part = clamp((view.t_us - t_us) / (arrives_us - t_us));
     const point = between(sources[packet - 1], slots.get(packet), part);
-    scene.lift(() => drawProduct(scene, point, PRODUCTS[imageOf(packet)], 18));
+    scene.lift(() => drawProduct(scene, point, PRODUCTS[fields.stream], 18));
   }
 }
 
 function describe(view) {
   const lanes = readLanes(view);
-  const [{ lost }] = lanes;
+  const [{ lost, order }] = lanes;
   const loss = lost
-    ? `The network drops packet ${lost}, a part of the ${PRODUCTS[imageOf(lost)]}.`
+    ? `The network drops packet ${lost}, a part of the ${productOf(order, lost)}.`
     : "No packet is dropped.";
   const results = lanes.map(({ title, isDone, end_ms, late }) =>
     isDone
@@ -177,12 +193,15 @@ function describe(view) {
       !isDone ? "loading" : late_ms ? `${late_ms} ms late` : "on time",
     ),
     explain(lane)[0] || "none",
-    describeLastTry(lane) || "none",
+    lane.last_ms ? `${lane.last_ms} ms` : "none",
   ]);
   const columns = ["Version", ...PRODUCTS, "Effect of the loss", "Last try"];
   return {
     summary: [loss, ...results].join(" "),
-    parts: [{ title: "Ama's page", columns, rows }],
+    parts: [
+      { title: "Ama's page", columns, rows },
+      { title: "Packets", items: PACKETS.map((one) => `${one}: ${productOf(order, one)}`) },
+    ],
   };
 }
 
@@ -193,7 +212,8 @@ const atTheEnd = (read) => (view) => {
 };
 const NUMBERS = {
   lost: atTheEnd(([{ lost }]) => lost),
-  late: atTheEnd(([, http2]) => http2.late),
+  http2: atTheEnd(([, { images }]) => images.at(-1).late_ms),
+  http3: atTheEnd(([, , { images }]) => images.at(-1).late_ms),
 };
 
 export default definePicture(draw, NUMBERS, describe);

@@ -1,6 +1,7 @@
 """What the guide of the race concludes, for every packet that the reader can drop."""
 
 from functools import cache
+from itertools import combinations
 
 import pytest
 
@@ -15,16 +16,17 @@ ALL = range(1, PACKETS + 1)
 
 
 @cache
-def find_delays(*taps):
+def find_delays(*taps, moves=()):
     """The delay of each image in ms, by the version of HTTP. A tap is a time and a packet."""
     script = [at(second, "race", packet=packet) for second, packet in taps]
-    played = play(LAB, 4_000_000, script, {"topic": "race"})
+    script += [at(1.1, "reorder", packet=packet, place=place) for packet, place in moves]
+    played = play(LAB, 3_000_000, script, {"topic": "race"})
     assert not played.violations() and not played.notes("failed")
-    disks = {v: played.simulation.processes[f"browser{v}"].node.disk for v in VERSIONS}
-    assert {disk.result.lost for disk in disks.values()} == {taps[-1][1]}
+    nodes = {v: played.simulation.processes[f"browser{v}"].node for v in VERSIONS}
+    assert {node.disk.result.lost for node in nodes.values()} == {taps[-1][1]}
     return {
-        version: [(a - b) // 1000 for a, b in zip(disk.result.times_us, disk.usual_us, strict=True)]
-        for version, disk in disks.items()
+        v: [(a - b) // 1000 for a, b in zip(node.disk.result.times_us, node.due_us, strict=True)]
+        for v, node in nodes.items()
     }
 
 
@@ -40,9 +42,23 @@ def test_http2_delays_every_image_with_a_packet_at_or_behind_the_gap():
     assert [len(list_late(packet, 2)) for packet in ALL] == [3, 3, 3, 3, 3, 3, 3, 2, 1]
 
 
-def test_a_loss_that_no_later_packet_reveals_costs_a_timeout():
+def test_a_loss_that_no_later_packet_reveals_costs_two_round_trips_instead_of_one():
     for version, tails in {1: [7, 8, 9], 2: [9], 3: [9]}.items():
-        assert [p for p in ALL if max(find_delays((1, p))[version]) >= 1000] == tails
+        trips = [round(find_delays((1, p))[version][(p - 1) % IMAGES] / 100) for p in ALL]
+        assert trips == [2 if packet in tails else 1 for packet in ALL]
+
+
+@pytest.mark.parametrize("places", [*combinations(range(1, 7), 3), (1, 2, 9), (7, 8, 9)])
+def test_the_umbrella_is_on_time_under_http2_only_ahead_of_the_gap(places):
+    to_the_end = ((9, 9), (6, 9), (3, 9))
+    moves = (*to_the_end, *zip((7, 8, 9), places, strict=True))
+    delays = find_delays((1, 5), moves=moves)
+    assert (delays[2][-1] == 0) == (max(places) < 5)
+    assert (delays[3][-1] == 0) == (5 not in places)
+
+
+def test_another_order_alone_makes_no_image_late():
+    assert find_delays((1, 0), moves=((9, 1), (1, 5))) == {v: [0, 0, 0] for v in VERSIONS}
 
 
 @pytest.mark.parametrize("taps", [((0.1, 8),), ((1, 9), (1.27, 8)), ((1, 2), (1.05, 8))])
