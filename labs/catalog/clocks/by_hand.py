@@ -18,7 +18,7 @@ from labs.engine.process import UP
 from labs.engine.simulation import Simulation
 from labs.parts.access import act, find_nodes
 
-EVENTS_KEPT = 12  # by each server, which is more than the picture has room for
+EVENTS_KEPT = 12  # by each server, which is as many as the picture allows in one try
 IDLE_US = 1_000_000  # a timer that does nothing, so that no chunk is empty
 LINKS = ("A to B", "B to A", "B to C", "C to B")
 NOT_BY_HAND = "Nothing done: in this scenario, the servers send their messages themselves"

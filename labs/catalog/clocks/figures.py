@@ -34,8 +34,8 @@ FIGURES = (
         "are the titles that Ana, Ben and Carla see.",
         scenario="by-hand",
         numbers=(
-            readout("concurrent", "Concurrent pairs"),
-            readout("messages", "Messages"),
+            readout("concurrent", "Concurrent pairs", drawn=True),
+            readout("messages", "Your messages", drawn=True),
             readout("final", "People who see the final title", drawn=True),
         ),
         status="none",

@@ -75,7 +75,8 @@ SCENARIOS = (
         name="by-hand",
         title="Messages by hand",
         parameters=BY_HAND,
-        script=(at(0, "cut", a="A", b="C"),),
+        # The reader's moves wait for the script, so they come after Ana's title has reached B.
+        script=(at(0.35, "cut", a="A", b="C"),),
         why="Ana's title reaches B, and nothing else happens until you write or send.",
     ),
 )

@@ -12,6 +12,14 @@ def begin_again(solver):
     solver.wait(0.6)
 
 
+def end_the_conflict(solver):
+    make_moves(solver, "B to A")
+    solver.expect_unsolved(1)
+    make_moves(solver, "B to C", "C")
+    solver.expect_unsolved(1)
+    make_moves(solver, "C to B")
+
+
 def order_all_writes(solver):
     for near_miss in (
         ("C", "C to B", "B", "B to A", "B to C"),
@@ -29,6 +37,7 @@ SOLUTIONS = {
         1: lambda solver: make_moves(solver, "B"),
         2: lambda solver: make_moves(solver, "C"),
         3: lambda solver: make_moves(solver, "C to B"),
-        4: order_all_writes,
+        4: end_the_conflict,
+        5: order_all_writes,
     }
 }

@@ -20,7 +20,7 @@ import {
   widthOf,
 } from "/static/player/drawing.js";
 import {
-  choosePair,
+  chooseWrites,
   describeTry,
   formatVector,
   knows,
@@ -31,10 +31,10 @@ import {
 } from "./causality_history.js";
 
 const TONES = { A: 1, B: 2, C: 5 };
-const EVENTS_MAX = 8;
+const [ROWS_MAX, EVENTS_MAX] = [8, 12]; // the oldest events leave the diagram at its top
 const [TOP, BOTTOM, PITCH_MAX] = [26, 240, 76];
 const [SCREENS, WRITE, SEND] = [BOTTOM + 2, BOTTOM + 70, BOTTOM + 106];
-const PANEL = { width: 236, height: 74 };
+const PANEL = { width: 236, height: 97 };
 const GLIDE_US = 250_000;
 
 function draw(scene, view) {
@@ -52,20 +52,25 @@ function draw(scene, view) {
     drawScreen(scene, area, server, readScreen(view, history, server));
     if (!isFull) drawMoves(scene, view, history, server, area);
   }
-  if (isFull) text(scene, span / 2, WRITE + 16, "The diagram is full.", { tone: "muted" });
+  if (isFull)
+    text(scene, span / 2, WRITE + 16, "This try has reached its limit of events.", {
+      tone: "muted",
+    });
   const panel = isStacked
     ? { x: 1, y: SEND + 22, width: span - 2, height: PANEL.height }
-    : { x: span + 11, y: TOP, width: PANEL.width, height: 170 };
+    : { x: span + 11, y: TOP, width: PANEL.width, height: 204 };
   drawComparison(scene, panel, history, isStacked);
-  const foot = isStacked ? panel.y + panel.height + 22 : SEND;
-  drawLastTry(scene, view, panel, foot, isStacked);
-  return foot + 18;
+  const foot = isStacked ? panel.y + panel.height + 40 : SEND;
+  drawScores(scene, view, panel, history);
+  const area = { x: panel.x + panel.width - 88, y: foot - 16, width: 88, height: 32 };
+  drawButton(scene, view, "new try", { area, label: "New try", action: "new_try" });
+  return foot + 24;
 }
 
 function drawDiagram(scene, view, history, flight, xOf) {
-  const events = history.events.slice(-EVENTS_MAX);
+  const events = history.events.slice(-ROWS_MAX);
   const grown = measureProgress(view, events.at(-1)?.at_us ?? 0, GLIDE_US);
-  const rows = clamp(events.length + grown - 0.5, events.length, EVENTS_MAX);
+  const rows = clamp(events.length + grown - 0.5, events.length, ROWS_MAX);
   const pitch = Math.min(PITCH_MAX, (BOTTOM - TOP) / Math.max(1, rows));
   const yOf = (row) => Math.min(TOP + (row + 0.5) * pitch, BOTTOM - 12);
   const boxes = new Map(
@@ -85,7 +90,7 @@ function drawDiagram(scene, view, history, flight, xOf) {
     const points = known.map(({ name }) => centre(boxes.get(name)));
     if (points.length > 1) path(scene, points, band);
   }
-  if (events.length < EVENTS_MAX - 2)
+  if (events.length < ROWS_MAX - 2)
     text(scene, xOf("A") - 8, BOTTOM - 10, "time", { tone: "muted", anchor: "end" });
   for (const event of events) {
     const [from, to] = [boxes.get(event.cause), boxes.get(event.name)];
@@ -165,55 +170,69 @@ function drawMoves(scene, view, { events, writes }, server, screen) {
   }
 }
 
-function judge(history) {
-  const { pair, isConcurrent } = choosePair(history);
-  if (pair.length < 2) return ["", "The next title will be compared with this one.", "muted"];
-  if (isConcurrent) return ["Concurrent", "Each has a counter that is higher.", "bad"];
-  return ["Ordered", `${pair[0].title} happened before ${pair[1].title}.`, "ok"];
+function judge({ compared, relation }) {
+  const [first, second, third] = compared.map(({ title }) => title);
+  return {
+    none: ["", "The next title will be compared with this one.", "muted"],
+    concurrent: ["Concurrent", "Each has a counter that is higher.", "bad"],
+    ordered: ["Ordered", `${first} happened before ${second}.`, "ok"],
+    resolved: ["Resolved", `${third} is lower in no counter, so it replaces both.`, "ok"],
+  }[relation];
 }
 
-/** Two vectors, counter by counter. The higher of each two counters is marked. */
+/** Vectors, counter by counter. Where the first two differ, the higher counter is marked. */
 function drawComparison(scene, area, history, isStacked) {
-  const { pair } = choosePair(history);
-  const [verdict, reason, tone] = judge(history);
+  const { compared, relation } = chooseWrites(history);
+  const [verdict, reason, tone] = judge({ compared, relation });
   rect(scene, area, { tone: "track", fill: "tint", radius: 10, layer: "back" });
   const [first, gap, step] = isStacked ? [76, 27, 23] : [104, 44, 30];
   const yOf = (row) => area.y + (isStacked ? 13 : 20) + row * step;
   const xOf = (index) => area.x + first + index * gap;
   for (const [index, server] of SERVERS.entries())
     text(scene, xOf(index), yOf(0), server, { tone: TONES[server], strong: true });
-  for (const [row, { title, vector }] of pair.entries()) {
+  for (const [row, { title, vector }] of compared.entries()) {
     text(scene, area.x + 10, yOf(row + 1), title, { ...HEADING, room: first - 22 });
     for (const [index, count] of vector.entries()) {
       const point = { x: xOf(index), y: yOf(row + 1) };
-      const strong = count > (pair[1 - row]?.vector[index] ?? count);
+      const strong = count > (compared[1 - row]?.vector[index] ?? count);
       const look = { tone: TONES[SERVERS[index]] };
       if (strong) rect(scene, around(point, 22, 21), look);
-      text(scene, point.x, point.y, count, { ...look, strong });
+      text(scene, point.x, point.y, count, { ...look, strong: strong || row > 1 });
     }
   }
-  const [x, y] = isStacked ? [area.x + 158, area.y + 17] : [area.x + 10, yOf(3) + 4];
+  const [x, y] = isStacked
+    ? [area.x + 158, area.y + 17]
+    : [area.x + 10, yOf(Math.max(2, compared.length) + 1) + 4];
   const room = area.x + area.width - x - 6;
   text(scene, x, y, verdict, { ...HEADING, tone, size: isStacked ? "normal" : "big" });
   paragraph(scene, x, y + (!verdict ? 8 : isStacked ? 20 : 25), reason, { anchor: "start", room });
 }
 
-function drawLastTry(scene, view, panel, y, isStacked) {
-  const last = readHistory(view, "last_try");
-  const area = { x: panel.x + panel.width - 88, y: y - 16, width: 88, height: 32 };
-  drawButton(scene, view, "new try", { area, label: "New try", action: "new_try" });
-  if (!last.events.length) return;
-  const top = isStacked ? y - 9 : panel.y + panel.height + 20;
-  const style = { anchor: "start", tone: "muted" };
-  text(scene, panel.x + 2, top, "Last try:", style);
-  text(scene, panel.x + 2, top + 17, describeTry(last), style);
+function drawScores(scene, view, panel, history) {
+  const [top, columns] = [panel.y + panel.height + 13, [panel.x + 76, panel.x + 180]];
+  text(scene, columns[0], top, "Messages", { tone: "muted" });
+  text(scene, columns[1], top, "Concurrent pairs", { tone: "muted" });
+  const tries = { "This try": history, "Last try": readHistory(view, "last_try") };
+  for (const [row, [label, { events, messages, conflicts }]] of Object.entries(tries).entries()) {
+    if (row && !events.length) continue;
+    const [y, style] = [top + 19 * (row + 1), row ? { tone: "muted" } : { strong: true }];
+    const alarm = !row && conflicts.length ? { tone: "bad" } : {};
+    text(scene, panel.x + 2, y, label, { ...style, anchor: "start" });
+    text(scene, columns[0], y, messages, style);
+    text(scene, columns[1], y, conflicts.length, { ...style, ...alarm });
+  }
 }
 
 function describe(view) {
   const history = readHistory(view);
-  const { pair, isConcurrent } = choosePair(history);
-  const [earlier, later] = pair.map((write) => `“${write.title}” ${formatVector(write)}`);
-  const relation = isConcurrent ? "is concurrent with" : "happened before";
+  const { compared, relation } = chooseWrites(history);
+  const [first, second, third] = compared.map((one) => `“${one.title}” ${formatVector(one)}`);
+  const verdict = {
+    none: [],
+    concurrent: `${first} is concurrent with ${second}.`,
+    ordered: `${first} happened before ${second}.`,
+    resolved: `${third} replaces both ${first} and ${second}.`,
+  }[relation];
   const screens = SERVERS.map((server) => {
     const { titles } = readScreen(view, history, server);
     return `${PEOPLE[server]} sees ${titles.join(" or ") || "no title"}.`;
@@ -225,9 +244,10 @@ function describe(view) {
   ]);
   const last = readHistory(view, "last_try");
   return {
-    summary: [later ? `${earlier} ${relation} ${later}.` : [], screens].flat().join(" "),
+    summary: [verdict, screens].flat().join(" "),
     parts: [
       { title: "Events, oldest first", columns: ["Server", "Event", "Vector"], rows },
+      { title: "This try", items: [describeTry(history)] },
       ...(last.events.length ? [{ title: "Last try", items: [describeTry(last)] }] : []),
     ],
   };

@@ -23,14 +23,17 @@ export function readHistory({ state }, field = "events") {
       .filter((earlier) => !knows(later, earlier))
       .map((earlier) => [earlier, later]),
   );
-  return { events, writes, conflicts, messages: events.filter(({ cause }) => cause).length };
+  const arrivals = events.filter(({ cause }) => cause).slice(1); // the first is not the reader's
+  return { events, writes, conflicts, messages: arrivals.length };
 }
 
-/** The newest write, after the latest one that it missed, or else after the one before it. */
-export function choosePair({ writes, conflicts }) {
-  const newest = writes.at(-1);
-  const conflict = conflicts.findLast(([, later]) => later === newest);
-  return { pair: conflict ?? writes.slice(-2), isConcurrent: Boolean(conflict) };
+/** The newest write, after one that it missed, the two that it reconciles, or the one before it. */
+export function chooseWrites({ writes, conflicts }) {
+  const findConflict = (write) => conflicts.findLast(([, later]) => later === write);
+  const [missed, ended] = [findConflict(writes.at(-1)), findConflict(writes.at(-2))];
+  if (missed) return { compared: missed, relation: "concurrent" };
+  if (ended) return { compared: [...ended, writes.at(-1)], relation: "resolved" };
+  return { compared: writes.slice(-2), relation: writes.length > 1 ? "ordered" : "none" };
 }
 
 /** A title is final once everybody has written, and it has replaced all other titles. */

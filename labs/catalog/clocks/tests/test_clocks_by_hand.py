@@ -61,6 +61,22 @@ def test_no_message_ends_a_conflict():
     assert {server.read("title") for server in servers} == {("Tiger", "Boss")}
 
 
+@pytest.mark.parametrize(
+    ("links", "shown"),
+    [((), ("Tiger", "Sun")), (("B to A",), ("Tiger", "Sun")), (("B to C",), ("Sun",))],
+)
+def test_carla_ends_the_conflict_only_after_she_has_heard_of_both_titles(links, shown):
+    script = [
+        at(1, "write", node="B", title="Tiger"),
+        at(2, "write", node="C", title="Boss"),
+        *(at(3 + place, "send", link=link) for place, link in enumerate(("C to B", *links))),
+        at(5, "write", node="C", title="Sun"),
+        at(6, "send", link="C to B"),
+    ]
+    played = play(LAB, 7_000_000, [*LAB.scenario("by-hand").script, *script], BY_HAND)
+    assert played.simulation.processes["B"].node.read("title") == shown
+
+
 def test_a_new_try_ignores_the_messages_of_the_last_and_violates_nothing():
     script = [
         at(1, "write", node="C", title="Boss"),
