@@ -61,6 +61,7 @@ LAB = Lab(
     actions=(*ACTIONS, phones.SYNC, *sales.ACTIONS, *silence.ACTIONS),
     requirements=(
         require("silence try_timeout try_pause", "This scenario has no drills.", customers=True),
+        require("sync_phones", "This scenario has no two phones.", phones=True),
     ),
     selectors=SELECTORS,
     steps=STEPS,
@@ -92,6 +93,7 @@ LAB = Lab(
         "groceries": GROCERIES,
         "owner": sales.OWNER,
         "budget": sales.BUDGET,
+        "deadline": sales.DEADLINE,
     },
     challenges=CHALLENGES,
     measures=MEASURES,

@@ -48,6 +48,8 @@ LABELS = {
     "telling": "rounds left to gossip",
     "deeds": "edits since the last sync",
     "verdicts": "what the syncs did to the edits",
+    "exchanged": "messages sent for anti-entropy",
+    "is_comparing": "anti-entropy is on",
     "members": "membership list",
     "opinions": "changes of the list",
     "is_frozen": "frozen",

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from labs.catalog.gossip.crdt import Tag
-from labs.catalog.gossip.document import Edit
+from labs.catalog.gossip.document import Document, Edit
 from labs.catalog.gossip.messages import Repair
 from labs.catalog.gossip.node import GossipNode
 from labs.engine.definition import Action
@@ -37,6 +37,7 @@ class Verdict(NamedTuple):
     item: str
     verb: str
     fate: str  # kept, blocked, lost, undone, or returned if the other person added it meanwhile
+    tags: str  # those that a deletion removed
 
 
 class Item(NamedTuple):
@@ -92,6 +93,14 @@ class Phone(GossipNode):
         newest = replace(old.newest, version=max(old.newest.version, ctx.monotonic_us))
         self.disk.document = replace(old, newest=newest)
         super().edit(edit, ctx)
+        if edit.verb == "add":
+            self.keep_other_tags(old, edit.name, ctx)
+
+    def keep_other_tags(self, old: Document, name: str, ctx: Context) -> None:
+        """As in Bieniusa's set, an addition replaces only its own phone's tag of that item."""
+        others = [(item, tag) for item, tag in old.items if item == name and tag.node != ctx.me]
+        new = self.disk.document
+        self.store(replace(new, items=tuple(sorted((*new.items, *others)))), ctx)
 
     def begin_sync(self, theirs: tuple[Deed, ...], ctx: Context) -> None:
         self.memory.syncing = (self.disk.deeds, theirs)
@@ -110,7 +119,13 @@ class Phone(GossipNode):
         disk.verdicts = (
             *(verdict for verdict in disk.verdicts if verdict.sync > disk.syncs - SYNCS_KEPT),
             *(
-                Verdict(disk.syncs, deed.item, deed.verb, judge(deed, deed.item in listed, theirs))
+                Verdict(
+                    disk.syncs,
+                    deed.item,
+                    deed.verb,
+                    judge(deed, deed.item in listed, theirs),
+                    deed.tags,
+                )
                 for deed in mine
                 if deed.item not in edited_again
             ),

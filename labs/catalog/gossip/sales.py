@@ -7,20 +7,22 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from labs.catalog.gossip.cluster import configure
+from labs.catalog.gossip.cluster import configure, nodes
 from labs.catalog.gossip.config import ROUND_US
 from labs.catalog.gossip.crdt import count_of
 from labs.catalog.gossip.document import Edit
-from labs.catalog.gossip.messages import Repair, Rumour
+from labs.catalog.gossip.messages import Compare, Repair, Rumour
 from labs.catalog.gossip.node import GossipNode
 from labs.catalog.gossip.settings import FAN_OUT, ROUNDS
 from labs.engine.definition import Action
 from labs.engine.node import Context
+from labs.engine.process import Process
 from labs.engine.settings import Setting
 from labs.engine.simulation import Simulation
 
 OWNER = "n1"
 BUDGET = 120  # four messages for each of thirty nodes
+DEADLINE = 12  # rounds, which anti-entropy alone seldom meets
 SALES_KEPT = 3
 
 
@@ -32,11 +34,13 @@ class Heard(NamedTuple):
     fan_out: int
     rounds: int
     sent: int = 0  # the rumours with which this node has passed it on
+    tally: int = 0  # the anti-entropy messages of all nodes until then; see `record_tally`
 
 
 class Replica(GossipNode):
     class Disk(GossipNode.Disk):
         heard: tuple[Heard, ...] = ()
+        exchanged: int = 0  # the messages that it has sent for anti-entropy
 
     disk: Disk
 
@@ -48,7 +52,21 @@ class Replica(GossipNode):
         super().on_rumour(src, rumour, ctx)
         self.record_sale(src, ctx)
 
+    def compare(self, ctx: Context) -> None:
+        self.count_exchange(self.settings.anti_entropy, ctx)
+        super().compare(ctx)
+
+    def on_compare(self, src: str, compare: Compare, ctx: Context) -> None:
+        self.count_exchange(compare.seen != self.disk.document.seen, ctx)
+        super().on_compare(src, compare, ctx)
+
+    def count_exchange(self, is_sent: bool, ctx: Context) -> None:
+        if is_sent:
+            self.disk.exchanged += 1
+            ctx.sync()
+
     def on_repair(self, src: str, repair: Repair, ctx: Context) -> None:
+        self.count_exchange(repair.wants_yours, ctx)
         super().on_repair(src, repair, ctx)
         self.record_sale(src, ctx, is_repair=True)
 
@@ -70,7 +88,24 @@ class Replica(GossipNode):
             ctx.sync()
 
     def snapshot(self) -> dict[str, Any]:
-        return super().snapshot() | {"heard": self.disk.heard, "telling": self.memory.rounds_left}
+        return super().snapshot() | {
+            "heard": self.disk.heard,
+            "telling": self.memory.rounds_left,
+            "exchanged": self.disk.exchanged,
+            "fan_out": self.settings.fan_out,
+            "rounds": self.settings.rounds,
+            "is_comparing": self.settings.anti_entropy,
+        }
+
+
+def record_tally(process: Process, simulation: Simulation) -> None:
+    """No node knows what all have sent, so a checker adds that to the news that one has heard."""
+    node = process.node
+    if isinstance(node, Replica) and node.disk.heard:
+        *earlier, last = node.disk.heard
+        tally = sum(one.disk.exchanged for one in nodes(simulation) if isinstance(one, Replica))
+        node.disk.heard = process.synced.heard = (*earlier, last._replace(tally=tally))
+        simulation.observe(process)
 
 
 def make_change(action: str, title: str, setting: Setting) -> Action:

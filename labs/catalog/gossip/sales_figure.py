@@ -24,7 +24,7 @@ SALES_FIGURE = Figure(
         ).put_in_picture(),
         slider(
             "rounds",
-            "Gossip for",
+            "Each node gossips for",
             {count: f"{count} round{'s' * (count > 1)}" for count in STOPS},
             5,
             action="set_rounds",
@@ -35,7 +35,7 @@ SALES_FIGURE = Figure(
     numbers=(
         readout("stale", "Stale replicas", drawn=True),
         readout("sent", "Messages sent", drawn=True),
-        readout("stopped", "Stopped nodes", drawn=True),
+        readout("took", "Rounds until all know", drawn=True),
     ),
     status="none",
     moments={

@@ -91,7 +91,9 @@ SCENARIOS = (
     Scenario(
         name="sold-out",
         title="Thirty replicas and one owner",
-        parameters=SHOP | {"nodes": 30, "rounds": 5, "anti_entropy": False, "trace_sales": True},
+        parameters=SHOP
+        | {"nodes": 30, "rounds": 5, "trace_sales": True}
+        | {"anti_entropy": False, "compare_ms": 6000},
         speed=2,
         why="All replicas offer the last jacket until you set the stock at its owner, n1. Each "
         "node then sends ten messages, which is more than the rumour needs.",

@@ -9,6 +9,7 @@ import msgspec
 from labs.catalog.gossip import cluster
 from labs.catalog.gossip.config import S
 from labs.catalog.gossip.messages import Rumour
+from labs.catalog.gossip.sales import record_tally
 from labs.engine.checkers import Invariant, Violation
 from labs.engine.process import Process
 from labs.engine.simulation import Simulation
@@ -43,6 +44,7 @@ class NeverForgets(Invariant):
             return Violation.at(process, text)
         if has > had:
             self.follow(process.id, simulation)
+            record_tally(process, simulation)
         return None
 
     def follow(self, id: str, simulation: Simulation) -> None:

@@ -59,8 +59,29 @@ def miss_the_rumour(solver):
     solver.tap("node n8")
 
 
+def sell_and_wait_for_all(solver):
+    sell(solver)
+    solver.wait(9)
+
+
+def leave_the_rest_to_anti_entropy(solver):
+    solver.choose("rounds", 3)
+    sell_and_wait_for_all(solver)
+    assert not solver.is_solved
+    solver.choose("rounds", 1)
+    for _ in range(6):
+        sell_and_wait_for_all(solver)
+        if solver.is_solved:
+            return
+
+
 SOLUTIONS = {
-    "sold-out": {1: sell, 2: spend_four_messages_each, 3: miss_the_rumour},
+    "sold-out": {
+        1: sell,
+        2: spend_four_messages_each,
+        3: miss_the_rumour,
+        5: leave_the_rest_to_anti_entropy,
+    },
     "slow-or-dead": {1: freeze_and_kill, 2: find_the_shortest_safe_timeout},
-    "phones": {1: sync_after, 2: bring_tuna_back, 3: lose_the_new_tuna, 4: add_and_delete_tuna},
+    "phones": {1: sync_after, 2: bring_tuna_back, 3: lose_the_new_tuna, 5: add_and_delete_tuna},
 }

@@ -17,6 +17,7 @@ import {
   path,
   rect,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
 import {
   countFate,
@@ -92,7 +93,7 @@ function drawPhone(scene, view, phone, area, state) {
 }
 
 function drawItem(scene, view, phone, item, area) {
-  const { isListed, isStruck, tone, remark } = readItem(view, phone, item);
+  const { isListed, isStruck, tone, remark, tags } = readItem(view, phone, item);
   const { y } = centre(area);
   const isEmpty = !isListed && tone !== "bad";
   const box = tone === "plain" ? { tone: "wire" } : { tone };
@@ -107,13 +108,28 @@ function drawItem(scene, view, phone, item, area) {
   });
   const style = isListed ? HEADING : { anchor: "start", tone: "muted", struck: isStruck };
   text(scene, area.x + 31, nameY, item, style);
-  const isRemovedTag = !isListed && tone === "muted" && readPolicy(view) === "tags";
   const remarkTone = tone === "plain" ? "muted" : tone;
-  text(scene, area.x + 7, y + 10, remark, { ...LABEL, tone: remarkTone, struck: isRemovedTag });
+  if (tags) drawTags(scene, tags, { x: area.x + 7, y: y + 11, width: area.width - 10 }, remarkTone);
+  else text(scene, area.x + 7, y + 10, remark, { ...LABEL, tone: remarkTone });
   if (isSyncing(view)) return;
   const right = area.x + area.width;
-  if (isListed) drawEdit(scene, view, phone, item, "delete", { x: right - 48, y });
-  drawEdit(scene, view, phone, item, "add", { x: right - 16, y });
+  const editY = tags ? y - 6 : y; // which leaves the lower line to the tags
+  if (isListed) drawEdit(scene, view, phone, item, "delete", { x: right - 48, y: editY });
+  drawEdit(scene, view, phone, item, "add", { x: right - 16, y: editY });
+}
+
+/** Leaves out the heading, and then the oldest tags, where the line is too short for them. */
+function drawTags(scene, tags, { x, y, width }, tone) {
+  if (!tags.length) return;
+  const parts = tags.map(({ name, isRemoved }, index) => ({
+    words: index < tags.length - 1 ? `${name},` : name,
+    style: isRemoved ? { tone: "bad", struck: true } : { tone },
+  }));
+  parts.unshift({ words: tags.length > 1 ? "tags:" : "tag:", style: { tone: "muted" } });
+  const measure = (some) => some.reduce((sum, { words }) => sum + widthOf(words, LABEL) + 4, 0);
+  while (parts.length > 1 && measure(parts) > width) parts.shift();
+  for (const [index, { words, style }] of parts.entries())
+    text(scene, x + measure(parts.slice(0, index)), y, words, { ...LABEL, ...style });
 }
 
 function drawEdit(scene, view, { id, name }, item, action, point) {

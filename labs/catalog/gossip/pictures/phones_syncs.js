@@ -38,16 +38,33 @@ export function readItem(view, phone, item) {
     tone,
     remark,
   });
+  if (policy === "tags") {
+    const tags = listTags(view, item, stored, deed);
+    const isNew = deed || tags.some(({ isRemoved }) => isRemoved);
+    const tone = isNew ? (isListed ? "info" : "muted") : "plain";
+    return { ...look(tone, nameTags(tags)), tags };
+  }
   if (fate === "lost") return look("bad", "lost");
   if (fate === "undone") return look("bad", "came back");
   if (stored && !isListed) return look(deed?.verb === "blocked" ? "bad" : "muted", "tombstone");
-  if (deed?.verb === "delete") return look("muted", policy === "tags" ? nameTags(deed) : "deleted");
+  if (deed?.verb === "delete") return look("muted", "deleted");
   const tone = deed || fate === "returned" ? "info" : "plain";
-  if (policy === "tags" && stored) return look(tone, nameTags(stored));
   return look(tone, deed ? "added" : "");
 }
 
-const nameTags = ({ tags }) => (tags.includes(",") ? tags : `tag: ${tags}`);
+/** The tags that a deletion has just removed, here or through the sync, and those that are left. */
+function listTags(view, item, stored, deed) {
+  const split = (one) => (one?.tags ? one.tags.split(", ") : []);
+  const edits = [deed, ...listPhones(view).flatMap(({ verdicts }) => verdicts)];
+  const removed = edits.filter((one) => one?.item === item && one.verb === "delete").flatMap(split);
+  return [
+    ...[...new Set(removed)].map((name) => ({ name, isRemoved: true })),
+    ...split(stored).map((name) => ({ name, isRemoved: false })),
+  ];
+}
+
+const nameTags = (tags) =>
+  tags.map(({ name, isRemoved }) => `tag ${name}${isRemoved ? " removed" : ""}`).join(", ");
 
 const findWorst = (verdicts) =>
   verdicts.toSorted((a, b) => WORST_FIRST.indexOf(a.fate) - WORST_FIRST.indexOf(b.fate))[0];

@@ -14,10 +14,12 @@ import {
 import { listOpinions, readDrill, SLOW, STOPPED, TONES, WORDS } from "./silence-drill.js";
 
 const AXIS_US = 8_800_000;
-const LABELS_WIDTH = 68;
+const LABELS_WIDTH = 94;
 const BAR = 22;
 const ROWS = { slow: 0, slowHeir: 28, timeout: 62, stoppedHeir: 96, stopped: 124 };
 export const TIMELINE_HEIGHT = 168;
+
+const nameOpinion = ({ heir, member }) => `${heir} sees ${member} as`;
 
 export function drawTimeline(scene, view, area, lastTry) {
   const drill = readDrill(view);
@@ -33,14 +35,18 @@ export function drawTimeline(scene, view, area, lastTry) {
   const verb = drill ? "is" : "will be";
 
   drawPause(scene, view, placeRow("slow", `${SLOW.member} ${verb}`), drill);
-  drawOpinion(scene, view, placeRow("slowHeir", `${SLOW.heir} thinks`), SLOW, now_us);
-  drawOpinion(scene, view, placeRow("stoppedHeir", `${STOPPED.heir} thinks`), STOPPED, now_us);
+  drawOpinion(scene, view, placeRow("slowHeir", nameOpinion(SLOW)), SLOW, now_us);
+  drawOpinion(scene, view, placeRow("stoppedHeir", nameOpinion(STOPPED)), STOPPED, now_us);
   const last = placeRow("stopped", `${STOPPED.member} ${verb}`);
   drawSpan(scene, last, [0, now_us], [], { tone: "muted", fill: "tint" });
   drawSpan(scene, last, [0, AXIS_US], [], { tone: "muted", fill: "none", dashed: true });
-  text(scene, last.x + 8, centre(last).y, "dead", LABEL);
-  drawTimeout(scene, view, placeRow("timeout", "Timeout"), lastTry);
-  for (let seconds = 0; seconds * 1e6 < AXIS_US; seconds += 2) {
+  const start = locate(view.constants.round_us);
+  text(scene, start + 8, centre(last).y, "dead", LABEL);
+  drawTimeout(scene, view, placeRow("timeout", ""), lastTry);
+  path(scene, `M${start} ${area.y + ROWS.slowHeir + BAR}V${last.y + BAR + 5}`, { tone: "warn" });
+  const starts = `timeout starts at ${view.constants.round_us / 1e6} s`;
+  text(scene, start + 8, last.y + BAR + 13, starts, { ...SMALL, tone: "warn", anchor: "end" });
+  for (let seconds = 2; seconds * 1e6 < AXIS_US; seconds += 2) {
     const x = locate(seconds * 1e6);
     path(scene, `M${x} ${last.y + BAR}v4`, { tone: "wire" });
     text(scene, x, last.y + BAR + 13, `${seconds} s`, CAPTION);
@@ -91,7 +97,7 @@ function drawOpinion(scene, view, row, { heir, member }, now_us) {
   const opinions = [{ state: "alive", after_us: 0 }, ...listOpinions(view, heir, member)];
   for (const [i, { state, after_us }] of opinions.entries()) {
     const word = WORDS[state];
-    const labels = [`${member} is ${word}`, word, { alive: "✓", suspect: "?", dead: "✕" }[state]];
+    const labels = [word, { alive: "✓", suspect: "?", dead: "✕" }[state]];
     const end_us = opinions[i + 1]?.after_us ?? now_us;
     drawSpan(scene, row, [after_us, end_us], labels, { tone: TONES[state] });
   }
@@ -108,7 +114,6 @@ function drawTimeout(scene, view, row, lastTry) {
   const reach = ROWS.timeout - ROWS.slowHeir - BAR / 2;
   path(scene, [start, handle.end], { tone: "track", heavy: true });
   path(scene, [start, handle.point], { tone: "warn", heavy: true });
-  path(scene, `M${start.x} ${y - reach}v${2 * reach}`, { tone: "warn" });
   path(scene, `M${x} ${y - reach}v${2 * reach}`, { tone: "ink", thick: true, layer: "shapes" });
   for (const sign of [-1, 1]) {
     const tip = `M${x} ${y + sign * reach}l-5 ${-sign * 7}h10z`;
@@ -118,8 +123,13 @@ function drawTimeout(scene, view, row, lastTry) {
     const ghost = `M${row.locate(momentOf(lastTry.timeout_s))} ${y - reach}v${2 * reach}`;
     path(scene, ghost, { tone: "muted", dashed: true });
   }
-  const isLeft = x + 50 > row.x + row.width;
-  const style = { strong: true, anchor: isLeft ? "end" : "start" };
-  text(scene, x + (isLeft ? -24 : 24), y - 13, handle.option.label, style);
+  const isLeft = x + 96 > row.x + row.width;
+  const ends = `ends at ${momentOf(handle.option.value) / 1e6} s`;
+  const style = { ...SMALL, tone: "warn", anchor: isLeft ? "end" : "start" };
+  text(scene, x + (isLeft ? -24 : 24), y - 13, ends, style);
+  text(scene, row.x - LABELS_WIDTH, y, `Timeout: ${handle.option.label}`, {
+    ...LABEL,
+    strong: true,
+  });
   drawHandle(scene, handle);
 }

@@ -47,7 +47,7 @@ function describeCustomer(view, customer) {
   const waiting = { outcome: `waiting ${formatTime(drill.elapsed_us)}`, tone: "warn", at: member };
   if (customer === STOPPED) {
     if (!drill.waited_us) return waiting;
-    return { outcome: `served after ${formatTime(drill.waited_us)}`, tone: "plain", at: heir };
+    return { outcome: `no basket, waited ${formatTime(drill.waited_us)}`, tone: "plain", at: heir };
   }
   if (drill.isMistaken) return { outcome: "lost her basket", tone: "bad", at: heir };
   return drill.isFrozen ? waiting : { outcome: "kept her basket", tone: "ok", at: member };

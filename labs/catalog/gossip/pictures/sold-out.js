@@ -23,36 +23,50 @@ import {
   SMALL,
   text,
 } from "/static/player/drawing.js";
-import { describeBen, isSpreading, listReplicas, listTries, NUMBERS } from "./sold-out_sales.js";
+import {
+  countExchanges,
+  describeBen,
+  isSpreading,
+  listReplicas,
+  listRounds,
+  listTries,
+  NUMBERS,
+} from "./sold-out_sales.js";
 
 // Each part's distance from the top.
 const NARROW = {
   field: 174,
   radius: 14,
-  ben: 204,
-  sliders: 260,
-  step: 33,
-  button: 328,
-  switch: 328,
-  tries: 360,
+  rounds: 206,
+  ben: 242,
+  sliders: 298,
+  step: 35,
+  button: 369,
+  switch: 362,
+  tries: 402,
   shown: 2,
-  height: 408,
+  height: 450,
 };
 const WIDE = {
   field: 250,
   radius: 17,
-  ben: 282,
+  rounds: 286,
+  ben: 326,
   sliders: 22,
-  step: 42,
-  button: 112,
-  switch: 160,
-  tries: 208,
+  step: 48,
+  button: 124,
+  switch: 174,
+  tries: 240,
   shown: 4,
-  height: 322,
+  height: 366,
 };
 const PANEL_WIDTH = 290;
 const ROWS = [6, 6, 6, 6, 6];
 const OWNER_PLACE = 14;
+const SLIDERS = {
+  "fan-out": (value) => ["Fan-out", `${value} per round`],
+  rounds: (value) => ["Each node gossips", `for ${value}`],
+};
 const BAR_MESSAGES = 300; // a longer bar is cut off
 
 function draw(scene, view) {
@@ -70,20 +84,18 @@ function draw(scene, view) {
   drawMessages(scene, view, replicas, points);
   for (const replica of replicas)
     drawReplica(scene, view, replica, points.get(replica.id), sizes.radius);
+  drawRounds(scene, view, { x: left, y: sizes.rounds, width: fieldWidth });
   const ben = { x: left, y: sizes.ben, width: fieldWidth, height: 36 };
   drawPerson(scene, ben, { name: "Ben", ...describeBen(view) });
-  drawSlider(scene, view, "fan-out", "Fan-out", { ...panel, y: sizes.sliders });
-  drawSlider(scene, view, "rounds", "Gossip for", { ...panel, y: sizes.sliders + sizes.step });
+  drawSlider(scene, view, "fan-out", { ...panel, y: sizes.sliders });
+  drawSlider(scene, view, "rounds", { ...panel, y: sizes.sliders + sizes.step });
   drawSale(scene, view, {
     x: panel.x,
     y: sizes.button - 16,
     width: view.narrow ? 172 : panel.width,
     height: 32,
   });
-  drawSwitch(scene, view, "anti-entropy", {
-    x: panel.x + (view.narrow ? 184 : 1),
-    y: sizes.switch,
-  });
+  drawAntiEntropy(scene, view, { x: panel.x + (view.narrow ? 184 : 1), y: sizes.switch });
   drawTries(scene, view, { ...panel, y: sizes.tries }, sizes.shown);
   return sizes.height;
 }
@@ -156,13 +168,37 @@ function drawReplica(scene, view, { id, heard, isDown, isTelling, isStale }, poi
   });
 }
 
-function drawSlider(scene, view, name, label, { x, y, width }) {
+/** A round is green if anti-entropy informed a node in it. */
+function drawRounds(scene, view, { x, y, width }) {
+  const { deadline } = view.constants;
+  const [rounds, step] = [listRounds(view), width / deadline];
+  text(scene, x, y, "Nodes that know after each round", NOTE);
+  text(scene, x + width, y, `round ${deadline}`, { ...NOTE, anchor: "end" });
+  for (let index = 0; index < deadline; index++) {
+    const cell = { x: x + index * step + 1, y: y + 10, width: step - 2, height: 20 };
+    const { count, news = [] } = rounds[index] ?? {};
+    const source = news.some(({ is_repair }) => is_repair) ? "ok" : "highlight";
+    rect(scene, cell, { tone: news.length ? source : "track", radius: 4 });
+    const style = news.length ? { tone: source, strong: true } : { tone: "muted" };
+    if (count) text(scene, cell.x + cell.width / 2, y + 20, count, { ...SMALL, ...style });
+  }
+}
+
+function drawAntiEntropy(scene, view, { x, y }) {
+  drawSwitch(scene, view, "anti-entropy", { x, y });
+  const count = countExchanges(view);
+  const words = `${count} message${count === 1 ? "" : "s"}`;
+  if (count) text(scene, x + 50, y + 17, words, { ...LABEL, tone: "ok", strong: true });
+}
+
+function drawSlider(scene, view, name, { x, y, width }) {
   const [from, to] = [x + 160, x + width - 20].map((end) => ({ x: end, y }));
   const area = { x: from.x - 20, y: y - 16, width: to.x - from.x + 40, height: 32 };
   const handle = dragAlong(scene, view, name, { from, to, area });
   if (!handle) return;
-  text(scene, x, y, label, LABEL);
-  text(scene, x + 72, y, handle.option.label, { ...LABEL, strong: true });
+  const [label, value] = SLIDERS[name](handle.option.label);
+  text(scene, x, y - 8, label, LABEL);
+  text(scene, x, y + 8, value, { ...LABEL, strong: true });
   path(scene, [from, to], { tone: "track", heavy: true });
   path(scene, [from, handle.point], { tone: "info", heavy: true });
   drawHandle(scene, handle);
@@ -190,15 +226,15 @@ function drawSale(scene, view, area) {
   drawButton(scene, view, "sell", { area, label, action: "set", args });
 }
 
-function describeResult({ missed, reached, took, isOver }) {
-  if (!isOver) return { tone: "muted", result: `${reached} so far` };
+function describeResult({ missed, reached, took, isOver, isRepairing }) {
+  if (!isOver || isRepairing) return { tone: "muted", result: `${reached} so far` };
   if (missed) return { tone: "bad", result: `missed ${missed}` };
   return { tone: "ok", result: `all in ${took} rounds` };
 }
 
 function drawTries(scene, view, { x, y, width }, shown) {
   const { budget } = view.constants;
-  const bar = { x: x + 40, width: width - 40 - 134 };
+  const bar = { x: x + 40, width: width - 40 - 140 };
   const measure = (messages) => clamp(messages / BAR_MESSAGES) * bar.width;
   const limit = bar.x + measure(budget);
   const step = view.narrow ? 19 : 24;
@@ -210,11 +246,13 @@ function drawTries(scene, view, { x, y, width }, shown) {
     const track = { ...bar, y: middle - 6, height: 12 };
     rect(scene, track, { tone: "track", radius: 3 });
     if (!tries[row]) continue;
-    const { label, sent } = tries[row];
+    const { label, sent, rumours } = tries[row];
     const { tone, result } = describeResult(tries[row]);
     const cost = sent > budget ? "bad" : "highlight";
     text(scene, x, middle, label, LABEL);
-    rect(scene, { ...track, width: measure(sent) }, { tone: cost, fill: "solid", radius: 3 });
+    const solid = { fill: "solid", radius: 3 };
+    if (sent > rumours) rect(scene, { ...track, width: measure(sent) }, { ...solid, tone: "ok" });
+    rect(scene, { ...track, width: measure(rumours) }, { ...solid, tone: "highlight" });
     text(scene, bar.x + bar.width + 4, middle, sent, { ...LABEL, tone: cost, strong: true });
     text(scene, x + width, middle, result, { ...SMALL, anchor: "end", tone, strong: true });
   }
@@ -229,6 +267,7 @@ function describe(view) {
       .filter(test)
       .map(({ id }) => id)
       .join(", ") || "none";
+  const counts = listRounds(view).map(({ count }) => count);
   const tries = listTries(view).map(
     (one) => `Fan-out × rounds ${one.label}: ${one.sent} messages, ${describeResult(one).result}`,
   );
@@ -241,6 +280,8 @@ function describe(view) {
           `Owner: ${view.constants.owner}`,
           `Stale: ${name(({ isStale }) => isStale)}`,
           `Stopped: ${name(({ isDown }) => isDown)}`,
+          `Nodes that know after each round: ${counts.join(", ") || "no round yet"}`,
+          `Messages of anti-entropy: ${countExchanges(view)}`,
           `Repaired by anti-entropy: ${name(({ heard }) => heard?.is_repair)}`,
         ],
       },

@@ -1,7 +1,8 @@
 // Who has heard of the latest sale, and what each rumour has cost.
 import { keepTries } from "/static/player/drawing.js";
 
-const readSales = (view) => view.state.nodes[view.constants.owner].state.heard;
+const readOwner = (view) => view.state.nodes[view.constants.owner].state;
+const readSales = (view) => readOwner(view).heard;
 
 export const isSpreading = ({ state }) =>
   state.flight.some(({ type }) => type === "Rumour") ||
@@ -18,21 +19,52 @@ export function listReplicas(view) {
   });
 }
 
-/** The run's latest sales, with what their rumours alone achieved. */
+export const countExchanges = ({ state }) =>
+  Object.values(state.nodes).reduce((sum, node) => sum + node.state.exchanged, 0);
+
+const namePlan = ({ fan_out, rounds }) => `${fan_out} × ${rounds}`;
+
+/**
+ * The run's latest sales. Anti-entropy's messages count for a sale until all nodes know of it, or
+ * until the next one. `isOver` says that the rumour has ended.
+ */
 export function listSales(view) {
   const nodes = Object.values(view.state.nodes);
-  const all = nodes.flatMap(({ state }) => state.heard).filter(({ is_repair }) => !is_repair);
-  return readSales(view).map(({ sale, tick, fan_out, rounds }, index, sales) => {
-    const told = all.filter((heard) => heard.sale === sale);
+  const all = nodes.flatMap(({ state }) => state.heard);
+  return readSales(view).map((first, index, sales) => {
+    const told = all.filter(({ sale }) => sale === first.sale);
+    const [next, missed] = [sales[index + 1], nodes.length - told.length];
+    const findLast = (field) => Math.max(...told.map((heard) => heard[field]));
+    const tally = missed ? (next?.tally ?? countExchanges(view)) : findLast("tally");
+    const rumours = told.reduce((sum, { sent }) => sum + sent, 0);
     return {
-      sale,
-      tick,
-      label: `${fan_out} × ${rounds}`,
+      sale: first.sale,
+      tick: first.tick,
+      label: namePlan(first),
       reached: told.length,
-      missed: nodes.length - told.length,
-      sent: told.reduce((sum, { sent }) => sum + sent, 0),
-      took: Math.max(...told.map((heard) => heard.tick)) - tick,
-      isOver: index < sales.length - 1 || !isSpreading(view),
+      missed,
+      rumours,
+      sent: rumours + tally - first.tally,
+      took: findLast("tick") - first.tick,
+      isOver: Boolean(next) || !isSpreading(view),
+      isRepairing: !next && missed > 0 && readOwner(view).is_comparing,
+    };
+  });
+}
+
+/** How many nodes knew of the latest sale after each round so far, up to the deadline. */
+export function listRounds(view) {
+  const sale = listSales(view).at(-1);
+  if (!sale) return [];
+  const { round_us, deadline } = view.constants;
+  const told = listReplicas(view).flatMap(({ heard }) => heard ?? []);
+  const isWaiting = sale.missed && sale.isOver;
+  const last = isWaiting ? Math.floor(view.t_us / round_us) - sale.tick : sale.took;
+  return Array.from({ length: Math.min(last, deadline) }, (_, index) => {
+    const tick = sale.tick + index + 1;
+    return {
+      count: told.filter((heard) => heard.tick <= tick).length,
+      news: told.filter((heard) => heard.tick === tick),
     };
   });
 }
@@ -55,13 +87,19 @@ export function describeBen(view) {
 }
 
 /** A guide judges a rumour when it has ended, so until then these numbers have no value. */
-const afterRumour = (count) => (view) => (listSales(view).at(-1)?.isOver ? count(view) : null);
+const afterRumour = (count) => (view) => {
+  const sale = listSales(view).at(-1);
+  return sale?.isOver ? count(sale, view) : null;
+};
+
+/** Once the reader has moved a slider, the last sale says nothing about the settings. */
+const ofSettings = (count) =>
+  afterRumour((sale, view) => (sale.label === namePlan(readOwner(view)) ? count(sale) : null));
 
 export const NUMBERS = {
-  stale: afterRumour((view) => listReplicas(view).filter(({ isStale }) => isStale).length),
-  // Once anti-entropy has helped, the rumour's messages are no longer the whole cost.
-  sent: afterRumour((view) =>
-    listReplicas(view).some(({ heard }) => heard?.is_repair) ? null : listSales(view).at(-1).sent,
+  stale: afterRumour(
+    (_, view) => listReplicas(view).filter(({ isStale, isDown }) => isStale && !isDown).length,
   ),
-  stopped: (view) => listReplicas(view).filter(({ isDown }) => isDown).length,
+  sent: ofSettings(({ sent }) => sent),
+  took: ofSettings(({ missed, took }) => (missed ? null : took)),
 };

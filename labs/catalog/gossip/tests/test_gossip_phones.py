@@ -79,5 +79,15 @@ def test_the_same_taps_on_both_phones_reach_no_goal(policy, verbs):
     assert all(fate.endswith("blocked") for fate in fates)
 
 
+def test_a_deletion_removes_the_old_tag_and_spares_the_new_one():
+    def list_tags(*moves):
+        phones = play_moves("tags", *moves).simulation.processes.values()
+        return [[row.tags for row in one.snapshot["items"] if row.item == "tuna"] for one in phones]
+
+    edits = ("ben add tuna", "ben add tuna", "ana delete tuna")
+    assert list_tags(*edits) == [[], ["old, Ben 3"]]
+    assert list_tags(*edits, "sync") == [["Ben 3"], ["Ben 3"]]
+
+
 def test_phones_that_stay_offline_raise_no_alarm():
     assert not play_moves("tags", "sync", "ana add tea", until_s=20).violations()

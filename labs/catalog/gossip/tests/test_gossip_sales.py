@@ -6,7 +6,7 @@ import pytest
 
 from labs.catalog.gossip import LAB, cluster
 from labs.catalog.gossip.config import S
-from labs.catalog.gossip.sales import BUDGET, OWNER
+from labs.catalog.gossip.sales import BUDGET, DEADLINE, OWNER
 from labs.catalog.gossip.sales_figure import STOPS
 from labs.engine.testing import play
 
@@ -40,6 +40,23 @@ def test_four_messages_from_each_node_often_reach_everybody(fan_out, rounds):
     assert any(spread(fan_out, rounds, seed) == (30, BUDGET) for seed in range(4))
 
 
+def meets_both_limits(fan_out, rounds, seed):
+    """With anti-entropy, which has been running for a while."""
+    parameters = SCENARIO.parameters | {"anti_entropy": True, "fan_out": fan_out, "rounds": rounds}
+    played = play(LAB, (10 + DEADLINE) * S, [(9 * S + SELL[0], *SELL[1:])], parameters, seed)
+    heard = [row for node in cluster.nodes(played.simulation) for row in node.disk.heard]
+    tallies = [row.tally for row in heard]
+    sent = sum(row.sent for row in heard) + max(tallies) - min(tallies)
+    return len(heard) == 30 and sent <= BUDGET
+
+
+@pytest.mark.parametrize(
+    ("fan_out", "rounds", "wins"), [(2, 1, True), (1, 1, False), (2, 2, False), (4, 1, False)]
+)
+def test_with_anti_entropy_a_cheap_rumour_wins_but_not_the_cheapest(fan_out, rounds, wins):
+    assert (sum(meets_both_limits(fan_out, rounds, seed) for seed in range(3)) >= 2) == wins
+
+
 def test_only_anti_entropy_reaches_a_node_that_was_stopped():
     script = [
         (0, "set_rounds", {"rounds": 3}),
@@ -50,5 +67,5 @@ def test_only_anti_entropy_reaches_a_node_that_was_stopped():
     ]
     played = play(LAB, 13 * S, script, SCENARIO.parameters)
     assert "n9" not in cluster.informed(played.simulation)
-    played.advance(19 * S)
+    played.advance(24 * S)
     assert cluster.node_of(played.simulation, "n9").disk.heard[-1].is_repair
