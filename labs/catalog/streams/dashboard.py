@@ -19,7 +19,7 @@ PRESET = {"topic": TOPIC, "readers": "counters", "shape": TUMBLING, "window_s": 
 LINK = LinkSpec(latency_us=200_000, jitter_us=0)
 PRICE = 10  # euros, of every payment
 WINDOWS_SHOWN = 2
-ALLOWANCES_MS = tuple(range(6000, -1, -1000))  # as the watermark stands, from left to right
+ALLOWANCES_MS = tuple(range(0, 7000, 1000))
 LAST_MS = 14_500  # this payment closes the second window under the longest allowance
 TUNNEL_S = 6
 LIMITS = {"wait_ms": 3000, "corrections": 1}

@@ -95,7 +95,7 @@ FIGURES = (
     Figure(
         name="dashboard",
         title="Early totals or complete ones",
-        task="Drag the watermark. Can the owner have the right totals within 3 seconds?",
+        task="Drag the allowance. Can the owner have the right totals within 3\u00a0seconds?",
         alt="Payments fall into the windows of their event time. The watermark closes each window, "
         "and its total appears on the owner's dashboard.",
         scenario=dashboard.TOPIC,

@@ -39,7 +39,7 @@ class Verdict(NamedTuple):
     round: int
     service: str
     timed_out: bool
-    chosen: tuple[str, ...]  # the services that were asked to compensate
+    chosen: tuple[str, ...]  # the services that were asked to compensate, in that order
     left: tuple[str, ...]  # those whose step is still in effect in a cancelled order
     needless: tuple[str, ...]
 
@@ -70,7 +70,7 @@ class Recovery(msgspec.Struct, frozen=True):
         return tuple(id for id in self.chosen if id not in self.compensated)
 
     def judge(self, round: int) -> Verdict:
-        chosen = tuple(id for id in SERVICES if id in self.chosen)
+        chosen = self.chosen
         left = tuple(id for id in self.performed if self.cancels and id not in chosen)
         needless = tuple(id for id in chosen if id not in self.needed)
         return Verdict(round, self.service, self.timed_out, chosen, left, needless)

@@ -1,5 +1,5 @@
 // Payments fall into the window of their event time, which is the only axis. The watermark sweeps
-// across and shuts each window's lid, and it comes to rest at the handle that sets its allowance.
+// across and shuts each window's lid, trailing the newest payment by the allowance.
 import {
   CAPTION,
   chooseFont,
@@ -23,8 +23,9 @@ import { describe, formatWait, judgeOwner, listEarlierTries, readRun } from "./d
 const NARROW = { coin: 10.5, owner: 148 };
 const WIDE = { coin: 14, owner: 190 };
 const Y = {
-  track: 36,
-  flags: 70,
+  track: 15,
+  scale: 38,
+  flags: 66,
   tunnel: 109,
   signal: 142,
   prompt: 168,
@@ -88,29 +89,22 @@ function drawWindow({ scene, view, x }, { start_ms, end_ms, isClosed, closed_ms 
   rect(scene, lid, { tone: "highlight", fill: "solid", radius: 3, layer: "marks" });
 }
 
-/** The handle stands where the watermark will be after the last payment. */
-function drawAllowance({ scene, view, run, x, font }) {
-  const { last_ms, allowance_ms_max } = view.constants.dashboard;
-  const locate = (allowance_ms) => ({ x: x(last_ms - allowance_ms), y: Y.track });
-  const [from, to] = [locate(allowance_ms_max), locate(0)];
+function drawAllowance({ scene, view, run, font }) {
+  const { allowance_ms_max } = view.constants.dashboard;
+  const [left, right] = [140, Math.min(view.width - 22, 480)];
+  const locate = (ms) => ({ x: left + ((right - left) * ms) / allowance_ms_max, y: Y.track });
+  const [from, to] = [locate(0), locate(allowance_ms_max)];
   const handle = dragAlong(scene, view, "allowance", { from, to });
   const allowance_ms = handle?.option.value ?? run.scores.allowance_ms;
-  const words = `The watermark trails the newest payment by ${allowance_ms / 1000} s`;
-  text(scene, view.width - 2, 9, words, { ...font, anchor: "end" });
+  text(scene, 2, Y.track, `Allowance: ${allowance_ms / 1000} s`, { anchor: "start", strong: true });
   if (!handle) return;
-  text(scene, from.x - 26, Y.track, "Allowance", { anchor: "end", strong: true });
   path(scene, [from, to], { tone: "track", heavy: true });
-  path(scene, [handle.point, to], { tone: "highlight", heavy: true });
-  for (let ms = 0; ms <= allowance_ms_max; ms += 1000)
-    circle(scene, locate(ms), 2, { tone: "wire", fill: "solid" });
-  if (handle.isHeld || run.isOver) {
-    const foot = { x: handle.point.x, y: handle.isHeld ? Y.floor : Y.flags };
-    path(scene, [handle.point, foot], { tone: "highlight", thick: true, dashed: handle.isHeld });
+  path(scene, [from, handle.point], { tone: "highlight", heavy: true });
+  for (let ms = 0; ms <= allowance_ms_max; ms += 1000) {
+    const style = ms === allowance_ms ? { tone: "highlight", strong: true } : { tone: "muted" };
+    text(scene, locate(ms).x, Y.scale, `${ms / 1000} s`, { ...font, ...style });
   }
-  drawHandle(scene, {
-    ...handle,
-    point: { x: Math.min(handle.point.x, view.width - 20), y: Y.track },
-  });
+  drawHandle(scene, handle);
 }
 
 function drawWatermark({ scene, view, run, x, font, coin }) {

@@ -71,7 +71,9 @@ export function describeService({ words, isUp, is_hung, backlog, done, undone, c
 function explainVerdict(verdict) {
   const { service, timed_out, left, needless } = verdict;
   if (service === "mail")
-    return needless.length ? "The e-mail only needed a retry." : "The e-mail was only late.";
+    return needless.length
+      ? "The e-mail only needed a retry."
+      : "The e-mail was retried, and arrived.";
   if (timed_out && left.includes(service)) return `${WORDS[service].name} did its step after all.`;
   if (left.length) return `${WORDS[left[0]].name} was not compensated.`;
   if (needless.length) return `${WORDS[needless[0]].name} had nothing to undo.`;
@@ -127,12 +129,28 @@ function nameChoice({ chosen }) {
   return chosen.map((id) => WORDS[id].undo.toLowerCase()).join(", ") || "nothing";
 }
 
-/** The orders that the reader has closed, the latest last. */
+/** The row of an order that has met its failure, and has no verdict yet. */
+function listOpenTry(view) {
+  const order = readOrder(view);
+  if (order.verdict) return [];
+  if (["choosing", "closing"].includes(order.stage)) {
+    const sent = order.chosen.length ? nameChoice(order) : "nothing yet";
+    return [{ cells: [nameFailure(order), sent, "still open"], tone: "muted" }];
+  }
+  return listServices(view)
+    .filter((service) => service.fault && describeService(service).tone === "bad")
+    .map(({ words, fault }) => ({
+      cells: [`${words.name} ${fault}`, "nothing yet", "still open"],
+      tone: "muted",
+    }));
+}
+
+/** The orders that have failed, the latest last. */
 export function listTries(view) {
   const tries = (view.state.nodes.coordinator.state.verdicts ?? []).map((verdict) => ({
     round: verdict.round,
     cells: [nameFailure(verdict), nameChoice(verdict), nameResult(verdict)],
     tone: isRight(verdict) ? "ok" : "bad",
   }));
-  return view.tries ? keepTries(view, "orders", tries) : tries;
+  return [...(view.tries ? keepTries(view, "orders", tries) : tries), ...listOpenTry(view)];
 }
