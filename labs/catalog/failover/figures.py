@@ -125,8 +125,7 @@ FIGURES = (
     Figure(
         name="drills",
         title="A quick failover with one primary",
-        task="Try all three faults. How short can the outage be without losing a "
-        "confirmed order, and without a needless failover?",
+        task="How short can the outage be, with no confirmed order lost and no needless failover?",
         alt="Ana and Ben send orders to a primary database, which has a standby and a monitor. "
         "Below them are a timeline of the failover and the results of three faults.",
         scenario="drills",
