@@ -77,6 +77,7 @@ FIGURES = (
         name="race",
         title="HTTP/1.1, 2 and 3 in a race",
         task="Drop one packet, and see which images wait for it under each version of HTTP.",
+        picture="http-race",
         alt="Nine packets of three images, and a lane for each version of HTTP with its queue of "
         "packets, Ama's page and a waterfall.",
         scenario="race",

@@ -18,7 +18,15 @@ import {
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import { count, explain, markOf, PACKETS, PRODUCTS, productOf, readLanes } from "./http-race_lanes.js";
+import {
+  count,
+  explain,
+  markOf,
+  PACKETS,
+  PRODUCTS,
+  productOf,
+  readLanes,
+} from "./http-race_lanes.js";
 
 const TONES = ["info", "ok", "term-4"]; // those of the products
 const NARROW = { cell: 20, tile: 43, gap: 4 };

@@ -44,7 +44,8 @@ function draw(scene, view) {
     server(scene, view, box, { title: "Shard", icon: "database", tone: "plain" });
     const homes = node.state.held.map((key) => catalogue.get(key).home).sort();
     const items = homes.map((home) => ({ text: regions[home][0], tone: `${home + 1}` }));
-    squares(scene, { x: box.x, y: 196, width }, items, 20);
+    // While keys move, a shard holds up to twice its share.
+    squares(scene, { x: box.x - 4, y: 196, width: width + 8 }, items, width < 130 ? 17 : 20);
     places.set(node.id, { x, y: 230 });
   }
   for (const i of regions.keys())
