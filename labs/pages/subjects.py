@@ -42,11 +42,20 @@ def find_subject(lab: Lab, name: str) -> Figure | None:
     return next(iter(subjects), None)
 
 
+def list_replaced_subjects(lab: Lab) -> list[Figure]:
+    """No menu offers these, but they still draw the runs of scenarios that no subject draws."""
+    subjects = list_subjects(lab)
+    drawn = {name for figure in subjects for name in _describe_runs(lab, figure)["scenarios"]}
+    replaced = (figure for figure in lab.figures if subjects and is_replaced(lab.slug, figure.name))
+    return [figure for figure in replaced if figure.scenario not in drawn]
+
+
 @cache
 def describe_subjects(lab: Lab) -> dict[str, Any]:
     """The data for static/player/workbench/subjects.js, with each owner's names only once."""
     figures, names = [], {}
-    for figure in list_subjects(lab):
+    replaced = list_replaced_subjects(lab)
+    for figure in list_subjects(lab) + replaced:
         picture = find_picture(lab.slug, figure.picture)
         owner = picture.lab or lab
         names[owner.slug] = describe_names(lab, owner)
@@ -54,6 +63,7 @@ def describe_subjects(lab: Lab) -> dict[str, Any]:
             asdict(figure)
             | {"module": picture.module, "owner": owner.slug}
             | _describe_runs(lab, figure)
+            | ({"replaced": True} if figure in replaced else {})
         )
     return {"figures": figures, "names": names}
 

@@ -86,7 +86,8 @@ export class FreePlay {
     if (session.greeted || !this.page.run) this.chosen = subject?.name;
     if (session.greeted) this.storage.write({ run: session.run, subject: this.chosen });
     if (subject !== this.subject || isFixed !== this.exhibit?.isFixed) this.stageSubject(subject);
-    this.fillMenu(this.subjects.filter((other) => !isFixed || canDraw(other, run)));
+    const offered = this.subjects.filter((other) => !other.replaced || other === subject);
+    this.fillMenu(offered.filter((other) => !isFixed || canDraw(other, run)));
     this.hasFailed = false;
     this.again.hidden = isFixed;
   }

@@ -44,6 +44,12 @@ def test_a_mistake_in_a_subject_is_named_when_the_lab_loads(subject):
         replace(LOCKS, subjects=(subject,))
 
 
+def test_a_replaced_figure_still_draws_the_runs_of_its_scenario():
+    drawn = {figure["name"]: figure for figure in describe_subjects(LOCKS)["figures"]}
+    assert drawn["lease"]["replaced"] and drawn["lease"]["scenarios"] == ["lease"]
+    assert "replaced" not in drawn["timeline"]
+
+
 def test_a_picture_does_not_need_the_parameters_that_its_controls_change():
     [seats] = describe_subjects(catalog.find("tickets"))["figures"]
     assert seats["needs"] == {"think_ms": 1200}
