@@ -94,14 +94,20 @@ export class GuideStrip {
     const task = this.lab.querySelector(".figure .figure-task");
     if (!task || this.lab.classList.contains("introducing")) return;
     task.style.minHeight = `${this.element.offsetHeight}px`;
+    this.element.hidden = true; // which shows the task
     const link = task.querySelector("a") ?? this.buttons.querySelector("a");
     // A move that ends the guide may have come before the reader saw its conclusion.
     const { interruptedStep } = this.guide;
     const result = interruptedStep ? copyOf(interruptedStep, ".guide-result") : [];
-    const words = result.length
-      ? [el("b", {}, "You have finished the steps. "), ...result]
-      : [FINISHED];
-    task.replaceChildren(...words, link ?? "");
+    const finished = el("span", {}, FINISHED);
+    task.replaceChildren(finished, link ?? "");
+    if (!result.length) return;
+    const height = task.offsetHeight;
+    const words = result.flatMap((node) => (node.nodeName === "P" ? [...node.childNodes] : node));
+    const conclusion = el("span", {}, el("b", {}, "You have finished the steps. "), ...words);
+    finished.replaceWith(conclusion);
+    // A taller task would move the picture under the hand.
+    if (task.offsetHeight > height) conclusion.replaceWith(finished);
   }
 
   /** The picture learns what the step waits for, and is framed while it shows a reached goal. */
