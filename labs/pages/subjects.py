@@ -44,9 +44,10 @@ def find_subject(lab: Lab, name: str) -> Figure | None:
 
 def list_replaced_subjects(lab: Lab) -> list[Figure]:
     """No menu offers these, but they still draw the runs of scenarios that no subject draws."""
-    subjects = list_subjects(lab)
+    if not (subjects := list_subjects(lab)):
+        return []  # the oldest archived labs have no figures at all
     drawn = {name for figure in subjects for name in _describe_runs(lab, figure)["scenarios"]}
-    replaced = (figure for figure in lab.figures if subjects and is_replaced(lab.slug, figure.name))
+    replaced = (figure for figure in lab.figures if is_replaced(lab.slug, figure.name))
     return [figure for figure in replaced if figure.scenario not in drawn]
 
 
