@@ -1,4 +1,4 @@
-"""What the figures of pods and releases show, over the whole range of their controls."""
+"""Rolling updates and error budgets, over the whole range of their figures' controls."""
 
 from itertools import combinations, product
 

@@ -1,4 +1,4 @@
-// What the servers' events say: which writes are ordered, and what each person sees.
+// Reads the causal order of the writes, and each person's title, from the servers' events.
 
 export const SERVERS = ["A", "B", "C"];
 export const PEOPLE = { A: "Ana", B: "Ben", C: "Carla" };

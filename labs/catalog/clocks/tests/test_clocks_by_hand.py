@@ -1,4 +1,4 @@
-"""What the guide of the messages by hand concludes, for every order of the reader's moves."""
+"""Concurrent and ordered writes, for every order of the reader's messages."""
 
 from itertools import combinations, permutations, product
 

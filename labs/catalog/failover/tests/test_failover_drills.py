@@ -1,4 +1,4 @@
-"""What the three drills show, over the whole range of the figure's controls."""
+"""The three failover drills, over the whole range of the figure's controls."""
 
 from itertools import permutations, product
 

@@ -1,4 +1,4 @@
-// What the run says about its newest drill, for the picture "slow-or-dead" and its timeline.
+// Reads the newest drill from a run, for the picture "slow-or-dead" and its timeline.
 import { keepTries } from "/static/player/drawing.js";
 
 /** The heir takes the customer over when it removes the member. */

@@ -1,4 +1,4 @@
-// Who has heard of the latest sale, and what each rumour has cost.
+// Reads the reach and the cost of each sale's rumour from a run.
 import { keepTries } from "/static/player/drawing.js";
 
 const readOwner = (view) => view.state.nodes[view.constants.owner].state;

@@ -1,4 +1,4 @@
-"""What the guide of the two phones concludes, for every short history of edits."""
+"""The merge policies of two offline phones, for every short history of edits."""
 
 from itertools import product
 

@@ -1,4 +1,4 @@
-"""What the guide of the rumour concludes, over the range of its sliders."""
+"""A rumour's reach and cost, over the range of the figure's sliders."""
 
 from itertools import product
 

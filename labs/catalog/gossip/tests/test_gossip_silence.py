@@ -1,4 +1,4 @@
-"""What the drill with a frozen and a dead node shows, over the whole range of its two controls."""
+"""Failure detection with a frozen and a dead node, for every timeout and pause."""
 
 from itertools import product
 

@@ -1,4 +1,4 @@
-"""What the guide of the transfers by hand concludes, for every order of their locks."""
+"""Deadlock among four transfers, for every lock order."""
 
 from itertools import permutations, product
 

@@ -1,4 +1,4 @@
-"""What the timeline's guide concludes, for every position of its controls."""
+"""Leases and fencing tokens, for every position of the timeline's controls."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-// What each browser of a race has received, and how late its images are.
+// Reads each browser's received packets and the delays of its images from a run.
 
 export const PRODUCTS = ["shirt", "book", "umbrella"];
 export const PACKETS = [1, 2, 3, 4, 5, 6, 7, 8, 9];

@@ -1,4 +1,4 @@
-"""What the guide of the race concludes, for every packet that the reader can drop."""
+"""Head-of-line blocking in three versions of HTTP, for every packet that can be dropped."""
 
 from functools import cache
 from itertools import combinations

@@ -1,4 +1,4 @@
-// What the dashboard's picture reads from a run: payments, totals, scores and earlier tries.
+// Reads the dashboard's payments, totals, scores and earlier tries from a run.
 import { keepTries } from "/static/player/drawing.js";
 
 export const formatWait = (ms) => `${(ms / 1000).toFixed(1)} s`;

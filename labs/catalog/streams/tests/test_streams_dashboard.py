@@ -1,4 +1,4 @@
-"""What the dashboard's guide concludes, for every position of its controls."""
+"""Watermarks and late payments, for every position of the dashboard's controls."""
 
 import pytest
 
