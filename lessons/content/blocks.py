@@ -15,6 +15,7 @@ from labs.pages.challenge_figures import find_challenge_figure
 from labs.pages.figures import figure_of
 from lessons.content.bank_references import Reference
 from lessons.content.guide_quotes import mark_quotes
+from lessons.content.media import SLIDE_NAME
 from lessons.content.problems import Problem, one_of
 from lessons.content.quiz_display import Display, is_listed
 from lessons.questions.model import Question
@@ -104,6 +105,11 @@ class PictureBlock:
     diagram: str = ""  # html that takes the place of a file
     caption: str = ""  # html
     figure: int = 0
+    steps: tuple["PictureBlock", ...] = ()  # that lead up to a slide, and which only lectures show
+
+    @property
+    def is_slide(self) -> bool:
+        return bool(SLIDE_NAME.fullmatch(self.name))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

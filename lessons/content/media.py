@@ -1,5 +1,8 @@
 """How a text names its pictures and attachments: `![what it shows](media:board.jpg "A caption")`
 and `[The slides](media:slides.pdf)`. `lessons.media` stores the files.
+
+A picture with a name like `slide-0123456789abcdef.webp` is a slide. Several slides in one paragraph
+are the steps that build up the last of them.
 """
 
 import re
@@ -10,6 +13,7 @@ from markdown_it.token import Token
 
 NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,80}\.[a-z0-9]{1,5}")
 REFERENCE = re.compile(rf"\bmedia:({NAME.pattern})\b")
+SLIDE_NAME = re.compile(r"slide-[0-9a-f]{16}\.webp")
 PICTURE_TYPES = {
     "png": "image/png",
     "jpg": "image/jpeg",
@@ -58,3 +62,13 @@ def read_picture(image: Token, line: int) -> MediaLink | None:
 
 def alt_of(image: Token) -> str:
     return "".join(child.content for child in image.children or ()).strip()
+
+
+def read_lone_pictures(inline: Token, line: int) -> list[MediaLink]:
+    """Of a paragraph that is only a stored picture, or only the steps of a slide. Else empty."""
+    children = [child for child in inline.children or () if child.type != "softbreak"]
+    if any(child.type != "image" for child in children):
+        return []
+    links = [link for n, image in enumerate(children) if (link := read_picture(image, line + n))]
+    is_one = len(links) == 1 or all(SLIDE_NAME.fullmatch(link.name) for link in links)
+    return links if is_one and len(links) == len(children) else []

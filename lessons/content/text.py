@@ -232,18 +232,17 @@ def close_prose(tokens: list[Token], text: Text) -> None:
 def take_picture(prose: list[Token], text: Text) -> None:
     """If the paragraph that has just ended is only a picture, makes it a part of its own."""
     inline = prose[-2]
-    image, *others = inline.children or [inline]
     line = inline.map[0] + 1 if inline.map else 1
-    link = media.read_picture(image, line) if image.type == "image" and not others else None
-    if link is None:
+    found = media.read_lone_pictures(inline, line)
+    if not found or not inline.children:
         return
     del prose[-3:]
     close_prose(prose, text)
-    text.links.append(link)
-    caption = render(MARKDOWN.parseInline(str(image.attrGet("title") or "")), line, text)
-    text.parts.append(
-        blocks.PictureBlock(line=line, name=link.name, alt=link.alt or "", caption=caption)
-    )
+    text.links += found
+    *steps, last = (blocks.PictureBlock(line=line, name=p.name, alt=p.alt or "") for p in found)
+    title = str(inline.children[-1].attrGet("title") or "")
+    caption = render(MARKDOWN.parseInline(title), line, text)
+    text.parts.append(replace(last, caption=caption, steps=tuple(steps)))
 
 
 def take_diagram(token: Token, text: Text) -> None:

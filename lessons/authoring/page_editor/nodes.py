@@ -261,4 +261,5 @@ class Reader:
 
 
 def is_picture(inline: SyntaxTreeNode) -> bool:
-    return [child.type for child in inline.children] == ["image"]
+    is_alone = [child.type for child in inline.children] == ["image"]
+    return is_alone or bool(inline.token and media.read_lone_pictures(inline.token, 1))
