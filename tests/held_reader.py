@@ -10,13 +10,13 @@ from lessons.conversion import progress
 from lessons.pasting.documents import convert
 
 
-def convert_when_told(data, filename, titled):
+def convert_when_told(data, *options):
     """`data` is the path of a FIFO, through which the test then sends the document."""
     progress.report("Converting picture 7")
-    return convert(Path(data.decode()).read_bytes(), filename, titled)
+    return convert(Path(data.decode()).read_bytes(), *options)
 
 
-def wait_for_ever(data, filename, titled):
+def wait_for_ever(data, *options):
     signal.pause()
 
 

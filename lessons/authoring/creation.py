@@ -25,11 +25,13 @@ from lessons.content.text import parse
 from lessons.course import modules
 from lessons.media import bundles, store
 from lessons.models import Audience, Lesson
-from lessons.pasting import notes
+from lessons.pasting import formats, notes
 from lessons.pasting.report import Remark, list_without_places
 
 PICTURE_STARTS = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
 DOCUMENT_SUFFIXES = (".docx", ".doc", ".odt", ".rtf", ".pdf", ".zip", ".ipynb", ".qmd", ".rmd")
+# With the formats that are refused, because the refusal tells the way in.
+ACCEPTED = (".docx", ".txt", ".html", ".zip", *notes.SUFFIXES, *formats.BY_SUFFIX)
 IS_A_PICTURE = "This is a picture. Open its lesson in the editor, and drop it on the text."
 
 
@@ -47,7 +49,7 @@ def make_audience_field(**more: Any) -> forms.ChoiceField:
 
 def needs_converting(data: bytes, path: PurePath) -> bool:
     """A lesson's own file is never converted, so that its mistakes get their errors."""
-    if path.suffix.lower() in DOCUMENT_SUFFIXES:
+    if path.suffix.lower() in (*DOCUMENT_SUFFIXES, ".html", ".htm", *formats.BY_SUFFIX):
         return True
     is_own = NUMBER.fullmatch(path.stem) or bundles.is_lesson(data)
     return path.suffix.lower() in (".txt", *notes.SUFFIXES) and not is_own
@@ -87,9 +89,7 @@ class UploadForm(forms.Form):
 
     file = forms.FileField(
         label="Lesson file",
-        widget=forms.FileInput(
-            attrs={"accept": ",".join([".docx", ".txt", ".zip", *notes.SUFFIXES])}
-        ),
+        widget=forms.FileInput(attrs={"accept": ",".join(ACCEPTED)}),
         allow_empty_file=True,
     )
     audience = make_audience_field(help_text="A lesson that exists already keeps its readers.")
@@ -125,7 +125,8 @@ class UploadForm(forms.Form):
     def read_document(self, data: bytes, path: PurePath) -> None:
         from lessons.authoring import uploads  # Django's setup should not load the HTML parser
 
-        converted = uploads.import_document(data, path.name, titled=True)
+        choice = self.data.get("chosen", "")
+        converted = uploads.import_document(data, path.name, titled=True, choice=choice)
         title = (converted.title or path.stem)[:200]
         source = first_texts.write_source(self.number, title, f"{converted.text}\n")
         if converted.pages:

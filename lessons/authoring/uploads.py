@@ -2,7 +2,9 @@
 Nothing here changes a lesson, because the editor puts the response into its text.
 """
 
+import json
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 from django.http import HttpRequest, JsonResponse
@@ -24,8 +26,12 @@ def upload_media(request: HttpRequest) -> JsonResponse:
 
 @require_POST
 def upload_document(request: HttpRequest) -> JsonResponse:
+    """With `step=files`, it only lists the files of an archive for the author to choose from."""
+
     def read(data: bytes, name: str) -> dict[str, Any]:
-        document = import_document(data, name)
+        if request.POST.get("step") == "files":
+            return {"files": process.run(documents.list_candidates, data, name)}
+        document = import_document(data, name, choice=request.POST.get("chosen", ""))
         return {
             "text": document.text,
             "remarks": document.remarks,
@@ -36,13 +42,26 @@ def upload_document(request: HttpRequest) -> JsonResponse:
     return respond_to_upload(request, read)
 
 
-def import_document(data: bytes, filename: str, *, titled: bool = False) -> documents.Document:
+def import_document(
+    data: bytes, filename: str, *, titled: bool = False, choice: str = ""
+) -> documents.Document:
     """Converts it and stores its files. Raises Refused."""
-    converted = process.run(documents.convert, data, filename, titled)
+    converted = process.run(documents.convert, data, filename, titled, read_choice(choice))
     store.put_pictures(converted.pictures)
     for name, content in converted.attachments.items():
         store.put(name, content)
     return converted
+
+
+def read_choice(choice: str) -> list[str] | None:
+    """Returns the ticked paths, which come as a JSON list, or None if the author was not asked."""
+    if not choice:
+        return None
+    with suppress(ValueError, RecursionError):
+        paths = json.loads(choice)
+        if isinstance(paths, list) and all(isinstance(path, str) for path in paths):
+            return paths
+    raise store.Refused("Your choice of files could not be read. Upload the archive again.")
 
 
 def respond_to_upload(request: HttpRequest, read: Reader) -> JsonResponse:

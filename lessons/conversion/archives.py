@@ -6,10 +6,12 @@ import zipfile
 import zlib
 from collections.abc import Callable
 
+from lessons.conversion import zip_names
 from lessons.conversion.refusal import Refused
 
 MEMBERS_MAX = 1000
 UNPACKED_MEGABYTES_MAX = 60
+UTF_8_FLAG = 0x800
 # Hidden files, and what programs install or generate.
 CLUTTER = re.compile(
     r"(?:^|[/\\])(?:\.(?!gitbook|attachments)\w"
@@ -19,7 +21,24 @@ CLUTTER = re.compile(
 
 def unpack_folder(data: bytes) -> dict[str, bytes]:
     """Of a folder that somebody has packed with everything in it. Raises Refused."""
-    return unpack_archive(data, CLUTTER.search)
+    outer = unpack_archive(data, CLUTTER.search)
+    if not all(name.lower().endswith(".zip") for name in outer):
+        return outer
+    files: dict[str, bytes] = {}
+    for name, part in outer.items():  # Notion packs its export twice
+        inner = unpack_archive(part, CLUTTER.search)
+        prefix = f"{name[:-4]}/" if inner.keys() & files.keys() else ""
+        files |= {prefix + path: content for path, content in inner.items()}
+        require_fit(list(map(len, files.values())))
+    return files
+
+
+def require_fit(sizes: list[int]) -> None:
+    if len(sizes) > MEMBERS_MAX or sum(sizes) > UNPACKED_MEGABYTES_MAX * 1024 * 1024:
+        raise Refused(
+            f"Unpacked, the file has more than {UNPACKED_MEGABYTES_MAX} MB or "
+            f"{MEMBERS_MAX} parts. Split it."
+        )
 
 
 def unpack_archive(
@@ -30,19 +49,17 @@ def unpack_archive(
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             files = [member for member in archive.infolist() if not member.is_dir()]
             files = [member for member in files if not is_skipped(member.filename)]
-            size = sum(member.file_size for member in files)
-            if len(files) > MEMBERS_MAX or size > UNPACKED_MEGABYTES_MAX * 1024 * 1024:
-                raise Refused(
-                    f"Unpacked, the file has more than {UNPACKED_MEGABYTES_MAX} MB or "
-                    f"{MEMBERS_MAX} parts. Split it."
-                )
+            require_fit([member.file_size for member in files])
             if any(member.compress_type > zipfile.ZIP_DEFLATED for member in files):
                 raise Refused("The file uses an unusual kind of compression. Save it again.")
-            return {member.filename: read_member(archive, member) for member in files}
+            contents = {member.filename: read_member(archive, member) for member in files}
     except Refused:
         raise
     except (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError) as error:
         raise Refused("The file is damaged or has a password. Save it again.") from error
+    unlabelled = [member.filename for member in files if not member.flag_bits & UTF_8_FLAG]
+    names = zip_names.repair_names(unlabelled, contents.values())
+    return {names.get(name, name): content for name, content in contents.items()}
 
 
 def read_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:

@@ -84,6 +84,8 @@ def why_not(data: bytes) -> str:
         return "This is a HEIC photo, which most browsers cannot show. Export it as JPEG."
     if data.startswith(b"%PDF"):
         return "This is a PDF document. Attach it as a file, or export the page as PNG."
+    if b"<mxfile" in data[:1024]:
+        return "This is a draw.io file. In draw.io, choose File, Export as, and PNG or SVG."
     return f"This file is not a picture. {EXPECTED}" if data else "The file is empty."
 
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import base64
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 from unicodedata import normalize
@@ -16,8 +16,9 @@ from lessons.content import charsets, encoding, text_limits
 from lessons.conversion import archives, limits, progress, separated
 from lessons.conversion.refusal import Refused
 from lessons.media.album import Album
-from lessons.pasting import html, mojibake, plain, report, tree
+from lessons.pasting import formats, html, mojibake, plain, report, tree
 from lessons.pasting.notes import SUFFIXES
+from lessons.pasting.result import Candidate
 from lessons.pasting.result import Document as Document
 from lessons.pasting.word import omml
 
@@ -26,12 +27,6 @@ if TYPE_CHECKING:
 
 BYTES_MAX = limits.FILE_MEGABYTES_MAX * limits.MEGABYTE
 PICTURES_MAX = 60
-SAVE_AS = "Save it as .docx, or copy and paste its text."
-OTHER_FORMATS = {
-    b"\xd0\xcf\x11\xe0": f"This is an old Word document (.doc), or it has a password. {SAVE_AS}",
-    b"{\\rtf": f"This is an RTF document. {SAVE_AS}",
-    b"%PDF": "This is a PDF document. Attach it as a file, or copy and paste its text.",
-}
 MARKDOWN_SIGNS = re.compile(
     r"^#{1,6} [^\t\n]++$|^```|^={3,}$|^\|? ?:?-{3,}+:? ?\||(?<![\w*])\*\*\w[^*\n]*+\*\*|\]\(http"
     r"|<!--|(?<!\S)%%|!\[|^\[\^\w+\]:|^> ?\[!|^!!! \w|^:::|\{% ?comment|\A---\n\w+:",
@@ -39,17 +34,14 @@ MARKDOWN_SIGNS = re.compile(
 )
 
 
-def convert(data: bytes, filename: str, titled: bool = False) -> Document:
-    """Raises Refused."""
-    if len(data) > BYTES_MAX:
-        raise Refused(f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB. Save a smaller copy.")
-    for mark, why in OTHER_FORMATS.items():
-        if data.startswith(mark):
-            raise Refused(why)
+def convert(
+    data: bytes, filename: str, titled: bool = False, chosen: Sequence[str] | None = None
+) -> Document:
+    """`chosen` has the paths that the author ticked among `list_candidates`. Raises Refused."""
     if notes := list_notes(data, filename):
         from lessons.pasting.notes import assembly  # a paste should not wait for its parser
 
-        return assembly.convert_notes(notes, titled)
+        return assembly.convert_notes(notes, titled, chosen)
     content_of: Callable[[str], bytes | None] = embedded
     if data.startswith(b"PK\3\4"):
         from lessons.pasting import docx  # a paste should not wait for Mammoth to load
@@ -81,8 +73,19 @@ def convert(data: bytes, filename: str, titled: bool = False) -> Document:
     )
 
 
+def list_candidates(data: bytes, filename: str) -> list[Candidate]:
+    """Returns the files among which the author of an archive can choose. Raises Refused."""
+    from lessons.pasting.notes import proposal
+
+    notes = list_notes(data, filename)
+    return proposal.propose(notes) if notes else []
+
+
 def list_notes(data: bytes, filename: str) -> dict[str, bytes]:
     """Returns the files by their paths, or nothing if this is another kind of document."""
+    if len(data) > BYTES_MAX:
+        raise Refused(f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB. Save a smaller copy.")
+    formats.refuse_other_format(data, filename)
     name = filename.lower()
     if data.startswith(b"PK\3\4"):
         if not name.endswith(".zip"):

@@ -26,12 +26,17 @@ class Remark(TypedDict):
 class Report:
     def __init__(self) -> None:
         self.marked: list[tuple[str, str]] = []
+        self.discarded: set[int] = set()
         self.places: dict[str, dict[tuple[int, str], None]] = {}
 
     def mark(self, text: str, label: str = "") -> str:
         """Returns the marker. A place without a label is called after its section."""
         self.marked.append((text, label))
         return f"\ue002{len(self.marked) - 1}\ue003"
+
+    def discard(self, removed: str) -> None:
+        """Takes back the remarks about a text that has been left out as a whole."""
+        self.discarded.update(map(int, MARKER.findall(removed)))
 
     def place(self, markers: str, line: int, section: str) -> None:
         for number in MARKER.findall(markers):
@@ -45,8 +50,9 @@ class Report:
 
     def list_remarks(self) -> list[Remark]:
         """Includes those whose marker was dropped with the text around it."""
-        for text, _ in self.marked:
-            self.add(text)
+        for number, (text, _) in enumerate(self.marked):
+            if number not in self.discarded:
+                self.add(text)
         return [
             Remark(text=text, places=number_places(places)) for text, places in self.places.items()
         ]

@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 if TYPE_CHECKING:
     from lessons.media.pictures import Picture
     from lessons.pasting.report import Remark
+
+
+class Candidate(TypedDict):
+    """A file of an archive that its author can tick."""
+
+    path: str
+    title: str
+    use: str  # "page", "part" of a page that includes it, or "attachment"
+    reason: str  # why it starts unticked, or ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,6 +27,7 @@ class Document:
     pictures: dict[str, Picture]  # by the names that the text uses
     attachments: dict[str, bytes] = field(default_factory=dict)
     pages: list[str] = field(default_factory=list)  # the first heading's id, for each of its files
+    left_out: dict[str, str] = field(default_factory=dict)  # the reason for each such file
 
     @property
     def remarks(self) -> list[str]:

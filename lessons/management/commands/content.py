@@ -18,7 +18,10 @@ from lessons.conversion.refusal import Refused
 if TYPE_CHECKING:
     from lessons.content import course_files
     from lessons.models import Lesson
+    from lessons.pasting.report import Remark
     from lessons.publishing import importing
+
+READ_KEYS = ("text", "remarks", "left_out")
 
 
 class Command(BaseCommand):
@@ -80,7 +83,9 @@ class Command(BaseCommand):
             "file", type=Path, help="a .docx, .html, .txt, .md, .qmd, .ipynb or .zip file"
         )
         reader.add_argument(
-            "--json", action="store_true", help="print one object with `text` and `remarks`"
+            "--json",
+            action="store_true",
+            help="print one object with `text`, `remarks` and `left_out`",
         )
 
     def execute(self, *args: Any, **options: Any) -> Any:
@@ -108,9 +113,9 @@ class Command(BaseCommand):
         except Refused as refused:
             raise CommandError(f"{file}: {refused}") from refused
         if options["json"]:
-            self.stdout.write(json.dumps({"text": document.text, "remarks": document.remarks}))
+            self.stdout.write(json.dumps({key: getattr(document, key) for key in READ_KEYS}))
             return
-        remarks = "".join(f"\n- {remark}" for remark in document.remarks)
+        remarks = "".join(f"\n- {remark}" for remark in map(describe_remark, document.report))
         self.stdout.write(document.text + (f"\n\nRemarks:{remarks}" if remarks else ""))
 
     def do_validate(self, options: dict[str, Any]) -> None:
@@ -263,6 +268,12 @@ class Command(BaseCommand):
             return exporting.select_published(options["numbers"])
         except exporting.Unknown as error:
             raise CommandError(str(error)) from error
+
+
+def describe_remark(remark: Remark) -> str:
+    """With the files and properties that it is about."""
+    names = [place["label"] for place in remark["places"] if not place["line"]]
+    return remark["text"] + (f" ({', '.join(names)})" if names else "")
 
 
 def folder_for(lesson: Lesson, options: dict[str, Any]) -> Path:

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from bs4 import Tag
 
@@ -11,7 +11,7 @@ from lessons.conversion.refusal import Refused
 from lessons.media.album import Album
 from lessons.pasting import tree
 from lessons.pasting.formulas import PLACEHOLDER, Formulas
-from lessons.pasting.notes import contents, division, references, rendering, structure
+from lessons.pasting.notes import contents, division, proposal, references, rendering, structure
 from lessons.pasting.notes.folder import Folder
 from lessons.pasting.notes.latex import Latex
 from lessons.pasting.notes.links import Linker
@@ -22,22 +22,29 @@ from lessons.pasting.result import Document
 
 PICTURES_MAX = 300
 SOURCE_LESSONS_MAX = 3  # the source may be this much longer than its result, as HTML tables are
-OTHER_DOCUMENT = re.compile(r"\.(?:docx?|pptx?|odt|pdf|txt|rst|tex|mdx|canvas|zip)$", re.IGNORECASE)
+OTHER_DOCUMENT = re.compile(
+    r"\.(?:docx?|pptx?|odt|pdf|txt|rst|tex|adoc|org|key|odp|canvas|zip)$", re.IGNORECASE
+)
 
 
-def convert_notes(files: Mapping[str, bytes], titled: bool) -> Document:
+def convert_notes(
+    files: Mapping[str, bytes], titled: bool, chosen: Sequence[str] | None
+) -> Document:
     """With `titled`, the lesson's title is taken out of the text. Raises Refused."""
     report, album = Report(), Album(PICTURES_MAX)
     folder, writer = Folder(files, report), NotesWriter(album)
     try:
-        pages = read_pages(folder, writer.formulas)
+        paths, left_out = proposal.apply_choice(folder, proposal.propose(files), chosen)
+        pages = read_pages(folder, paths, writer.formulas)
         title = arrange_titles(pages, titled, writer.formulas)
         Linker(pages, album).connect()
         texts = write_pages(pages, writer, report)
     except RecursionError:
         raise Refused(tree.TOO_LONG) from None
     division.require_fit(texts)
-    for path in filter(OTHER_DOCUMENT.search, sorted(folder.files.keys() - folder.used - {*texts})):
+    for path in filter(
+        OTHER_DOCUMENT.search, sorted(folder.files.keys() - folder.used - {*paths, *left_out})
+    ):
         report.add("Files in other formats were left out.", path)
     return Document(
         text="\n\n".join(texts.values()),
@@ -46,11 +53,12 @@ def convert_notes(files: Mapping[str, bytes], titled: bool) -> Document:
         pictures=album.pictures,
         attachments=album.attachments,
         pages=[str(page.blocks[0]["anchor"]) for page in pages] if len(pages) > 1 else [],
+        left_out=left_out,
     )
 
 
-def read_pages(folder: Folder, formulas: Formulas) -> list[Page]:
-    notes, latex, pages = contents.read_notes(folder), Latex(formulas), []
+def read_pages(folder: Folder, paths: list[str], formulas: Formulas) -> list[Page]:
+    notes, latex, pages = contents.read_notes(folder, paths), Latex(formulas), []
     sources = {note.path: MARKER.sub("", "\n\n".join(note.cells)) for note in notes}
     division.require_fit(sources, SOURCE_LESSONS_MAX)
     counts: Counter[str] = Counter()

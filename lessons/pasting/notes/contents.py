@@ -1,95 +1,89 @@
-"""Which files of a folder become pages, and in what order."""
+"""The order of a folder's pages, from its site's navigation, its front page or its names."""
 
 import math
 import re
-from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import Any
 
-from lessons.conversion.refusal import Refused
-from lessons.pasting.notes import SUFFIXES, notebooks, templating
+from lessons.pasting.html import fence_for
+from lessons.pasting.notes import SUFFIXES, notebooks, privacy, templating
 from lessons.pasting.notes.folder import Folder, get_suffix
-from lessons.pasting.notes.note import Note, compile_outside_code, get_text, split_properties
-
-NO_PAGE = re.compile(
-    r"(?:^|/)(?:_drafts|_includes|_layouts|_extensions|_?templates)/|\.excalidraw\.md$"
-    r"|^(?:licen[cs]e|contributing|changelog|code_of_conduct|404|_sidebar|_footer)\.\w+$"
-    r"|(?:^|/)_[^/]*\.qmd$|(?-i:(?:^|/)SUMMARY\.md$)",
-    re.IGNORECASE,
+from lessons.pasting.notes.note import (
+    Note,
+    compile_outside_code,
+    get_text,
+    get_value,
+    list_entries,
+    list_strings,
+    split_properties,
 )
-UNPUBLISHED = {"draft": "true", "private": "true", "published": "false", "publish": "false"}
+
+NAVIGATION = ("book", "website", "root", "parts", "chapters", "sections", "project.toc")
+WEB_PAGES = (".html", ".htm")
 POSITIONS = ("nav_order", "order", "weight", "sidebar_position")
 LINK = re.compile(r"\]\(<?([^)#>\n]+)|\[\[([^\]|#\n]+)")
-OBSIDIAN = compile_outside_code(r"(?<!\S)(?:!?\[\[(?!_?(?i:toc))\w[^\[\],\n]+\]\](?!\()|%% )")
-NOTHING = "The archive has no notes. It needs Markdown files (.md, .qmd) or notebooks (.ipynb)."
-LEFT_OUT = "Drafts, templates and files about the project were left out."
-UNLISTED = "Files that your table of contents omits come last. Check that readers may see them."
+OBSIDIAN = compile_outside_code(r"(?<![^\s*_])(?:!?\[\[(?!_?(?i:toc))\w[^\[\],\n]+\]\](?!\()|%% )")
 
 
-def read_notes(folder: Folder) -> list[Note]:
-    """In reading order. Raises Refused."""
-    paths = [path for path in folder.files if get_suffix(path) in SUFFIXES]
-    paths = paths or [path for path in folder.files if get_suffix(path) == ".txt"]
-    if not paths:
-        raise Refused(NOTHING)
-    notes = [read_note(path, folder) for path in paths]
+def read_notes(folder: Folder, paths: list[str]) -> list[Note]:
+    """Raises Refused."""
+    notes = [Note(path=path, folder=folder) for path in paths]
+    for note in notes:
+        read_cells(note)
     texts = (note.cells[0] for note in notes if get_suffix(note.path) == ".md")
     folder.is_vault = any(not sign["code"] for text in texts for sign in OBSIDIAN.finditer(text))
-    pages = [note for note in notes if is_page(note)] or notes
-    for note in pages:
+    for note in notes:
         note.cells = [templating.expand(cell, note) for cell in note.cells]
-    for path in sorted(set(paths) - {note.path for note in pages} - folder.used):
-        folder.report.add(LEFT_OUT, path)
-    listed = list_contents(folder)
-    pages = [note for note in pages if note.path in listed or note.path not in folder.used] or pages
-    for note in pages:
-        if listed and note.path not in listed and not note.is_index:
-            note.cells.insert(0, note.mark(UNLISTED, note.path))
-    return sort_notes(pages, list(listed) or list_linked(pages))
+    return notes
 
 
-def read_note(path: str, folder: Folder) -> Note:
-    note = Note(path=path, folder=folder)
-    if get_suffix(path) == ".ipynb":
+def read_cells(note: Note) -> None:
+    """Fills in the note's cells and properties. Raises Refused."""
+    if get_suffix(note.path) == ".ipynb":
         notebooks.read_cells(note)
-    else:
-        note.properties, text = split_properties(folder.read(path))
-        note.cells = [text]
-    return note
+        return
+    note.properties, text = split_properties(note.folder.read(note.path))
+    if get_suffix(note.path) in WEB_PAGES:
+        text = f"{fence_for(text, 3)}{{=html}}\n{text}\n{fence_for(text, 3)}"
+    note.cells = [text]
 
 
-def is_page(note: Note) -> bool:
-    settings = note.folder.settings
-    docs = PurePosixPath(get_text(settings, "docs_dir") or "docs").name
-    is_outside = "site_name" in settings and docs not in ("", *note.path.split("/"))
-    is_draft = any(note.get_property(key).lower() == value for key, value in UNPUBLISHED.items())
-    excluded = [name.strip("/") for _, name in list_entries(settings.get("exclude"))]
-    is_excluded = any(f"{note.path}/".startswith(f"{name}/") for name in excluded)
-    return not (is_outside or is_draft or is_excluded or NO_PAGE.search(note.path))
+def list_navigation(folder: Folder) -> list[tuple[str, str]]:
+    """Returns each entry of the settings after its title, which only MkDocs gives."""
+    trees = [get_value(folder.settings, key) for key in (*NAVIGATION, "header_pages")]
+    named = list(list_entries(folder.settings.get("nav")))
+    return named + [("", name) for name in list_strings(trees)]
 
 
 def list_contents(folder: Folder) -> dict[str, str]:
-    """Returns the files that the site's navigation lists, with the titles that MkDocs's gives."""
-    keys = ("book", "website", "root", "parts", "chapters", "header_pages")
-    entries = list(list_entries(folder.settings.get("nav")))
-    entries += [("", name) for key in keys for _, name in list_entries(folder.settings.get(key))]
+    """Returns the files that the site's navigation lists, with their titles."""
+    entries = [
+        (title, name, f"{folder.site}/".lstrip("/")) for title, name in list_navigation(folder)
+    ]
     for path in folder.files:
-        if PurePosixPath(path).name == "SUMMARY.md":
-            entries += [("", "".join(link)) for link in LINK.findall(folder.read(path))]
-    return {file: title for title, name in entries if (file := find_note(folder, name, "docs/"))}
+        if PurePosixPath(path).name in ("SUMMARY.md", "_sidebar.md"):
+            menu = re.sub(r"(?s)<!--.*?-->", "", folder.read(path))
+            entries += [("", "".join(link), path) for link in LINK.findall(menu)]
+    return {
+        file: title for title, name, origin in entries if (file := find_note(folder, name, origin))
+    }
 
 
-def list_entries(tree: Any, key: str = "") -> Iterator[tuple[str, str]]:
-    """Yields each string in nested settings, after its key."""
-    if isinstance(tree, dict):
-        for name, branch in tree.items():
-            if name not in ("title", "text", "part", "section"):
-                yield from list_entries(branch, name)
-    elif isinstance(tree, list):
-        for branch in tree:
-            yield from list_entries(branch)
-    elif isinstance(tree, str):
-        yield key, tree
+def list_patterns(folder: Folder, notes: list[Note]) -> list[str]:
+    """Returns the patterns and folders with which a navigation or a listing takes many files."""
+    patterns = ["*" if name == "auto" else f"/{name}" for _, name in list_navigation(folder)]
+    for note in notes:
+        if "listing" in note.properties:
+            beside = PurePosixPath("/", folder.locate_in_site(note.path) or "").parent
+            entries = list_entries(note.properties["listing"], "other")
+            names = [name for key, name in entries if key in ("contents", "")] or ["*"]
+            patterns += [str(beside / name) for name in names]
+    return patterns + sorted(folder.collections)
+
+
+def is_reached(note: Note, patterns: list[str]) -> bool:
+    """Whether a site shows the file, although its navigation does not name it."""
+    inner = note.folder.locate_in_site(note.path) or note.path
+    return (note.is_index and "/" not in inner) or privacy.matches(inner, patterns)
 
 
 def find_note(folder: Folder, address: str, origin: str = "") -> str | None:
@@ -97,7 +91,8 @@ def find_note(folder: Folder, address: str, origin: str = "") -> str | None:
     stem = re.sub(r"\.(?:html?|md)$|/$", "", address.strip())
     names = [stem + index + suffix for index in ("", "/index", "/readme") for suffix in SUFFIXES]
     paths = (folder.find(name, origin) for name in [address, *names])
-    return next((path for path in paths if path and get_suffix(path) in (*SUFFIXES, ".txt")), None)
+    found = [path for path in paths if path and get_suffix(path) in (*SUFFIXES, *WEB_PAGES, ".txt")]
+    return min(found, key=lambda path: get_suffix(path) in WEB_PAGES, default=None)
 
 
 def list_linked(notes: list[Note]) -> list[str]:

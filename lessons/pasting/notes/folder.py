@@ -3,8 +3,6 @@
 import posixpath
 import re
 from collections.abc import Mapping
-from contextlib import suppress
-from pathlib import PurePosixPath
 from typing import Any
 from unicodedata import normalize
 from urllib.parse import unquote
@@ -15,9 +13,19 @@ from lessons.content import charsets, text_limits
 from lessons.conversion import separated
 from lessons.conversion.refusal import Refused
 from lessons.pasting import mojibake
+from lessons.pasting.formats import get_suffix as get_suffix
 from lessons.pasting.report import Report
 
-SETTINGS = ("mkdocs.yml", "mkdocs.yaml", "_quarto.yml", "_quarto.yaml", "_config.yml", "_toc.yml")
+SETTINGS = (
+    "mkdocs.yml",
+    "mkdocs.yaml",
+    "_quarto.yml",
+    "_quarto.yaml",
+    "_config.yml",
+    "_toc.yml",
+    "_config.yaml",
+    "myst.yml",
+)
 NO_SETTINGS = "The site's settings are not valid YAML, so check the pages and their order."
 REMOTE = re.compile(r"(?:https?:)?//", re.IGNORECASE)
 # Our own markers and placeholders, and what cannot be stored.
@@ -32,13 +40,35 @@ class Folder:
         self.files = remove_root({repair_path(path): data for path, data in files.items()})
         self.paths = {path.casefold(): path for path in sorted(self.files, key=len)}
         self.used: set[str] = set()  # as a picture, an attachment or a part of another file
+        self.withheld: set[str] = set()  # so that no page can include them or link to them
         self.is_vault = False  # of Obsidian
         self.settings: dict[str, Any] = {}  # of the program that made a site of the notes
+        self.site = ""  # the folder with the sources of that site
         for name in SETTINGS:
             if path := self.find(name):
                 if (settings := load_yaml(self.read(path))) is None:
                     report.add(NO_SETTINGS, path)
                 self.settings |= settings or {}
+                self.site = posixpath.dirname(path)
+        if "site_name" in self.settings:
+            self.site = self.find_docs()
+        named = self.settings.get("collections")
+        names = named if isinstance(named, dict | list) else ()
+        self.collections = {f"_{name}" for name in ("posts", *names)}  # of Jekyll
+        for path in self.files:  # which serves them without the underscore
+            parts = (part[1:] if part in self.collections else part for part in path.split("/"))
+            self.paths.setdefault("/".join(parts).casefold(), path)
+
+    def find_docs(self) -> str:
+        """Returns MkDocs's folder, which may have been moved or packed with its settings."""
+        named = str(self.settings.get("docs_dir") or "docs")
+        docs = posixpath.normpath(posixpath.join(self.site, named))
+        return docs if any(path.startswith(f"{docs}/") for path in self.files) else self.site
+
+    def locate_in_site(self, path: str) -> str | None:
+        """Returns the path as the site's settings write it, or None if it is outside the site."""
+        prefix = posixpath.join(self.site, "")
+        return path.removeprefix(prefix) if path.startswith(prefix) else None
 
     def find(self, address: str, origin: str = "") -> str | None:
         """Looks beside the file `origin`, and then for the longest ending of the address, because
@@ -89,9 +119,7 @@ def clean_text(text: str) -> str:
 
 
 def repair_path(path: str) -> str:
-    """macOS writes UTF-8 into an archive without saying so, and Windows may write backslashes."""
-    with suppress(UnicodeError):
-        path = path.encode("cp437").decode()
+    """Windows may write backslashes."""
     return posixpath.normpath(clean_text(path).replace("\\", "/")).lstrip("/")
 
 
@@ -99,10 +127,6 @@ def remove_root(files: dict[str, bytes]) -> dict[str, bytes]:
     """Packing a folder puts its name before every path."""
     root = posixpath.commonpath([posixpath.dirname(path) for path in files] or [""])
     return {path.removeprefix(f"{root}/"): data for path, data in files.items()}
-
-
-def get_suffix(path: str) -> str:
-    return PurePosixPath(path).suffix.lower()
 
 
 def load_yaml(text: str) -> dict[str, Any] | None:

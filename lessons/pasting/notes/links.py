@@ -13,6 +13,7 @@ from lessons.pasting import html
 from lessons.pasting.formulas import PLACEHOLDER
 from lessons.pasting.notes import SUFFIXES, contents
 from lessons.pasting.notes.folder import get_suffix
+from lessons.pasting.notes.note import list_strings
 from lessons.pasting.notes.pages import Anchor, Page, simplify
 from lessons.pasting.notes.structure import add_markers, get_words
 
@@ -78,6 +79,8 @@ class Linker:
         path = folder.find(file, page.note.path)
         if path is None or get_suffix(path) in SUFFIXES:  # notes would bring their comments along
             return NOWHERE
+        if path in folder.withheld:
+            return NOWHERE
         try:
             link["target"] = f"media:{self.album.attach(folder.files[path], path)}"
         except Refused:
@@ -88,7 +91,7 @@ class Linker:
 
 def list_aliases(page: Page) -> list[str]:
     values = [page.note.properties.get(key) for key in ("aliases", "permalink", "slug")]
-    return [page.note.name, *(name for _, name in contents.list_entries(values))]
+    return [page.note.name, *list_strings(values)]
 
 
 def name_headings(headings: list[Tag]) -> None:

@@ -1,7 +1,7 @@
 """One file of notes, with the properties at its top."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 from typing import Any
@@ -55,9 +55,31 @@ class Note:
 
 def get_text(data: Any, path: str) -> str:
     """Returns the string at a path such as "book.title", on one line, or else ""."""
+    value = get_value(data, path)
+    return " ".join(clean_text(value).split()) if isinstance(value, str) else ""
+
+
+def get_value(data: Any, path: str) -> Any:
     for key in path.split("."):
         data = data.get(key) if isinstance(data, dict) else None
-    return " ".join(clean_text(data).split()) if isinstance(data, str) else ""
+    return data
+
+
+def list_entries(tree: Any, key: str = "") -> Iterator[tuple[str, str]]:
+    """Yields each string in nested settings, after its key."""
+    if isinstance(tree, dict):
+        for name, branch in tree.items():
+            if name not in ("title", "text", "section", "drafts"):
+                yield from list_entries(branch, name)
+    elif isinstance(tree, list):
+        for branch in tree:
+            yield from list_entries(branch)
+    elif isinstance(tree, str):
+        yield key, tree
+
+
+def list_strings(tree: Any) -> list[str]:
+    return [string for _, string in list_entries(tree)]
 
 
 def split_properties(text: str) -> tuple[dict[str, Any], str]:

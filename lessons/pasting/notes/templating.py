@@ -40,6 +40,7 @@ TAG = compile_outside_code(
 )
 ARGUMENT = re.compile(r"(\w+) *= *([\"'])(.*?)\2")
 NOT_RUN = "Template commands are not run, so they and what they would show were left out."
+WITHHELD = "A page includes a file that was left out."
 NO_VALUE = "A template's variable has no value here, so its name is shown."
 NOT_INCLUDED = "“(Missing file)” marks an included file that is absent, not text, or circular."
 
@@ -49,7 +50,10 @@ def expand(text: str, note: Note, including: tuple[str, ...] = ()) -> str:
     including = including or (note.path,)
 
     def include_code(snippet: re.Match[str]) -> str:
-        if path := note.folder.find(snippet["snippet"], including[-1]):
+        path = note.folder.find(snippet["snippet"], including[-1])
+        if path in note.folder.withheld:
+            return note.mark(WITHHELD, path)
+        if path:
             note.folder.used.add(path)
             return indent(note.folder.read(path).rstrip(), snippet["indent"])
         return snippet["indent"] + "(Missing file)" + note.mark(NOT_INCLUDED, snippet["snippet"])
@@ -110,6 +114,8 @@ def expand_tag(match: re.Match[str], note: Note, including: tuple[str, ...]) -> 
 
 def include(address: str, note: Note, including: tuple[str, ...]) -> str:
     path = note.folder.find(address, including[-1])
+    if path in note.folder.withheld:
+        return note.mark(WITHHELD, path)
     if (
         not path
         or path in including

@@ -15,6 +15,8 @@ export const ICONS = {
   Table: "M4 5h16v14H4zM4 10h16M4 14.5h16M10 5v14",
   Formula: "M17 7V5H7l6 7-6 7h10v-2",
   Grip: "M9 6h.1M15 6h.1M9 12h.1M15 12h.1M9 18h.1M15 18h.1",
+  Up: "M12 19V5M6 11l6-6 6 6",
+  Down: "M12 5v14M6 13l6 6 6-6",
   More: "M5 12h.1M12 12h.1M19 12h.1",
 };
 

@@ -2,6 +2,7 @@
 // decides whether what arrived is one, and puts the result into the text.
 import { button, el } from "../../player/dom.js";
 import { field, openDialog, progressLine } from "./dialog.js";
+import { chooseFiles } from "./file_choice.js";
 import { followLines } from "./findings.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 import { OWN_TYPE } from "./page/clipboard.js";
@@ -11,7 +12,7 @@ const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\
 const STRUCTURE =
   "h1, h2, h3, h4, p, li, table, a[href], b, strong, i, em, u, s, del, img, math, sub, sup";
 const FORMULA = /\\\(.+\\\)|\\\[[^\]]+\\\]/;
-const DOCUMENTS = ".docx,.html,.htm,.txt,.md,.markdown,.qmd,.rmd,.ipynb,.zip";
+const DOCUMENTS = ".docx,.html,.htm,.txt,.md,.markdown,.mdx,.qmd,.rmd,.ipynb,.zip";
 const LESSON_HEAD = /^---\n(\w+:.*\n)(.*\n)*?---\n+(# .*\n)?/;
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\\w+-?\d* ?|\{[^{}]*\}|\s)*([\da-f\s]{64,})\}/gi;
 
@@ -177,6 +178,7 @@ function listRemarks(editor, { report = [] }, from) {
   const { value } = editor;
   const above = from === null ? editor.row : value.slice(0, from).split("\n").length - 1;
   const lead = ({ line, label }) => {
+    if (!line) return [" ", el("i", {}, label)];
     const find = () => followLines([{ line: above + line }], value, editor.value)[0];
     return [" ", button(label, () => editor.source.goTo(find()?.line ?? above + line))];
   };
@@ -192,7 +194,7 @@ async function takeFiles(editor, files) {
   for (const file of files) {
     const open = file.type.startsWith("image/")
       ? pictureDialog
-      : /\.(docx?|md|markdown|qmd|rmd)$/i.test(file.name)
+      : /\.(docx?|md|markdown|mdx|qmd|rmd)$/i.test(file.name)
         ? documentDialog
         : attachmentDialog;
     const { element } = open(editor, file);
@@ -205,6 +207,7 @@ function documentDialog(editor, file = null) {
   const help =
     "Headings, lists, tables, links, emphasis, footnotes and pictures are kept. " +
     "In Google Docs, choose File, Download, Microsoft Word.";
+  let choice = "";
   return openDialog({
     title: "Import a document",
     action: "Import",
@@ -212,9 +215,13 @@ function documentDialog(editor, file = null) {
     async submit(_, signal, onProgress) {
       const [chosen] = input.files;
       const url = editor.page.documentUrl;
-      const answer = await editor.upload(url, chosen, {}, signal, onProgress);
+      const send = (fields) => editor.upload(url, chosen, fields, signal, onProgress);
+      choice = await chooseFiles(chosen, send, choice);
+      if (choice === null) return false;
+      const answer = await send({ chosen: choice });
       const from = editor.insertBlock(answer.text);
       editor.tell(`${chosen.name} is imported.`, listRemarks(editor, answer, from));
+      return true;
     },
   });
 }

@@ -1,0 +1,74 @@
+"""Removes what notes mark as the solution of an exercise. A heading is not such a mark, because
+"Problem" and "Solution" are also how designs are explained, so it only gets a remark.
+"""
+
+import re
+
+from bs4 import BeautifulSoup, Tag
+
+from lessons.pasting.notes.note import Note
+from lessons.pasting.office import HEADINGS
+from lessons.pasting.report import MARKER
+
+LEFT_OUT = "Solutions and hidden tests were left out."
+UNCLOSED = "A solution is never closed, so the rest of its file or cell was left out."
+KEPT = "This looks like a solution, and it was kept. Check that readers may see it."
+KINDS = {"solution", "solutions", "answer", "answers", "sol"}
+TITLE = re.compile(
+    r"\W*(?:(?:click|tap)(?: here)? (?:to|for) )?(?:(?:show|see|reveal|view) )?(?:the )?"
+    r"(?:(?:sample|model|suggested) )?(?:solutions?|answers?|answer key)"
+    r"(?:\W*$| *[:\d]| to | for )",
+    re.IGNORECASE,
+)
+# Of nbgrader and Otter, in the comment of any language.
+REGION = r"(?:SOLUTION|HIDDEN TESTS?|MARK SCHEME|TESTS)\b"
+BEGIN, END = (
+    re.compile(rf"^[^\w\n`]*+{word} {REGION}.*", re.MULTILINE) for word in ("BEGIN", "END")
+)
+LINE = re.compile(r"^[ \t]*+\S.*(?:#|//) ?SOLUTION(?: NO PROMPT)? *$", re.MULTILINE)
+
+
+def is_in_file(data: bytes) -> bool:
+    return re.search(rb"BEGIN (?:SOLUTION|HIDDEN TEST)|# ?SOLUTION\b", data) is not None
+
+
+def remove_regions(text: str, note: Note) -> str:
+    """Also within code, where most of them are."""
+    pieces, position = [], 0
+    while begin := BEGIN.search(text, position):
+        end = END.search(text, begin.end())
+        pieces += [text[position : begin.start()], note.mark(LEFT_OUT if end else UNCLOSED)]
+        position = end.end() if end else len(text)
+    return LINE.sub(lambda line: note.mark(LEFT_OUT), "".join(pieces) + text[position:])
+
+
+def remove_boxes(soup: BeautifulSoup, note: Note) -> None:
+    """A callout of the kind "solution", or any that its author folded under such a title."""
+    for tag in soup.find_all():
+        if box := find_box(tag):
+            if box.parent and soup in box.parents:
+                note.folder.report.discard(str(box))
+                box.replace_with(note.mark(LEFT_OUT))
+        elif is_title(tag) and TITLE.match(read_words(tag)) and soup in tag.parents:
+            tag.insert_after(note.mark(KEPT))
+
+
+def find_box(tag: Tag) -> Tag | None:
+    classes = " ".join(filter(None, tag.get_attribute_list("class"))).split()
+    if "callout-title" in classes:
+        below = tag.find_next_sibling(lambda one: bool(read_words(one)))
+        words = read_words(tag) or (read_words(below) if below and below.name in HEADINGS else "")
+        is_solution = str(tag.get("title")).lower() in KINDS
+        return tag.parent if is_solution or ("folded" in classes and TITLE.match(words)) else None
+    if tag.name == "summary":
+        return tag.find_parent("details") if TITLE.match(read_words(tag)) else None
+    is_labelled = tag.name == "section" and str(tag.get("id")).startswith("sol-")  # in Quarto
+    return tag if is_labelled or KINDS.intersection(classes) else None
+
+
+def is_title(tag: Tag) -> bool:
+    return tag.name in (*HEADINGS, "strong") or "callout-title" in tag.get_attribute_list("class")
+
+
+def read_words(tag: Tag) -> str:
+    return MARKER.sub("", tag.get_text()).strip()
