@@ -8,7 +8,6 @@ import {
   circle,
   cross,
   gauge,
-  legend,
   recentNotes,
   rect,
   SMALL,
@@ -21,7 +20,7 @@ import {
 
 /** @import { Area, DrawingView, Node, Scene, Tone, View } from "/static/player/figure/types.js" */
 
-export const MACHINES_HEIGHT = 196;
+export const MACHINES_HEIGHT = 180;
 const [TANK_TOP, TANK] = [88, 52];
 const [PER_DOT, DOTS_MAX] = [5, 10]; // of a queue
 
@@ -48,14 +47,9 @@ export function drawMachines(scene, view) {
       drawMachine(scene, view, tank, node, balancer);
     }
   }
-  if (view.show.versions) return; // the chart's legend explains their colours
-  legend(scene, 2, MACHINES_HEIGHT - 11, [
-    { text: "utilisation", tone: "info", square: true },
-    { text: "starting", tone: "warn", square: true },
-    view.show.demand
-      ? { text: `about ${PER_DOT} waiting`, tone: "bad" }
-      : { text: "free machine", tone: "wire", fill: "none", dashed: true, square: true },
-  ]);
+  if (view.show.versions || view.show.zones) return;
+  const dots = view.show.demand ? `, and a dot for ${PER_DOT} waiting` : "";
+  text(scene, view.width / 2, 167, `Utilisation of each replica${dots}`, CAPTION);
 }
 
 /**

@@ -1,6 +1,7 @@
 // Clients, one load balancer, and its servers in parallel, each with its queue.
 import {
   around,
+  CAPTION,
   cross,
   definePicture,
   fieldAt,
@@ -32,7 +33,7 @@ function draw(scene, view) {
   });
   server(scene, view, plan.balancer, { title: "Load balancer", icon: "server", tone: "accent" });
   for (const [i, node] of servers.entries()) {
-    const { box, head, tail, word } = plan.lanes[i];
+    const { box, head, tail, word, title } = plan.lanes[i];
     const isOut = state.nodes.lb.state.dropped?.split(/,? /).includes(node.id); // "without s1, s2"
     const way = wire(scene, side(plan.balancer, plan.out), tail, {
       bend: plan.bend,
@@ -43,6 +44,7 @@ function draw(scene, view) {
     const waiting = node.status === "down" ? 0 : (node.state.waiting ?? 0);
     const isFull = waiting >= settings.queue_max - 1;
     queue(scene, head, tail, settings.queue_max, waiting, { tone: isFull ? "bad" : "info" });
+    if (i === 0) text(scene, title.x, title.y, "queue", { ...CAPTION, anchor: title.anchor });
     const error = lastError(view, node.id);
     if (error) {
       cross(scene, word.mark, { r: 4 });
@@ -59,12 +61,9 @@ function draw(scene, view) {
       level: busy,
     });
   }
-  legend(scene, 2, plan.height - 10, [
-    { text: "request", tone: "info" },
-    ...(view.show.hedging ? [{ text: "hedged request", ...HEDGED }] : []),
-    { text: "free queue slot", tone: "empty", fill: "soft" },
-  ]);
-  return plan.height;
+  if (!view.show.hedging) return plan.height;
+  legend(scene, 2, plan.height + 8, [{ text: "hedged request", ...HEDGED }]);
+  return plan.height + 18;
 }
 
 function sideways(width, count) {
@@ -81,7 +80,8 @@ function sideways(width, count) {
       anchor: "start",
       mark: { x: tail.x + 12, y: y - 19 },
     };
-    return { box, head: { x: box.x - 4, y }, tail, word };
+    const title = { x: tail.x + slots / 2, y: y + 18, anchor: "middle" };
+    return { box, head: { x: box.x - 4, y }, tail, word, title };
   });
   const y = 14 + (count * row) / 2;
   const clients = around({ x: 44, y }, 72, 40);
@@ -95,11 +95,12 @@ function downwards(width, count) {
     const x = (i + 0.5) * column;
     const box = around({ x, y: 262 }, Math.min(112, column - 6), 62);
     const word = { x: x + 10, y: 172, anchor: "start", mark: { x: x + 18, y: 156 } };
-    return { box, head: { x, y: box.y - 3 }, tail: { x, y: 132 }, word };
+    const title = { x: x + 10, y: 216, anchor: "start" };
+    return { box, head: { x, y: box.y - 3 }, tail: { x, y: 132 }, word, title };
   });
   const clients = around({ x: width / 2, y: 18 }, 80, 28);
   const balancer = around({ x: width / 2, y: 76 }, 124, 32);
-  return { clients, balancer, lanes, height: 316, out: "bottom", in: "top", bend: "y" };
+  return { clients, balancer, lanes, height: 298, out: "bottom", in: "top", bend: "y" };
 }
 
 /** The server publishes its utilisation twice a second, which is too jumpy at a few requests. */

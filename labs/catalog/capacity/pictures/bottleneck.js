@@ -25,17 +25,11 @@ const STATIONS = {
 const BEND = 20; // from the wire that comes down to the end of a queue
 const HEIGHT = 308;
 const TONES = { page: "info", image: "highlight" };
-const IDLE = { text: "idle", tone: "empty", fill: "soft", square: true };
 const LEGEND = [
   { text: "page", tone: "info" },
   { text: "image", tone: "highlight" },
   { text: "blocked worker", tone: "info", fill: "soft", square: true },
-  IDLE,
-];
-const POOL_LEGEND = [
-  { text: "waiting query", tone: "info" },
-  { text: "running query", tone: "info", square: true },
-  IDLE,
+  { text: "idle", tone: "empty", fill: "soft", square: true },
 ];
 const lookOf = (kind) => ({ tone: TONES[kind], fill: "solid", r: kind === "image" ? 4 : 6 });
 
@@ -54,12 +48,15 @@ function draw(scene, view) {
     const way = hairpin(scene, from, tail);
     traffic(scene, view, way, src, id, (_, { kind }) => lookOf(kind));
     waitingLine(scene, state, entry, tail, lookOf);
-    const [words, tone] = overflows(view, id) ? ["queue overflowed", "bad"] : ["queue", "muted"];
+    const [words, tone] = overflows(view, id)
+      ? ["queue overflowed", "bad"]
+      : [`${state.queued.length} in the queue`, "muted"];
     text(scene, entry.x - plan.queue / 2, entry.y + 17, words, { size: "small", tone });
     station(scene, view, box, id, state);
     [from, src] = [{ x: box.x + 24, y: box.y + box.height }, id];
   }
-  legend(scene, 2, HEIGHT - 8, view.show.pool ? POOL_LEGEND : LEGEND);
+  if (view.show.pool) return HEIGHT - 20;
+  legend(scene, 2, HEIGHT - 8, LEGEND);
   return HEIGHT;
 }
 
@@ -99,7 +96,7 @@ function queryTime({ state }, busy) {
 
 /** A station in each row, with its queue on its left. */
 function layout({ width, narrow }, count) {
-  const [size, queue] = narrow ? [190, 126] : [260, 190];
+  const [size, queue] = narrow ? [190, 118] : [260, 190];
   const x = narrow ? width - size - 1 : (width + queue - size) / 2 + 20;
   const row = 280 / count;
   return {

@@ -6,7 +6,7 @@ import {
   circle,
   commandsSoFar,
   definePicture,
-  legend,
+  NOTE,
   path,
   plot,
   recentOperations,
@@ -45,7 +45,7 @@ function draw(scene, view) {
     scene,
     { x: 0, y: 64, width, height },
     { title: "Utilisation", ticks: [0, 25, 50, 75, 100], unit: " %" },
-    { title: "Latency in ms (cut off at 1,500)", ticks: [0, 500, 1000, 1500] },
+    { title: "Each request's latency in ms (cut off at 1,500)", ticks: [0, 500, 1000, 1500] },
   );
   // the rest of the curve would answer the question before the reader has tried it
   const highest = Math.min(CURVE_PERCENT_MAX, Math.max(...loads(view).map((one) => one.percent)));
@@ -55,6 +55,8 @@ function draw(scene, view) {
     curve.map((percent) => at(percent, settings.service_ms / (1 - percent / 100))),
     { tone: "plain" },
   );
+  const start = at(1, settings.service_ms);
+  text(scene, start.x, start.y - 12, "theory", NOTE);
   const now = utilisation(view);
   path(scene, [at(now, 0), at(now, Infinity)], { tone: "wire", dashed: true });
   const clouds = latenciesByLoad(view);
@@ -63,14 +65,14 @@ function draw(scene, view) {
     const d = dots.slice(-DOTS_MAX).map(({ x, y }) => `M${x - 1.5} ${y}a1.5 1.5 0 1 0 0-.01Z`);
     path(scene, d.join(""), REQUEST);
     const mean = meanOf(latencies);
-    if (mean !== null) circle(scene, at(percent, mean), 7, MEAN);
+    if (mean === null) continue;
+    const point = at(percent, mean);
+    circle(scene, point, 7, MEAN);
+    if (percent !== now) continue;
+    const x = point.x + (percent < 50 ? 28 : -28);
+    text(scene, x, point.y - 10, "mean", { ...SMALL, tone: MEAN.tone, strong: true });
   }
-  legend(scene, 2, height + 72, [
-    { text: "request", ...REQUEST },
-    { text: "measured mean", ...MEAN },
-    { text: "theory", tone: "plain", line: true },
-  ]);
-  return height + 82;
+  return height + 64;
 }
 
 /**

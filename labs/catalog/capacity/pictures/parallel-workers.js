@@ -4,12 +4,12 @@ import {
   circle,
   clamp,
   definePicture,
-  legend,
   NOTE,
   path,
   plot,
   rect,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
 
 const WORKERS_MAX = 32;
@@ -24,7 +24,10 @@ function draw(scene, view) {
   const scale = room / Math.max(AXIS_US_MIN, work_us * longer(WORKERS_MAX));
   const running = requests(view);
   const row = Math.min(26, (HEIGHT - 62) / running.length);
-  text(scene, 0, 8, "A bar for each worker", NOTE);
+  text(scene, 0, 8, "Workers", NOTE);
+  const afterTitle = widthOf("Workers ", NOTE);
+  text(scene, afterTitle, 8, "wait,", { ...NOTE, tone: "warn", strong: true });
+  text(scene, afterTitle + 33, 8, "work", { ...NOTE, tone: "info", strong: true });
   path(scene, `M0 ${HEIGHT - 36}H${room}`, { tone: "wire" });
   for (const s of [0, 1, 2])
     text(scene, s * 1e6 * scale, HEIGHT - 23, `${s} s`, {
@@ -66,11 +69,7 @@ function draw(scene, view) {
     { tone: "info" },
   );
   circle(scene, at(now, throughput(view)), 6, { tone: "info", fill: "solid" });
-  legend(scene, 0, HEIGHT + 12, [
-    { text: "waiting for other workers", tone: "warn", gauge: true },
-    { text: "working", tone: "info", square: true },
-  ]);
-  return HEIGHT + 22;
+  return HEIGHT + 2;
 }
 
 /** When each worker began its request, and when it will finish. */

@@ -2,7 +2,6 @@
 import {
   around,
   definePicture,
-  legend,
   link,
   NOTE,
   remaining,
@@ -57,11 +56,7 @@ function draw(scene, view) {
   text(scene, left + 4, 220, capacity, NOTE);
   const spare = "N+1 is the N = 2 servers for peak load, plus a spare.";
   text(scene, left + 4, 238, spare, NOTE);
-  legend(scene, left + 4, 258, [
-    { text: "request", tone: "info" },
-    { text: "refused", tone: "bad" },
-  ]);
-  return 268;
+  return 250;
 }
 
 function describe(view) {

@@ -2,13 +2,14 @@
 import {
   around,
   CAPTION,
+  centre,
   clamp,
   commandsSoFar,
   definePicture,
-  legend,
   link,
   NOTE,
   rect,
+  SMALL,
   server,
   side,
   text,
@@ -60,16 +61,12 @@ function draw(scene, view) {
   lane(scene, view, shop, "Shop", nodes.balancer.state.outages);
   text(scene, shop.x, 268, `${Math.round(spanOf(view) / 1e6)} s ago`, NOTE);
   text(scene, shop.x + shop.width, 268, "now", { ...CAPTION, anchor: "end" });
-  legend(scene, view.width / 2 - 172, 290, [
-    { text: "request", tone: "info" },
-    { text: "up", tone: "ok", fill: "soft", square: true },
-    { text: `down (shop: under ${needed} servers)`, tone: "bad", square: true },
-  ]);
+  text(scene, view.width / 2, 288, `The shop is down while under ${needed} servers work.`, CAPTION);
   const { mtbf_s, mttr_ms } = nodes.balancer.state;
   const share = ((100 * mtbf_s) / (mtbf_s + mttr_ms / 1000)).toFixed(1);
   const words = `A server averages ${mtbf_s} s up and ${mttr_ms / 1000} s down: ${share} % up.`;
-  text(scene, view.width / 2, 310, words, CAPTION);
-  return 320;
+  text(scene, view.width / 2, 305, words, CAPTION);
+  return 315;
 }
 
 function lane(scene, view, area, title, outages, since_us = 0) {
@@ -81,8 +78,12 @@ function lane(scene, view, area, title, outages, since_us = 0) {
   text(scene, area.x - 8, area.y + area.height / 2, title, style);
   rect(scene, area, { tone: "track", fill: "tint", radius: 2 });
   rect(scene, part(0, t_us), { tone: "ok", radius: 2 });
-  for (const { from_us, to_us } of outages)
-    rect(scene, part(from_us, to_us || t_us), { tone: "bad", fill: "solid", radius: 1 });
+  for (const { from_us, to_us } of outages) {
+    const outage = part(from_us, to_us || t_us);
+    rect(scene, outage, { tone: "bad", fill: "solid", radius: 1 });
+    const { x, y } = centre(outage);
+    if (outage.width > 36) text(scene, x, y, "down", { ...SMALL, tone: "inverse" });
+  }
 }
 
 /** The chance that at least `needed` of `count` independent servers are up. */

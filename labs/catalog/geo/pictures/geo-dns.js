@@ -4,8 +4,8 @@ import {
   cells,
   definePicture,
   gauge,
-  legend,
   link,
+  NOTE,
   rect,
   remaining,
   SMALL,
@@ -26,7 +26,7 @@ function draw(scene, view) {
     const id = `users-${place.region}`;
     const used = [...new Set(nodes[id].state.regions)].sort();
     site(scene, view, place, nodes[`site-${place.region}`], loadOf(view, place.region));
-    const box = { ...place.card, y: 230, height: 80 };
+    const box = { ...place.card, y: 230, height: 90 };
     for (const region of used) {
       const door = side(places[region].card, "bottom");
       link(scene, view, [id, side(box, "top")], [`site-${region}`, door], { look: LOOK });
@@ -40,19 +40,11 @@ function draw(scene, view) {
       const words = i && used.length > 2 ? "and two others" : places[region].title;
       text(scene, x, box.y + 43 + 15 * i, words, SMALL);
     }
-    const bar = { x: box.x + 10, y: box.y + 69, width: box.width - 20, height: 5 };
+    text(scene, box.x + 8, box.y + 77, "TTL", { ...NOTE, tone: "accent" });
+    const bar = { x: box.x + 36, y: box.y + 74, width: box.width - 46, height: 5 };
     gauge(scene, bar, remaining(view, id, "ttl") ?? 0, { tone: "accent" });
   }
-  legend(scene, view.width / 2 - (view.narrow ? 170 : 245), 325, [
-    { text: `${share_rps} requests`, tone: "info" },
-    { text: "rejected", tone: "bad", fill: "soft" },
-    {
-      text: view.narrow ? "DNS TTL left" : "time until the DNS answer expires (TTL)",
-      tone: "accent",
-      gauge: true,
-    },
-  ]);
-  return 334;
+  return 322;
 }
 
 function site(scene, { constants }, { card, title }, { status, state }, load) {

@@ -1,5 +1,5 @@
 // Raft's voters in four regions. With `show.movable`, the reader places them.
-import { CAPTION, definePicture, legend, rect, SMALL, side, text } from "/static/player/drawing.js";
+import { CAPTION, definePicture, rect, SMALL, side, text } from "/static/player/drawing.js";
 import { distance, map, route } from "./map.js";
 import { placing } from "./placing.js";
 import { clusterOf, describeVoters, regionOf, voters, ZONES_HEIGHT } from "./voters.js";
@@ -29,17 +29,14 @@ function draw(scene, view) {
   const words = `${verdict}: ${running} of ${members.length} voters run, ${needed} are needed`;
   const tone = running < needed ? "bad" : "ok";
   text(scene, view.width / 2, 248, words, { ...SMALL, strong: true, tone });
-  legend(scene, view.width / 2 - 175, 270, [
-    { text: "leading voter", tone: "leader", fill: "soft", crown: true },
-    { text: "other voter", tone: "info" },
-    { text: "moving voter", tone: "info", fill: "soft" },
-  ]);
-  legend(scene, view.width / 2 - 175, 289, [
-    { text: "lost", cross: true },
-    { text: "zone (a data centre)", tone: "empty", fill: "soft", square: true },
-    { text: "write", tone: "leader" },
-  ]);
-  return 298;
+  text(
+    scene,
+    view.width / 2,
+    267,
+    "A box is a zone (a data centre), and a disc is a voter.",
+    CAPTION,
+  );
+  return 277;
 }
 
 function card(scene, { constants }, { card: area, title, region, round_trip_ms }, isLost) {

@@ -3,7 +3,6 @@
 import {
   definePicture,
   HEADING,
-  legend,
   link,
   path,
   rect,
@@ -45,10 +44,7 @@ function draw(scene, view) {
     tone: 2,
     look: (kind) => kind === "Query" && QUERY,
   });
-  legend(scene, left + 4, BOTTOM + 16, [
-    { text: "query: a page sends several to the nearest copy", ...QUERY },
-  ]);
-  return BOTTOM + 26;
+  return BOTTOM + 2;
 }
 
 function border(scene, x, width) {
@@ -67,7 +63,9 @@ function waiting(scene, view, box) {
     title: "Users in London",
     icon: "person",
     tone: ms ? tone : "plain",
-    lines: ms ? [{ text: `${mark} wait ${ms} ms`, tone, strong: true }, "for each page"] : [],
+    lines: ms
+      ? [{ text: `${mark} wait ${ms} ms`, tone, strong: true }, "for a page's queries"]
+      : [],
   });
 }
 

@@ -4,7 +4,6 @@ import {
   clamp,
   definePicture,
   LABEL,
-  legend,
   link,
   NOTE,
   path,
@@ -71,7 +70,7 @@ function draw(scene, view) {
     });
   }
   timeline(scene, view, left, span);
-  return TOP + 3 * ROW + 42;
+  return TOP + 3 * ROW + 22;
 }
 
 function timeline(scene, { state, t_us }, left, span) {
@@ -103,11 +102,6 @@ function timeline(scene, { state, t_us }, left, span) {
     path(scene, `M${x} ${TOP - 14}V${floor}`, { tone, thick: true, layer: "shapes" });
     text(scene, x + (anchor === "end" ? -3 : 3), TOP - 10, words, { ...SMALL, anchor, tone });
   }
-  legend(scene, left, floor + 32, [
-    { text: "password", tone: TONES.password },
-    { text: "ID token", tone: TONES["ID token"] },
-    { text: "other message", tone: "muted" },
-  ]);
 }
 
 function describe({ state: { nodes }, t_us }) {

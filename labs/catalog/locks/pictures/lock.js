@@ -6,7 +6,6 @@ import {
   eventsIn,
   HEADING,
   LABEL,
-  legend,
   link,
   rect,
   remaining,
@@ -72,12 +71,7 @@ function draw(scene, view) {
     });
   }
   shop(scene, view, store);
-  const y = store.y + store.height + 13;
-  legend(scene, width / 2 - 150, y, [
-    { text: "message", tone: WORKER_TONES.Ana },
-    { text: "progress of the work or pause", tone: WORKER_TONES.Ana, gauge: true },
-  ]);
-  return y + 9;
+  return store.y + store.height + 2;
 }
 
 function readWorker(view, { id, state }, locks) {

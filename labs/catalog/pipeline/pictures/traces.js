@@ -6,7 +6,6 @@ import {
   eventsIn,
   HEADING,
   LABEL,
-  legend,
   NOTE,
   rect,
   SMALL,
@@ -22,7 +21,6 @@ import { consumer, consumerName, consumersOf, describeConsumer, labelOf, only } 
 const [TRACES, ROW, LINES] = [5, 21, 3];
 const SCALE_MS = 3500; // the width of the picture, unless a trace is longer
 const SPANS = { shop: "accent", broker: "highlight", consumer: "info" };
-const SQUARE = { fill: "soft", square: true };
 const LOGGED = {
   charged: (note) => `bank: charged ${labelOf(note)}`,
   opened: (note) => `bank: opened account, ${labelOf(note)}`,
@@ -51,8 +49,7 @@ function draw(scene, view) {
     traffic(scene, view, way, "broker", node.id, only("Deliver"));
   }
   text(scene, 2, 98, "Traces", HEADING);
-  const spans = Object.entries(SPANS).map(([name, tone]) => ({ text: name, tone, ...SQUARE }));
-  legend(scene, 70, 99, spans);
+  text(scene, 70, 99, "A span has the colour of its service.", NOTE);
   const traces = delays.slice(0, TRACES).toReversed().map(spansOf);
   const scale = (width - 116) / Math.max(SCALE_MS, ...traces.map(({ ms }) => ms));
   for (let i = 0; i < TRACES; i++) {

@@ -51,7 +51,8 @@ function draw(scene, view) {
     if (type === "Click" && sent_us > from_us)
       text(scene, xOf(sent_us), BROWSER_Y + 11, "click", { ...CAPTION, anchor: "middle" });
 
-  text(scene, 0, 172, "Delay", { ...LABEL, strong: true });
+  text(scene, 0, 164, "Page is", { ...LABEL, strong: true });
+  text(scene, 0, 180, "stale", { ...LABEL, strong: true });
   const shown = recentNotes(view, "shown", 2 * SPAN_US);
   for (const { t_us: sold_us, fields } of recentNotes(view, "sold", 2 * SPAN_US)) {
     const known_us = shown.find((one) => one.fields.sale === fields.sale)?.t_us ?? t_us;
@@ -67,17 +68,15 @@ function draw(scene, view) {
     text(scene, x, SERVER_Y - 16, "sale", SMALL);
   }
   secondsAxis(scene, FLOOR, from_us, SPAN_US, xOf);
+  const hasFrames = messages.some((one) => lookOf(one) === FRAME);
   legend(scene, 0, FLOOR + 24, [
     { text: "request", ...REQUEST, line: true },
     { text: "update", ...NEWS, line: true },
-    { text: "nothing new", ...NOTHING, line: true },
+    hasFrames
+      ? { text: "WebSocket frame", ...FRAME, line: true }
+      : { text: "nothing new", ...NOTHING, line: true },
   ]);
-  const hasFrames = messages.some((one) => lookOf(one) === FRAME);
-  legend(scene, 0, FLOOR + 43, [
-    { text: "delay until the page knows", tone: "warn", square: true },
-    ...(hasFrames ? [{ text: "WebSocket frame", ...FRAME, line: true }] : []),
-  ]);
-  return drawSeatMap(scene, view, FLOOR + 58);
+  return drawSeatMap(scene, view, FLOOR + 40);
 }
 
 /** The seats around the latest sale, as the page shows them. Returns the lower edge. */

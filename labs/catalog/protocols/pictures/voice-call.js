@@ -9,7 +9,6 @@ import {
   definePicture,
   drawPerson,
   inFlight,
-  legend,
   NOTE,
   offerTap,
   recentNotes,
@@ -54,13 +53,8 @@ function draw(scene, view) {
   );
   const { frame_us, frames_kept } = view.constants;
   row(194, `What the listener heard, ${frame_us / 1000} ms per frame`, heard, frames_kept);
-  legend(scene, 0, 250, [
-    { text: "retransmitted", ...RETRANSMITTED, square: true },
-    { text: "ACK", tone: "wire" },
-    { text: "lost or silent", cross: true },
-  ]);
-  drawPerson(scene, { x: 0, y: 264, width, height: 36 }, describeListener(view));
-  return 302;
+  drawPerson(scene, { x: 0, y: 244, width, height: 36 }, describeListener(view));
+  return 282;
 }
 
 /** The frames that the reader's latest move silenced, if that was a loss and all were due by now. */
@@ -90,7 +84,8 @@ function network(scene, view, from, to, isTcp) {
   offerTap(scene, view, "network", { area, label: "Drop a packet", action: "lose_packet" });
   text(scene, (from.x + to.x) / 2, from.y + 32, "Tap to drop a packet", CAPTION);
   const below = ({ x, y }) => ({ x, y: y + 17 });
-  const back = isTcp && wire(scene, below(to), below(from));
+  const back = isTcp && wire(scene, below(to), below({ ...from, x: from.x + 40 }));
+  if (isTcp) text(scene, from.x + 4, from.y + 18, "ACK", NOTE);
   const inside = (part) => ({ x: from.x + 14 + (to.x - from.x - 28) * part, y: from.y });
   const frames = [];
   for (const { type, fields, part } of inFlight({ ...view, reduced: false })) {
@@ -101,7 +96,8 @@ function network(scene, view, from, to, isTcp) {
   for (const { frame, part, isAgain } of frames) {
     const point = { ...inside(part), y: from.y - (isAgain ? 23 : 0) };
     const look = isAgain ? RETRANSMITTED : FRAME;
-    cells(scene, around(point, 26, 20), [{ ...look, text: label(frame) }]);
+    const words = isAgain ? `${label(frame)} again` : label(frame);
+    cells(scene, around(point, isAgain ? 58 : 26, 20), [{ ...look, text: words }]);
   }
   const way_us = view.settings.rtt_ms * 500;
   for (const { t_us } of recentNotes(view, "packet_lost", way_us))

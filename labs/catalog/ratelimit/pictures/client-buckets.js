@@ -2,10 +2,12 @@
 // service behind it with its queue.
 import {
   around,
+  between,
+  CAPTION,
   centre,
   definePicture,
   grid,
-  legend,
+  NOTE,
   overflows,
   rect,
   SMALL,
@@ -28,9 +30,10 @@ function draw(scene, view) {
   const { limiter } = plan;
   const { gateway, service } = view.state.nodes;
   rect(scene, limiter, { tone: "wire", radius: 8 });
-  text(scene, centre(limiter).x, limiter.y + 14, "Rate limiter", { strong: true });
+  text(scene, centre(limiter).x, limiter.y + 14, "Rate limiter's tokens", { strong: true });
   const inside = { ...limiter, y: limiter.y + 24, height: limiter.height - 26 };
   const halves = grid(inside, 2, view.narrow ? 2 : 1, 8);
+  const recent = decisions(view, view.t_us - RECENT_US, view.t_us);
   const isShared = gateway.state.by === "everybody";
   if (isShared)
     oneBucket(scene, view, inside, gateway.state.buckets[0]?.full_us, "one shared bucket");
@@ -42,6 +45,9 @@ function draw(scene, view) {
     traffic(scene, view, way, client, "gateway", (_, { kind }) => lookOf(kind));
     const refusal = (_, __, message) => isRefusal(message) && REFUSED;
     traffic(scene, view, (part) => way(1 - part), "gateway", client, refusal);
+    const isRefused = recent.some(({ src, passed }) => src === client && !passed);
+    const note = view.narrow ? { x: from.x + 10, y: 54 } : { x: box.x + 24, y: box.y + 50 };
+    if (isRefused) text(scene, note.x, note.y, "refused: 429", { ...NOTE, tone: REFUSED.tone });
     server(scene, view, box, {
       title: i ? view.show.title : "Customers",
       tone: i ? "accent" : "info",
@@ -59,15 +65,8 @@ function draw(scene, view) {
     tone: isFull ? "bad" : "plain",
     lines: [isFull ? "overloaded" : `${1000 / view.settings.service_ms} requests/s`],
   });
-  legend(scene, 2, plan.height - 27, [
-    { text: "token in a bucket", tone: "token" },
-    { text: "free queue slot", tone: "empty", fill: "soft" },
-  ]);
-  legend(scene, 2, plan.height - 9, [
-    { text: "customer", ...CUSTOMER },
-    { text: view.show.title.toLowerCase(), ...OTHER },
-    { text: "refused (429)", ...REFUSED },
-  ]);
+  const { x, y } = between(plan.tail, side(plan.service, "left"), 0.5);
+  text(scene, x, y + 18, "queue", CAPTION);
   return plan.height;
 }
 
@@ -113,7 +112,7 @@ function sideways(width) {
     tail,
     exit: side(limiter, "right"),
     out: "right",
-    height: 288,
+    height: 248,
   };
 }
 
@@ -125,7 +124,7 @@ function downwards(width) {
     { x: 60, y: 208 },
     { x: service.x - 96, y: 252 },
   ];
-  return { limiter, service, clients, tail, exit, bend: "x", out: "bottom", height: 316 };
+  return { limiter, service, clients, tail, exit, bend: "x", out: "bottom", height: 280 };
 }
 
 /** Per second. Only the botnet sends requests without an account. */

@@ -8,14 +8,15 @@ import {
   commandsSoFar,
   definePicture,
   LABEL,
-  legend,
   link,
   NOTE,
   offerTap,
   path,
   rect,
+  SMALL,
   side,
   text,
+  widthOf,
 } from "/static/player/drawing.js";
 import { clock, columnOf, DAY, database, NUMBERS, nowOf, timeOf } from "./disaster.js";
 
@@ -37,7 +38,7 @@ function draw(scene, view) {
     look: () => replica.status === "up" && { r: 4, leg: 0 },
   });
   timeline(scene, view, { x: left, y: 96, width: span });
-  return 296;
+  return 278;
 }
 
 /** Tuesday and Wednesday. A snapshot's arrow spans the changes that it lacks, solid if archived. */
@@ -66,21 +67,26 @@ function timeline(scene, view, { x, y, width }) {
     circle(scene, taken, 6, { tone: tone === "plain" ? "info" : tone, fill: "solid" });
   }
   if (incident_min) path(scene, `M${wipe} ${y + 84}V${top}`, { tone: "bad", thick: true });
-  const band = (start_min, end_min, tone) => {
+  const band = (start_min, end_min, tone, words = "") => {
     const area = { x: xOf(start_min), y: top, width: xOf(end_min) - xOf(start_min), height: 20 };
     rect(scene, area, { tone, fill: "solid", radius: 0 });
+    const fitting = [words, words.split(" ").at(-1)].find(
+      (one) => widthOf(one, SMALL) < area.width,
+    );
+    text(scene, area.x + area.width / 2, top + 10, fitting ?? "", { ...SMALL, tone: "inverse" });
   };
   band(from_min, Infinity, "track");
+  const kept_min = incident_min ? incident_min - (back_min ? lost_min : 0) : now_min;
   band(from_min, now_min, "ok");
-  if (incident_min) band(incident_min, back_min || now_min, "warn");
-  if (back_min) band(incident_min - lost_min, incident_min, "bad");
+  band(from_min, kept_min, "ok", "data kept");
+  if (incident_min) {
+    band(incident_min, back_min || now_min, "warn");
+    const end = Math.min(xOf(back_min || now_min) + 4, x + width - 58);
+    text(scene, end, top + 10, "site down", { ...LABEL, strong: true });
+  }
+  if (back_min) band(incident_min - lost_min, incident_min, "bad", "data lost");
   for (const [i, anchor] of ["start", "middle", "end"].entries())
     text(scene, x + (i * width) / 2, top + 30, clock(from_min + i * DAY), { ...CAPTION, anchor });
-  legend(scene, x, top + 49, [
-    { text: "data kept", tone: "ok", square: true },
-    { text: "data lost", tone: "bad", square: true },
-    { text: "site down", tone: "warn", square: true },
-  ]);
 }
 
 /** Each backup's name, its minute, the tone and words of its state, and its source. */

@@ -7,7 +7,6 @@ import {
   definePicture,
   drawPowerButton,
   HEADING,
-  legend,
   link,
   recentOperations,
   rect,
@@ -62,11 +61,8 @@ function draw(scene, view) {
   drawPile(scene, view, first, primary, "Primary", unit);
   drawPile(scene, view, second, replica, "Replica", unit);
   drawPowerButton(scene, view, primary, { x: first.x + width - 16, y: first.y + 16 }, "Primary");
-  legend(scene, left + 4, 262, [
-    { text: `${unit} orders on disk`, tone: "info", square: true },
-    { text: "a change on its way", tone: "info" },
-  ]);
-  return 272;
+  text(scene, view.width / 2, 258, `A square is ${unit} orders on disk.`, CAPTION);
+  return 268;
 }
 
 /**

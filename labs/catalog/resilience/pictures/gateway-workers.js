@@ -7,7 +7,6 @@ import {
   definePicture,
   gauge,
   grid,
-  legend,
   overflows,
   recentNotes,
   rect,
@@ -59,11 +58,7 @@ function draw(scene, view) {
   const cards = grid(plan.cards, 2, 2, 8);
   if (view.show.experiment) server(scene, view, plan.cards, readExperiment(view));
   else for (const [i, kind] of ["page", "order"].entries()) lastAnswer(scene, view, cards[i], kind);
-  legend(scene, 2, plan.height - 8, [
-    ...Object.entries(LOOKS).map(([kind, look]) => ({ text: kind, ...look })),
-    { text: "time until the timeout", tone: "info", gauge: true },
-  ]);
-  return plan.height;
+  return plan.height - 16;
 }
 
 function workers(scene, view, area, { slots }) {
@@ -83,7 +78,7 @@ function workers(scene, view, area, { slots }) {
       text(scene, x, y, kind ?? "idle", CAPTION);
       continue;
     }
-    text(scene, x, y - 11, "waits for", CAPTION);
+    text(scene, x, y - 11, `${kind} awaits`, CAPTION);
     text(scene, x, y + 3, SERVICES[callee], SMALL);
     const bar = { x: cell.x + 6, y: y + 13, width: cell.width - 12, height: 4 };
     gauge(scene, bar, (timeout_us - view.t_us) / (timeout_us - began_us), LOOKS[kind]);

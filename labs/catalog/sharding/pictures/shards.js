@@ -77,13 +77,8 @@ function draw(scene, view) {
     places.set(node.id, { x, y: 250 });
   }
   transfers(scene, view, places);
-  legend(scene, 2, 316, [
-    { text: "request", tone: "info" },
-    view.show.hot
-      ? { text: "hot key", tone: "highlight", square: "★" }
-      : { text: "key, by initial", tone: "info", fill: "tint", square: "A" },
-    { text: "utilisation", tone: "info", gauge: true },
-  ]);
+  if (!view.show.hot) return 308;
+  legend(scene, 2, 316, [{ text: "hot key", tone: "highlight", square: "★" }]);
   return 326;
 }
 

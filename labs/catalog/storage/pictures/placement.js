@@ -6,7 +6,6 @@ import {
   CAPTION,
   cross,
   definePicture,
-  legend,
   path,
   rect,
   SMALL,
@@ -38,15 +37,13 @@ function draw(scene, view) {
     text(scene, x + width / 2, 30, `Replicas of block ${state[`${policy}_example`]}`, CAPTION);
     drawRacks(scene, view, x, width, state[`${policy}_holders`], state.racks_lost);
     const count = view.constants.large_blocks.toLocaleString("en");
-    text(scene, x + width / 2, GRID - 11, `All ${count} blocks`, CAPTION);
+    const lost = state[`${policy}_gone`].length;
+    const words = lost ? `${lost} of ${count} blocks lost` : `All ${count} blocks`;
+    text(scene, x + width / 2, GRID - 11, words, lost ? { ...SMALL, tone: "bad" } : CAPTION);
     const grid = { x, y: GRID, width, height: bottom - GRID };
     drawBlocks(scene, grid, pitch, state[`${policy}_gone`]);
   }
-  legend(scene, left, bottom + 16, [
-    { text: "block with a replica", tone: "info", fill: "soft", square: true },
-    { text: "lost block", ...LOST, square: true },
-  ]);
-  return bottom + 26;
+  return bottom + 2;
 }
 
 /**
