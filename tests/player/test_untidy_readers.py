@@ -144,3 +144,21 @@ def test_going_on_uncovers_a_picture_that_was_scrolled_under_the_strip(stage):
     }""")
     page.get_by_role("button", name="Next", exact=True).dispatch_event("click")
     page.wait_for_function("document.querySelector('lab-run').getBoundingClientRect().top > -2")
+
+
+def test_a_long_result_does_not_cover_the_picture(stage):
+    reader, page = BrowserReader(stage), stage.page
+    speed = open_guide(reader, STEPS)
+    long_result = '[data-phase="result"] .strip-words { padding-bottom: 5rem; }'
+    page.evaluate("(rule) => document.styleSheets[0].insertRule(rule)", long_result)
+    reader.operate(speed, option_for(speed, "speed >= 4"))
+    page.evaluate("""() => {
+      document.body.style.paddingBlock = "50vh 200vh";
+      const { top } = document.querySelector("lab-run").getBoundingClientRect();
+      scrollBy({ top: top + 1, behavior: "instant" });
+      // Otherwise the browser keeps the strip in place, and not the control that was used.
+      document.querySelector(".guide-strip").style.overflowAnchor = "none";
+    }""")
+    assert reader.advance(4_000_000, 0)
+    expect(page.locator(".guide-strip")).to_have_attribute("data-phase", "result")
+    page.wait_for_function("document.querySelector('lab-run').getBoundingClientRect().top > -3")

@@ -56,11 +56,19 @@ export class GuideStrip {
   }
 
   /** The next step may need what the sticky strip covers, so use the room below the figure. */
-  uncoverFigure() {
+  uncoverFigure(distanceMax = Infinity) {
     const { top, bottom } = this.lab.getBoundingClientRect();
     const covered = this.element.getBoundingClientRect().top - top - this.lab.clientTop;
-    const distance = Math.min(covered, innerHeight - bottom);
+    const distance = Math.min(covered, innerHeight - bottom, distanceMax);
     if (!this.element.hidden && distance >= 1) scrollBy({ top: -distance, behavior: "instant" });
+  }
+
+  /** A result that makes the strip grow must not hide what it is about, nor disturb a drag. */
+  makeRoomForResult(formerHeight) {
+    const uncover = () =>
+      requestAnimationFrame(() => this.uncoverFigure(this.element.offsetHeight - formerHeight));
+    if (this.lab.matches(":active")) addEventListener("pointerup", uncover, { once: true });
+    else uncover();
   }
 
   /** `guide` is null where nothing is left to guide. */
@@ -142,6 +150,7 @@ export class GuideStrip {
     const staysAtWork = dataset.phase === "watch" && phase === "watch";
     if (isReviewing || isLeavingQuestion || staysAtWork) style.minHeight = `${offsetHeight}px`;
     else if (phase !== "ready" && phase !== "watch") style.minHeight = "";
+    if (phase === "result" && dataset.phase === "watch") this.makeRoomForResult(offsetHeight);
     dataset.phase = phase;
   }
 
