@@ -37,7 +37,7 @@ LAST_RESORT = (
 
 @require_safe
 def home(request: HttpRequest) -> HttpResponse:
-    player = embeds.render_player(embeds.HOME_LAB, request, place="home")
+    player = embeds.render_player(embeds.HOME_LAB, request, place="home", described=set())
     listed = Lesson.objects.exclude(published=None).filter(added_after__isnull=True)
     lessons = readers.keep_readable(request.user, listed)
     return render(request, "site/home.html", {"player": player, "lessons": lessons})

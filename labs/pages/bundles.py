@@ -39,6 +39,7 @@ NAMED_IMPORT = re.compile(r'^(import|export) (?:\{([\w\s,]*)\} from )?"(\.[^"]+)
 DECLARATION = re.compile(r"export ((?:async )?function\*?|class|const) (\w+)(?![\w$])")
 DYNAMIC_IMPORT = re.compile(r'import\("(\.[^"]+)"\)')
 COMPUTED_IMPORT = re.compile(r"import\([\w.\[\]]+\)")  # of an absolute URL, as the page gives them
+CSS_COMMENT = re.compile(r"(?:^| )/\*.*?\*/", re.DOTALL | re.MULTILINE)
 ADVICE = (
     "Use named imports with relative paths, export one function, class or constant in each "
     "statement, and await only in async functions."
@@ -77,9 +78,10 @@ def drop_bundled(modules: list[str]) -> list[str]:
 
 
 def build_bundles(read: Read) -> dict[str, str]:
+    script = join_modules(sorted(list_modules()), read)
     return {
-        SCRIPT: join_modules(sorted(list_modules()), read),
-        SHEET: "\n".join(map(read, SHEETS)),
+        SCRIPT: javascript.strip_comments(script, keeps_layout=False)[0],
+        SHEET: CSS_COMMENT.sub("", "\n".join(map(read, SHEETS))),
     }
 
 

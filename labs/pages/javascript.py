@@ -16,9 +16,9 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 PLACEHOLDER = "${"
 
 
-def strip_comments(source: str) -> tuple[str, str]:
+def strip_comments(source: str, *, keeps_layout: bool = True) -> tuple[str, str]:
     """The source without its comments, and the same with spaces instead of its strings, regular
-    expressions and the text of its templates.
+    expressions and the text of its templates. Without `keeps_layout`, indentation goes too.
 
     Raises ValueError if brackets or quotes do not pair up, as after a slash that was misread.
     """
@@ -47,6 +47,8 @@ def strip_comments(source: str) -> tuple[str, str]:
         position += len(text)
         if token.lastgroup == "comment":
             text = " \n" if "\n" in text else " "  # a line break can end a statement
+        elif token.lastgroup == "space" and not keeps_layout:
+            text = "\n" if "\n" in text else " "
         kept.append(text)
         blanked.append(" " * len(text) if is_literal else text)
     if expected:

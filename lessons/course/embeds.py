@@ -133,7 +133,7 @@ def render_player(
     except (LabError, LookupError):
         logger.exception("lab block %s of %s cannot be shown", part.name, place)
         return None
-    if described is not None:  # in a lesson
+    if described is not None:  # on a page with `figure_modules`
         context["preloaded"] = bundles.drop_bundled(context["preloaded"])
         if len(context["poster_json"]) > INLINE_POSTER_BYTES_MAX and "real" not in info:
             context |= {"poster_json": "", "poster_url": f"{context['beginning_url']}&poster"}
