@@ -27,6 +27,8 @@ def test_the_story_on_the_home_page_ends_at_the_first_step(page, live_site):
     page.goto(live_site)
     server = page.get_by_role("button", name="Stop Server 1")
     expect(server).to_be_in_viewport(ratio=1)
+    files = page.evaluate("performance.getEntriesByType('resource').length")
+    assert files < 60, "The figure's modules come in the bundle."
     server.click()
     page.locator(".guide-strip").get_by_role("button", name="Next").click(timeout=30_000)
     page.get_by_role("slider", name="Servers").press("ArrowRight")
