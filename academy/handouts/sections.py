@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import count
 
 from django.http import HttpRequest
 from django.utils.safestring import SafeString
@@ -45,12 +44,8 @@ class Handout:
         self, request: HttpRequest, reader: ClassReader, pages: Sequence[tuple[Lesson, Page]]
     ) -> None:
         self.request = request
-        self.figure_numbers = count(1)
         self.printed_labs: set[tuple[str, str]] = set()  # a page may repeat the figure of another
         self.described_labs: set[str] = set()
-        self.keeps_numbers = any(
-            layout.FIGURE_MENTION.search(get_source(lesson)) for lesson in dict(pages)
-        )
         self.sections = [self.lay_out(lesson, page) for lesson, page in pages]
         parts = [shown.part for section in self.sections for shown in section.parts]
         self.questions = deal_questions(
@@ -58,9 +53,8 @@ class Handout:
         )
 
     def lay_out(self, lesson: Lesson, page: Page) -> Section:
+        """Figures keep the numbers of their page, so that paper and screen agree."""
         parts = self.select_parts(lesson, page)
-        if not self.keeps_numbers:
-            parts = layout.renumber_figures(parts, self.figure_numbers)
         url = build_public_url(self.request, load_shape(lesson).page_address(lesson.number, page))
         return Section(page=page, parts=[self.embed_part(part, url) for part in parts])
 

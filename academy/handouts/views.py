@@ -11,6 +11,7 @@ from django.views.decorators.http import require_safe
 from academy.classes.gates import require_staff
 from academy.classes.invitation_views import number as read_number
 from academy.classes.models import SchoolClass
+from academy.handouts.scope import find_scope
 from academy.handouts.sections import Handout
 from academy.planning.class_reader import ClassReader
 from academy.runtime.site_address import is_loopback, read_host
@@ -24,7 +25,7 @@ from lessons.course.outlines import load_shape
 @require_safe
 @never_cache
 def show_handout(request: HttpRequest, number: str) -> HttpResponse:
-    """Shows the `?page=`, or the whole lesson, as the `?class=` may see it."""
+    """Shows the `?page=`, the planned pages or `?pages=all`, as the `?class=` may see them."""
     reader = ClassReader(find_class(request))
     lesson = readers.find_readable(request.user, number)
     if lesson is None:
@@ -33,13 +34,17 @@ def show_handout(request: HttpRequest, number: str) -> HttpResponse:
     page = shape.page_of(page_id) if page_id else None
     if page_id and page is None:
         raise Http404(f"Lesson {number} has no such page.")
+    scope, has_all_pages = None, request.GET.get("pages") == "all"
     if page:
         pages = [(lesson, one) for one in reader.list_open_pages(lesson) if one.id == page.id]
     else:
-        pages = reader.list_planned_pages(lesson)
+        scope = find_scope(reader, lesson)
+        pages = scope.readable if has_all_pages else scope.planned
     context = {
         "lesson": readers.find_listing_lesson(reader, lesson, page),
         "page": page,
+        "scope": scope,
+        "has_all_pages": has_all_pages,
         "school_class": reader.school_class,
         "handout": Handout(request, reader, pages),
         "has_answers": "answers" in request.GET,

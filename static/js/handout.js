@@ -1,6 +1,8 @@
 // @ts-check
 // Brings each figure of a handout to its still (labs/pages/stills.py), and then offers to print.
 
+import { fitToPaper } from "./paper.js";
+
 /** @import { Fields } from "../player/figure/types.js" */
 /** @typedef {HTMLElement & Fields} Player */
 
@@ -45,6 +47,8 @@ async function drawInTurn(waiting) {
 }
 
 for (const image of document.images) image.loading = "eager";
+await document.fonts.ready;
+fitToPaper(); // already on the screen, which shows the paper
 const waiting = [...players];
 await Promise.allSettled(Array.from({ length: FETCHES_MAX }, () => drawInTurn(waiting)));
 const isComplete = players.every((player) => player.classList.contains("still"));

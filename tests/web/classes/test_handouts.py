@@ -95,11 +95,31 @@ def test_a_lesson_has_the_added_pages_but_not_the_skipped_ones(hand_out, school)
     assert list_pages(hand_out()) == "axc"
 
 
+def test_the_instructor_chooses_between_the_planned_pages_and_all(hand_out, school):
+    assert "Pages to print" not in hand_out()
+    revisions.take_file(write_lesson("9.9").replace("Page a", "Page x"))
+    Lesson.objects.filter(number="9.9").update(audience=Audience.DATED, added_after={"a": "9.1/c"})
+    plan_pages(school, ["9.1/a", "9.1/c", "9.9/a"])
+    html = hand_out()
+    assert "leaves out 2 pages that the plan omits" in " ".join(html.split())
+    assert "<li>Page b</li><li>Page d</li>" in html
+    assert "pages=all" in html
+    assert list_pages(hand_out("&pages=all")) == "abcxd"
+
+
+def test_a_figure_has_the_number_that_it_has_on_its_page(hand_out):
+    diagram = '\n```mermaid "Votes"\nflowchart LR\n  a --> b\n```\n'
+    revisions.take_file(write_lesson("9.1", a=GUIDED_FIGURE, b=diagram * 2))
+    assert re.findall(r"<b>Figure (\d)", hand_out()) == ["1", "1", "2"]
+
+
 def test_a_page_that_opens_later_is_not_handed_out(hand_out, school):
     Lesson.objects.update(audience=Audience.DATED)
     assert "nothing to hand out" in hand_out()
     plan_pages(school, ["9.1/a"], ["9.1/b"])
     assert list_pages(hand_out()) == "a"
+    assert list_pages(hand_out("&pages=all")) == "a"
+    assert "3 more pages are not open" in hand_out()
     assert "nothing to hand out" in hand_out("&page=b")
 
 

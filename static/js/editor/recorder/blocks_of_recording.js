@@ -7,15 +7,20 @@ const SHOWN_AFTER_US = 50_000; // the tables show the moment just after the last
 
 /** `setUp`: the options of the lab block. Without steps, it is the figure alone. */
 export function figureWithGuide({ lab, figure, steps }, setUp, { name, title, caption, onPaper }) {
-  const told = onPaper ?? (steps.map(inWords).join(" ") || figure.alt);
+  const told = onPaper ? escaped(onPaper) : listSteps(steps) || escaped(figure.alt);
   const options = { name, ...setUp, caption: escaped(caption) };
-  const blocks = [blockText("lab", lab.slug, options, escaped(told))];
+  const blocks = [blockText("lab", lab.slug, options, told)];
   if (steps.length)
     blocks.push(blockText("guide", name, { title: escaped(title) }, steps.map(item).join("\n\n")));
   return blocks.join("\n\n");
 }
 
 const inWords = ({ words, result }) => `${words} ${result}`;
+
+function listSteps(steps) {
+  const lines = steps.map((step) => escaped(inWords(step)));
+  return lines.map((line, at) => (lines.length > 1 ? `${at + 1}. ${line}` : line)).join("\n");
+}
 
 function item({ acts = [], outcome, terms, words, result, prediction }, at) {
   const awaited = terms ?? [...acts.map(({ term }) => term).filter(Boolean), outcome.term];
