@@ -10,7 +10,6 @@ from collections import defaultdict
 from dataclasses import dataclass
 
 from academy.learning.paths import Path
-from academy.planning.skipping import list_skipped
 from lessons.content.route_lines import Line
 from lessons.course.addresses import resolve_page
 from lessons.routes.steps import Step, make_page_step
@@ -35,7 +34,7 @@ def list_deeper_pages(path: Path, number: str, current: Line) -> list[Deeper] | 
     pages = [make_page_step(lesson, page) for page in lesson.shape.pages]
     needed_by = map_needed_pages(path, number)
     known = {step.name for step in pages if step in taken or path.is_done(step)}
-    left_out = known | list_skipped_pages(path)
+    left_out = known | path.skipped
     offered = []
     for position, step in enumerate(pages):
         needs = [other for other in pages if other.name in needed_by[step.name] - {step.name}]
@@ -54,8 +53,3 @@ def map_needed_pages(path: Path, number: str) -> dict[str | None, set[str | None
     for concept in concepts:
         needed_by[page_of[concept.slug]].update(map(page_of.get, concept.needs))
     return needed_by
-
-
-def list_skipped_pages(path: Path) -> set[str]:
-    """Those that an instructor has taken out of the plan that the student follows."""
-    return list_skipped([term.plan for term in path.plan.terms]) if path.plan else set()

@@ -26,6 +26,7 @@ class Row(NamedTuple):
 class PageList:
     taken: list[Row]  # on the reader's route
     deeper: list[Row]
+    skipped: list[Row]  # by the class's instructor
     differs: bool  # from the main pages, whose time is the lesson's own
 
     @property
@@ -43,6 +44,10 @@ class PageList:
     @property
     def is_on_route(self) -> bool:
         return any(row.is_current for row in self.taken)
+
+    @property
+    def is_on_skipped(self) -> bool:
+        return any(row.is_current for row in self.skipped)
 
 
 def build_page_list(
@@ -68,9 +73,12 @@ def build_page_list(
     taken, pages = path.list_pages(number), list_all_pages(path, number)
     on_route = {step.line for step in taken}
     main = {step.line for step in pages if step.page and not (step.page.optional or step.host)}
+    others = [step for step in pages if step.line not in on_route]
+    skipped = [step for step in others if taken and step.name in path.skipped]
     return PageList(
         taken=[make_row(step) for step in taken],
-        deeper=[make_row(step) for step in pages if step.line not in on_route],
+        deeper=[make_row(step) for step in others if step not in skipped],
+        skipped=[make_row(step) for step in skipped],
         differs=bool(taken) and on_route != main,
     )
 

@@ -35,6 +35,7 @@ from academy.learning.plan_route import (
     takes_attempts,
 )
 from academy.learning.results import Results
+from academy.planning.skipping import list_skipped
 from academy.planning.terms import Entry, Term, has_weekly_work, list_enrolments, list_terms
 from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.pages import available_quizzes
@@ -141,6 +142,11 @@ class Path:
         if plan and self.choice and set(plan.classes) <= set(self.choice.declined_plans):
             return None
         return plan
+
+    @cached_property
+    def skipped(self) -> set[str]:
+        """The names of the pages that an instructor has taken out of that plan."""
+        return list_skipped([term.plan for term in self.plan.terms]) if self.plan else set()
 
     @cached_property
     def route(self) -> Route:
@@ -395,12 +401,13 @@ class Path:
         return None
 
     def find_deeper(self, line: Line) -> Step | None:
-        """The page after this one in its lesson, if the route leaves it out."""
+        """The page after this one in its lesson, if the route leaves it out without a skip."""
         for lesson in self.course:
             for page, following in pairwise(lesson.shape.pages):
                 if name_page(lesson.number, page) == line:
                     step = make_page_step(lesson, following)
-                    return None if step in self.list_pages(lesson.number) else step
+                    is_taken = step in self.list_pages(lesson.number)
+                    return None if is_taken or step.name in self.skipped else step
         return None
 
     def list_pages(self, number: str) -> list[Step]:

@@ -12,7 +12,7 @@ from lessons.content.concepts import Concept
 from lessons.content.route_lines import Kind, Line
 from lessons.models import Lesson
 from lessons.routes.files import Route, list_routes
-from lessons.routes.steps import Step, count_minutes
+from lessons.routes.steps import Step, count_minutes, name_page
 
 # The name of one and of several, and what it means that one is done.
 KINDS: dict[Kind, tuple[str, str, str]] = {
@@ -184,11 +184,12 @@ class Summary:
 
     @property
     def deeper(self) -> int:
-        """How many pages of its lesson the route leaves out."""
+        """How many pages of its lesson the route leaves out, apart from the skipped ones."""
         assert self.lesson is not None
         number = self.lesson.number
-        taken = [step for step in self.path.list_pages(number) if step.lesson == number]
-        return len(self.path.shapes[number].pages) - len(taken)
+        names = {name_page(number, page).name for page in self.path.shapes[number].pages}
+        taken = {step.name for step in self.path.list_pages(number)}
+        return len(names - taken - self.path.skipped)
 
 
 def sum_up_route(path: Path, route: Route) -> Summary:

@@ -398,3 +398,10 @@ def test_a_page_that_the_instructor_has_skipped_is_not_offered(
     as_user(instructor).post(f"/classes/{school.pk}/plan/skip-page/?page=9.2/b", {"confirmed": ""})
     assert not Item.objects.filter(name="9.2/b").exists()
     assert list_deeper(as_user(alice), "9.2/c") == ["d"]
+    page = as_user(alice).get("/lessons/9.2/page/a/").text
+    assert "Go deeper" not in page
+    deeper, skipped = page.split("1 more page goes deeper")[1].split("1 page is skipped")
+    assert "/page/d/" in deeper and "/page/b/" not in deeper
+    assert "/page/b/" in skipped.split("</details>")[0]
+    progress = as_user(alice).get("/progress/", follow=True).text
+    assert "1 more page goes deeper" in progress and "2 more pages" not in progress
