@@ -10,6 +10,7 @@ from decimal import Decimal
 from typing import Any, cast
 
 from django import forms
+from django.db.models import Max
 
 from academy.classes import time_zones
 from academy.classes.forms import WALL_FORMAT, WallField
@@ -30,7 +31,7 @@ from academy.quizzes.models.schedules import (
 )
 from academy.quizzes.rooms.networks import NetworksField
 from academy.quizzes.schedules import policy
-from lessons.models import Quiz
+from lessons.models import Lesson, Quiz
 
 GRACE_S_MAX = 600
 REOPENED_MINUTES_MAX = 7 * 24 * 60
@@ -370,6 +371,14 @@ def free_quizzes(school_class: SchoolClass) -> list[Quiz]:
         .exclude(lesson__in=select_withheld(school_class))
         .select_related("lesson")
     )
+
+
+def list_lessons_with_untitled(author: Any) -> list[Lesson]:
+    """Those that the author published last, and whose questions cannot be set without a title."""
+    untitled = Quiz.objects.filter(~Quiz.LISTED, is_asked=True).values("lesson")
+    edited = Lesson.objects.filter(revisions__author=author, withdrawn=None)
+    found = edited.filter(pk__in=untitled).annotate(edited_at=Max("revisions__created_at"))
+    return list(found.order_by("-edited_at")[:3])
 
 
 def named(quiz: Quiz) -> str:

@@ -20,7 +20,7 @@ from academy.formats.plurals import counted
 from academy.gradebook import lifting, standings
 from academy.quiz_management import frame, overview, scheduling
 from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
-from academy.quiz_management.forms import ScheduleForm
+from academy.quiz_management.forms import ScheduleForm, list_lessons_with_untitled
 from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import exposure, policy, rule_warnings
@@ -151,6 +151,7 @@ def rules_page(
         "form": form,
         "schedule": held,
         "none_left": held is None and not form.quizzes,
+        "with_untitled": [] if held else list_lessons_with_untitled(request.user),
     }
     quiz = held.quiz if held is not None else form.quizzes.get(form["quiz"].value())
     page["exposure"] = exposure.of(quiz, found) if quiz and not quiz.task else None

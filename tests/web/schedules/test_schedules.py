@@ -726,6 +726,16 @@ def test_students_are_refused(as_user, alice, paths):
     assert statuses(client, paths([*POSTING, "set/", "{held}/"]), "post") == {403}
 
 
+def test_the_form_says_why_untitled_questions_are_missing(ines, school, quiz, instructor):
+    address, lesson = f"/classes/{school.pk}/quizzes/set/", quiz.lesson
+    editor = f"/admin/lessons/lesson/{lesson.pk}/change/"
+    assert editor not in ines.get(address).text
+    source = lesson.published.source.replace(":title: Check *clocks*", ":display: inline")
+    revisions.publish_edit(lesson, source, author=instructor, base=1)
+    html = ines.get(address).text
+    assert "only if their quiz has a title" in html and editor in html
+
+
 def test_assistants_look_and_change_nothing(as_user, bob, paths, school):
     Membership.objects.filter(user=bob).update(role=Role.ASSISTANT)
     client = as_user(bob)

@@ -39,8 +39,9 @@ export function quizFields(options) {
     setUse(value);
     if (value && display.value === "inline") display.value = options.display = "";
   };
+  const title = makeFormattedField(options.title, { change: set("title") });
   return [
-    field("Title of the quiz", makeFormattedField(options.title, { change: set("title") })),
+    field("Title of the quiz", title, "Questions in place need one before a class can set them."),
     field("Use", select(USES, options.exam ?? "", changeUse)),
     field("Readers see", display),
   ];
