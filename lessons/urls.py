@@ -38,6 +38,7 @@ urlpatterns = [
     path("editor/fragment/", page_editor.read_fragment, name="editor_fragment"),
     path("editor/fields/", page_editor.read_fields, name="editor_fields"),
     path("editor/compare/", page_editor.compare_drafts, name="editor_compare"),
+    path("editor/merge/", page_editor.merge_drafts, name="editor_merge"),
     path("editor/blocks/", page_editor.render_blocks, name="editor_blocks"),
     path("editor/variant/", page_editor.render_variant, name="editor_variant"),
     path("editor/review/", page_editor.review_lesson, name="editor_review"),

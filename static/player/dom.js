@@ -59,6 +59,15 @@ export function setTone(node, family, tone) {
   node.style.setProperty("--tone-fill", `var(--${family}-${tone}-fill, var(--surface))`);
 }
 
+/**
+ * Whether a key belongs to an input method, as for Chinese or Japanese. Safari ends the composition
+ * before it reports the Enter that confirms it, so there only the key code tells (WebKit bug 165004).
+ * @param {KeyboardEvent} event
+ */
+export function isForInputMethod({ isComposing, keyCode }) {
+  return isComposing || keyCode === 229;
+}
+
 const ICONS = {
   play: "M7 4.5v15l12-7.5z",
   pause: "M6.5 4.5h4v15h-4zM13.5 4.5h4v15h-4z",

@@ -234,6 +234,20 @@ def test_two_tabs_never_overwrite_each_other_unasked(place, page):
     assert "second tab" not in place.shown(other)
 
 
+@pytest.mark.full
+def test_two_tabs_that_change_different_paragraphs_are_merged(lesson, page):
+    other = page.context.new_page()
+    lesson.begin(page)
+    select(lesson.open(other), "Text.")
+    other.keyboard.insert_text("From the second tab.")
+    expect_saved(lesson, other, "From the second tab.")
+    lesson.type(page, "From the first tab.")
+    page.get_by_role("button", name="Merge both versions").click()
+    expect_saved(lesson, page, "From the first tab.")
+    assert "From the second tab." in lesson.stored()
+    expect(page.locator(".sheet")).to_contain_text("From the second tab.")
+
+
 def test_text_survives_check_and_a_refused_publish(lesson, page):
     lesson.begin(page)
     for action, words in (("Check", "A paragraph."), ("Publish", "[No](lesson:9.8)")):

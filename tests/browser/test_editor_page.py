@@ -154,6 +154,28 @@ def test_a_lesson_is_corrected_rearranged_and_published(ines, live_site, lesson)
     above, below = written.split(":::{lab}")[0], written.split("1.5s}\n:::")[1]
     swapped = text_of(ines).removeprefix(above).removesuffix(below)
     assert re.fullmatch(r":::\{lab\} balancing\n:name: first\n(.+\n)+:::", swapped)
+    expect(ines.locator(".editor-notice")).to_contain_text("and its caption are replaced")
+    ines.get_by_role("button", name="Keep the old caption").click()
+    has_text(ines, re.search(":caption: .*\n", written)[0])
+    assert ":::{lab} balancing" in text_of(ines)
+
+
+@pytest.mark.full
+def test_typing_does_only_what_was_meant(ines, live_site, lesson):
+    open_editor(ines, live_site, lesson, EMPTY)
+    press(ines, "Check")
+    ines.locator("#checked").get_by_role("button", name="Hide this notice").click()
+    expect(ines.locator("#checked")).to_have_count(0)
+    title = ines.locator(".sheet-title")
+    title.focus()
+    title.dispatch_event("keydown", {"key": "Enter", "keyCode": 229})  # Safari's input method
+    expect(title).to_be_focused()
+    title.press("Enter")
+    ines.keyboard.type("$5-$10, a$b\n/sew")
+    has_text(ines, r"\$5-\$10, a\$b")
+    ines.keyboard.press("Backspace")
+    ines.keyboard.type("q\n")
+    expect(ines.get_by_role("dialog").get_by_label("Kind")).to_have_value("Sequence diagram")
 
 
 def test_prose_and_pages_are_written_by_keyboard_and_undone(ines, live_site, lesson):

@@ -15,7 +15,7 @@ from lessons.access import readers
 from lessons.authoring import checklist, comparison, previews
 from lessons.authoring.page_editor import fields, nodes, pieces, versions
 from lessons.authoring.question_forms import as_dialog_view, as_editor_view, render_student_preview
-from lessons.content import layout, line_ends, text_limits
+from lessons.content import layout, line_ends, merge, text_limits
 from lessons.content.blocks import FigureBlock, LabBlock, PictureBlock
 from lessons.content.front_matter import NOTHING
 from lessons.content.problems import Problem
@@ -79,6 +79,14 @@ def compare_drafts(request: HttpRequest) -> dict[str, Any]:
     ours, theirs = get_text(request), get_text(request, "other")
     sides = comparison.list_changes(theirs, ours), comparison.list_changes(ours, theirs)
     return {"sides": [[asdict(change) for change in changes] for changes in sides]}
+
+
+@as_editor_view
+def merge_drafts(request: HttpRequest) -> dict[str, Any]:
+    """Joins the changes that `source` and `other` have made to `common`, and marks conflicts."""
+    hunks = merge.hunks(get_text(request, "common"), get_text(request), get_text(request, "other"))
+    source = merge.marked(hunks, ours="this tab", theirs="saved draft")
+    return {"source": source, "conflicts": merge.conflicts(hunks)}
 
 
 @as_editor_view

@@ -5,8 +5,9 @@ import { describeOutage } from "../outage.js";
 const KEPT = "This browser keeps your text, and saves it as soon as it can.";
 const NOT_KEPT = "This browser cannot keep your text, so do not close the page.";
 const RESTORED = "This browser had text that was not saved yet. It is restored.";
-const CONFLICT =
-  "You have saved a different draft, perhaps in another tab. Choose which version to keep.";
+const CONFLICT = "You have saved a different draft, perhaps in another tab.";
+const CHOOSE = "Choose which version to keep.";
+const MERGE = "Merge the changes of both, or keep only one version.";
 const BLOCKED = {
   login: "Nothing was submitted, because your session has ended.",
   conflict: "Nothing was submitted.",
@@ -16,13 +17,15 @@ const BLOCKED = {
 /**
  * Returns the elements {status, notice}. `savedWords()` is the status while nothing is unsaved, and
  * `textOf(content)` is a version as plain text. `compare(mine, other)` may resolve to an element for
- * each version that is easier to read. The elements follow the draft until `signal` aborts.
+ * each version that is easier to read, and `merge()` may join the two sides of a conflict. The
+ * elements follow the draft until `signal` aborts.
  */
-export function draftStatus(draft, { savedWords, textOf, compare, signal }) {
+export function draftStatus(draft, { savedWords, textOf, compare, merge, signal }) {
   const status = el("span", { class: "draft-status" });
   const message = el("p", { role: "alert" });
   const versions = el("div", { class: "draft-versions" });
-  const notice = el("div", { class: "draft-notice" }, message, versions);
+  const both = button("Merge both versions", merge, "draft-choice draft-merge");
+  const notice = el("div", { class: "draft-notice" }, message, merge && both, versions);
   let blocked = "";
   let compared = [];
 
@@ -30,7 +33,8 @@ export function draftStatus(draft, { savedWords, textOf, compare, signal }) {
     const unsaved = draft.failure ? "Not saved" : "Saving…";
     setText(status, draft.dirty || draft.failure ? unsaved : savedWords());
     status.toggleAttribute("data-failed", Boolean(draft.failure));
-    setText(message, `${blocked} ${explain(draft)}`.trim());
+    both.hidden = !(merge && draft.theirs && draft.saved); // which both versions began with
+    setText(message, `${blocked} ${explain(draft, !both.hidden)}`.trim());
     notice.hidden = !message.textContent;
     // Redrawing takes the focus from the buttons, so it waits for a change.
     const now = [draft.content, draft.theirs, draft.offers[0]];
@@ -58,12 +62,12 @@ function describeUnsent() {
   return `Nothing was submitted, because ${describeOutage().toLowerCase()}. Try again in a moment.`;
 }
 
-function explain({ failure, refusal, offers: [held], isCopied, isRestored }) {
-  if (failure === "conflict") return CONFLICT;
+function explain({ failure, refusal, offers: [held], isCopied, isRestored }, canMerge) {
+  if (failure === "conflict") return `${CONFLICT} ${canMerge ? MERGE : CHOOSE}`;
   if (failure === "refused") return refusal;
   if (held) {
     const when = new Date(held.at).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
-    return `This browser has text from ${when} that was not saved. Choose which version to keep.`;
+    return `This browser has text from ${when} that was not saved. ${CHOOSE}`;
   }
   if (failure === "offline") return `${describeOutage()}. ${isCopied ? KEPT : NOT_KEPT}`;
   if (failure === "login") return isCopied ? "" : `${NOT_KEPT} Log in in another tab.`;

@@ -1,5 +1,6 @@
 // The editor: the page or the source with their tools, the drafts, and who else is here.
 import { TabStorage } from "../../player/page/tab_storage.js";
+import { tidyBanners } from "./banners.js";
 import { addCompletion } from "./completion.js";
 import { addDiagramTools } from "./diagram_dialog.js";
 import { followLines } from "./findings.js";
@@ -39,6 +40,7 @@ const source = new Views(form, new Surface(form.querySelector(".sheet-text"), se
 const editor = new LessonEditor(form, source);
 editor.review = new Review(editor);
 form.editor = editor;
+tidyBanners(editor);
 
 const addSourceTools = () => {
   editor.preview = new Preview(editor);

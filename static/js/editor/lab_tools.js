@@ -86,9 +86,19 @@ class RecorderDialog {
     for (const block of [old, ...guides].sort((a, b) => b.first - a.first))
       editor.replace(block, block === old ? blocks.replace(named, name) : "");
     if (isKept) return editor.offerUndo(`The guide is ${guides.length ? "replaced" : "added"}.`);
+    const { caption } = old.options;
+    const losesCaption = caption && caption !== lab.options.caption;
+    const what = losesCaption ? "The figure and its caption are" : "The figure is";
     return editor.offerUndo(
-      `The figure is replaced${guides.length ? ", and its old guide is removed" : ""}.`,
+      `${what} replaced${guides.length ? ", and its old guide is removed" : ""}.`,
+      ...(losesCaption ? [button("Keep the old caption", () => this.restoreCaption(old))] : []),
     );
+  }
+
+  restoreCaption({ options: { name, caption } }) {
+    const { editor } = this;
+    const lab = editor.blocks().find((one) => one.kind === "lab" && one.options.name === name);
+    editor.replace(lab, blockText("lab", lab.argument, { ...lab.options, caption }, lab.body));
   }
 
   create() {

@@ -1,4 +1,5 @@
 // The lesson's text, saved as the author's draft while they type (lessons/authoring/autosave.py).
+import { button } from "../../player/dom.js";
 import { Draft } from "../drafts/draft.js";
 import { page } from "../drafts/session.js";
 import { draftStatus } from "../drafts/status.js";
@@ -31,12 +32,14 @@ export class LessonDraft extends Draft {
       content: serialize(served),
       version: { draft_id: Number(draft_id.value), saves: Number(saves.value) },
     });
-    Object.assign(this, { form, source, isFilling: false });
+    Object.assign(this, { editor, form, source, isFilling: false });
     const savedWords = () => (this.version.draft_id ? "Draft saved" : "");
     const compare = (...contents) => compareDrafts(editor, contents);
-    const { status, notice } = draftStatus(this, { savedWords, textOf, compare });
+    const merge = () => this.merge();
+    const { status, notice } = draftStatus(this, { savedWords, textOf, compare, merge });
     form.querySelector("[data-draft-status]").append(status);
     form.querySelector(".editor-notice").before(notice);
+    this.notice = notice;
     this.addEventListener("replaced", () => this.fill());
     source.onChange(() => this.isFilling || this.read());
     note.addEventListener("input", () => this.read());
@@ -59,6 +62,44 @@ export class LessonDraft extends Draft {
     this.isFilling = true;
     this.source.value = source;
     this.isFilling = false;
+  }
+
+  /** The two versions stand above the text, where an author who is typing may not see them. */
+  meet(theirs) {
+    super.meet(theirs);
+    if (!this.theirs) return;
+    const show = () => {
+      this.editor.tell();
+      this.notice.scrollIntoView({ block: "center" });
+      this.notice.querySelector("button:not([hidden])").focus();
+    };
+    this.editor.tell(
+      "Not saved, because the draft has changed elsewhere. ",
+      button("Compare", show),
+    );
+  }
+
+  resolveConflict(keepMine) {
+    super.resolveConflict(keepMine);
+    this.editor.tell();
+  }
+
+  /** Joins the changes that this page and the other one have made since this page last saved. */
+  async merge() {
+    const { editor, content, theirs } = this;
+    const [common, mine, other] = [this.saved, content, theirs.content].map((one) =>
+      JSON.parse(one),
+    );
+    const texts = { common: common.source, source: mine.source, other: other.source };
+    const answer = await editor.ask("merge", texts).catch((error) => editor.tell(error.message));
+    if (!answer || theirs !== this.theirs) return;
+    if (content !== this.content) return this.merge(); // the author has typed on
+    const choose = (name) => [name, mine[name] === common[name] ? other[name] : mine[name]];
+    const fields = Object.fromEntries(["note", "base", "settles"].map(choose));
+    this.replace(serialize({ ...fields, source: answer.source }));
+    this.resolveConflict(true);
+    editor.focus();
+    if (!answer.conflicts) editor.tellUntilChanged("The two versions are merged.");
   }
 
   body(content) {

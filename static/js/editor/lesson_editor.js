@@ -249,11 +249,9 @@ export class LessonEditor {
     this.tell(el("span", { "data-passing": true }, ...parts));
   }
 
-  offerUndo(words) {
-    this.tellUntilChanged(
-      `${words} `,
-      button("Undo", () => this.source.undo()),
-    );
+  offerUndo(words, ...otherButtons) {
+    const buttons = [button("Undo", () => this.source.undo()), ...otherButtons];
+    this.tellUntilChanged(words, ...buttons.flatMap((one, n) => [n ? " · " : " ", one]));
   }
 
   // The site

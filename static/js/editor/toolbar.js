@@ -1,5 +1,5 @@
 // The toolbar above the text, with its keyboard shortcuts and the insert menu.
-import { el, setText } from "../../player/dom.js";
+import { el, isForInputMethod, setText } from "../../player/dom.js";
 import { continueList, emphasise, markLines } from "./formatting.js";
 import { ICONS, iconButton } from "./icons.js";
 import { openMenu, walkByArrows } from "./menu.js";
@@ -112,7 +112,7 @@ function insertMenu(editor) {
 function listenToKeys(editor, tools) {
   const shortcuts = [...tools, { key: "s", run: () => editor.draft.flush() }];
   const taken = (event) => {
-    if (event.altKey || event.shiftKey || event.isComposing) return false;
+    if (event.altKey || event.shiftKey || isForInputMethod(event)) return false;
     if (!event.ctrlKey && !event.metaKey)
       return event.key === "Enter" && editor.source.isTyping && continueList(editor);
     const tool = shortcuts.find(({ key }) => key === event.key);

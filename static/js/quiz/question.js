@@ -5,7 +5,7 @@
 // that is found on loading is offered to the student. It is used automatically only when this tab
 // comes back from the login, and no other page has saved an answer meanwhile.
 
-import { setText } from "../../player/dom.js";
+import { isForInputMethod, setText } from "../../player/dom.js";
 import { LocalCopy } from "../local_copy.js";
 import { isBackFromLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
@@ -32,7 +32,8 @@ export class Question {
       answers.showCount();
     });
     article.addEventListener("keydown", (event) => {
-      if (event.key !== "Enter" || event.isComposing || !event.target.matches("input")) return;
+      if (event.key !== "Enter" || isForInputMethod(event) || !event.target.matches("input"))
+        return;
       if (event.target.type === "file") return;
       event.preventDefault();
       answers.flush();

@@ -1,5 +1,6 @@
 // @ts-check
 // The input of a console: a text area that grows, with history and completion.
+import { isForInputMethod } from "../dom.js";
 import { findCompletions } from "./completion.js";
 
 const ROWS_MAX = 6;
@@ -56,7 +57,7 @@ export class CommandLine {
 
   /** @param {KeyboardEvent} event */
   handleKey(event) {
-    if (event.isComposing || event.shiftKey || event.altKey) return;
+    if (isForInputMethod(event) || event.shiftKey || event.altKey) return;
     const { value, selectionStart } = this.input;
     const isOnFirstLine = !value.slice(0, selectionStart).includes("\n");
     const isOnLastLine = !value.slice(selectionStart).includes("\n");

@@ -35,7 +35,16 @@ def render_all(ask, source):
 def test_only_authors_get_an_answer(as_user, instructor, lesson):
     fields = {"number": "9.1", "source": HEAD, "rows": "[]", "fields": "[]"}
     for user, status in ((instructor, 200), (User.objects.create_user("mallory"), 403)):
-        for what in ("read", "fragment", "blocks", "variant", "review", "fields", "compare"):
+        for what in (
+            "read",
+            "fragment",
+            "blocks",
+            "variant",
+            "review",
+            "fields",
+            "compare",
+            "merge",
+        ):
             assert as_user(user).post(f"/editor/{what}/", fields).status_code == status
 
 
@@ -103,6 +112,16 @@ def test_two_drafts_are_compared_in_words(ask):
     [[mine], [other]] = ask("compare", ours, other=theirs)["sides"]
     assert mine["words"][1:] == [["gone", "four"], ["new", "three"], ["same", "of λ"]]
     assert ["new", "four"] in other["words"]
+
+
+def test_two_drafts_are_merged_and_only_the_same_paragraph_conflicts(ask):
+    common = f"{HEAD}One.\n\nTwo.\n"
+    ours, theirs = common.replace("One", "First"), common.replace("Two", "Second")
+    assert ask("merge", ours, other=theirs, common=common)["source"] == f"{HEAD}First.\n\nSecond.\n"
+    marked = ask("merge", ours, other=theirs.replace("One", "Uno"), common=common)["source"]
+    [conflict] = ask("read", marked)["conflicts"]
+    assert [side["text"] for side in conflict["sides"]] == ["First.\n", "Uno.\n"]
+    assert marked.endswith("Second.\n")
 
 
 def test_a_diagram_with_a_caption_is_a_numbered_figure(ask):

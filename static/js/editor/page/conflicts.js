@@ -3,6 +3,8 @@ import { button, el } from "../../../player/dom.js";
 
 const NAMES = {
   yours: "Your version",
+  "this tab": "This tab",
+  "saved draft": "The saved draft",
   "edited here": "Edited here",
   "course file": "The course file",
 };

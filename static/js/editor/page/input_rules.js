@@ -1,16 +1,16 @@
 // @ts-check
 // Typed Markdown that turns into formatting within a line, on the page and in fields.
 import { Tiptap } from "./library.js";
+import { TYPED_FORMULA } from "./typed_formula.js";
 
 /** The site parses a typed formula or link, like one from a form. */
 export function listInlineRules() {
   const handler = (/** @type {any} */ { state, range: { from, to }, match: [source] }) => {
     state.tr.replaceWith(from, to, state.schema.node("unread", { source }));
   };
-  return [
-    /(?<![\w$\\`])\$(?![\d.,]+[-–/]\$)[^\s$](?:[^$]*[^\s$(/])?\$$/, // but not "$5-$8"
-    /(?<![!`])\[[^[\]]+\]\((?:[a-z]+:|#)[^\s()]+\)$/,
-  ].map((find) => new Tiptap.InputRule({ find, handler }));
+  return [TYPED_FORMULA, /(?<![!`])\[[^[\]]+\]\((?:[a-z]+:|#)[^\s()]+\)$/].map(
+    (find) => new Tiptap.InputRule({ find, handler }),
+  );
 }
 
 /**

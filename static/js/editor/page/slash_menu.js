@@ -1,5 +1,5 @@
 // Typing "/" opens Insert at the cursor, and the next letters narrow it down.
-import { el } from "../../../player/dom.js";
+import { el, isForInputMethod } from "../../../player/dom.js";
 import { placeBeside } from "../menu.js";
 import { applyFormat } from "../toolbar.js";
 import { Plugin } from "./library.js";
@@ -19,7 +19,7 @@ export function offerInsertions(editor, surface) {
   return new Plugin({
     props: {
       handleTextInput: (_, from, __, text) => void (text[0] === "/" && menu.begin(from)),
-      handleKeyDown: (_, event) => menu.handleKey(event),
+      handleKeyDown: (_, event) => !isForInputMethod(event) && menu.handleKey(event),
       handleDOMEvents: { blur: () => void menu.close() },
     },
   });
@@ -51,7 +51,8 @@ class SlashMenu {
     const all = [...editor.entries.filter(({ group }) => group), ...formats];
     all.sort((a, b) => rank(a) - rank(b));
     const search = (key) => all.filter((one) => ` ${one[key]}`.toLowerCase().includes(` ${typed}`));
-    return [...new Set([...search("title"), ...(typed.length > 2 ? search("help") : [])])];
+    const named = search("title");
+    return [...new Set([...named, ...(typed.length > 2 || !named.length ? search("help") : [])])];
   }
 
   update() {
@@ -63,7 +64,9 @@ class SlashMenu {
     this.typed = typed;
     this.matches = /^\/(?! )/.test(typed) ? this.findMatches(typed.slice(1)) : [];
     if (!this.matches.length) {
-      this.close();
+      if (/^\/\S+$/.test(typed))
+        this.hide(); // until the typo is corrected
+      else this.close();
       return;
     }
     const options = this.matches.map(({ title, help }, n) => {
@@ -105,6 +108,10 @@ class SlashMenu {
 
   close() {
     Object.assign(this, { from: null, typed: null, matches: [] });
+    this.hide();
+  }
+
+  hide() {
     this.list.togglePopover(false);
     this.surface.view.dom.removeAttribute("aria-activedescendant");
   }

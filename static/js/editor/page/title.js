@@ -1,5 +1,5 @@
 // The page's title, which is the lesson's title as long as there is only one page.
-import { setText } from "../../../player/dom.js";
+import { isForInputMethod, setText } from "../../../player/dom.js";
 import { renamePage } from "./page_changes.js";
 
 export function addTitle(editor, surface) {
@@ -31,7 +31,7 @@ export function addTitle(editor, surface) {
   };
   field.onkeydown = (event) => {
     const leaves = event.key === "ArrowDown" && field.selectionStart === field.value.length;
-    if (event.isComposing || !(leaves || event.key === "Enter")) return;
+    if (isForInputMethod(event) || !(leaves || event.key === "Enter")) return;
     event.preventDefault();
     if (!leaves && !surface.nodes[0].isTextblock)
       surface.splice(0, 0, surface.schema.node("paragraph"));
