@@ -34,7 +34,11 @@ class Disk:
 
 
 def list_data_folders(data_directory: Path) -> list[Path]:
-    """Empty in a read-only container, whose disk holds none of the site's data."""
+    """Empty in a container whose disk holds none of the site's data: a read-only one, or a pod
+    without the backups' volume, to which containerd gives a writable folder on its node instead.
+    """
+    if os.environ.get("KUBERNETES_SERVICE_HOST") and not (data_directory / "backups").is_dir():
+        return []
     folders = [data_directory]
     with suppress(OSError):
         folders.append(Path((data_directory / SERVERS_RECORD).read_text().strip()))

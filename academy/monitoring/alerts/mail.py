@@ -1,17 +1,21 @@
 """Mails each alert's beginning and end to every administrator. It bypasses the site's outbox, which
 needs the database and a worker.
+
+An SMTP reply of 5xx is permanent, and repeating a wrong password can lock the mailbox. Such a mail
+is therefore tried again only once a day, or when the mail settings have changed.
 """
 
 import logging
 from contextlib import suppress
 from datetime import timedelta
-from smtplib import SMTPDataError, SMTPRecipientsRefused
+from smtplib import SMTPDataError, SMTPRecipientsRefused, SMTPResponseException
 
 from django.conf import settings
 from django.core.mail import EmailMessage, get_connection
 from django.db import Error
 from django.template.loader import render_to_string
 from django.utils import timezone
+from django.utils.crypto import salted_hmac
 
 from academy.accounts.models import User
 from academy.brand.memory import brand_memory
@@ -21,8 +25,18 @@ from academy.web import outside
 
 logger = logging.getLogger(__name__)
 RETRY_AFTER = timedelta(minutes=2)
+REFUSAL_RETRY_AFTER = timedelta(days=1)
 END_RETRIED_FOR = timedelta(days=3)
 ERROR_LENGTH_MAX = 300
+MAIL_SETTINGS = (
+    "EMAIL_HOST",
+    "EMAIL_PORT",
+    "EMAIL_HOST_USER",
+    "EMAIL_HOST_PASSWORD",
+    "EMAIL_USE_TLS",
+    "EMAIL_USE_SSL",
+    "DEFAULT_FROM_EMAIL",
+)
 
 
 def refresh_recipients(state: State) -> None:
@@ -42,15 +56,32 @@ def list_unmailed(state: State, alert: Alert) -> list[str]:
 def send_due_mail(state: State) -> None:
     if state.mail_failed_at and abs(timezone.now() - state.mail_failed_at) < RETRY_AFTER:
         return
-    state.mail_error, state.mail_failed_at = "", None
     alerts = [*state.ended, *state.active.values()]
-    if due := [(alert, address) for alert in alerts for address in list_unmailed(state, alert)]:
+    forget_outdated_refusals(state, alerts)
+    unmailed = [(alert, address) for alert in alerts for address in list_unmailed(state, alert)]
+    due = [(alert, address) for alert, address in unmailed if address not in alert.refused_at]
+    state.mail_failed_at = None
+    if due == unmailed:  # otherwise the refusal stays on the monitoring page
+        state.mail_error = ""
+    if due:
         try:
             deliver(state, due)
         except OSError as error:  # smtplib's errors too
-            record_failure(state, error)
+            record_failure(state, error, due)
     state.ended = [alert for alert in state.ended if list_unmailed(state, alert)]
     save_state(state)
+
+
+def forget_outdated_refusals(state: State, alerts: list[Alert]) -> None:
+    values = repr([getattr(settings, name) for name in MAIL_SETTINGS])
+    digest = salted_hmac(__name__, values, algorithm="sha256").hexdigest()
+    for alert in alerts:
+        alert.refused_at = {
+            address: at
+            for address, at in alert.refused_at.items()
+            if digest == state.mail_settings and abs(timezone.now() - at) < REFUSAL_RETRY_AFTER
+        }
+    state.mail_settings = digest
 
 
 def deliver(state: State, due: list[tuple[Alert, str]]) -> None:
@@ -59,13 +90,24 @@ def deliver(state: State, due: list[tuple[Alert, str]]) -> None:
             try:
                 connection.send_messages([compose_mail(alert, address)])
             except (SMTPRecipientsRefused, SMTPDataError, ValueError) as error:
-                record_failure(state, error)  # the others still get theirs
+                record_failure(state, error, [(alert, address)])  # the others still get theirs
             else:
                 alert.mailed_to.append(address)
                 save_state(state)
 
 
-def record_failure(state: State, error: Exception) -> None:
+def is_permanent(error: Exception) -> bool:
+    if isinstance(error, SMTPRecipientsRefused):
+        return all(code >= 500 for code, _ in error.recipients.values())
+    if isinstance(error, SMTPResponseException):
+        return error.smtp_code >= 500
+    return isinstance(error, ValueError)  # an address that is not valid
+
+
+def record_failure(state: State, error: Exception, mails: list[tuple[Alert, str]]) -> None:
+    if is_permanent(error):
+        for alert, address in mails:
+            alert.refused_at[address] = timezone.now()
     state.mail_error, state.mail_failed_at = masked(str(error))[:ERROR_LENGTH_MAX], timezone.now()
     logger.warning("A warning could not be mailed: %s", type(error).__name__)
 

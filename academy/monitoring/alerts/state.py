@@ -33,6 +33,7 @@ class Alert(msgspec.Struct, kw_only=True):
     began_at: datetime
     ended_at: datetime | None = None
     mailed_to: list[str] = []  # about its beginning, or once it has ended, about its end
+    refused_at: dict[str, datetime] = {}  # by address, when the server refused that mail for good
 
 
 class State(msgspec.Struct, kw_only=True):
@@ -44,6 +45,7 @@ class State(msgspec.Struct, kw_only=True):
     recipients: list[str] = []  # kept for the time when PostgreSQL is down
     mail_error: str = ""
     mail_failed_at: datetime | None = None
+    mail_settings: str = ""  # a digest of those that the refusals are about
 
 
 def get_path() -> Path:

@@ -66,7 +66,7 @@ def run_check(state: State, name: str, now: datetime) -> None:
         state.changing_since[name] = since
     elif alert:
         logger.info("Resolved: %s", alert.title)
-        alert.ended_at, alert.mailed_to = since, []
+        alert.ended_at, alert.mailed_to, alert.refused_at = since, [], {}
         state.ended = [*state.ended, state.active.pop(name)][-ENDED_MAX:]
     else:
         logger.warning("%s", text)

@@ -16,7 +16,7 @@ from redis.exceptions import RedisError
 
 from academy.accounts.tasks import expire_sessions
 from academy.monitoring import snapshots, workers
-from academy.monitoring.alerts import state
+from academy.monitoring.alerts import mail, state
 from academy.monitoring.alerts.watcher import check_site
 from academy.monitoring.templatetags.alerts import list_warnings
 from academy.runtime.disk_space import GB
@@ -47,7 +47,7 @@ class Server:
             if self.has_beat:
                 self.redis.set(snapshots.JOBS, "{}")
             check_site()
-        return [mail["Subject"].removeprefix("[Academy] ") for mail in self.inbox.mails]
+        return [sent["Subject"].removeprefix("[Academy] ") for sent in self.inbox.mails]
 
     def restart(self):
         state.memory.clear()
@@ -59,6 +59,7 @@ def server(administrator, inbox, settings, tmp_path, monkeypatch):
     server, settings.BACKUP_KEEP, settings.LOCAL_DIR = Server(inbox), 0, tmp_path
     administrator.email = "root@example.org"
     administrator.save()
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     monkeypatch.setattr(timezone, "now", lambda: server.now)
     monkeypatch.setattr(workers, "time", SimpleNamespace(time=lambda: server.now.timestamp()))
     monkeypatch.setattr(shutil, "disk_usage", lambda path: server)
@@ -153,6 +154,27 @@ def test_only_mail_that_failed_is_sent_again(server, person, settings):
     settings.EMAIL_HOST_PASSWORD = password
     assert server.run(3) == [LOW_ENDED] * 2
     assert state.load_state().ended == []
+
+
+@pytest.mark.parametrize("password", [None, "wrong"])
+def test_a_permanent_refusal_is_tried_again_only_once_a_day(
+    server, settings, monkeypatch, password
+):
+    monkeypatch.setattr(mail, "deliver", deliver := Mock(wraps=mail.deliver))
+    server.free, server.inbox.refusals = GB, {"root@example.org": "550 No such user"}
+    settings.EMAIL_HOST_PASSWORD = password or settings.EMAIL_HOST_PASSWORD
+    assert (server.run(10), deliver.call_count) == ([], 1)
+    assert ("535" if password else "550") in state.load_state().mail_error
+    server.now += timedelta(days=1)
+    assert (server.run(6), deliver.call_count) == ([], 2)
+
+
+def test_a_pod_does_not_warn_about_the_disk_of_its_node(server, monkeypatch, tmp_path):
+    monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "kubernetes")
+    server.free = GB
+    assert server.run(2) == []
+    (tmp_path / "backups").mkdir()
+    assert server.run(2) == [LOW]
 
 
 def test_a_worker_that_keeps_dying_is_reported_but_one_that_is_stopped_is_not(server):
