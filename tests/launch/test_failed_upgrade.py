@@ -8,8 +8,9 @@ from unittest.mock import Mock
 import psycopg
 import pytest
 from django.core.management.base import CommandError
-from django.db import OperationalError
+from django.db import OperationalError, connection
 
+from academy.operations.archive import schema
 from academy.operations.upgrade import attempt, checkout, report
 from academy.operations.upgrade.record import Record
 
@@ -23,9 +24,9 @@ def site(data, monkeypatch):
         site.migration()
         site.schema = "new"
 
-    def prepare(retry=False):
+    def prepare(retry=False, has_migrations=False):
         upgrade = attempt.Upgrade(data, print, retry)
-        if site.schema == "old":
+        if site.schema == "old" or has_migrations:
             upgrade.migrate()
         with upgrade.finish():
             site.import_course()
@@ -83,6 +84,49 @@ def test_after_the_migrations_the_way_back_restores_the_backup(site, data):
     site.content, site.import_course.side_effect = "migrated", None
     site.prepare(retry=True)
     assert site.read_backups() == ["Monday"] and not data.upgrade_file.exists()
+
+
+def test_a_second_failure_leads_back_to_before_the_first(site, data, monkeypatch):
+    monkeypatch.setattr(attempt, "find_old_revision", Mock(side_effect=["worked", "failed"]))
+    site.migration.side_effect = [None, ValueError, ValueError]
+    site.import_course.side_effect = ValueError
+    fail(site)
+    site.code, site.content = "second", "migrated"
+    for _ in range(2):
+        words = fail(site, has_migrations=True, retry=True)
+        assert f"restore {data.backups}/before-upgrade-0 --replace" in words
+        assert "nothing needs to be restored" not in words
+        assert attempt.read_record(data).old_revision == "worked"
+        assert sorted(site.read_backups()) == ["Monday", "migrated"]
+    assert f"only in {data.backups}/before-upgrade-2" in words
+
+
+def test_a_failure_is_forgotten_once_the_site_has_run_again(site, data):
+    site.import_course.side_effect = ValueError
+    fail(site)
+    os.utime(data.upgrade_file, (0, 0))
+    data.last_start_file.write_text("{}")
+    site.migration.side_effect = ValueError
+    assert "nothing needs to be restored" in fail(site, has_migrations=True)
+
+
+@pytest.mark.slow
+def test_a_migration_gives_way_to_a_reader_and_tries_again(db, monkeypatch):
+    def alter(*arguments, **options):
+        connection.cursor().execute("ALTER TABLE django_session ADD COLUMN extra integer")
+
+    with psycopg.connect(**connection.get_connection_params()) as reader:
+        reader.execute("SELECT FROM django_session")
+        monkeypatch.setattr(schema, "call_command", alter)
+        monkeypatch.setattr(schema, "LOCK_TIMEOUT_MS", 20)
+        monkeypatch.setattr(schema, "time", clock := Mock())
+        with pytest.raises(OperationalError) as failure:
+            schema.migrate_atomically()
+        assert attempt.is_transient(failure.value)
+        clock.sleep.side_effect = lambda seconds: reader.rollback()
+        schema.migrate_atomically()
+    connection.cursor().execute("SELECT extra FROM django_session")
+    assert clock.sleep.call_count == schema.TRIES_MAX
 
 
 def test_older_backups_are_rotated_only_after_a_success(site, monkeypatch):

@@ -3,17 +3,36 @@
 Django commits each one separately, so a failure would leave a database that neither the old release
 nor the new one can use. A restore migrates in the same way as an upgrade, so the tests of old
 backups cover both.
+
+Under Kubernetes, the old pods serve on meanwhile, and their queries queue behind an `ALTER` that
+waits for a long reader. So a migration waits only briefly for a lock, and then all begin again.
 """
 
+import time
 from collections.abc import Callable
 from typing import Any
 
+import psycopg
 from django.core.management import call_command
 from django.core.management.commands import migrate
-from django.db import connection, transaction
+from django.db import OperationalError, connection, transaction
+
+LOCK_TIMEOUT_MS = 2000  # above deadlock_timeout, after which autovacuum gives way
+PAUSE_S, TRIES_MAX = 8, 30
 
 
 def migrate_atomically(on_step: Callable[[str], None] = lambda step: None) -> None:
+    for _ in range(TRIES_MAX - 1):
+        try:
+            return try_to_migrate(on_step)
+        except OperationalError as error:
+            if not isinstance(error.__cause__, psycopg.errors.LockNotAvailable):
+                raise
+        time.sleep(PAUSE_S)
+    return try_to_migrate(on_step)
+
+
+def try_to_migrate(on_step: Callable[[str], None]) -> None:
     class Command(migrate.Command):
         def migration_progress_callback(
             self, action: str, migration: Any = None, fake: bool = False
@@ -25,5 +44,6 @@ def migrate_atomically(on_step: Callable[[str], None] = lambda step: None) -> No
                 connection.check_constraints()
                 on_step(f"the step after the migration {migration}")
 
-    with transaction.atomic():
+    with transaction.atomic(), connection.cursor() as cursor:
+        cursor.execute("SELECT set_config('lock_timeout', %s, true)", [str(LOCK_TIMEOUT_MS)])
         call_command(Command(), interactive=False, verbosity=0)

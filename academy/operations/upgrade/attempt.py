@@ -3,6 +3,9 @@
 A failure is recorded, and the same code then only repeats its report. An interruption, such as a
 lost connection or a power cut, is tried again. Failed migrations change nothing, so the previous
 release may have run on since. Each attempt therefore replaces the backup of the one before.
+
+An upgrade that has migrated and then failed stays the start of the way back, also when newer code
+migrates further, because only the release before it is known to work.
 """
 
 import hashlib
@@ -32,7 +35,8 @@ from academy.runtime.log_masking import masked
 from academy.version import VERSION
 
 ATTEMPTS_MAX = 3  # an upgrade may itself cause its interruption, by using up the memory
-TRANSIENT_STATES = ("08", "40", "57P")  # SQLSTATE: connection lost, deadlock, server shutting down
+# SQLSTATE: connection lost, deadlock, lock not available, server shutting down
+TRANSIENT_STATES = ("08", "40", "55P03", "57P")
 LAST_STEP = "the update of the course and the static files"
 
 
@@ -42,16 +46,24 @@ class Upgrade:
         self.record = read_record(data)
 
     def migrate(self) -> None:
-        schema, earlier = hash_schema(), self.record
-        record = earlier if earlier and earlier.old_schema == schema else Record(old_schema=schema)
-        record.old_revision = find_old_revision(self.data) or record.old_revision
-        self.record = record
+        schema, record = hash_schema(), self.record
+        if record is None or (record.old_schema != schema and self.has_run_since_failure()):
+            record = self.record = Record(old_schema=schema)
+        if record.old_schema == schema:
+            record.old_revision = find_old_revision(self.data) or record.old_revision
         with self.attempt(record, "the backup"):
-            self.replace_backup(record)
-            self.say(
-                f"Upgrading the database. The backup from before the upgrade is in {record.backup}"
-            )
+            if record.old_schema == schema:
+                path = record.backup = self.replace_backup(record.backup)
+            else:
+                path = record.later_backup = self.replace_backup(record.later_backup)
+            self.begin_step(record, "the migrations")
+            self.say(f"Upgrading the database. The backup from before the upgrade is in {path}")
             migrate_atomically(lambda step: self.begin_step(record, step))
+
+    def has_run_since_failure(self) -> bool:
+        """A release that does not know the record leaves it behind."""
+        started, failed = self.data.last_start_file, self.data.upgrade_file
+        return started.exists() and started.stat().st_mtime > failed.stat().st_mtime
 
     @contextmanager
     def finish(self) -> Iterator[None]:
@@ -102,15 +114,14 @@ class Upgrade:
         record.step = step
         write_record(self.data, record)
 
-    def replace_backup(self, record: Record) -> None:
+    def replace_backup(self, old: str) -> str:
         self.data.backups.mkdir(exist_ok=True)
         new = self.data.backups / ".before-upgrade"  # fixed, so killed attempts do not pile up
         new.unlink(missing_ok=True)
         backup(new, self.say)
-        if record.backup:
-            (self.data.backups / Path(record.backup).name).unlink(missing_ok=True)
-        record.backup = str(new.replace(self.data.backups / stamped("before-upgrade")))
-        self.begin_step(record, "the migrations")
+        if old:
+            (self.data.backups / Path(old).name).unlink(missing_ok=True)
+        return str(new.replace(self.data.backups / stamped("before-upgrade")))
 
     def fail(self, record: Record) -> NoReturn:
         record.up_options = os.environ.get(UP_OPTIONS, record.up_options)

@@ -9,7 +9,8 @@ class Record(msgspec.Struct, kw_only=True):
     old_schema: str  # a digest of the migrations that were applied before the upgrade
     old_revision: str = ""  # of the code that ran before, as git names it
     code: str = ""  # a digest of the code that made the last attempt
-    backup: str = ""
+    backup: str = ""  # has the old schema
+    later_backup: str = ""  # by newer code, after an attempt that had migrated and then failed
     step: str = ""  # the last one that began, such as "the migration lessons.0025_diagrams"
     attempts: int = 0
     error: str = ""

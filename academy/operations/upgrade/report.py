@@ -17,6 +17,7 @@ from academy.runtime.paths import INSTALLED, ROOT, SERVICE_COMMAND, default_data
 from academy.version import VERSION
 
 KUBECTL = "kubectl -n academy"
+LATER_BACKUP = "An earlier attempt had migrated before it failed. Any work since then is only in"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -41,6 +42,7 @@ def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> 
         if is_migrated
         else "The database was not changed, so no work is lost and nothing needs to be restored.",
         *([f"The backup from before the upgrade is in {record.backup}"] if record.backup else []),
+        *([f"{LATER_BACKUP} {record.later_backup}"] if record.later_backup else []),
         f"This code (version {VERSION}) does not try again by itself, even after a restart.",
         "If in doubt, go back and send this log to Academy's maintainers.",
         f"1. Go back to the code that ran before{old_version and f' (version {old_version})'}. "
