@@ -10,6 +10,7 @@ from academy.exams.sheets import Item
 from academy.planning.class_reader import ClassReader
 from academy.quizzes.inline.questions import PageQuestion, list_questions, list_quizzes
 from academy.quizzes.regrades import corrections
+from academy.quizzes.schedules.graded_questions import find_graded_questions, name_assessments
 from labs.engine.errors import LabError
 from lessons.content.blocks import QuizBlock
 from lessons.item_bank import dealing, question_store
@@ -23,6 +24,7 @@ class PrintedQuestions:
     items: list[Item] = field(default_factory=list)
     left_out: int = 0  # because the class may not see them, or paper cannot ask them
     unprepared: int = 0  # predictions whose runs are not ready
+    graded: list[tuple[int, str]] = field(default_factory=list)  # numbers, with what grades them
 
     def add(self, question: PageQuestion) -> None:
         if question.item is None:
@@ -62,6 +64,10 @@ def deal_questions(reader: ClassReader, blocks: Sequence[QuizBlock]) -> PrintedQ
     printed = PrintedQuestions()
     for question in list_questions(reader, quizzes, is_printable):
         printed.add(question)
+    graded = find_graded_questions(reader.school_class)
+    for number, item in enumerate(printed.items, 1):
+        if assessments := name_assessments(graded, [item.version.question.uid]):
+            printed.graded.append((number, assessments))
     return printed
 
 

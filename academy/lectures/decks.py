@@ -1,51 +1,26 @@
-"""Turns a lesson's page into slides: a title, its figures, diagrams, tables and questions, an end.
+"""The deck of a lesson's page, and the way from one slide to the next.
 
 No deck is stored. Each request builds it from what the class may read at that moment, so a page
 that is withdrawn, or a question that comes under embargo, also leaves a lecture that has begun.
 """
 
-import re
-from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import dataclass
 
 from academy.classes.models import SchoolClass
+from academy.lectures.slides import Pool, Slide, make_slides
 from academy.planning.class_reader import ClassReader
 from academy.planning.terms import load_term
 from academy.quizzes.inline import questions
 from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.access import readers
-from lessons.content import diagrams, layout
-from lessons.content.blocks import FigureBlock, LabBlock, NoteBlock, PictureBlock, QuizBlock
+from lessons.content import layout
+from lessons.content.blocks import QuizBlock
 from lessons.content.pages import Page
 from lessons.content.quiz_display import Display
-from lessons.content.sections import plain
-from lessons.content.text import Prose
 from lessons.course.outlines import load_shape
-from lessons.models import Lesson, QuestionVersion
+from lessons.models import Lesson
 from lessons.pages.views import get_source
-
-Pool = tuple[QuestionVersion, ...]
-DIAGRAM_OR_TABLE = re.compile(rf"{diagrams.FIGURE.pattern}|<table\b.*?</table>", re.DOTALL)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Slide:
-    kind: str
-    key: str  # unique in its deck. Unlike a position, it survives the loss of another slide.
-    title: str = ""
-    part: LabBlock | FigureBlock | PictureBlock | None = None
-    html: str = ""  # of a diagram or a table
-    pool: Pool = ()  # the questions of which it asks one
-    place: tuple[str, int] = ("", 0)  # of that question: its quiz and its slot
-
-    @property
-    def template(self) -> str:
-        return f"lectures/slides/{self.kind}.html"
-
-
-TITLE = Slide(kind="title", key="title", title="Title")
-END = Slide(kind="end", key="end", title="End of this page")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,7 +29,7 @@ class Deck:
     lesson: Lesson
     page: Page
     parts: Sequence[layout.Part]
-    slides: Sequence[Slide]
+    slides: Sequence[Slide]  # from the title to the end
 
     @property
     def name(self) -> str:
@@ -70,7 +45,16 @@ class Deck:
 
     @property
     def is_empty(self) -> bool:
-        return self.slides[1] is END
+        return len(self.slides) == 2
+
+    @property
+    def opening(self) -> Slide:
+        """Imported slides bring their own title."""
+        return self.slides[1] if self.slides[1].kind == "imported" else self.slides[0]
+
+    def continues(self, earlier: "Deck") -> bool:
+        """Whether both pages are parts of one imported deck, which nothing should interrupt."""
+        return self.opening.kind == "imported" and self.lesson == earlier.lesson
 
     def find_slide(self, key: str) -> Slide | None:
         return next((slide for slide in self.slides if slide.key == key), None)
@@ -93,9 +77,8 @@ def load_deck(school_class: SchoolClass | None, name: str) -> Deck | None:
 
 def build_deck(reader: ClassReader, lesson: Lesson, page: Page) -> Deck:
     parts = layout.lay_out_pages(get_source(lesson), frozenset())[page.id]
-    pools = load_pools(reader, parts)
-    slides = number_slides([slide for part in parts for slide in make_slides(part, pools)])
-    return Deck(reader=reader, lesson=lesson, page=page, parts=parts, slides=(TITLE, *slides, END))
+    slides = make_slides(parts, load_pools(reader, parts))
+    return Deck(reader=reader, lesson=lesson, page=page, parts=parts, slides=slides)
 
 
 def load_pools(reader: ClassReader, parts: Sequence[layout.Part]) -> dict[str, list[Pool]]:
@@ -114,30 +97,17 @@ def load_pools(reader: ClassReader, parts: Sequence[layout.Part]) -> dict[str, l
     }
 
 
-def make_slides(part: layout.Part, pools: Mapping[str, list[Pool]]) -> Iterator[Slide]:
-    match part:
-        case LabBlock() | FigureBlock() | PictureBlock():
-            key = f"{part.kind}-{part.name}"
-            yield Slide(kind="figure", key=key, title=plain(part.caption), part=part)
-        case Prose() | NoteBlock():
-            for html in DIAGRAM_OR_TABLE.findall(part.html):
-                kind = "table" if html.startswith("<table") else "diagram"
-                yield Slide(kind=kind, key=kind, html=html)
-        case QuizBlock():
-            for slot, pool in enumerate(pools.get(part.name, ()), 1):
-                if pool:
-                    key = f"quiz-{part.name}-{slot}"
-                    yield Slide(kind="question", key=key, pool=pool, place=(part.name, slot))
-
-
-def number_slides(slides: Sequence[Slide]) -> Iterator[Slide]:
-    """Gives each a title such as "Question 2", and tells apart those that have the same key."""
-    kinds, keys = Counter[str](), Counter[str]()
-    for slide in slides:
-        kinds[slide.kind] += 1
-        keys[slide.key] += 1
-        title = f"{slide.kind.capitalize()} {kinds[slide.kind]}: {slide.title}".removesuffix(": ")
-        yield replace(slide, key=f"{slide.key}:{keys[slide.key]}", title=title)
+def find_adjacent(deck: Deck, slide: Slide, offset: int) -> tuple[Deck, Slide] | None:
+    """The next (1) or previous (-1) slide, which may be on another page."""
+    index, last = deck.slides.index(slide) + offset, len(deck.slides) - 1
+    neighbour = None if 0 < index < last else load_neighbour(deck, offset)
+    if neighbour and offset > 0 and (index > last or neighbour.continues(deck)):
+        return neighbour, neighbour.opening
+    if neighbour and offset < 0 and deck.continues(neighbour):
+        return neighbour, neighbour.slides[-2]
+    if neighbour and index < 0:
+        return neighbour, neighbour.slides[-1]
+    return (deck, deck.slides[index]) if 0 <= index <= last else None
 
 
 def load_neighbour(deck: Deck, offset: int) -> Deck | None:

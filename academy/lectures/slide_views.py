@@ -8,13 +8,14 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
 from academy.classes.gates import require_staff_member_of_open_class
 from academy.lectures import decks, presenting, stepping
 from academy.lectures.models import Lecture
 from academy.lectures.poll_views import describe_poll
+from academy.lectures.solution_warnings import list_warnings
 from labs import runs
 from lessons.content.blocks import GuideBlock, LabBlock
 from lessons.content.layout import Part
@@ -22,15 +23,22 @@ from lessons.content.own_guides import read_own_guide
 from lessons.content.problems import ContentError
 from lessons.course import embeds
 
+OPENING = "lecture_opening"  # in the session: the one slide that has the QR code
+
 
 @login_required
 @require_POST
 def present_page(request: HttpRequest, pk: int) -> HttpResponse:
+    """Warnings get a page of their own, because the slides are projected from the start."""
     school_class = require_staff_member_of_open_class(request, pk)
-    if deck := decks.load_deck(school_class, request.POST.get("page", "")):
-        stepping.begin_deck(request.user, school_class, deck)
-    else:
+    deck = decks.load_deck(school_class, request.POST.get("page", ""))
+    if deck is None:
         messages.error(request, f"You cannot present a page that is not open to {school_class}.")
+    elif "warned" not in request.POST and (warnings := list_warnings(deck)):
+        context = {"class": school_class, "deck": deck, "warnings": warnings}
+        return render(request, "lectures/before_presenting.html", context)
+    else:
+        request.session[OPENING] = str(stepping.begin_deck(request.user, school_class, deck).pk)
     return redirect("lectures:lecture", pk)
 
 
@@ -56,11 +64,15 @@ def describe_slide(request: HttpRequest, lecture: Lecture) -> dict[str, Any]:
     presents = lecture.presenter_id == request.user.pk
     context = describe_poll(request, lecture.school_class_id)
     context |= {"deck": deck, "slide": slide, "number": deck.slides.index(slide) + 1}
-    if slide.part and lecture.run is None:
+    if slide.kind == "figure" and slide.part and lecture.run is None:
         (context["embedded"],) = embeds.embed_parts([slide.part], request, deck.lesson.number)
     if presents and isinstance(slide.part, LabBlock):
         context["guides"] = list_guides(lecture, deck, slide.part)
-    if presents and slide is decks.END:
+    if presents and slide.kind == "title":
+        context["is_opening"] = request.session.get(OPENING) == str(lecture.pk)
+    if presents and slide.kind != "end":
+        context["following"] = deck.slides[deck.slides.index(slide) + 1]
+    if presents and slide.kind == "end":
         context["next_deck"] = decks.load_neighbour(deck, 1)
     return context
 

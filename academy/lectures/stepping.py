@@ -12,24 +12,27 @@ from django.db import transaction
 
 from academy.classes.models import SchoolClass
 from academy.lectures import decks, polls, presenting
-from academy.lectures.decks import Deck, Slide
+from academy.lectures.decks import Deck
 from academy.lectures.models import Lecture
+from academy.lectures.slides import Slide
 from academy.quizzes.inline.questions import list_questions, list_quizzes
+from academy.quizzes.models import AttemptItem
 from labs import runs
 from labs.engine.errors import LabError
 from lessons.content.blocks import LabBlock
 from lessons.item_bank import dealing, selection
 
 
-def begin_deck(user: Any, school_class: SchoolClass, deck: Deck) -> None:
+def begin_deck(user: Any, school_class: SchoolClass, deck: Deck) -> Lecture:
     """Shows its title in place of what the class was shown."""
-    lecture = build_lecture(user, school_class, uuid.uuid4(), deck, decks.TITLE)
+    lecture = build_lecture(user, school_class, uuid.uuid4(), deck, deck.slides[0])
     with transaction.atomic():
         presenting.lock_lecture(school_class)
         presenting.end(school_class)
         polls.close_poll(school_class.pk)
         lecture.save()
     prepare_questions(deck)
+    return lecture
 
 
 def prepare_questions(deck: Deck) -> None:
@@ -54,18 +57,16 @@ def take_step(lecture: Lecture, to: str) -> None:
     deck = decks.load_deck(lecture.school_class, lecture.page)
     if deck is None:
         return
-    current = deck.find_slide(lecture.slide) or decks.TITLE
+    current = deck.find_slide(lecture.slide) or deck.slides[0]
     if to == "again":
         if poll := deal_poll(current):
             polls.close_poll(lecture.school_class_id)
             polls.store_poll(lecture.school_class_id, poll)
     elif offset := {"next": 1, "previous": -1}.get(to):
-        index = deck.slides.index(current) + offset
-        if 0 <= index < len(deck.slides):
-            show_slide(lecture, deck, deck.slides[index])
-        elif neighbour := decks.load_neighbour(deck, offset):
-            show_slide(lecture, neighbour, decks.TITLE if offset > 0 else decks.END)
-            prepare_questions(neighbour)
+        if adjacent := decks.find_adjacent(deck, current, offset):
+            show_slide(lecture, *adjacent)
+            if adjacent[0] is not deck:
+                prepare_questions(adjacent[0])
     elif (slide := deck.find_slide(to)) and to != lecture.slide:
         show_slide(lecture, deck, slide)
 
@@ -94,13 +95,19 @@ def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
 
 def deal_first_poll(deck: Deck, slide: Slide) -> polls.Poll | None:
     """Asks the variant that the class's handout has, so that the answer fits the paper."""
+    if item := find_printed_item(deck, slide):
+        return polls.deal_poll(item.question_version, "open", item.dealt)
+    return deal_poll(slide)
+
+
+def find_printed_item(deck: Deck, slide: Slide) -> AttemptItem | None:
     name, slot = slide.place
     asked = list_questions(deck.reader, list_quizzes([name])) if slide.pool else []
     for question in asked:
         item = None if question.needs_run else question.item
         if question.slot == slot and item and item.question_version in slide.pool:
-            return polls.deal_poll(item.question_version, "open", item.dealt)
-    return deal_poll(slide)
+            return item
+    return None
 
 
 def deal_poll(slide: Slide) -> polls.Poll | None:

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.lectures import poll_views, slide_views, views
+from academy.lectures import notes_views, poll_views, slide_views, views
 from academy.lectures.consumer import LectureConsumer
 
 app_name = "lectures"
@@ -17,6 +17,7 @@ urlpatterns = [
     ),
     path("<int:pk>/lecture/page/", slide_views.present_page, name="page"),
     path("<int:pk>/lecture/step/", slide_views.take_step, name="step"),
+    path("<int:pk>/lecture/notes/", notes_views.show_notes, name="notes"),
     path("<int:pk>/lecture/poll/", poll_views.show_poll, name="poll"),
     path("<int:pk>/lecture/poll/draw/", poll_views.draw_question, name="draw"),
     path("<int:pk>/lecture/poll/advance/", poll_views.advance_poll, name="advance"),

@@ -36,15 +36,19 @@ function connect(lab, elements) {
   // A loop would take back orders and events just before a step speaks of them.
   lab.runs.loopsPoster = !active() || active().isOwn;
   if (active()?.runsAhead) lab.runs.holdPoster();
+  return active;
 }
 
+/** Returns, for each guided lab, a function that gives the guide that it shows. */
 export function connectGuides(root) {
+  const finders = [];
   for (const lab of root.querySelectorAll("lab-run")) {
     const all = [...root.querySelectorAll("[data-guide]")];
     const fitting = all.filter(({ dataset }) => dataset.guide === lab.dataset.name);
     const written = fitting.filter(({ dataset }) => !("own" in dataset));
-    if (fitting.length) connect(lab, written.length ? written : fitting);
+    if (fitting.length) finders.push(connect(lab, written.length ? written : fitting));
   }
+  return finders;
 }
 
 await customElements.whenDefined("lab-run");

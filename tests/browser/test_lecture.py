@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from lessons.publishing import revisions
 from tests.lab_page import log_in, player, scrub, until
-from tests.lecture_hall import LESSON, lecture_with_people
+from tests.lecture_hall import LESSON, lecture_with_people, publish_talk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWER_MS = 20_000
@@ -113,7 +113,16 @@ def test_a_clicker_takes_the_class_through_a_page(live_site, page, new_context):
     sees_the_same(student, presenter)
     expect(student.locator(".figure-task")).to_contain_text("• Another server")
 
+    with presenter.expect_popup() as popup:
+        presenter.keyboard.press("n")
+    notes = popup.value
+    expect(notes.locator("#notes-guide")).to_contain_text("Who leads", timeout=ANSWER_MS)
+    notes.keyboard.press("PageDown")
+    expect(presenter.locator(".slide-prompt")).to_contain_text("needs a hand")
     presenter.keyboard.press("ArrowRight")
+    expect(notes.locator("#notes-guide")).to_contain_text("press next twice quickly")
+    for _ in range(2):
+        presenter.keyboard.press("ArrowRight")
     student.locator("[name=q1-value]").fill("1")
     student.get_by_role("button", name="Send my answer").click()
     expect(presenter.get_by_text("1 student has answered.")).to_be_visible(timeout=ANSWER_MS)
@@ -124,3 +133,44 @@ def test_a_clicker_takes_the_class_through_a_page(live_site, page, new_context):
     until(student, "p.playback.here && p.viewer.now.t_us === 2e6")
     assert presenter.evaluate("Boolean(document.fullscreenElement)")
     assert errors == []
+
+
+MEASURE = """() => {
+  const stage = document.querySelector(".slide");
+  const scale = Number(stage.firstElementChild.style.getPropertyValue("--scale"));
+  const texts = [...stage.querySelectorAll(".slide-text :is(p, td, pre)")];
+  const diagram = stage.querySelector(".slide-diagram");
+  const sizes = texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * scale);
+  if (diagram) sizes.push(16 * diagram.getScreenCTM().a);
+  const boxes = [...texts, diagram ?? stage].map((one) => one.getBoundingClientRect());
+  const fits = boxes.every((box) => box.right <= innerWidth && box.bottom <= stage.clientHeight);
+  return [Math.min(...sizes, 99), fits];
+}"""
+
+
+@pytest.mark.full
+def test_a_clicker_shows_wide_and_tall_parts_legibly_and_then_imported_slides(live_site, page):
+    publish_talk()
+    _, ines, *_ = lecture_with_people()
+    page.set_viewport_size({"width": 1280, "height": 720})
+    log_in(page, live_site, ines)
+    page.goto(f"{live_site}/lessons/9.2/page/stores/")
+    page.get_by_role("button", name="Teach").click()
+    page.get_by_role("button", name="Present").click()
+    expect(page.get_by_text("You are presenting.")).to_be_visible(timeout=ANSWER_MS)
+    page.keyboard.press("F5")
+    page.wait_for_function("() => document.fullscreenElement")
+    page.keyboard.press("q")
+    expect(page.locator("#slide-code img")).to_be_visible()
+    page.keyboard.press("PageDown")
+    expect(page.locator("#slide-code img")).to_be_hidden()
+    page.evaluate("() => document.exitFullscreen()")  # as Escape does where it cannot be kept
+    while not page.locator(".slide-imported").count():
+        size_px, fits = page.evaluate(MEASURE)
+        assert size_px >= 18 and fits, page.locator(".slide").get_attribute("aria-label")
+        shown = page.locator(".slides").get_attribute("data-id")
+        page.keyboard.press("PageDown")
+        expect(page.locator(".slides")).not_to_have_attribute("data-id", shown, timeout=ANSWER_MS)
+    assert page.evaluate("Boolean(document.fullscreenElement)")
+    box = page.locator(".slide-imported").bounding_box()
+    assert box == {"x": 0, "y": 0, "width": 1280, "height": 720}

@@ -21,15 +21,15 @@ def public_url(request: HttpRequest, view: str, *arguments: Any) -> str:
 
 
 @register.inclusion_tag("classes/reach.html")
-def site_reach(request: HttpRequest, code: str = "") -> dict[str, Any]:
-    """With a join code, it also shows a QR code that fills it in."""
+def site_reach(request: HttpRequest, code: str = "", is_projected: bool = False) -> dict[str, Any]:
+    """With a join code, it also shows a QR code that fills it in. A projector gets no command."""
     url = build_public_url(request, reverse("classes:join", query={"code": code}))
     is_local = is_loopback(read_host(url))
     return {
         "is_local": is_local,
         "is_encrypted": url.startswith("https:"),
         "qr_code": draw_qr_code(url) if code and not is_local else "",
-        "command": TYPED,
+        "command": "" if is_projected else TYPED,
     }
 
 

@@ -1,26 +1,13 @@
 // @ts-check
-// The presenter's keys and buttons. A clicker is a keyboard that sends Page Up and Page Down or
-// the arrows, and B or a full stop to blank the screen.
+// Carries out the presenter's commands in the projected window, whether they come from its keys,
+// its buttons or the window with the notes.
+import { enterFullScreen, offerFullScreen, toggleFullScreen } from "./full_screen.js";
+import { listenToKeys } from "./keys.js";
 
-/** @type {Record<string, string>} */
-const STEPS = {
-  ArrowRight: "next",
-  ArrowDown: "next",
-  PageDown: "next",
-  ArrowLeft: "previous",
-  ArrowUp: "previous",
-  PageUp: "previous",
-};
-const TYPED = "textarea, input:not([type=range], [type=radio], [type=checkbox])";
-const screen = document.documentElement;
-let hasOfferedFullScreen = false;
-let isTabbing = false;
+/** @typedef {{forward: () => void, back: () => void, turn: (to: string) => void}} Steps */
 
-function toggleFullScreen() {
-  hasOfferedFullScreen = true;
-  if (document.fullscreenElement) document.exitFullscreen();
-  else screen.requestFullscreen?.().catch(() => {}); // the slide still fills the window
-}
+const POINTER_RESTS_MS = 2500;
+const { classList: screen } = document.documentElement;
 
 /** Goes on with the guide if it waits for that, and otherwise plays or pauses. */
 function playFigure() {
@@ -28,53 +15,77 @@ function playFigure() {
     ".guide-strip:not([hidden]) .primary, .figure-pause, .timeline .primary",
   );
   if (button instanceof HTMLElement) button.click();
+  return Boolean(button);
+}
+
+function openNotes() {
+  const link = /** @type {HTMLAnchorElement} */ (document.getElementById("slide-notes"));
+  open(link.href, link.target, "popup,width=1100,height=700")?.focus();
+}
+
+/** Returns whether the blank screen or the QR code hid the slide. */
+function uncover() {
+  const wasCovered = screen.contains("blanked") || screen.contains("showing-code");
+  screen.remove("blanked", "showing-code");
+  return wasCovered;
+}
+
+/** An imported slide hides the bar until the pointer moves. */
+function watchPointer() {
+  let timer = 0;
+  const wake = () => {
+    screen.add("pointing");
+    clearTimeout(timer);
+    timer = window.setTimeout(() => screen.remove("pointing"), POINTER_RESTS_MS);
+  };
+  for (const type of ["pointermove", "pointerdown"]) addEventListener(type, wake);
 }
 
 /**
- * A control keeps its keys if the keyboard has reached it. One that was only clicked does not, so
- * the clicker still works after the presenter has dragged a slider.
- * @param {KeyboardEvent} event
+ * Returns the function that carries out a command.
+ * @param {Steps} steps
  */
-function isForControl({ key, target }) {
-  if (key.startsWith("Page") || !(target instanceof Element)) return false;
-  if (target.matches(TYPED) || target.closest("lab-run:not([data-figure])")) return true;
-  return isTabbing && Boolean(target.closest("lab-run, select, .slide"));
-}
-
-/** @param {(to: string) => void} step */
-export function listenToPresenter(step) {
-  /** A browser allows full screen only after a key or a click, so the first step asks for it. */
-  const go = (/** @type {string} */ to) => {
-    if (!hasOfferedFullScreen) toggleFullScreen();
-    if (screen.classList.contains("blanked")) screen.classList.remove("blanked");
-    else step(to);
+export function listenToPresenter({ forward, back, turn }) {
+  const go = (/** @type {() => void} */ step) => {
+    offerFullScreen();
+    if (!uncover()) step();
   };
-  const findAction = (/** @type {string} */ key) => {
-    if (key in STEPS) return () => go(STEPS[key]);
-    if (key === " " && !isTabbing) return playFigure;
-    if (/^[b.]$/i.test(key)) return () => screen.classList.toggle("blanked");
-    return /^f$/i.test(key) ? toggleFullScreen : null;
+  /** @type {Record<string, () => unknown>} */
+  const actions = {
+    next: () => go(forward),
+    previous: () => go(back),
+    skip: () => go(() => turn("next")),
+    play: () => playFigure() || go(forward),
+    blank: () => screen.toggle("blanked"),
+    code: () => screen.toggle("showing-code"),
+    start: enterFullScreen,
+    "full-screen": toggleFullScreen,
+    notes: openNotes,
   };
-  const press = (/** @type {KeyboardEvent} */ event) => {
-    isTabbing ||= event.key === "Tab";
-    const action = findAction(event.key);
-    if (!action || event.altKey || event.ctrlKey || event.metaKey || isForControl(event)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (!event.repeat) action();
+  /** @type {Record<string, () => unknown>} */
+  const buttons = {
+    "slide-full-screen": toggleFullScreen,
+    "slide-show-code": actions.code,
+    "slide-notes": openNotes,
   };
-  addEventListener("keydown", press, { capture: true });
-  addEventListener("pointerdown", () => {
-    isTabbing = false;
-    screen.classList.remove("blanked");
+  const obey = (/** @type {string} */ command) => void actions[command]?.();
+  listenToKeys(obey);
+  watchPointer();
+  addEventListener("keydown", ({ key }) => key === "Escape" && screen.remove("showing-code"));
+  addEventListener("pointerdown", ({ target }) => {
+    if (/** @type {Element} */ (target).id !== "slide-show-code") uncover();
   });
   addEventListener("submit", (event) => {
     const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
     if (button?.form?.id !== "slide-steps") return;
     event.preventDefault();
-    go(button.value);
+    go(() => turn(button.value));
   });
-  addEventListener("click", ({ target }) => {
-    if (target === document.getElementById("slide-full-screen")) toggleFullScreen();
+  addEventListener("click", (event) => {
+    const action = buttons[/** @type {Element} */ (event.target).id];
+    if (!action) return;
+    event.preventDefault();
+    action();
   });
+  return obey;
 }

@@ -2,15 +2,20 @@
 // The page of a lecture with slides. Each replaces the last in place, because loading another page
 // would end full screen.
 import { Attendance } from "./attendance.js";
-import { fitSlide } from "./fit.js";
+import { fitSlide, scrollSlide } from "./fit.js";
+import { GuidedFigure } from "./guided_figure.js";
+import { openChannel } from "./keys.js";
 import { listenToPresenter } from "./remote.js";
 
 const RETRY_MS = 3000;
+const PROMPT_MS = 200;
 const announcer = /** @type {HTMLElement} */ (document.getElementById("slide-announcer"));
 const attendance = new Attendance(/** @type {HTMLElement} */ (findSlide(document)), refresh);
 let requests = Promise.resolve();
 let pendingSteps = 0;
 let stopFitting = () => {};
+/** @type {GuidedFigure | null} */
+let guided = null;
 
 /** @param {ParentNode} root */
 function findSlide(root) {
@@ -23,11 +28,24 @@ function refresh() {
   });
 }
 
+/** The one key: the rest of a long slide, a guide's next step, an answer, or the next slide. */
+function forward() {
+  const { page } = attendance;
+  // A press that was made before a question appeared must not give its answer away.
+  if (pendingSteps) return turn("next");
+  if (scrollSlide(page, 1)) return;
+  if (guided?.press()) return void guided.strip?.scrollTo(0, 0);
+  const reveal = page.querySelector("#poll [value=revealed]");
+  if (reveal instanceof HTMLElement) reveal.click();
+  else turn("next");
+}
+
+function back() {
+  if (pendingSteps || !scrollSlide(attendance.page, -1)) turn("previous");
+}
+
 /** @param {string} to "next", "previous", "again" or the key of a slide. */
-function step(to) {
-  // A press that was made before the question appeared must not give its answer away.
-  const reveal = attendance.page.querySelector("#poll [value=revealed]");
-  if (to === "next" && !pendingSteps && reveal instanceof HTMLElement) return void reveal.click();
+function turn(to) {
   pendingSteps++;
   requests = requests.then(async () => {
     const form = /** @type {HTMLFormElement} */ (document.getElementById("slide-steps"));
@@ -84,19 +102,44 @@ async function start(slide) {
   stopFitting();
   if (slide.dataset.presents) stopFitting = fitSlide(slide);
   const player = /** @type {any} */ (slide.querySelector("lab-run"));
+  const guides = slide.querySelector("template[data-part=guides]");
+  guided = player && guides ? new GuidedFigure(player) : null;
+  const figure = guided;
   if (!player) return;
   await customElements.whenDefined("lab-run");
   if (slide.dataset.presents)
     player.viewer?.addEventListener("drawn", () => player.view.fillWindow?.(true), { once: true });
-  const guides = slide.querySelector("template[data-part=guides]");
-  if (guides instanceof HTMLTemplateElement) {
+  if (figure && guides instanceof HTMLTemplateElement) {
     // They wait in a template, since the module connects those that it finds when it loads.
     const { connectGuides } = await import("../guide.js");
     guides.replaceWith(guides.content);
-    if (slide.isConnected) connectGuides(slide);
+    if (slide.isConnected) figure.findGuide = connectGuides(slide)[0] ?? (() => null);
   }
   if (slide.isConnected) attendance.attach(player);
 }
 
-if (attendance.page.dataset.presents) listenToPresenter(step);
+/** Of several windows with the slides, only one may obey the notes, so the last in use does. */
+function connectNotes(/** @type {(command: string) => void} */ obey) {
+  const channel = openChannel(attendance.page.dataset.socket);
+  let isChosen = true;
+  let told = "";
+  const tell = (isAsked = false) => {
+    const state = { lecture: attendance.page.dataset.id, prompt: guided?.showPrompt() ?? "" };
+    if (isChosen && (isAsked || told !== JSON.stringify(state))) channel.postMessage(state);
+    told = JSON.stringify(state);
+  };
+  channel.addEventListener("message", ({ data }) => {
+    if (!data.command) isChosen = false;
+    if (!isChosen) return;
+    obey(data.command);
+    tell(true);
+  });
+  addEventListener("focus", () => {
+    isChosen = true;
+    tell(true);
+  });
+  setInterval(tell, PROMPT_MS);
+}
+
+if (attendance.page.dataset.presents) connectNotes(listenToPresenter({ forward, back, turn }));
 start(attendance.page);

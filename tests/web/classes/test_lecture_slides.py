@@ -19,7 +19,7 @@ from labs.runs.rights import rights
 from lessons.item_bank import dealing
 from lessons.models import Audience, Lesson, Question
 from lessons.publishing import revisions
-from tests.lecture_hall import LESSON
+from tests.lecture_hall import LESSON, SLIDES, publish_talk
 from tests.web.question_bank.bank_steps import set_exam
 
 FIGURE, QUESTION = "lab-first:1", "quiz-asked-1:1"
@@ -43,6 +43,9 @@ class Hall:
 
     def watch(self):
         return self.alice.get(self.path).text
+
+    def read_notes(self):
+        return self.ines.get(f"{self.path}notes/").text
 
     def plan(self, *pages, days=0):
         term = editing.start(self.school, None, timezone.now().date() + timedelta(days), 1)
@@ -110,6 +113,83 @@ def test_a_table_is_a_slide(hall):
     assert hall.step("next").slide == "table:1" and "x=7" in hall.watch()
 
 
+def test_paragraphs_reach_only_the_notes_unless_a_section_has_nothing_else(hall):
+    publish_talk()
+    hall.present("9.2/stores")
+    shown = noted = ""
+    while hall.step("next").page == "9.2/stores":
+        shown += hall.watch() + hall.ines.get(hall.path).text
+        noted += hall.read_notes()
+    for words in ("THE-END", "+----------+", "renew 8", "Timeline", "<mi>t</mi>", "Nothing but"):
+        assert words in shown
+    for words in ("Say this first.", "Whisper this:"):
+        assert words not in shown and noted.count(words) == 1
+
+
+def test_imported_slides_show_every_step_and_run_on_across_pages(hall):
+    publish_talk()
+    hall.present("9.2/talk")
+    for to, name in zip(["next"] * 3 + ["previous"], [*SLIDES[:3], SLIDES[1]], strict=True):
+        hall.step(to)
+        assert re.findall(r'"slide-imported" src="/media/([^"]+)', hall.watch()) == [name]
+    notes = hall.read_notes()
+    assert "Pause here." in notes and "Next page: Thanks" in notes
+
+
+def test_the_qr_code_is_on_the_first_title_only_and_comes_without_a_command(hall, settings):
+    def count_codes():
+        html = hall.ines.get(hall.path).text
+        assert "--host" not in html
+        return html.count("QR code of") - 1  # which a key brings up
+
+    settings.SITE_URL = "http://localhost:8000"
+    hall.present()
+    assert count_codes() == 1 and "--host" in hall.read_notes()
+    hall.step("end")
+    assert hall.step("next").slide == "title" and count_codes() == 0
+
+
+def test_the_notes_have_the_totals_first_but_quote_no_lone_answer(hall, bob, as_user):
+    members.enrol(hall.school, bob, JoinMethod.CODE)
+    hall.present()
+    hall.step(FIGURE)
+    assert "round trip" in hall.read_notes(), "as the next slide"
+    hall.step("next")
+    vote = {"poll": hall.poll.id, "q1-value": 7654321}
+    hall.alice.post(f"{hall.path}poll/vote/", vote)
+    notes = hall.read_notes()
+    assert polls.OTHER_ANSWERS in notes and not re.search("7,?654,?321", notes)
+    as_user(bob).post(f"{hall.path}poll/vote/", vote)
+    for html, has_totals in ((hall.read_notes(), True), (hall.ines.get(hall.path).text, False)):
+        assert bool(re.search("7,?654,?321", html)) == has_totals
+
+
+def test_only_the_lecturer_is_warned_of_a_solution_to_an_open_graded_question(hall):
+    warning = "counts for marks in\\s+“Midterm”"
+    set_exam(Question.objects.get(uid="q-trip"), hall.school)
+    assert re.search(warning, hall.present().text) and not Lecture.objects.exists()
+    hall.ines.post(f"{hall.path}page/", {"page": "9.1/elections", "warned": 1})
+    assert re.search(warning, hall.read_notes())
+    hall.step(QUESTION)
+    assert re.search(warning, hall.read_notes())
+    assert "Midterm" not in hall.ines.get(hall.path).text + hall.watch()
+    handout = hall.ines.get(f"/lessons/9.1/handout/?class={hall.school.pk}&answers=1").text
+    tools, _, paper = handout.partition("handout-paper")
+    assert re.search(warning, tools) and "Midterm" not in paper
+
+
+@pytest.mark.parametrize(
+    "dates",
+    [{"closes_at": timedelta(-1)}, {"opens_at": timedelta(7)}, {"ungraded_at": timedelta()}],
+)
+def test_work_that_is_over_far_off_or_ungraded_needs_no_warning(hall, dates):
+    set_exam(Question.objects.get(uid="q-trip"), hall.school)
+    QuizSchedule.objects.update(**{name: timezone.now() + gap for name, gap in dates.items()})
+    hall.present()
+    hall.step(QUESTION)
+    assert "Midterm" not in hall.read_notes()
+
+
 def test_asking_again_deals_other_practice_variants(hall):
     hall.present()
     hall.step(QUESTION)
@@ -169,7 +249,7 @@ def test_staff_present_and_only_the_presenter_steps(hall, bob, person, as_user, 
     for asker, status in ((hall.alice, 403), (as_user(person("charlie")), 404), (client, 302)):
         for action in ("page/", "step/"):
             assert asker.post(hall.path + action, posted).status_code == status
-        for page in ("gallery/", "gallery/raft/election/"):
+        for page in ("gallery/", "gallery/raft/election/", "notes/"):
             assert asker.get(hall.path + page).status_code == status
     assistant = as_user(bob)
     assert assistant.post(f"{hall.path}step/", posted).status_code == 403
@@ -177,7 +257,8 @@ def test_staff_present_and_only_the_presenter_steps(hall, bob, person, as_user, 
     for _ in range(2):
         hall.ines.post(f"{hall.path}step/", posted)
     assert Lecture.objects.get().slide == "figure-majorities:1", "an outdated step does nothing"
-    assert "has no figure" in assistant.post(f"{hall.path}page/", posted, follow=True).text
+    assistant.post(f"{hall.path}page/", posted)
+    assert Lecture.objects.get().presenter == bob
     assert "<lab-run" in assistant.get(f"{hall.path}gallery/raft/election/").text
     bob.memberships.update(role=Role.STUDENT)
     assert "Nobody is presenting" in hall.watch()
