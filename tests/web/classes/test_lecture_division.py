@@ -53,7 +53,7 @@ def test_a_numbered_list_keeps_counting_and_a_table_repeats_its_head_and_first_c
 
 
 def test_a_long_formula_breaks_before_an_operator():
-    _, slide, _ = make_deck(f"So $${' + '.join(['abcde'] * 12)}$$ holds.")
+    _, slide, _ = make_deck(f"So\n$${' + '.join(['abcde'] * 12)}$$ holds.")
     assert re.findall(r"<math[^>]*><(\w+)", slide.html) == ["mi", "mo"]
     assert "holds" in slide.notes and "holds" not in slide.html
 
