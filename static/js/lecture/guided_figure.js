@@ -18,6 +18,7 @@ export class GuidedFigure {
   /** @type {Set<string>} */
   pressedLinks = new Set();
   refusals = { state: "", count: 0, at_ms: 0 };
+  shownState = "";
 
   /** @param {HTMLElement} player */
   constructor(player) {
@@ -93,6 +94,8 @@ export class GuidedFigure {
   showPrompt() {
     const prompt = this.describe();
     if (!this.element.isConnected) this.strip?.append(this.element);
+    if (this.shownState !== this.state) this.strip?.scrollTo(0, 0);
+    this.shownState = this.state;
     if (prompt === this.element.textContent) return prompt;
     setText(this.element, prompt);
     if (this.refusals.state === this.state) this.element.scrollIntoView({ block: "nearest" });

@@ -33,8 +33,7 @@ function forward() {
   const { page } = attendance;
   // A press that was made before a question appeared must not give its answer away.
   if (pendingSteps) return turn("next");
-  if (scrollSlide(page, 1)) return;
-  if (guided?.press()) return void guided.strip?.scrollTo(0, 0);
+  if (scrollSlide(page, 1) || guided?.press()) return;
   const reveal = page.querySelector("#poll [value=revealed]");
   if (reveal instanceof HTMLElement) reveal.click();
   else turn("next");
