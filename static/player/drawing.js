@@ -1,6 +1,7 @@
 // @ts-check
 // Everything that a lab's picture imports, as "/static/player/drawing.js". These names are stable,
 // while the modules behind them may move. docs/extending/figures.md explains how to draw with them.
+export { addCaption } from "./figure/captions.js";
 export { eventsIn, messagesIn, recentNotes, recentOperations } from "./figure/history.js";
 export { drawPowerButton } from "./figure/input/power.js";
 export { sliceBetween } from "./figure/input/slice.js";

@@ -12,13 +12,14 @@ export class MomentAnnouncer {
     /** @type {Set<string>} */
     this.waiting = new Set();
     this.spoken_ms = -Infinity;
+    this.reword = (/** @type {string} */ sentence) => sentence;
   }
 
   /** @param {string} sentence */
   add(sentence) {
     const wait_ms = Math.max(0, this.spoken_ms + GAP_MS - performance.now());
     if (!this.waiting.size) setTimeout(() => this.flush(), wait_ms);
-    this.waiting.add(sentence);
+    this.waiting.add(this.reword(sentence));
   }
 
   /**

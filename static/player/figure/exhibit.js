@@ -87,7 +87,7 @@ export class Exhibit {
   describe(moment) {
     const view = viewOf(moment, this.figure);
     const own = find(this.figure.module).describe?.(view);
-    return own?.parts ? own : { ...transcribePicture(this.scene.svg, view), ...own };
+    return own?.parts ? own : { ...transcribePicture(this.scene, view), ...own };
   }
 
   drawPicture(moment) {

@@ -6,6 +6,7 @@ import { add } from "../page/registry.js";
 import { Banner } from "../widgets/banner.js";
 import { Exhibit } from "./exhibit.js";
 import { Scrubber } from "./scrubber.js";
+import { useTitles } from "./transcript.js";
 
 const NOTICE_MS = 6000;
 const START_AGAIN = "Start again";
@@ -20,6 +21,7 @@ export class Figure extends Exhibit {
     super(lab, figure, runs.scenario);
     Object.assign(this, { clock, viewer, runs, transport, commands });
     this.scrubber = new Scrubber(parts, this.pace, signal);
+    this.scrubber.announcer.reword = (sentence) => useTitles(this.scene, sentence);
     this.announcement = this.scrubber.announcer.element;
     this.notice = el("p", { class: "figure-notice", role: "status" });
     const back = button("Back to the earlier try", () => this.returnToEarlierTry(), "link");

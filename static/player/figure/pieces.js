@@ -1,5 +1,6 @@
 // @ts-check
 // The pieces that pictures share: servers, links with their messages, queues, gauges and logs.
+import { addCaption, countRuns } from "./captions.js";
 import { messagesIn } from "./history.js";
 import { drawPowerSymbol } from "./input/power.js";
 import { drawCrown } from "./pieces/crown.js";
@@ -32,6 +33,8 @@ const STATUS = {
 };
 /** @type {Record<string, Icon>} */
 const ICONS = { server: "server", client: "person" };
+/** @type {Record<string, string>} The word for a cell that has only this sign, or this tone. */
+const SIGNS = { "✓": "passed", "✗": "failed", "✕": "failed", ok: "passed", bad: "failed" };
 const ICON_ROOM = 20;
 const POWER_ACTIONS = ["crash", "restart"];
 const TRAVEL_US = 300_000; // of watching: a quicker message could not be followed
@@ -65,6 +68,7 @@ export function server(scene, view, area, { node, title, icon, lines = [], level
     const foot = { x: area.x + 10, y: area.y + area.height - 14, width: area.width - 20 };
     gauge(scene, { ...foot, height: 7 }, stopped ? 0 : level, { tone });
   }
+  if (node) scene.titles.set(node.id, title);
   const button = node && view.clickable({ type: "node", id: node.id }, area, title);
   if (POWER_ACTIONS.includes(button?.dataset.action ?? ""))
     drawPowerSymbol(scene, { x: area.x + area.width - 3, y: area.y + 1 });
@@ -95,6 +99,11 @@ function drawTitle(scene, { x, y }, title, { icon, tone, room }) {
 export function gauge(scene, area, level, { tone = "info", upright = false } = {}) {
   const [width, height] = [area.width * clamp(level), area.height * clamp(level)];
   const filled = upright ? { y: area.y + area.height - height, height } : { width };
+  addCaption(
+    scene,
+    around(centre(area), 0, 0),
+    () => `a bar at ${Math.round(100 * clamp(level))} %`,
+  );
   rect(scene, area, { tone: "track", fill: "solid", radius: 3 });
   rect(scene, { ...area, ...filled }, { tone, fill: "solid", radius: 3 });
 }
@@ -112,6 +121,7 @@ export function queue(scene, head, tail, slots, items, { tone = "info" } = {}) {
   /** @type {Tone[]} */
   const tones = Array.isArray(items) ? items : Array(Math.min(items, slots)).fill(tone);
   const step = Math.hypot(tail.x - head.x, tail.y - head.y) / slots;
+  addCaption(scene, around(head, 0, 0), `a queue with ${tones.length} of ${slots} places taken`);
   for (let i = 0; i < slots; i++) {
     /** @type {Style} */
     const style = i < tones.length ? { tone: tones[i], fill: "solid" } : { tone: "empty" };
@@ -127,6 +137,7 @@ export function queue(scene, head, tail, slots, items, { tone = "info" } = {}) {
  */
 export function cells(scene, area, items) {
   const width = area.width / items.length;
+  addCaption(scene, area, () => countRuns(items.map(nameCell)));
   return items.map((item, i) => {
     const cell = { ...area, x: area.x + i * width + 1, width: width - 2 };
     rect(scene, cell, { radius: 3, ...(item ?? { tone: "empty" }) });
@@ -135,6 +146,13 @@ export function cells(scene, area, items) {
     text(scene, x, y, item?.text ?? "", { size: "small", tone, room: width });
     return cell;
   });
+}
+
+/** @param {(Style & {text?: string | number}) | null} item */
+function nameCell(item) {
+  if (!item) return "empty";
+  const words = String(item.text ?? "");
+  return SIGNS[words] ?? (words || (SIGNS[item.tone ?? ""] ?? "filled"));
 }
 
 /**
@@ -231,6 +249,8 @@ export function traffic(scene, view, way, src, dst, look) {
  * @param {(Style & {text: string} & LegendMark)[]} entries
  */
 export function legend(scene, x, y, entries) {
+  const { captions } = scene;
+  const known = captions.length;
   let at = x;
   for (const { text: words, ...style } of entries) {
     const width = style.gauge || style.line ? 22 : style.square ? 14 : 10;
@@ -246,4 +266,6 @@ export function legend(scene, x, y, entries) {
     text(scene, at + width + 5, y, words, { anchor: "start", size: "small", tone: "muted" });
     at += width + 19 + widthOf(words, { size: "small" });
   }
+  captions.length = known; // its samples are no part of the state
+  addCaption(scene, { x, y: y - 6, width: at - x - 14, height: 12 }, "");
 }

@@ -19,6 +19,10 @@ export class Scene {
     const group = { class: "figure-picture", role: "group", "aria-label": "Drawing", tabindex: -1 };
     this.element = el("div", group, this.svg);
     this.overlays = new Map(); // key -> {element}
+    /** @type {{area: import("./types.js").Area, words: string | (() => string)}[]} Of this frame. */
+    this.captions = [];
+    /** @type {Map<string, string>} The title under which each node was drawn, by its id. */
+    this.titles = new Map();
     this.isLifting = false;
     /** @type {{label: string, thing?: string} | null} What the reader is operating right now. */
     this.operated = null;
@@ -51,6 +55,7 @@ export class Scene {
   redraw(width, draw) {
     cancelAnimationFrame(this.frame);
     this.wanted = new Set();
+    this.captions = [];
     const height = Math.ceil(draw());
     for (const layer of Object.values(this.layers)) layer.finish();
     for (const [key, { element }] of this.overlays)

@@ -1,42 +1,67 @@
 // @ts-check
-// Describes a picture that has no `describe` of its own, from the text that it has drawn. The texts
-// within one shape belong together, and so do the remaining ones in a centred stack or on one line.
+// Describes a picture that has no `describe` of its own, from its text and its pieces' captions. The
+// texts within one shape belong together, and so do the others in a centred stack or on one line.
+import { centre } from "./shapes.js";
 
-/** @import { Area, Description, Point, View } from "./types.js" */
+/** @import { Area, Description, Point, Scene, View } from "./types.js" */
 
 const STACK_PX = 20; // from one line of a stack to the next, at most
 const LINE_PX = 6; // texts that differ less in height are on one line
 
 /**
- * @param {SVGElement} picture
+ * @param {Scene} scene
  * @param {View} view
  * @returns {Description}
  */
-export function transcribePicture(picture, { state }) {
-  const items = groupTexts(picture).map((texts) => texts.map(({ words }) => words).join(", "));
+export function transcribePicture(scene, { state }) {
+  const items = groupTexts(scene).map((texts) => texts.map(({ words }) => words).join(", "));
   const cuts = state.links.filter(({ how }) => how.cut);
   const pairs = new Set(cuts.map(({ src, dst }) => [src, dst].sort().join(" and ")));
   return {
     summary: "",
     parts: [
       { title: "The picture, from top to bottom", items },
-      { title: "Links that are cut", items: [...pairs] },
+      { title: "Links that are cut", items: [...pairs].map((pair) => useTitles(scene, pair)) },
     ],
   };
 }
 
-/** @param {SVGElement} picture */
-function groupTexts(picture) {
-  const texts = [...picture.querySelectorAll("text")].map((text) => ({
+/**
+ * Names nodes as the picture does, so that "db1 stopped" becomes "Database 1 stopped".
+ * @param {Scene} scene
+ * @param {string} sentence
+ */
+export function useTitles({ titles }, sentence) {
+  return sentence.replace(/\b[a-z]+\d+\b/g, (id) => {
+    const title = titles.get(id);
+    return title && !title.includes(id) ? title : id;
+  });
+}
+
+/** @param {Scene} scene */
+function listTexts({ svg, captions }) {
+  const drawn = [...svg.querySelectorAll("text")].map((text) => ({
     ...readArea(text),
     isCentred: text.getAttribute("text-anchor") === "middle",
     words: `${text.textContent}${text.classList.contains("struck") ? " (struck out)" : ""}`,
   }));
+  const said = captions.map(({ area, words }) => ({
+    ...centre(area),
+    isCentred: false,
+    words: typeof words === "string" ? words : words(),
+  }));
+  const kept = drawn.filter((text) => !captions.some(({ area }) => isWithin(text, area)));
+  return [...kept, ...said].filter(({ words }) => words);
+}
+
+/** @param {Scene} scene */
+function groupTexts(scene) {
+  const texts = listTexts(scene);
   texts.sort((a, b) => a.y - b.y);
   for (const [index, text] of texts.entries())
     if (index && text.y - texts[index - 1].y < LINE_PX) text.y = texts[index - 1].y;
   texts.sort((a, b) => a.y - b.y || a.x - b.x);
-  const boxes = [...picture.querySelectorAll("rect, circle")]
+  const boxes = [...scene.svg.querySelectorAll("rect, circle")]
     .map(readArea)
     .filter((area) => texts.filter((text) => isWithin(text, area)).length > 1)
     .sort((a, b) => a.width * a.height - b.width * b.height);

@@ -1,6 +1,7 @@
 // @ts-check
 // The strip under a picture that shows which of the latest customers were served. Every figure
 // that counts failed requests gets it.
+import { addCaption } from "../captions.js";
 import { listOperations } from "../history.js";
 import { text } from "../shapes.js";
 import { NOTE } from "../styles.js";
@@ -37,7 +38,10 @@ export class CustomerStrip {
     const row = { x: LABEL_WIDTH, y: top + 10, width: view.width - LABEL_WIDTH, height: CELL };
     const count = Math.min(Math.floor(row.width / (CELL + 2)), SPAN_US / STEP_US);
     text(scene, 0, row.y + CELL / 2, "Customers", NOTE);
-    drawOutcomes(scene, divideArea(row, count), this.outcomes.slice(-count));
+    const shown = this.outcomes.slice(-count);
+    drawOutcomes(scene, divideArea(row, count), shown);
+    const served = shown.replaceAll("l", "").length;
+    addCaption(scene, row, `${served} of the latest ${shown.length} were served`);
     return HEIGHT;
   }
 

@@ -1,5 +1,6 @@
 // @ts-check
 // A sequence diagram of two machines, with time from left to right, and the axis for that time.
+import { addCaption } from "../captions.js";
 import { between, circle, cross, path, text } from "../shapes.js";
 import { CAPTION, NOTE } from "../styles.js";
 
@@ -49,6 +50,7 @@ export function timeAxis(scene, { left, right, top, floor }, span_ms) {
     text(scene, x, floor + 10, ms, CAPTION);
   }
   text(scene, 0, floor + 10, "Time, ms", NOTE);
+  addCaption(scene, { x: 0, y: floor + 10, width: right + 1, height: 0 }, "");
 }
 
 /**
@@ -63,4 +65,5 @@ export function secondsAxis(scene, y, from_us, span_us, xOf) {
   for (let s = 2 * Math.ceil(from_us / 2e6); s * 1e6 <= from_us + span_us; s += 2)
     text(scene, xOf(s * 1e6), y, s, CAPTION);
   text(scene, 0, y, "Time, s", NOTE);
+  addCaption(scene, { x: 0, y, width: xOf(from_us + span_us) + 1, height: 0 }, "");
 }

@@ -1,4 +1,5 @@
 // Two axes with their labels, for a picture that shows a curve beside its mechanism.
+import { addCaption } from "../captions.js";
 import { clamp, path, text } from "../shapes.js";
 import { CAPTION } from "../styles.js";
 
@@ -29,5 +30,7 @@ export function plot(scene, area, across, up) {
     text(scene, left - 6, at(0, tick).y, tick, { ...CAPTION, anchor: "end" });
   text(scene, (left + right) / 2, floor + 29, across.title, CAPTION);
   text(scene, area.x + 2, area.y + 8, up.title, { ...CAPTION, anchor: "start" });
+  addCaption(scene, { x: area.x, y: top - 6, width: left - area.x, height: floor - top + 12 }, "");
+  addCaption(scene, { ...area, y: floor + 6, height: 30 }, `A chart of this by ${across.title}`);
   return at;
 }

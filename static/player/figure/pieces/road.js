@@ -1,6 +1,7 @@
 // @ts-check
 // A request on a road, which leads past actors and through gates. A card above the request shows
 // what it carries. A position on the road is the index of a stop, or lies between two of them.
+import { addCaption } from "../captions.js";
 import {
   around,
   between,
@@ -243,7 +244,27 @@ export function drawRoad(scene, view, stops, request, { rows = 2, lines = 2, det
     path(scene, wayOf(from, shown, takesDetour), { tone: request.tone, thick: true });
     drawRequest(scene, view, pointAt(shown, takesDetour), request, rows);
   }
+  const way = { x: 0, y: y - size.wall, width: view.width, height: bottom - y + size.wall };
+  addCaption(scene, way, () => describeRoad(stops, request));
   return { pointAt, top, bottom, row: size.row };
+}
+
+/**
+ * @param {Stop[]} stops
+ * @param {Request | null | undefined} request
+ */
+function describeRoad(stops, request) {
+  const names = stops.map(({ title, icon, isOff, lines = [] }) => {
+    const notes = lines.map((line) => (typeof line === "string" ? line : line.text)).join(" ");
+    const name = icon ? title : `the ${title} gate, which is ${isOff ? "off" : "on"}`;
+    return notes ? `${name} (${notes})` : name;
+  });
+  const road = `The road leads past ${names.join(", then ")}.`;
+  if (!request) return road;
+  const { at = 0, blocked, takesDetour } = request;
+  const stop = stops[Math.round(clamp(at, 0, stops.length - 1))];
+  const verb = blocked ? "was stopped at" : Number.isInteger(at) ? "is at" : "is near";
+  return `${road} The request ${verb} ${stop.title}${takesDetour ? ", by the detour" : ""}.`;
 }
 
 /**
