@@ -71,4 +71,22 @@ function draw(scene, view) {
   return drawOutcome(scene, view, bottom, ...outcomeOf(view, messages.at(-1), part === 1));
 }
 
-export default definePicture(draw);
+function describe(view) {
+  const names = { Prints: "Prints", Alice: "Browser", identity: "Authorisation server" };
+  const messages = messagesOf(view.state);
+  const last = messages.at(-1);
+  const hasArrived = !view.state.flight.some(({ fields }) => fields.flow?.id === last?.flow);
+  const [result, verdict] = outcomeOf(view, last, hasArrived);
+  const { verifier } = view.state.nodes.Prints.state;
+  const secret = verifier ? ` Prints keeps the secret verifier ${verifier}.` : "";
+  const items = messages.map(
+    ({ step, src, dst, words }) =>
+      `${step}. ${names[src] ?? src} to ${names[dst] ?? dst}: ${words}`,
+  );
+  return {
+    summary: `${result} (${verdict.words}).${secret}`,
+    parts: [{ title: "Messages of the latest login", items }],
+  };
+}
+
+export default definePicture(draw, {}, describe);

@@ -89,4 +89,19 @@ function cost({ state, settings, show }) {
   return state.nodes.service.state.workers + tuning;
 }
 
-export default definePicture(draw, { throughput, cost });
+function describe(view) {
+  const { workers } = view.state.nodes.service.state;
+  const work_s = view.settings.service_ms / 1000;
+  const wait_s = (work_s * (workers - 1) * view.settings.service_contention_percent) / 100;
+  const items = [
+    `Each request works for ${work_s} s, and waits ${wait_s.toFixed(2)} s for other workers.`,
+    `Linear scaling would give ${workers / work_s} requests per second.`,
+  ];
+  const served = throughput(view).toFixed(1);
+  return {
+    summary: `Workers: ${workers}. Together they serve ${served} requests per second.`,
+    parts: [{ title: "Where the time goes", items }],
+  };
+}
+
+export default definePicture(draw, { throughput, cost }, describe);

@@ -13,7 +13,7 @@ export function latestConnection({ nodes }) {
   return Object.fromEntries(known.filter(([, { id }]) => id === latest));
 }
 
-function outcomeOf({ Alice, Mallory, shop }, order, success) {
+export function outcomeOf({ Alice, Mallory, shop }, order, success) {
   const [bad, ok] = [{ tone: "bad" }, { tone: "ok" }];
   if (Alice?.outcome === "aborted")
     return ["Alice rejects the certificate", { ...ok, words: "✓ attack failed" }];

@@ -12,7 +12,7 @@ import {
   text,
   widthOf,
 } from "/static/player/drawing.js";
-import { connectionVerdict, latestConnection } from "./connection.js";
+import { connectionVerdict, latestConnection, outcomeOf } from "./connection.js";
 
 const STEPS = { 1: ["ClientHello", 140], 2: ["ServerHello", 168], 3: ["Data", 274] };
 const [EXCHANGE, SHARES, KEYS, CIPHER, BOTTOM] = [61, 93, 198, 235, 282];
@@ -79,4 +79,28 @@ function draw(scene, view) {
   return connectionVerdict(scene, view, BOTTOM, known);
 }
 
-export default definePicture(draw);
+function describe(view) {
+  const { base, prime, order } = view.constants;
+  const known = latestConnection(view.state);
+  const name = (id) => (id === "shop" ? "Shop" : id);
+  const raise = (number, secret) => BigInt(number) ** BigInt(secret) % BigInt(prime);
+  const rows = Object.entries(known).map(([id, { secret, shares, outcome }]) => {
+    if (!secret) return [name(id), "none", "none", "none"];
+    const keys = outcome === "aborted" ? [] : shares.map((share) => raise(share, secret));
+    return [name(id), secret, String(raise(base, secret)), keys.join(" and ") || "none"];
+  });
+  const items = Object.entries(known)
+    .flatMap(([src, { sent }]) => sent.map((message) => ({ ...message, src })))
+    .sort((a, b) => a.step - b.step || (a.src === "Mallory") - (b.src === "Mallory"))
+    .map(({ src, dst, words }) => `${name(src)} to ${name(dst)}: ${words}`);
+  const columns = ["Party", "Secret", "Key share", "Key"];
+  return {
+    summary: `${outcomeOf(known, order, "")[0]}. Mallory's router is between Alice and the shop.`,
+    parts: [
+      { title: `Key exchange, with ${base} and ${prime} known to all`, columns, rows },
+      { title: "Messages", items },
+    ],
+  };
+}
+
+export default definePicture(draw, {}, describe);

@@ -31,12 +31,16 @@ function countSeconds(view) {
   return last?.action === "steal" ? Math.floor((view.t_us - last.t_us) / 1e6) : null;
 }
 
+function readTable({ nodes }) {
+  const [{ table }, { loot }] = [nodes.accounts.state, nodes.GPU.state];
+  const isStolen = loot.length > 0 && loot[0].hash === table[0].hash;
+  return { isStolen, rows: isStolen ? loot : table.map((row) => ({ ...row, cracked: "" })) };
+}
+
 function draw(scene, view) {
   const { state, constants, width, narrow } = view;
-  const { table } = state.nodes.accounts.state;
-  const { loot, tried, guess, hashes, cracked, looked_up } = state.nodes.GPU.state;
-  const isStolen = loot.length > 0 && loot[0].hash === table[0].hash;
-  const rows = isStolen ? loot : table.map((row) => ({ ...row, cracked: "" }));
+  const { tried, guess, hashes, cracked, looked_up } = state.nodes.GPU.state;
+  const { isStolen, rows } = readTable(state);
   const [done, work] = isStolen ? [tried, hashes] : [0, 0];
   const font = chooseFont(view);
   const seconds = countSeconds(view);
@@ -85,4 +89,20 @@ function draw(scene, view) {
   return y + 10;
 }
 
-export default definePicture(draw, { guessing: countSeconds });
+function describe({ state, constants }) {
+  const { tried, cracked, looked_up } = state.nodes.GPU.state;
+  const { isStolen, rows: table } = readTable(state);
+  const rows = table.map((row) => {
+    const twins = table.filter((other) => other !== row && other.hash === row.hash);
+    const hash = twins.length ? `the same as ${twins[0].user}'s` : "unique";
+    return [row.user, row.salt || "none", hash, row.cracked ? `cracked: ${row.cracked}` : "safe"];
+  });
+  const progress = `Mallory has tried ${count(tried)} of ${count(constants.dictionary_size)} words.`;
+  const how = `She got ${looked_up} from her precomputed table, and ${cracked - looked_up} by guessing.`;
+  return {
+    summary: isStolen ? `${progress} ${how}` : "Mallory has not stolen this table.",
+    parts: [{ title: "Accounts", columns: ["User", "Salt", "Hash", "Password"], rows }],
+  };
+}
+
+export default definePicture(draw, { guessing: countSeconds }, describe);

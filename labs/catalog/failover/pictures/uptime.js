@@ -92,18 +92,41 @@ function atLeast(needed, count, up) {
   return up * atLeast(needed - 1, count - 1, up) + (1 - up) * atLeast(needed, count - 1, up);
 }
 
-export default definePicture(draw, {
-  measured({ state }) {
-    const { rounds, good_rounds } = state.nodes.balancer.state;
-    return rounds ? (100 * good_rounds) / rounds : null;
+function describe(view) {
+  const { nodes } = view.state;
+  const { needed, servers } = view.constants;
+  const { spares, outages, mtbf_s, mttr_ms } = nodes.balancer.state;
+  const countRecent = (all) =>
+    all.filter(({ to_us }) => !to_us || to_us > view.t_us - spanOf(view)).length;
+  const rows = servers.slice(0, needed + spares).map((id, i) => {
+    const { role, outages: own } = nodes[id].state;
+    return [`Server ${i + 1}`, role === "broken" ? "broken" : "working", countRecent(own)];
+  });
+  const isUp = rows.filter(([, state]) => state === "working").length >= needed;
+  rows.push(["Shop", isUp ? "up" : "down", countRecent(outages)]);
+  const rule = `The shop needs ${needed} working servers, and has rented ${needed + spares}.`;
+  return {
+    summary: `${rule} A server averages ${mtbf_s} s up and ${mttr_ms / 1000} s down.`,
+    parts: [{ title: "Outages", columns: ["Part", "Now", "Recent outages"], rows }],
+  };
+}
+
+export default definePicture(
+  draw,
+  {
+    measured({ state }) {
+      const { rounds, good_rounds } = state.nodes.balancer.state;
+      return rounds ? (100 * good_rounds) / rounds : null;
+    },
+    cost({ state, constants, show }) {
+      const { spares, mttr_ms } = state.nodes.balancer.state;
+      const [, repairs = 0] = Object.entries(show.repairs).find(([ms]) => ms >= mttr_ms) ?? [];
+      return (constants.needed + spares) * show.server + repairs;
+    },
+    expected({ state, constants: { needed } }) {
+      const { spares, mtbf_s, mttr_ms } = state.nodes.balancer.state;
+      return 100 * atLeast(needed, needed + spares, mtbf_s / (mtbf_s + mttr_ms / 1000));
+    },
   },
-  cost({ state, constants, show }) {
-    const { spares, mttr_ms } = state.nodes.balancer.state;
-    const [, repairs = 0] = Object.entries(show.repairs).find(([ms]) => ms >= mttr_ms) ?? [];
-    return (constants.needed + spares) * show.server + repairs;
-  },
-  expected({ state, constants: { needed } }) {
-    const { spares, mtbf_s, mttr_ms } = state.nodes.balancer.state;
-    return 100 * atLeast(needed, needed + spares, mtbf_s / (mtbf_s + mttr_ms / 1000));
-  },
-});
+  describe,
+);

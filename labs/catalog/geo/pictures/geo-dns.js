@@ -86,4 +86,21 @@ function unservedPercent(view) {
   return all ? (100 * unserved) / all : null;
 }
 
-export default definePicture(draw, { unserved: unservedPercent });
+function describe(view) {
+  const { nodes } = view.state;
+  const titleOf = (region) => view.show.places.find((one) => one.region === region).title;
+  const rows = view.show.places.map(({ region, title }) => {
+    const node = nodes[`site-${region}`];
+    const answers = [...new Set(nodes[`users-${region}`].state.regions)].sort().map(titleOf);
+    const zones = node.status === "down" ? 0 : node.state.zones;
+    return [title, zones, loadOf(view, region), capacityOf(node), answers.join(" and ")];
+  });
+  const overloaded = rows.filter(([, , load, capacity]) => load > capacity).map(([name]) => name);
+  const columns = ["Region", "Zones up", "Gets, RPS", "Can serve", "DNS answer of its users"];
+  return {
+    summary: `Regions that get more than they can serve: ${overloaded.join(", ") || "none"}.`,
+    parts: [{ title: "Regions", columns, rows }],
+  };
+}
+
+export default definePicture(draw, { unserved: unservedPercent }, describe);

@@ -96,7 +96,27 @@ function replica(scene, view, box, region) {
   });
 }
 
-export default definePicture(draw, {
-  wait: ({ state }) => state.nodes[USER].state.page_us / 1000 || null,
-  outside: ({ state }) => Number(state.nodes["replica-london"].state.stores),
-});
+function describe(view) {
+  const { nodes } = view.state;
+  const rows = ["madrid", "london", "frankfurt"].map((region) => {
+    const { slot, stores } = nodes[`replica-${region}`]?.state ?? {};
+    const isInside = view.show.eu.includes(region);
+    const copy = stores && !isInside ? "a forbidden replica" : slot ? "a read replica" : "nothing";
+    const holds = region === "madrid" ? "the customer database" : copy;
+    return [placeOf(view, region).title, isInside ? "yes" : "no", holds, away(view, region)];
+  });
+  const ms = Math.round(nodes[USER].state.page_us / 1000);
+  return {
+    summary: ms ? `Users in London wait ${ms} ms for each page.` : "The users are in London.",
+    parts: [{ title: "Places", columns: ["Place", "In the EU", "Holds", "From London"], rows }],
+  };
+}
+
+export default definePicture(
+  draw,
+  {
+    wait: ({ state }) => state.nodes[USER].state.page_us / 1000 || null,
+    outside: ({ state }) => Number(state.nodes["replica-london"].state.stores),
+  },
+  describe,
+);

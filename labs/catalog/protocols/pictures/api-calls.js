@@ -62,4 +62,20 @@ function letter(hex) {
   return String.fromCharCode(Number.parseInt(hex, 16));
 }
 
-export default definePicture(draw);
+function describe({ state }) {
+  const { began_us, exchanges } = state.nodes.browser.state;
+  const since = (at_us) => `${Math.round((at_us - began_us) / 1000)} ms`;
+  const rows = exchanges.map(({ line, sent_us, done_us, response }) =>
+    done_us
+      ? [line, since(sent_us), since(done_us), `${response.length / 2} bytes`]
+      : [line, since(sent_us), "not yet", "none yet"],
+  );
+  const rounds = new Set(rows.map(([, sent]) => sent)).size;
+  const format = exchanges[0]?.line.endsWith("()") ? "Protocol Buffers" : "JSON";
+  return {
+    summary: `Requests: ${rows.length}. Round trips: ${rounds}. The responses are ${format}.`,
+    parts: [{ title: "Requests", columns: ["Request", "Sent", "Answered", "Response"], rows }],
+  };
+}
+
+export default definePicture(draw, {}, describe);

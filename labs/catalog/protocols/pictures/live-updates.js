@@ -108,7 +108,28 @@ function findLongestDelay(view) {
   return delays_ms.length ? Math.max(...delays_ms) : null;
 }
 
-export default definePicture(draw, {
-  longest: findLongestDelay,
-  requests: (view) => messagesIn(view, view.t_us - SPAN_US, view.t_us).filter(isRequest).length,
-});
+function describe(view) {
+  const [sold, shown] = ["sold", "shown"].map((name) => recentNotes(view, name, SPAN_US));
+  const items = sold.map(({ fields: { sale } }) => {
+    const delay_ms = shown.find(({ fields }) => fields.sale === sale)?.fields.delay_ms;
+    const page = delay_ms === undefined ? "does not know yet" : `knew after ${delay_ms} ms`;
+    return `Seat ${sale}: the page ${page}.`;
+  });
+  const stale = items.filter((item) => item.endsWith("yet.")).length;
+  const looks = messagesIn(view, view.t_us - SPAN_US, view.t_us).map(lookOf);
+  const count = (look) => looks.filter((one) => one === look).length;
+  const traffic = `Requests: ${count(REQUEST)}, updates: ${count(NEWS)}, nothing new: ${count(NOTHING)}.`;
+  return {
+    summary: `Sold seats that Ama is still offered: ${stale}. ${traffic}`,
+    parts: [{ title: "Sales of the last ten seconds", items }],
+  };
+}
+
+export default definePicture(
+  draw,
+  {
+    longest: findLongestDelay,
+    requests: (view) => messagesIn(view, view.t_us - SPAN_US, view.t_us).filter(isRequest).length,
+  },
+  describe,
+);

@@ -104,4 +104,19 @@ function network(scene, view, from, to, isTcp) {
     cross(scene, inside((view.t_us - t_us) / way_us));
 }
 
-export default definePicture(draw, { missed: countMissed });
+function describe(view) {
+  const { speaker, listener } = view.state.nodes;
+  const { held, buffered, played } = listener.state;
+  const silent = played.filter(({ was_there }) => !was_there).length;
+  const items = [
+    `Held back until a gap is filled: ${held.length}`,
+    `Ready in the jitter buffer: ${buffered.length}`,
+    `Silent: ${silent} of the last ${played.length}`,
+  ];
+  return {
+    summary: `The call uses ${speaker.state.says}. Ben ${describeListener(view).outcome}.`,
+    parts: [{ title: `Frames of ${view.constants.frame_us / 1000} ms`, items }],
+  };
+}
+
+export default definePicture(draw, { missed: countMissed }, describe);

@@ -150,4 +150,31 @@ function drawReceipt(scene, { state, constants }, area) {
   text(scene, x, area.y + 48, `Ama paid ${euros(constants.price_cents)}`, CAPTION);
 }
 
-export default definePicture(draw);
+/** @param {import("/static/player/figure/types.js").View} view */
+function describe({ state, constants }) {
+  const { sent, format, ticket } = state.nodes.orders.state;
+  const receipts = state.nodes.receipts.state;
+  /** @type {ReadField[]} */
+  const read = receipts.ticket === ticket ? receipts.read : [];
+  /** @type {string[]} */
+  const slots = constants.old_schema.map((/** @type {[number, string]} */ [, name]) => name);
+  const rows = sent.map((/** @type {any} */ { name, number }, /** @type {number} */ i) => {
+    const isKnown = slots.includes(read[i]?.name);
+    const fate = isKnown ? `${read[i].name} = ${read[i].value}` : "unknown, so ignored";
+    return [format === "json" ? name : `${name}, number ${number}`, read[i] ? fate : "not yet"];
+  });
+  const unfilled = slots.filter((name) => read.length && !read.some((one) => one.name === name));
+  const [paid, billed] = [constants.price_cents, receipts.receipt_cents ?? null].map((cents) =>
+    cents === null ? "nothing yet" : `€${(cents / 100).toFixed(2)}`,
+  );
+  const key = format === "json" ? "names" : "numbers";
+  return {
+    summary: `The receipt service looks for ${key}. Ama paid ${paid}, and the receipt says ${billed}.`,
+    parts: [
+      { title: "Fields that the order service sends", columns: ["Field", "Read as"], rows },
+      { title: "Fields that keep the default of 0", items: unfilled },
+    ],
+  };
+}
+
+export default definePicture(draw, {}, describe);

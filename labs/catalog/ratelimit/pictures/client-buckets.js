@@ -133,4 +133,24 @@ function countGuests(view) {
   return (recent.filter(({ src, passed }) => passed && src === "flood").length * 1e6) / RECENT_US;
 }
 
-export default definePicture(draw, { guests: countGuests });
+function describe(view) {
+  const recent = decisions(view, view.t_us - RECENT_US, view.t_us);
+  const rows = [
+    ["good", "Customers"],
+    [view.show.client, view.show.title],
+  ].map(([client, title]) => {
+    const own = recent.filter(({ src }) => src === client);
+    const passed = own.filter((one) => one.passed).length;
+    return [title, passed, own.length - passed];
+  });
+  const { by } = view.state.nodes.gateway.state;
+  const owner = { everybody: "everybody together", user: "each account" }[by] ?? "each IP address";
+  const load = overflows(view, "service") ? "is overloaded" : "keeps up";
+  const columns = ["Client", "Passed", "Refused with 429"];
+  return {
+    summary: `The rate limiter has a bucket for ${owner}. The service ${load}.`,
+    parts: [{ title: "Requests of the last five seconds", columns, rows }],
+  };
+}
+
+export default definePicture(draw, { guests: countGuests }, describe);

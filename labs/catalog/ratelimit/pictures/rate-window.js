@@ -93,7 +93,30 @@ function busiest(moment) {
     .reduce((most, one) => (one.length > most.length ? one : most), []);
 }
 
-export default definePicture(draw, {
-  peak: (moment) => busiest(moment).length,
-  refused: counter(false),
-});
+function describe(view) {
+  const { t_us, settings } = view;
+  const window_us = 1000 * settings.window_ms;
+  const isFixed = view.state.nodes.gateway.state.rule === "fixed-window";
+  const from_us = isFixed ? t_us - (t_us % window_us) : t_us - window_us;
+  const known = decisions(view, Math.max(countingSince(view), from_us), t_us);
+  const items = [
+    `The present window has counted ${passedIn(known, from_us, window_us).length} of ${settings.requests}.`,
+    `At most ${busiest(view).length} passed within 2 s.`,
+    `Passed: ${counter(true)(view)}. Refused: ${counter(false)(view)}.`,
+  ];
+  return {
+    summary: isFixed
+      ? "Each window of 2 s counts from zero."
+      : "The window is always the last 2 s.",
+    parts: [{ title: "Requests of the last five seconds", items }],
+  };
+}
+
+export default definePicture(
+  draw,
+  {
+    peak: (moment) => busiest(moment).length,
+    refused: counter(false),
+  },
+  describe,
+);

@@ -116,4 +116,14 @@ function drawBlock(scene, way, requests, hasToken) {
   }
 }
 
-export default definePicture(draw, { passed: counter(true), refused: counter(false) });
+function describe(view) {
+  const { room, token_us, buckets } = view.state.nodes.gateway.state;
+  const tokens = Math.floor(tokensAt(view, buckets[0]?.full_us));
+  const items = [`Passed: ${counter(true)(view)}`, `Refused: ${counter(false)(view)}`];
+  return {
+    summary: `The bucket has ${tokens} of ${room} tokens, and gets ${1e6 / token_us} per second.`,
+    parts: [{ title: "Requests of the last five seconds", items }],
+  };
+}
+
+export default definePicture(draw, { passed: counter(true), refused: counter(false) }, describe);

@@ -14,15 +14,10 @@ import { columnOf, hasBurned, NUMBERS } from "./disaster.js";
 
 const [EAVES, MIDDLE, FLOOR] = [62, 112, 200];
 
-function draw(scene, view) {
+function listCopies(view) {
   const { primary, standby, backups } = view.state.nodes;
-  const { left, span } = columnOf(view);
   const { places, destroyed } = backups.state;
-  const step = (span - 10) / 5;
-  const xOf = (slot) => left + (slot + 0.5) * step + (slot > 2 ? 10 : 0);
   const isBurned = hasBurned(view);
-  building(scene, left, 3 * step, "The shop", isBurned);
-  building(scene, left + span - 2 * step, 2 * step, "Offsite", false);
   const gone = ["bad", isBurned ? "✗ burned" : "✗ failed"];
   const backup = (place) =>
     places.includes(place)
@@ -36,14 +31,33 @@ function draw(scene, view) {
       : state.orders
         ? ["info", "✓ in use"]
         : otherwise;
-  const copies = [
+  return [
     [disk, "Database", isBurned ? gone : database(primary, gone)],
     [disk, "Backup", backup("disk")],
     [tape, "Backup", backup("tape")],
     [tape, "Backup", backup("offsite")],
     [disk, "Spare", isBurned ? database(standby, ["bad", "✗ no data"]) : ["empty", "unused"]],
   ];
-  for (const [slot, [medium, title, [tone, words]]] of copies.entries()) {
+}
+
+function checkRule({ state }) {
+  const { places, destroyed } = state.nodes.backups.state;
+  const plan = [...places, ...destroyed];
+  return [
+    ["3 copies", 3, 1 + plan.length],
+    ["2 media", 2, 1 + plan.some((one) => one !== "disk")],
+    ["1 offsite", 1, Number(plan.includes("offsite"))],
+  ];
+}
+
+function draw(scene, view) {
+  const { left, span } = columnOf(view);
+  const step = (span - 10) / 5;
+  const xOf = (slot) => left + (slot + 0.5) * step + (slot > 2 ? 10 : 0);
+  const isBurned = hasBurned(view);
+  building(scene, left, 3 * step, "The shop", isBurned);
+  building(scene, left + span - 2 * step, 2 * step, "Offsite", false);
+  for (const [slot, [medium, title, [tone, words]]] of listCopies(view).entries()) {
     const at = { x: xOf(slot), y: MIDDLE };
     medium(scene, at, { tone, dashed: tone === "empty" || tone === "bad", layer: "shapes" });
     if (tone === "bad") cross(scene, at, { r: 16 });
@@ -51,13 +65,7 @@ function draw(scene, view) {
     text(scene, at.x, MIDDLE + 56, medium === disk ? "on disk" : "on tape", CAPTION);
     text(scene, at.x, MIDDLE + 73, words, { ...SMALL, tone: tone === "empty" ? "muted" : tone });
   }
-  const plan = [...places, ...destroyed];
-  const rule = [
-    ["3 copies", 3, 1 + plan.length],
-    ["2 media", 2, 1 + plan.some((one) => one !== "disk")],
-    ["1 offsite", 1, Number(plan.includes("offsite"))],
-  ];
-  for (const [i, [words, wanted, count]] of rule.entries()) {
+  for (const [i, [words, wanted, count]] of checkRule(view).entries()) {
     const x = left + ((i + 0.5) * span) / 3;
     const [tone, mark] = count >= wanted ? ["ok", "✓"] : ["warn", "✗"];
     text(scene, x, FLOOR + 20, `Rule: ${words}`, { ...SMALL, strong: true });
@@ -95,4 +103,21 @@ function tape(scene, { x, y }, style) {
   path(scene, `M${x - 12} ${y + 8}h24`, style);
 }
 
-export default definePicture(draw, NUMBERS);
+function describe(view) {
+  const rows = listCopies(view).map(([medium, title, [, words]], slot) => [
+    `${title} on ${medium === disk ? "disk" : "tape"}`,
+    slot > 2 ? "Offsite" : "The shop",
+    words,
+  ]);
+  const items = checkRule(view).map(([words, , count]) => `${words}: the plan has ${count}`);
+  const fire = hasBurned(view) ? "The shop has burned. " : "";
+  return {
+    summary: `${fire}Copies that exist: ${NUMBERS.copies(view)}.`,
+    parts: [
+      { title: "Copies", columns: ["Copy", "Building", "State"], rows },
+      { title: "The rule", items },
+    ],
+  };
+}
+
+export default definePicture(draw, NUMBERS, describe);

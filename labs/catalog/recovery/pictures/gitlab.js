@@ -114,4 +114,18 @@ function sourcesOf(view) {
   ];
 }
 
-export default definePicture(draw, NUMBERS);
+function describe(view) {
+  const { primary, backups } = view.state.nodes;
+  const { incident_min, back_min, lost_min } = primary.state;
+  const rows = sourcesOf(view).map(([name, , , words]) => [name, words]);
+  const outcome = back_min
+    ? `The site has been back since ${clock(back_min)}, and lost ${lost_min} minutes of data.`
+    : `The primary was wiped on ${clock(incident_min)}, and the site is down.`;
+  const log = `The log of changes is ${backups.state.archived_min ? "" : "not "}archived.`;
+  return {
+    summary: `It is ${clock(nowOf(view))}. ${incident_min ? outcome : "The site is up."} ${log}`,
+    parts: [{ title: "Backups", columns: ["Source", "State"], rows }],
+  };
+}
+
+export default definePicture(draw, NUMBERS, describe);

@@ -94,4 +94,24 @@ function drawPile(scene, view, area, { id, status, state }, title, unit) {
   if (id !== "primary") view.clickable({ type: "node", id }, area, title);
 }
 
-export default definePicture(draw, NUMBERS);
+/** @param {import("/static/player/figure/types.js").View} view */
+function describe(view) {
+  const { primary, replica } = view.state.nodes;
+  const rows = Object.entries({ Primary: primary, Replica: replica }).map(
+    ([title, { status, state }]) => [
+      title,
+      state.role === "dropped"
+        ? "table dropped"
+        : (WORDS[status] ?? WORDS[state.role] ?? "running"),
+      state.orders,
+    ],
+  );
+  const ended = recentOperations(view, SPAN_US).slice(-NEWEST);
+  const accepted = ended.filter(({ type }) => type === "ok").length;
+  return {
+    summary: `The shop accepted ${accepted} of the ${ended.length} newest orders.`,
+    parts: [{ title: "Databases", columns: ["Database", "State", "Orders on disk"], rows }],
+  };
+}
+
+export default definePicture(draw, NUMBERS, describe);

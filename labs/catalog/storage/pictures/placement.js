@@ -94,4 +94,21 @@ function drawRacks(scene, view, left, width, holders, lost) {
   }
 }
 
-export default definePicture(draw);
+/** @param {import("/static/player/figure/types.js").View} view */
+function describe(view) {
+  const { state } = view.state.nodes.cluster;
+  const { racks, per_rack, large_blocks } = view.constants;
+  const rackOf = (/** @type {string} */ node) => Math.ceil(Number(node.slice(1)) / per_rack);
+  const rows = Object.entries(POLICIES).map(([policy, title]) => [
+    title,
+    state[`${policy}_holders`].map(rackOf).sort().join(", ") || "none yet",
+    `${state[`${policy}_gone`]?.length ?? 0} of ${large_blocks}`,
+  ]);
+  const columns = ["Policy", "Racks of one block's replicas", "Blocks lost"];
+  return {
+    summary: `Racks lost: ${state.racks_lost} of ${racks}.`,
+    parts: [{ title: "The same file, stored twice", columns, rows }],
+  };
+}
+
+export default definePicture(draw, {}, describe);

@@ -39,20 +39,24 @@ function invocations(moment) {
   });
 }
 
+function listInstances({ t_us, constants }, all) {
+  return Array.from({ length: constants.instances_max }, (_, row) => {
+    const last = all.findLast((one) => one.row === row);
+    if (!last || last.gone_us <= t_us) return null;
+    return t_us < last.ready_us ? COLD : t_us < last.done_us ? WORK : IDLE;
+  });
+}
+
 /** The customers, and the function with a cell for each instance that it may have. */
 function drawFunction(scene, view, all) {
-  const { t_us, width, constants } = view;
+  const { t_us, width } = view;
   const customers = { x: 1, y: 16, width: 104, height: 38 };
   const box = { x: width * 0.38, y: 1, width: width * 0.62 - 1, height: 70 };
   const way = wire(scene, side(customers, "right"), side(box, "left"));
   for (const one of all.filter((order) => t_us - order.t_us < ORDER_US))
     circle(scene, way(0.5 + (0.5 * (t_us - one.t_us)) / ORDER_US), 5, { ...WORK, layer: "marks" });
   server(scene, view, customers, { title: "Customers", icon: "person", tone: "plain", radius: 19 });
-  const states = Array.from({ length: constants.instances_max }, (_, row) => {
-    const last = all.findLast((one) => one.row === row);
-    if (!last || last.gone_us <= t_us) return null;
-    return t_us < last.ready_us ? COLD : t_us < last.done_us ? WORK : IDLE;
-  });
+  const states = listInstances(view, all);
   rect(scene, box, { tone: "plain", radius: 8 });
   text(scene, centre(box).x, 14, "Invoice function", { strong: true });
   cells(scene, { x: box.x + 6, y: 27, width: box.width - 12, height: 18 }, states);
@@ -115,8 +119,24 @@ function countInstances(moment) {
   return new Set(alive.map(({ row }) => row)).size;
 }
 
-export default definePicture(draw, {
-  instances: countInstances,
-  cold: (moment) => countStarts(moment, true),
-  warm: (moment) => countStarts(moment, false),
-});
+function describe(view) {
+  const states = listInstances(view, invocations(view));
+  const items = Object.entries(STATES).map(
+    ([words, look]) => `${states.filter((state) => state === look).length} ${words}`,
+  );
+  const [cold, warm] = [true, false].map((isCold) => countStarts(view, isCold));
+  return {
+    summary: `In the last 6 s, orders with a cold start: ${cold}. With a warm instance: ${warm}.`,
+    parts: [{ title: "Instances of the invoice function", items }],
+  };
+}
+
+export default definePicture(
+  draw,
+  {
+    instances: countInstances,
+    cold: (moment) => countStarts(moment, true),
+    warm: (moment) => countStarts(moment, false),
+  },
+  describe,
+);

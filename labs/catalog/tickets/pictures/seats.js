@@ -118,4 +118,28 @@ function countStuck({ state, settings }) {
   return running.filter((node) => 2 * countVotes(node) <= settings.servers).length;
 }
 
-export default definePicture(draw, { sold, soldTwice, countStuck });
+function describe(view) {
+  const { nodes, links } = view.state;
+  const name = (id) => `Server ${id.slice(1)}`;
+  const items = ["s1", "s2", "s3"]
+    .filter((id) => id in nodes)
+    .map((id) => {
+      const doing = nodes[id].state.role === "alone" ? "has no majority" : "is running";
+      const cuts = links.filter(({ src, dst, how }) => src === id && how.cut && /^s\d/.test(dst));
+      const cut = cuts.length
+        ? `, cut off from ${cuts.map(({ dst }) => name(dst)).join(" and ")}`
+        : "";
+      return `${name(id)} ${nodes[id].status === "down" ? "is stopped" : doing}${cut}.`;
+    });
+  const seats = [...buyersOf(view)].sort(([a], [b]) => a - b).slice(-SEATS);
+  const sales = seats.map(([seat, names]) => `Seat ${seat}: ${names.join(" and ")}`);
+  return {
+    summary: `Seats that were sold twice: ${soldTwice(view)}.`,
+    parts: [
+      { title: "Servers", items },
+      { title: "Buyers", items: sales },
+    ],
+  };
+}
+
+export default definePicture(draw, { sold, soldTwice, countStuck }, describe);

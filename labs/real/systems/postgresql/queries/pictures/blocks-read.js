@@ -150,7 +150,40 @@ function problems(moment) {
 }
 
 const ofFirst = (name) => [name, (moment) => queriesOf(moment)[0]?.[name]];
-export default definePicture(draw, {
-  ...Object.fromEntries(["buffers", "rows", "queries"].map(ofFirst)),
-  problems,
-});
+function describe(view) {
+  const queries = queriesOf(view);
+  if (!queries.length || view.hidden?.includes("rows")) {
+    const items = view.show.page.map(({ title, sql }) => `${title}: ${sql}`);
+    return {
+      summary: "What the page reads is not shown yet.",
+      parts: [{ title: "Queries", items }],
+    };
+  }
+  const parts = queries.map(({ title, sql, queries: trips, touched }) => ({
+    title,
+    items: [
+      sql,
+      ...(view.show.trips ? [counted(trips, "round trip")] : []),
+      ...touched.toSorted(tablesFirst).map(({ name, kind, blocks, touched: read }) => {
+        return `${KINDS[kind] ?? "relation"} ${name}: ${number(read)} of ${counted(blocks, "block")}`;
+      }),
+    ],
+  }));
+  const verdicts = queries.map(
+    ({ title, buffers, budget, verdict }) =>
+      `${title}: ${verdict}, with ${counted(buffers, "buffer")} of a budget of ${number(budget)}.`,
+  );
+  const [shown, stored] = queries[0].sample ?? [];
+  if (view.show.sample && shown)
+    verdicts.push(`The ${view.show.sample} is ${shown} on the page, and ${stored} in the tables.`);
+  return { summary: verdicts.join(" "), parts };
+}
+
+export default definePicture(
+  draw,
+  {
+    ...Object.fromEntries(["buffers", "rows", "queries"].map(ofFirst)),
+    problems,
+  },
+  describe,
+);

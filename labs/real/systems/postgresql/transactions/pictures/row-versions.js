@@ -96,10 +96,33 @@ function total(moment) {
   return values.length ? values.reduce((sum, value) => sum + value) : null;
 }
 
-export default definePicture(draw, {
-  total,
-  sold: ({ state }) => state.nodes.pg.state.sold,
-  aborts: ({ state }) => state.nodes.pg.state.aborts,
-  waiting: ({ state, constants }) =>
-    constants.people.filter((who) => state.nodes[who].state.waits_for).length,
-});
+function describe(view) {
+  const { table, column } = view.show;
+  const sessions = view.constants.people.map((who) => {
+    const { state, level, waits_for, outcome } = view.state.nodes[who].state;
+    const doing = waits_for ? "waiting for the other's lock" : state;
+    return `${who}: ${[doing, level, outcome].filter(Boolean).join(", ") || "not connected"}.`;
+  });
+  const rows = rowsOf(view).flatMap(({ name, versions }) =>
+    versions.map(({ value, writer, state }) => [
+      name,
+      String(column === "on_call" ? Boolean(value) : value),
+      VERSIONS[state].word,
+      writer || "nobody",
+    ]),
+  );
+  const columns = ["Row", column, "Version", "Written by"];
+  return { summary: sessions.join(" "), parts: [{ title: `Table ${table}`, columns, rows }] };
+}
+
+export default definePicture(
+  draw,
+  {
+    total,
+    sold: ({ state }) => state.nodes.pg.state.sold,
+    aborts: ({ state }) => state.nodes.pg.state.aborts,
+    waiting: ({ state, constants }) =>
+      constants.people.filter((who) => state.nodes[who].state.waits_for).length,
+  },
+  describe,
+);

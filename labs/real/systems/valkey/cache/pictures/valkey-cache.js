@@ -87,4 +87,25 @@ function kept(moment) {
   return recentNotes(moment, "scanned", moment.t_us).at(-1)?.fields.kept;
 }
 
-export default definePicture(draw, { kept });
+function describe({ state, constants: { products, bestsellers } }) {
+  const { cache, client } = state.nodes;
+  const { policy, used, limit, evicted, expired } = cache.state;
+  const count = (letters, letter) => [...(letters ?? "")].filter((one) => one === letter).length;
+  const cached = cache.status === "down" ? "" : (cache.state.cached ?? "");
+  const { reads, scanning } = client.state;
+  const items = [
+    `Cached: ${count(cached, "1")} of ${products} products.`,
+    `Of the top ${bestsellers}: ${count(cached.slice(0, bestsellers), "1")}.`,
+    `Memory: ${limit ? Math.round((100 * used) / limit) : 0} % full.`,
+    `Each second: ${evicted ?? 0} evicted, ${expired ?? 0} expired.`,
+    `Latest reads: ${count(reads, "h")} hit, ${count(reads, "m")} missed, and ${count(reads, "r")} missed with SET refused.`,
+  ];
+  const running = policy ? `runs with the policy ${policy}` : "is starting";
+  const doing = { down: "is killed", paused: "is paused" }[cache.status] ?? running;
+  return {
+    summary: `Valkey ${doing}.${scanning ? " A scan is reading every product." : ""}`,
+    parts: [{ title: "The cache", items }],
+  };
+}
+
+export default definePicture(draw, { kept }, describe);

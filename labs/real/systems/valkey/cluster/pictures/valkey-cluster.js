@@ -111,9 +111,7 @@ function drawBus(scene, view, servers, areas) {
 
 /** As its primary sees it, or as its last primary did. */
 function drawShard(scene, view, shard, own, area) {
-  const rank = ({ status, state }) =>
-    state.role === "primary" ? 1 + state.epoch + (status === "up" ? 1e6 : 0) : 0;
-  const primary = own.reduce((best, one) => (rank(one) > rank(best) ? one : best));
+  const primary = findPrimary(own);
   const { role, ranges, keys, migrating, importing } = primary.state;
   const isLost = primary.status !== "up" || role === "replica";
   const { x } = centre(area);
@@ -159,4 +157,44 @@ function sayLatest(scene, view, y) {
   text(scene, width / 2, y, `${src}: ${fields.detail}`, style);
 }
 
-export default definePicture(draw);
+function findPrimary(own) {
+  const rank = ({ status, state }) =>
+    state.role === "primary" ? 1 + state.epoch + (status === "up" ? 1e6 : 0) : 0;
+  return own.reduce((best, one) => (rank(one) > rank(best) ? one : best));
+}
+
+function describe(view) {
+  const servers = serversOf(view.state);
+  const rows = servers.map(({ id, status, state }) => {
+    const stopped = { down: "killed", paused: "paused" }[status];
+    const load = state.serving ? `${state.rate} per second` : "refuses them";
+    return [id, stopped ?? state.role, stopped || state.role === "starting" ? "none" : load];
+  });
+  const items = view.constants.shards.map((shard) => {
+    const { status, state } = findPrimary(servers.filter(({ id }) => id.startsWith(shard)));
+    const moves = { leaving: state.migrating, arriving: state.importing };
+    const slots = [
+      ...state.keys
+        .filter(({ size }) => size)
+        .map(({ slot, size }) => `${size} keys in slot ${slot}`),
+      ...Object.entries(moves).flatMap(([way, all]) =>
+        all.map(({ slot }) => `slot ${slot} is ${way}`),
+      ),
+    ];
+    const isLost = status !== "up" || state.role === "replica";
+    return `Shard ${shard.toUpperCase()}: ${isLost ? "no primary" : slots.join(", ") || "no keys"}.`;
+  });
+  const replies = messagesIn(view, view.t_us - SAID_US, view.t_us);
+  const reply = replies.findLast(({ type }) => type === "Reply");
+  return {
+    summary: reply
+      ? `${reply.src} answered: ${reply.fields.detail}.`
+      : "No request was turned away.",
+    parts: [
+      { title: "Servers", columns: ["Server", "Role", "Reads"], rows },
+      { title: "Shards", items },
+    ],
+  };
+}
+
+export default definePicture(draw, {}, describe);

@@ -163,4 +163,24 @@ function primaries({ state }) {
   return running.filter((server) => server.state.role === "primary").length;
 }
 
-export default definePicture(draw, { primaries });
+function describe({ state }) {
+  const servers = serversOf(state);
+  const { target, orders, lost } = state.nodes.client.state;
+  const rows = servers.map(({ id, status, state: own }) => {
+    const cuts = state.links.filter(({ src, how }) => src === id && how.cut);
+    const peers = cuts.map(({ dst }) => dst).filter((dst) => servers.some((one) => one.id === dst));
+    const role = own.follows ? `replica of ${own.follows}` : own.role;
+    const newest = status === "down" || !own.orders.length ? "none" : Math.max(...own.orders);
+    const stopped = { down: "killed", paused: "paused" }[status];
+    return [id, stopped ?? role, newest, peers.join(" and ") || "nobody", own.names || "nobody"];
+  });
+  const newest = orders.at(-1);
+  const latest = newest ? ` Order ${newest.number} is ${newest.outcome}.` : "";
+  const columns = ["Server", "Role", "Newest order", "Cut off from", "Its Sentinel's primary"];
+  return {
+    summary: `The client writes to ${target || "nobody"}.${latest} Acknowledged but lost: ${lost ?? 0}.`,
+    parts: [{ title: "Servers", columns, rows }],
+  };
+}
+
+export default definePicture(draw, { primaries }, describe);
