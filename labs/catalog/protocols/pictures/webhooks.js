@@ -134,4 +134,23 @@ function legendOf(notification) {
   ];
 }
 
-export default definePicture(draw);
+function describe(view) {
+  const rows = recentNotes(view, "paid", SPAN_US).map(({ fields: { event } }) => {
+    const find = (name) =>
+      recentNotes(view, name, SPAN_US).filter(({ fields }) => fields.event === event);
+    const [first] = find("issued");
+    const delay = first ? `${(first.fields.delay_ms / 1000).toFixed(1)} s` : "still waiting";
+    const count = find("issued").length + find("issued_again").length;
+    return [`Payment ${event}`, delay, count, find("skipped").length];
+  });
+  const { name, outcome } = describeBuyer(view);
+  const { from_us, to_us } = view.state.nodes.shop.state.outage;
+  const isDown = from_us <= view.t_us && view.t_us < to_us;
+  const columns = ["Payment", "Wait", "Tickets", "Duplicates skipped"];
+  return {
+    summary: `${name}: ${outcome}.${isDown ? " The shop is down." : ""}`,
+    parts: [{ title: "Recent payments", columns, rows }],
+  };
+}
+
+export default definePicture(draw, {}, describe);

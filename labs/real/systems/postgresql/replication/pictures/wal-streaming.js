@@ -183,4 +183,29 @@ function primaries(moment) {
     .length;
 }
 
-export default definePicture(draw, { latency, lag, missing, primaries });
+function describe(view) {
+  const { shop, backup } = view.state.nodes;
+  const items = pairOf(view).map((node) => {
+    const { role, buyer } = node.state;
+    const stopped = !AT_WORK.includes(role) && STOPPED[node.status];
+    const teapot = (view.show.teapot || buyer) && `teapot: ${buyer || "for sale"}`;
+    const facts = [stopped || role, conditionOf(view, node)[0], teapot];
+    return `${node.id}: ${facts.filter(Boolean).join(", ")}`;
+  });
+  const how = view.state.links.find(({ src, dst }) => src === "pg-1" && dst === "pg-2")?.how ?? {};
+  if (how.cut) items.push("The link between them is cut.");
+  else if (how.latency_us) items.push(`The link takes ${how.latency_us / 1000} ms each way.`);
+  if (backup?.state.role === "restored") {
+    const { recent, held } = backup.state;
+    items.push(`backup: restored, with ${recent ? `${held} orders` : "no table of orders"}`);
+  } else if (backup) items.push("backup: a base backup with no orders, and the archived WAL");
+  const { server, acknowledged, error, next } = shop.state;
+  const trouble = waited(view) > WAITING_US ? `order ${next} is waiting` : error;
+  const state = trouble || `orders acknowledged: ${acknowledged ?? 0}`;
+  return {
+    summary: `The shop writes to ${server || "nobody"}, ${state}.`,
+    parts: [{ title: "Servers", items }],
+  };
+}
+
+export default definePicture(draw, { latency, lag, missing, primaries }, describe);
