@@ -315,7 +315,7 @@ def test_stopping_one_node_too_many_is_a_detour(engine_reader):
 @pytest.mark.parametrize(
     ("name", "asked", "other"),
     [
-        ("csrf", "button:text-is('Fan page')", "button:text-is('Blog')"),
+        ("csrf", "[data-target='request fan-form']", "[data-target='request blog-form']"),
         ("stride", ".target[aria-label*=Repudiation]", ".target[aria-label*=Tampering]"),
     ],
 )

@@ -13,6 +13,7 @@ from labs.catalog.access.caller import Caller, Exchange, LoginRow
 from labs.catalog.access.calls import REVIEWS, THREATS
 from labs.catalog.access.challenges import CHALLENGES
 from labs.catalog.access.database import Database, Load, Read, Review
+from labs.catalog.access.defences.figures import TRIAL_FIGURES, TRIAL_SCENARIOS, TRIAL_STEPS, TRIALS
 from labs.catalog.access.egress import EgressProxy, Websites
 from labs.catalog.access.experiments import intruder, permissions, rounds
 from labs.catalog.access.experiments.figures import EXPERIMENT_FIGURES
@@ -51,6 +52,7 @@ TOPICS: dict[str, tuple[dict[str, type[Node]], dict[str, Any]]] = {
     "shop": ({}, {}),
     permissions.TOPIC: (permissions.NODES, permissions.PRESET),
     intruder.TOPIC: (intruder.NODES, intruder.PRESET),
+    **{trial.topic: (trial.nodes, trial.preset) for trial in TRIALS},
 }
 HABITS = ("order", "invoice", "picture", "reviews", "everything", "browse", "login", "nothing")
 SETTINGS = (
@@ -69,6 +71,7 @@ SETTINGS = (
             "shop": "The whole shop",
             permissions.TOPIC: "Logins and permissions",
             intruder.TOPIC: "Encryption and zero trust",
+            **{trial.topic: trial.title for trial in TRIALS},
         },
         help="An experiment brings its own requests and defences.",
     ),
@@ -145,8 +148,13 @@ LAB = Lab(
     "then find the checks that stop you without stopping its customers.",
     lessons=("8.1", "8.8"),
     settings=SETTINGS,
-    scenarios=SCENARIOS,
-    actions=(*ACTIONS, *permissions.MOVES, *intruder.MOVES),
+    scenarios=(*SCENARIOS, *TRIAL_SCENARIOS),
+    actions=(
+        *ACTIONS,
+        *permissions.MOVES,
+        *intruder.MOVES,
+        *(move for trial in TRIALS for move in trial.list_moves()),
+    ),
     requirements=(
         require(
             " ".join(action.name for action in SHOP_ACTIONS),
@@ -154,11 +162,11 @@ LAB = Lab(
             topic="shop",
         ),
     ),
-    steps=STEPS,
+    steps=(*STEPS, *TRIAL_STEPS),
     invariants=INVARIANTS,
     transient=("revocation", "containment"),
     subjects=SUBJECTS,
-    figures=(*FIGURES, *EXPERIMENT_FIGURES),
+    figures=(*FIGURES, *EXPERIMENT_FIGURES, *TRIAL_FIGURES),
     rows={
         "settings": list[SettingRow],
         "exchange": Exchange,
@@ -191,6 +199,7 @@ LAB = Lab(
         "round_us": ROUND_US,
         "image_host": urls.ALLOWED_HOSTS[0],
         "internal_address": urls.DNS["invoices.internal"],
+        "dns": urls.DNS,
         "addresses": rounds.ADDRESSES,
         permissions.TOPIC: permissions.CONSTANTS,
         intruder.TOPIC: intruder.CONSTANTS,

@@ -4,10 +4,13 @@ cors:
   moves:
     - [1000001, "open_page", {"page": "fans", "does": "read"}]
 csrf:
-  step: 1
   at_us: 5200001
   moves:
     - [1000001, "open_page", {"page": "fans", "does": "form"}]
+forged-requests:
+  at_us: 5500001
+  moves:
+    - [1000001, "choose_same_site", {"value": "lax"}]
 incident:
   step: 1
   at_us: 9300000
@@ -48,6 +51,14 @@ permissions:
     - [9000001, "open_order", {"order": 1043}]
     - [15000002, "open_order", {"order": 1042}]
     - [27000003, "check_logins", {"login": "on"}]
+picture-urls:
+  at_us: 5500001
+  moves:
+    - [1000001, "choose_url_check", {"value": "blocklist"}]
+replays:
+  at_us: 5500001
+  moves:
+    - [1000001, "choose_signature", {"value": "on"}]
 restart:
   step: 1
   at_us: 2200001
@@ -56,13 +67,16 @@ restart:
 rules:
   step: 1
   at_us: 2800000
+sanitiser:
+  at_us: 5500001
+  moves:
+    - [1000001, "choose_tags", {"value": "blocklist"}]
 sessions:
   step: 1
   at_us: 5250001
   moves:
     - [1000001, "steal", {}]
 ssrf:
-  step: 1
   at_us: 4000001
   moves:
     - [1000001, "set_picture", {"url": "internal"}]
@@ -72,7 +86,6 @@ stride:
   moves:
     - [1250001, "launch", {"threat": "repudiation"}]
 webhooks:
-  step: 1
   at_us: 4000001
   moves:
     - [1000001, "webhook", {"kind": "forged"}]

@@ -15,6 +15,8 @@ PICTURES = {
 }
 DNS = {
     "pics.example": "203.0.113.5",
+    "cdn.example": "203.0.113.9",
+    "alice.example": "198.51.100.4",
     "invoices.internal": "10.0.2.7",
     "cat.mallory.example": "10.0.2.7",  # she owns the domain, so she chooses its address
 }
@@ -36,6 +38,8 @@ def objection(url: str, check: str) -> str:
         return "host is not on the allowlist"
     if check == "blocklist" and host.endswith(".internal"):
         return "host is on the blocklist"
+    if check == "address" and is_internal(url):
+        return "host has a private address"
     return ""
 
 

@@ -48,33 +48,6 @@ def search_for_bobs_order(solver):
     solver.tap("search")
 
 
-def pass_the_blocklist(solver):
-    for review in ("capitals", "bold"):
-        solver.tap(f"review {review}")
-        solver.expect_unsolved()
-    solver.tap("review handler")
-
-
-def post_from_the_blog(solver):
-    for defence, page in (("token", 1), ("lax", 0), ("lax", 1)):
-        solver.expect_unsolved(6)
-        solver.choose("csrf", defence)
-        solver.reader.operate(solver.controls["form"], page)
-
-
-def use_the_redirect(solver):
-    solver.tap("url alias")
-    solver.expect_unsolved()
-    solver.tap("url redirect")
-
-
-def replay_the_webhook(solver):
-    for check, kind in (("expiring", 1), ("signed", 0), ("signed", 1)):
-        solver.expect_unsolved()
-        solver.choose("webhooks", check)
-        solver.reader.operate(solver.controls["webhook"], kind)
-
-
 def close_both_ways(solver):
     for key in ("link invoices-database", "link invoices-orders", "link invoices-orders"):
         solver.tap(key)
@@ -104,12 +77,27 @@ def allow_only_the_shop(solver):
     solver.reader.click('.figure [data-action="open_page"]')
 
 
+def try_in_turn(*moves):
+    """Only the last move wins."""
+
+    def solve(solver):
+        for name, value in moves:
+            solver.expect_unsolved()
+            solver.choose(name, value)
+
+    return solve
+
+
 SOLUTIONS = {
+    "sanitiser": {
+        3: try_in_turn(("tags", "escaped"), ("attributes", "https"), ("tags", "allowlist"))
+    },
+    "forged-requests": {3: try_in_turn(("token", "always"), ("token", "post"), ("get", "read"))},
+    "picture-urls": {
+        3: try_in_turn(("redirects", "off"), ("url_check", "address"), ("redirects", "check"))
+    },
+    "replays": {3: try_in_turn(("max_age", "1m"), ("ids", "10m"), ("max_age", "5m"))},
     "injection": {3: search_for_bobs_order},
-    "xss": {3: pass_the_blocklist},
-    "csrf": {2: post_from_the_blog},
-    "ssrf": {3: use_the_redirect},
-    "webhooks": {2: replay_the_webhook},
     "rules": {3: close_both_ways},
     "incident": {3: patch_and_restore},
     "cors": {2: allow_only_the_shop},

@@ -36,15 +36,6 @@ def issue_two_tickets(solver):
     lose_a_response(solver)
 
 
-def skip_known_events(solver):
-    solver.choose("notification", "polling")
-    lose_a_response(solver)
-    solver.expect_unsolved()
-    solver.choose("notification", "idempotent")
-    solver.expect_unsolved()
-    lose_a_response(solver)
-
-
 def add_a_field(solver):
     solver.choose("change", "add")
     solver.expect_unsolved(3)
@@ -72,6 +63,6 @@ SOLUTIONS = {
     "slow-start": {3: find_the_largest_image},
     "call": {3: hide_the_retransmission},
     "updates": {3: choose_the_interval},
-    "webhooks": {2: issue_two_tickets, 3: skip_known_events},
+    "webhooks": {2: issue_two_tickets},
     "schema": {2: add_a_field},
 }

@@ -6,18 +6,6 @@ def press(solver, name):
     solver.reader.operate(solver.controls[name], 0)
 
 
-def wait_for_the_drop(solver):
-    solver.wait_until(lambda: solver.nodes["primary"]["state"]["role"] == "dropped")
-
-
-def choose_differential_backups(solver):
-    for strategy in ("full", "differential"):
-        solver.expect_unsolved(12)
-        solver.choose("strategy", strategy)
-        wait_for_the_drop(solver)
-        press(solver, "restore")
-
-
 def stop_before_the_drop(solver):
     for second in (47, 42):
         solver.choose("target", second)
@@ -37,7 +25,6 @@ def rent_a_warm_site(solver):
 
 
 SOLUTIONS = {
-    "chain": {2: choose_differential_backups},
     "point-in-time": {2: stop_before_the_drop},
     "standby": {2: rent_a_warm_site},
 }

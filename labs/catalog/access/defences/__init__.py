@@ -1,0 +1,1 @@
+"""Experiments in which a defence must stop every attack and still serve every customer."""
