@@ -29,7 +29,7 @@ CASES = tuple(
         ("script", "A script tag", RUNS, "<script>steal()</script>"),
         ("handler", "An event handler", RUNS, "<b onclick=steal()>Wow</b>"),
         ("scheme", "A link with code", RUNS, "<a href=javascript:steal()>Pics</a>"),
-        ("base", "A base for scripts", RUNS, "<base href=https://mallory.example>"),
+        ("base", "A base tag", RUNS, "<base href=https://mallory.example>"),
         ("bold", "Bob's bold text", "it is bold", "<b>Great</b> show"),
         ("link", "Bob's link", "the link works", "<a href=https://pics.example>Pics</a>"),
     )

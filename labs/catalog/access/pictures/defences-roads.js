@@ -127,12 +127,16 @@ function traceFetch({ constants }, request, { url_check, redirects }) {
       lines,
     };
   };
-  const url = place.at > 2 ? target : facts.url.split("?")[0];
+  const url = place.at > 2 ? target : facts.url.replace(/\?.*/, "?to=…");
   return {
     ...place,
     cargo: [
-      [{ text: place.at > 2 ? "Redirect to" : "Fetch" }, { text: shorten(url), mono: true }],
-      [{ text: `The name resolves to ${constants.dns[hostOf(url)]}` }],
+      [{ text: shorten(url), mono: true }],
+      [
+        {
+          text: `${place.at > 2 ? "The redirect leads" : "The name resolves"} to ${constants.dns[hostOf(url)]}`,
+        },
+      ],
     ],
     stops: [
       is_attack ? MALLORY : ALICE,

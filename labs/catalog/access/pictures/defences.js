@@ -19,7 +19,7 @@ import { VERDICTS } from "./exchange.js";
 const ROW = 46;
 const GROUPS = [
   { isAttack: true, title: "Attacks", score: "breaches", bad: "got through" },
-  { isAttack: false, title: "Honest", score: "refused", bad: "failed" },
+  { isAttack: false, title: "Customers", score: "refused", bad: "failed" },
 ];
 const isBad = (verdict) => verdict === "breached" || verdict === "refused";
 
@@ -30,7 +30,7 @@ function listRequests(view) {
   return view.show.cases.map((one, i) => {
     const result = results[i] ?? { verdict: "idle" };
     const isDone = !["idle", "waiting"].includes(result.verdict);
-    const hop = hops.find(({ fields }) => fields.id === result.id);
+    const hop = result.id && hops.find(({ fields }) => fields.id === result.id);
     return { ...one, verdict: result.verdict, result: isDone && result, hop };
   });
 }
