@@ -85,7 +85,8 @@ GUIDES = {
         "8.6",
         [
             [ORDERS, button("Cut the link")],
-            [button("Kill the primary"), button("Promote the standby")],
+            [button("Kill the primary")],
+            [button("Promote the standby")],
         ],
         "Lost commits",
     ),

@@ -3,5 +3,5 @@ position: 1
 difficulty: medium
 minutes: 70
 group: security
-replaced_figures: [orders, lateral, layers, xss, csrf, ssrf, webhooks]
+replaced_figures: [orders, lateral, layers, xss, csrf, ssrf, webhooks, restart]
 first_figures: [permissions, intruder]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from labs.catalog.access import shop
+from labs.catalog.access.browser import VISIT_US
 from labs.catalog.access.calls import INJECTION
 from labs.engine.figures import Figure, button, buttons, click, option, readout
 from labs.engine.subjects import Subject
@@ -213,6 +214,36 @@ FIGURES = (
         ),
         show={"alone": True},
         moments={"reboot": "restart", "logged_out": "logged out"},
+    ),
+    Figure(
+        name="session-places",
+        title="Where a session is kept",
+        task="Restart the gateway, and let Alice log out. Where should her session be kept?",
+        alt="Alice and Mallory send cookies to a gateway with its own memory, beside a store.",
+        scenario="hardened",
+        status="none",
+        parameters={"sessions": "memory", "token_s": 30},
+        controls=(
+            buttons(
+                "events",
+                "",
+                option("Restart gateway", "reboot", node=shop.GATEWAY),
+                option("Log out", "log_out"),
+            ),
+            shop.SESSIONS.control("kept", restarts=True),
+            shop.TOKEN_LIFETIME.control("lifetime", options=(5, 8, 12, 20, 30, 60)),
+        ),
+        numbers=(
+            readout("lookups", "Store lookups a minute"),
+            readout("outlived", "Copy valid after logout", "s", decimals=1),
+        ),
+        show={"visit_s": VISIT_US / shop.S},
+        moments={
+            "reboot": "restart",
+            "log_out": "logout",
+            "logged_out": "session lost",
+            "revocation": "",
+        },
     ),
     Figure(
         name="cors",

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from labs.catalog.access import messages as m
+from labs.catalog.access import signing
+from labs.catalog.access.caller import Login
 from labs.catalog.access.identity import FLOW_STEPS
 from labs.catalog.access.request_actions import Args, done
-from labs.catalog.access.shop import ALICE, MALLORY, PRINTS
+from labs.catalog.access.shop import ALICE, MALLORY, PRINTS, S
 from labs.engine.arguments import choice_arg
 from labs.engine.definition import Action
 from labs.engine.simulation import Simulation
@@ -20,6 +22,15 @@ def steal(simulation: Simulation, args: Args) -> str:
 def revoke(simulation: Simulation, args: Args) -> str:
     acted = act(simulation, ALICE, "log_in", revoke=True)
     return done(acted, ALICE, "Alice ends all her sessions and logs in again")
+
+
+def log_out(simulation: Simulation, args: Args) -> str:
+    """The worst case: the copy has a token that was renewed just now."""
+    session = simulation.processes[ALICE].node.disk.logins[ALICE].session
+    token = signing.issue(ALICE, simulation.now_us // S + simulation.parameters["token_s"])
+    act(simulation, MALLORY, "steal", Login(session, token))
+    acted = act(simulation, ALICE, "log_in", revoke=True)
+    return done(acted, ALICE, "Alice logs out and in again, but Mallory has copied the old cookie")
 
 
 def log_in(simulation: Simulation, args: Args, credit: int = FLOW_STEPS) -> str:
@@ -43,6 +54,7 @@ def next_message(simulation: Simulation, args: Args) -> str:
 ACTIONS = (
     Action(name="steal", title="Steal Alice's cookie", apply=steal),
     Action(name="revoke", title="Revoke Alice's sessions", apply=revoke, fault=False),
+    Action(name="log_out", title="Log out, with a copied cookie", apply=log_out),
     Action(
         name="log_in",
         title="Log in at Prints",

@@ -60,7 +60,6 @@ replays:
   moves:
     - [1000001, "choose_signature", {"value": "on"}]
 restart:
-  step: 1
   at_us: 2200001
   moves:
     - [1000001, "reboot", {"node": "gateway"}]
@@ -71,6 +70,11 @@ sanitiser:
   at_us: 5500001
   moves:
     - [1000001, "choose_tags", {"value": "blocklist"}]
+session-places:
+  at_us: 6000001
+  moves:
+    - [3000001, "reboot", {"node": "gateway"}]
+  opening: {"at_us": 5000000}
 sessions:
   step: 1
   at_us: 5250001

@@ -3,4 +3,4 @@ position: 2
 difficulty: medium
 minutes: 35
 group: traffic
-replaced_figures: [stale, eviction, stampede, metastable]
+replaced_figures: [stale, eviction, stampede, metastable, write-back]

@@ -20,6 +20,15 @@ POWER = buttons(
 FLUSHES = {
     ms: f"every {ms / 1000:g} s" for ms in (100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000)
 }
+VIEW_COUNTS = {
+    "writes": "write-back",
+    "journal": False,
+    "flush_ms": 5_000,
+    "rate_per_s": 3,
+    "reads_percent": 0,
+    "popularity": "uniform",
+    "timeout_ms": 300,
+}
 QUEUE = Number(name="queue", label="Database queue", source="field", most=2)
 
 entries = partial(
@@ -87,15 +96,7 @@ FIGURES = (
         name="write-back",
         title="Write-back",
         task="Stop the cache while it holds dirty values. What does a journal change?",
-        parameters={
-            "writes": "write-back",
-            "journal": False,
-            "flush_ms": 5_000,
-            "rate_per_s": 3,
-            "reads_percent": 0,
-            "popularity": "uniform",
-            "timeout_ms": 300,
-        },
+        parameters=VIEW_COUNTS,
         controls=(
             FLUSH.control("flush", "Flush", FLUSHES, start=5_000),
             JOURNAL.control(),
@@ -108,6 +109,28 @@ FIGURES = (
         ),
         show={"products": True},
         status="guarantees",
+    ),
+    Figure(
+        name="flushes",
+        title="Write-back",
+        task="Stop the cache just before a flush, and just after one. What does a journal change?",
+        picture="write-back",
+        alt="The view counts of five products in a cache's memory, its journal and the database.",
+        scenario="few-keys",
+        parameters=VIEW_COUNTS | {"flush_ms": 10_000},
+        controls=(
+            FLUSH.control(
+                "flush", "Flush", {s * 1000: f"every {s} s" for s in (1, 2, 5, 10, 15, 30)}
+            ),
+            JOURNAL.control(),
+            POWER,
+        ),
+        numbers=(
+            readout("lost", "Views lost", most=0),
+            readout("load", "Database writes", "/s", decimals=1),
+            readout("behind", "Most views unflushed"),
+        ),
+        status="none",
     ),
     Figure(
         name="stampede",

@@ -10,6 +10,9 @@ crowd:
     - [1000001, "expire_hot_key", {}]
     - [12000002, "rate", {"per_s": 50}]
     - [13000003, "expire_hot_key", {}]
+flushes:
+  at_us: 7000000
+  opening: {"at_us": 3000000}
 metastable:
   step: 1
   at_us: 13250001
@@ -35,7 +38,6 @@ shelf:
     - [12000004, "request_product", {"product": "lamp"}]
     - [13000005, "evict_product", {"product": "shoe"}]
 write-back:
-  step: 2
   at_us: 2750001
   moves:
     - [1500001, "crash", {"node": "n1"}]

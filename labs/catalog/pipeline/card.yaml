@@ -3,3 +3,4 @@ position: 1
 difficulty: medium
 minutes: 50
 group: events
+replaced_figures: [backpressure]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from labs.catalog.pipeline import flash_sale, settings, switches
+from labs.catalog.pipeline import burst, flash_sale, settings, switches
 from labs.catalog.pipeline.config import BROKER, CALLS, LOG, QUEUE, SHOP
 from labs.catalog.pipeline.consumer import BEFORE_CHARGE
 from labs.catalog.pipeline.settings import CHECK_SEQUENCE, COMMITS, ORDERS, ROOM, TRANSPORT
@@ -223,6 +223,36 @@ FIGURES = (
         ),
         show={"buffer": "Buffer"},
         status="none",
+    ),
+    Figure(
+        name="burst",
+        title="Backpressure",
+        task="Turn on backpressure, and drag the end of each line. Who is refused, and who waits?",
+        alt="Orders wait in the shop's buffer and then in the broker's queue, before payment.",
+        scenario="burst",
+        controls=(
+            BACKPRESSURE,
+            *(
+                setting.control(
+                    label=label, options=range(2, burst.PLACES_MAX + 1)
+                ).put_in_picture()
+                for setting, label in ((settings.BUFFER, "Buffer"), (ROOM, "Queue"))
+            ),
+        ),
+        numbers=(
+            readout("waiting", "Backlog"),
+            readout("dropped", "Refused of the burst"),
+            replace(
+                AGE,
+                name="wait",
+                label="Longest wait",
+                of="longest_us",
+                most=burst.PROMISE_S,
+                trend=False,
+            ),
+        ),
+        status="none",
+        moments={"in-time": ""},
     ),
     Figure(
         name="tracing",

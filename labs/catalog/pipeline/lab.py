@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from labs.catalog.pipeline import flash_sale, labels, measures, panels
+from labs.catalog.pipeline import burst, flash_sale, labels, measures, panels
 from labs.catalog.pipeline.actions import ACTIONS
 from labs.catalog.pipeline.broker import Reader, Strip
 from labs.catalog.pipeline.challenges import CHALLENGES
-from labs.catalog.pipeline.config import BANK, BROKER, CALLS, LOG, PEOPLE, SHOP, Settings
+from labs.catalog.pipeline.config import BANK, BROKER, CALLS, LOG, PEOPLE, QUEUE, SHOP, Settings
 from labs.catalog.pipeline.consumer import Payment, Service
 from labs.catalog.pipeline.figures import FIGURES, SUBJECTS
 from labs.catalog.pipeline.group import Delays
@@ -46,6 +46,8 @@ def setup(parameters: Mapping[str, Any]) -> Setup:
     nodes[PEOPLE] = People(settings)
     if parameters["topic"] == flash_sale.TOPIC and BROKER in nodes:
         nodes |= flash_sale.build_nodes(settings)
+    if parameters["topic"] == burst.TOPIC and settings.transport == QUEUE:
+        nodes |= burst.build_nodes(settings, parameters["buffer"])
     link = LinkSpec(latency_us=parameters["latency_ms"] * 1000)
     return Setup(nodes=nodes, link=link, metrics_us=2_000_000)
 
@@ -65,7 +67,7 @@ LAB = Lab(
         require("rewind", "Only a topic keeps events that were handled.", transport="log"),
         require(
             "traffic sign_up two_coffees poison",
-            "The flash sale has fixed customers.",
+            "This experiment has fixed customers.",
             topic="shop",
         ),
     ),
@@ -81,7 +83,11 @@ LAB = Lab(
         "delays": list[Delays],
         "accepted": list[flash_sale.SaleEvent],
     },
-    constants={"sale": flash_sale.CONSTANTS, "limits": {flash_sale.TOPIC: flash_sale.LIMITS}},
+    constants={
+        "burst": burst.CONSTANTS,
+        "sale": flash_sale.CONSTANTS,
+        "limits": {flash_sale.TOPIC: flash_sale.LIMITS},
+    },
     challenges=CHALLENGES,
     measures=measures.MEASURES,
     givens=measures.GIVENS,

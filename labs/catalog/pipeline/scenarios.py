@@ -66,6 +66,15 @@ SCENARIOS = (
         why="Under any seed three orders come each second, and one is handled.",
     ),
     Scenario(
+        name="burst",
+        panel="Backlog",
+        title="A burst before an overload",
+        parameters=OVERLOAD
+        | {"topic": "burst", "transport": "queue", "work_ms": 590, "backpressure": False},
+        speed=2,
+        why="Eight orders arrive at once, and then three each second, of which one is handled.",
+    ),
+    Scenario(
         name="sale",
         panel="Backlog",
         title="How many consumers?",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from labs.catalog.pipeline import flash_sale
+from labs.catalog.pipeline import burst, flash_sale
 from labs.catalog.pipeline.cluster import configure
 from labs.catalog.pipeline.config import CALLS, LOG, QUEUE, SERVICES
 from labs.catalog.pipeline.consumer import Payment
@@ -117,6 +117,7 @@ CHECK_SEQUENCE = Setting(
     live=SET_SWITCH,
 )
 ROOM = Setting("room", "Buffer size", 20, 2, 50, help="In the shop, and before payment.")
+BUFFER = Setting("buffer", "Shop's buffer", 3, 2, 50, help="Only in the experiment with a burst.")
 SETTINGS = (
     TRANSPORT,
     Setting("services", "Services", 4, 1, len(SERVICES), help="Payment, stock, shipping and mail."),
@@ -137,6 +138,7 @@ SETTINGS = (
     Setting("latency_ms", "Link latency", 100, 10, 300, "ms"),
     Setting("linger_ms", "Producer linger time", 100, 0, 1000, "ms"),
     ROOM,
+    BUFFER,
     Setting("ack_timeout_ms", "Acknowledgement timeout", 3000, 500, 10_000, "ms"),
     COMMITS,
     FAILURES,
@@ -149,7 +151,11 @@ SETTINGS = (
         "topic",
         "Experiment",
         "shop",
-        choices={"shop": "The everyday shop", flash_sale.TOPIC: "A flash sale"},
-        help="The flash sale has fixed customers, and needs a broker.",
+        choices={
+            "shop": "The everyday shop",
+            flash_sale.TOPIC: "A flash sale",
+            burst.TOPIC: "A burst",
+        },
+        help="The flash sale has fixed customers, and needs a broker. The burst needs a queue.",
     ),
 )

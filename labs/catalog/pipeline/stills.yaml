@@ -1,6 +1,8 @@
 backpressure:
-  step: 1
   at_us: 9900000
+burst:
+  at_us: 6000000
+  opening: {"at_us": 4000000}
 calls-or-events:
   at_us: 6600001
   parameters: {"transport": "queue"}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.request_path.scrolling import TOP_MAX
 from labs.catalog.request_path.settings import (
     CDN,
     COMPRESSION,
@@ -10,12 +11,14 @@ from labs.catalog.request_path.settings import (
     SEPARATE_LAYERS,
     VISITOR,
 )
-from labs.engine.figures import Figure, Number, click, readout
+from labs.engine.figures import Figure, Number, click, readout, slider
 from labs.engine.subjects import Subject
 from labs.parts.controls import make_error_rate
 
 CITIES = {"na": "Washington", "eu": "Frankfurt", "ap": "Tokyo"}
 STOP = click("stop", "node", "Click a component to stop or restart it.", "crash", "restart")
+AHEAD = {0: "nothing", 1: "1 row", **{n: f"{n} rows" for n in range(2, TOP_MAX)}, TOP_MAX: "all"}
+POSITIONS = {top: f"from row {top + 1}" for top in range(TOP_MAX + 1)}
 
 FIGURES = (
     Figure(
@@ -55,6 +58,28 @@ FIGURES = (
             Number(name="weight", label="Sent per page", unit="kB"),
             Number(name="bill", label="Bill per month", unit="$"),
         ),
+        status="none",
+    ),
+    Figure(
+        name="scrolling",
+        title="Lazy loading",
+        task="Load fewer rows ahead of the screen, and scroll. What do you save, and who waits?",
+        alt="Four visitors scroll down a page of twelve rows of images, and only some are sent.",
+        scenario="scrolling",
+        controls=(
+            slider("ahead", "Load ahead", AHEAD, TOP_MAX, action="load_ahead", arg="rows"),
+            COMPRESSION.control(label="Compress the text", restarts=False, start=False),
+            slider(
+                "position", "Your screen", POSITIONS, 0, action="scroll", arg="rows"
+            ).put_in_picture(),
+        ),
+        numbers=(
+            readout("weight", "Sent per page", "kB"),
+            readout("bill", "Bill per month", "$"),
+            readout("blanks", "Rows seen blank", most=0),
+        ),
+        show={"pages_per_s": 48},
+        moments={"load_ahead": "{rows} ahead", "scroll": ""},
         status="none",
     ),
     Figure(

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from itertools import product
 from typing import Any
 
+from labs.catalog.request_path.scrolling import ROWS, Scrollers
 from labs.catalog.request_path.site import (
     CONTINENTS,
     EVERYBODY,
@@ -54,6 +55,8 @@ PRICES = {"dns": pricing.NAME_SERVER, "balancer": pricing.BALANCER}  # the other
 
 def plan_of(parameters: Mapping[str, Any]) -> Plan:
     set_directly = {name: parameters[name] for name in (*RULES, "images_kb")}
+    if parameters["scrolling"] and parameters["visitor"] != EVERYBODY:
+        set_directly["images_kb"] //= ROWS  # which are fetched one by one
     return Plan(regions=OPENED[: parameters["regions"]], **set_directly)
 
 
@@ -113,7 +116,7 @@ def graph_of(parameters: Mapping[str, Any]) -> Graph:
         parts=parts,
         people={f"people-{place}": people(place) for place in REGIONS},
         homes={f"people-{place}": region for place, region in REGIONS.items()},
-        users=Browsers if is_crowd else Visitor,
+        users=Browsers if is_crowd else Scrollers if parameters["scrolling"] else Visitor,
     )
 
 

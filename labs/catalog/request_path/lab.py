@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from labs.catalog.request_path import scrolling
 from labs.catalog.request_path.actions import ACTIONS
 from labs.catalog.request_path.challenges import CHALLENGES
 from labs.catalog.request_path.figures import FIGURES, SUBJECTS
@@ -29,9 +30,11 @@ LAB = Lab(
         *SAMPLED_LINK_FAULTS,
         *zone_faults(tuple(CONTINENTS.values())),
         *ACTIONS,
+        *scrolling.ACTIONS,
     ),
     retired_actions=DUPLICATION,
     requirements=(
+        require("load_ahead scroll", "Nobody scrolls in this scenario.", scrolling=True),
         require(
             "set_region set_regions",
             "One server does everything, so there is only one region.",
@@ -54,7 +57,9 @@ LAB = Lab(
     transient=("latency-budget", "no-single-box", "bill"),
     subjects=SUBJECTS,
     figures=FIGURES,
+    rows={"screens": list[scrolling.Screen]},
     constants={
+        "scrolling": scrolling.CONSTANTS,
         "continents": tuple(CONTINENTS),
         "text_kb": TEXT_BYTES // 1000,
         "compressed_kb": COMPRESSED_BYTES // 1000,

@@ -68,6 +68,19 @@ SCENARIOS = (
         objective=PATIENT,
     ),
     Scenario(
+        name="scrolling",
+        title="Scrolling down a long page",
+        why="In Tokyo, a row of images takes half a second to arrive, and a fifth to scroll by.",
+        parameters={
+            **BARE,
+            "rate_per_s": 1,
+            "visitor": "ap",
+            "scrolling": True,
+            "dns_ttl_ms": 600_000,
+        },
+        speed=0.6,
+    ),
+    Scenario(
         name="few-visitors",
         title="Page by page",
         why="Four pages per second are few enough to follow each one through the layers.",

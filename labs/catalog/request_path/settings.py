@@ -139,4 +139,10 @@ SETTINGS = (
         help="What runs on the components. One layer of some releases is slow.",
     ),
     VISITOR,
+    Setting(
+        "scrolling",
+        "Visitors scroll",
+        False,
+        help="In place of the one visitor, three scroll down a page of images, and so can you.",
+    ),
 )

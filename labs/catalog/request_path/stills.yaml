@@ -1,5 +1,4 @@
 lazy-loading:
-  step: 2
   at_us: 5250002
   moves:
     - [1250001, "set_rule", {"rule": "compression", "state": "on"}]
@@ -8,6 +7,11 @@ round-trips:
   step: 1
   at_us: 3475000
   opening: {"at_us": 800000, "hides": ["time", "trips"]}
+scrolling:
+  at_us: 3200001
+  moves:
+    - [1000001, "load_ahead", {"rows": 1}]
+  opening: {"at_us": 3500000}
 single-point:
   step: 1
   at_us: 5500001

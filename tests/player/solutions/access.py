@@ -77,6 +77,15 @@ def allow_only_the_shop(solver):
     solver.reader.click('.figure [data-action="open_page"]')
 
 
+def shorten_the_token(solver):
+    for lifetime in (5, 12, 8):
+        solver.expect_unsolved(14)
+        solver.choose("lifetime", lifetime)
+        for button in (0, 1):
+            solver.hesitate()
+            solver.reader.operate(solver.controls["events"], button)
+
+
 def try_in_turn(*moves):
     """Only the last move wins."""
 
@@ -89,6 +98,7 @@ def try_in_turn(*moves):
 
 
 SOLUTIONS = {
+    "session-places": {4: shorten_the_token},
     "sanitiser": {
         3: try_in_turn(("tags", "escaped"), ("attributes", "https"), ("tags", "allowlist"))
     },

@@ -62,11 +62,40 @@ def evict_without_single_flight(solver):
     solver.tap("evict")
 
 
-def balance_the_flushes(solver):
-    for flush_ms in (1000, 2000, 15000):
+def press_power(solver, index):
+    solver.reader.operate(solver.controls["power"], index)
+
+
+def count_dirty(solver):
+    return len(solver.nodes["n1"]["state"]["unsaved"])
+
+
+def stop_while_dirty(solver):
+    solver.wait_until(lambda: count_dirty(solver) >= 3)
+    press_power(solver, 0)
+
+
+def stop_before_a_flush(solver):
+    for _ in range(4):  # chance can leave an interval with too few views
+        solver.wait_until(lambda: count_dirty(solver) >= 3)
+        solver.wait_until(lambda: count_dirty(solver) <= 1)
+        solver.wait(9.3)
+        press_power(solver, 0)
+        solver.wait(1)
+        if solver.is_solved:
+            return
+        press_power(solver, 1)
+
+
+def flush_and_keep_a_journal(solver):
+    solver.choose("journal", "on")
+    for flush_ms in (2000, 15000, 5000):
+        solver.expect_unsolved(2)
         solver.choose("flush", flush_ms)
-        solver.expect_unsolved(17)
-    solver.choose("flush", 5000)
+        solver.wait(16 if flush_ms > 5000 else 7)
+        press_power(solver, 0)
+        solver.wait(1)
+        press_power(solver, 1)
 
 
 def expire_twice(solver):
@@ -87,7 +116,7 @@ def shed_load(solver):
 
 
 SOLUTIONS = {
-    "write-back": {3: balance_the_flushes},
+    "flushes": {1: stop_while_dirty, 2: stop_before_a_flush, 3: flush_and_keep_a_journal},
     "collapse": {1: expire_twice, 2: shed_load},
     "old-price": {
         1: lambda solver: solver.tap("cut"),

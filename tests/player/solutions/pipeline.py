@@ -53,16 +53,16 @@ def find_the_sustainable_load(solver):
     solver.choose("load", 60)
 
 
-def find_the_longest_queue(solver):
-    for room in (4, 12, 7):
-        solver.choose("room", room)
-        solver.expect_unsolved(15)
-    solver.choose("room", 6)
+def share_the_places(solver):
+    for name, places in (("room", 8), ("buffer", 8)):
+        solver.choose(name, places)
+        solver.expect_unsolved(16)
+    solver.choose("room", 3)
 
 
 SOLUTIONS = {
     "consumer-group": {1: stop_with_an_uncommitted_event, 2: stop_long_after_a_commit},
     "calls-or-events": {2: find_the_sustainable_load},
-    "backpressure": {3: find_the_longest_queue},
+    "burst": {3: share_the_places},
     "flash-sale": {2: scale_out, 3: limit_the_backlog},
 }

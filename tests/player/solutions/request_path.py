@@ -10,6 +10,13 @@ def bring_the_page_near(solver):
     solver.choose("regions", 1)
 
 
+def load_just_far_enough(solver):
+    for rows in (4, 2, 3):
+        solver.expect_unsolved(8)
+        solver.choose("ahead", rows)
+
+
 SOLUTIONS = {
+    "scrolling": {4: load_just_far_enough},
     "round-trips": {2: bring_the_page_near},
 }

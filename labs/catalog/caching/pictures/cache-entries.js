@@ -71,7 +71,7 @@ function draw(scene, view) {
 }
 
 /** 1 for the version with which a key starts, and one more for each write. */
-function numberOf({ nodes }, key, version) {
+export function numberOf({ nodes }, key, version) {
   const { writes = 0, versions = [] } = nodes.c1.state.written[key] ?? {};
   return 1 + writes - versions.filter((one) => one > version).length;
 }

@@ -104,7 +104,7 @@ SLOWLY = {
 }
 
 CONTRACT = Contract(
-    breaks={scenario: {"in-time"} for scenario in ("poison", "overload", "sale")}
+    breaks={scenario: {"in-time"} for scenario in ("poison", "overload", "burst", "sale")}
     | {"flash-sale": {"in-order", "in-time"}},
     scenario_seconds=20,
     attempts=[Attempt(f"{name}, slowly", name, 70, SLOWLY[name], reaches=1) for name in SLOWLY],

@@ -96,13 +96,13 @@ function weight(moment) {
   return text_kb + (moment.settings.images_kb * images) / IMAGES;
 }
 
-function pagesPerSecond({ constants, settings }) {
-  return constants.continents.length * settings.rate_per_s;
+function pagesPerSecond({ constants, settings, show }) {
+  return show.pages_per_s ?? constants.continents.length * settings.rate_per_s;
 }
 
 /** At the mean rate, because chance moves the bill of a few seconds as much as compression does. */
-function transferDollars(view) {
-  return Math.round(weight(view) * pagesPerSecond(view) * view.constants.kb_per_s_dollars);
+function transferDollars(view, page_kb = weight(view)) {
+  return Math.round(page_kb * pagesPerSecond(view) * view.constants.kb_per_s_dollars);
 }
 
 /** From the prices, because a node's own `cost` starts at 0 and includes the bytes that it sent. */
@@ -114,7 +114,8 @@ function rentDollars({ state, constants }) {
   return Object.values(state.nodes).reduce((sum, node) => sum + rentOf(node), 0);
 }
 
-export default definePicture(draw, {
-  weight,
-  bill: (view) => transferDollars(view) + rentDollars(view),
-});
+export function estimateBill(view, page_kb) {
+  return transferDollars(view, page_kb) + rentDollars(view);
+}
+
+export default definePicture(draw, { weight, bill: (view) => estimateBill(view, weight(view)) });
