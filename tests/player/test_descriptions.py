@@ -1,4 +1,4 @@
-"""Every figure on Essentials says in words what its picture shows.
+"""Every figure of the course says in words what its picture shows.
 
 tests/player/figure_page.py also checks the words of any figure wherever a test looks at it, as at
 each step of each guide.
@@ -15,19 +15,14 @@ from labs.engine.chunks import Run
 from labs.engine.simulation import Simulation
 from labs.pages.pictures import describe_figure, find_picture
 from labs.real import registry
-from lessons.content.pages import divide
-from lessons.routes.files import list_routes
 from tests.javascript.node import evaluate
 from tests.web.course.course_text import LESSONS
 
-ESSENTIAL_PAGES = {name for kind, name in list_routes()["essentials"].lines if kind == "page"}
 BLOCKS = [
     pytest.param(block, id=f"{lesson.number}-{block.name}")
     for lesson in LESSONS
-    for page in divide(lesson.text)
-    if f"{lesson.number}/{page.id}" in ESSENTIAL_PAGES
     for block in lesson.text.labs
-    if block.view and f"lab-{block.name}" in page.anchors
+    if block.view
 ]
 DESCRIBE_ALL = """async ([root, labs, cases]) => {
   (await import("node:module")).registerHooks({
@@ -55,9 +50,12 @@ DESCRIBE_ALL = """async ([root, labs, cases]) => {
 }"""
 
 
+def read_picture(slug, figure):
+    return (ROOT / find_picture(slug, figure["picture"]).module).read_text()
+
+
 def has_description(slug, figure):
-    source = (ROOT / find_picture(slug, figure["picture"]).module).read_text()
-    return bool(re.search(r"definePicture\(.*\bdescribe", source, re.DOTALL))
+    return bool(re.search(r"definePicture\(.*\bdescribe", read_picture(slug, figure), re.DOTALL))
 
 
 def simulate_beginning(lab, figure):
@@ -73,9 +71,10 @@ def simulate_beginning(lab, figure):
 
 
 @pytest.mark.parametrize("block", BLOCKS)
-def test_a_picture_on_essentials_has_a_description_of_its_own(block):
+def test_a_picture_in_a_lesson_has_a_description_or_is_a_road_which_describes_itself(block):
     lab = registry.labs().get(block.lab) or find(block.lab)
-    assert has_description(block.lab, block.view.of(lab.info()))
+    figure = block.view.of(lab.info())
+    assert has_description(block.lab, figure) or "drawRoad(" in read_picture(block.lab, figure)
 
 
 @pytest.mark.slow
