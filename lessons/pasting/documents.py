@@ -86,6 +86,8 @@ def list_notes(data: bytes, filename: str) -> dict[str, bytes]:
     if len(data) > BYTES_MAX:
         raise Refused(f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB. Save a smaller copy.")
     formats.refuse_other_format(data, filename)
+    if data.startswith(b"PK\5\6"):
+        raise Refused("The archive is empty.")
     name = filename.lower()
     if data.startswith(b"PK\3\4"):
         if not name.endswith(".zip"):

@@ -5,9 +5,10 @@ tab before each item, and tabs between the cells of a table.
 import re
 from html import escape
 from itertools import groupby
+from textwrap import dedent
 
 from lessons.content.text_limits import lines_of
-from lessons.pasting import formulas, outlines
+from lessons.pasting import formulas, indentation, outlines
 
 ITEM = re.compile(
     r"(?P<indent>[ \t]*)"
@@ -17,7 +18,7 @@ ITEM = re.compile(
 BULLET_LEVELS = {"◦": 2, "○": 2, "▪": 3, "■": 3, "§": 3, "\uf0a7": 3}
 SENTENCE_END = tuple(".!?:;,…”\"')")
 HEADING_LENGTH_MAX = 70
-WIKI_LINK = re.compile(r"`[^`\n]++`|(?<!\w)\[\[(?!\s)([^\[\]\n]++)\]\]")
+WIKI_LINK = re.compile(r"`[^`\n]++`|(?<![^\W_])(?<![^\W_]_)\[\[(?!\s)([^\[\]\n]++)\]\]")
 
 
 def remove_wiki_links(text: str, remarks: list[str]) -> str:
@@ -33,8 +34,21 @@ def remove_wiki_links(text: str, remarks: list[str]) -> str:
 
 
 def to_html(text: str) -> str:
-    lines = unwrapped([line.rstrip(" ") for line in lines_of(formulas.join_lines(text))])
-    lines = [part for line in lines for part in outlines.split_items(line)]
+    lines = [line.rstrip(" ") for line in lines_of(formulas.join_lines(dedent(text)))]
+    html = []
+    for is_code, blocks in groupby(indentation.split_blocks(lines), indentation.is_preformatted):
+        if is_code:
+            code = "\n".join(line for block in blocks for line in block)
+            html.append(f"<pre>{escape(code.rstrip())}</pre>")
+        else:
+            html.append(
+                write_prose([one for block in blocks for one in indentation.write_outline(block)])
+            )
+    return "".join(html)
+
+
+def write_prose(lines: list[str]) -> str:
+    lines = [part for line in unwrapped(lines) for part in outlines.split_items(line)]
     headings = outlines.find_headings(lines)
     lines = [
         outlines.remove_symbols(line) if at in headings else outlines.write_bullet(lines, at)

@@ -30,6 +30,7 @@ THEOREMS = {
 }
 CALLOUTS = {"note", "tip", "hint", "info", "important", "warning", "caution", "danger", "new"}
 CALLOUTS |= {"proof", "solution", "remark", "aside", "success", *THEOREMS.values()}
+FOLDING = ("details", "dropdown", "spoiler")
 FOLDED = "Folded text is now always visible. Check that it gives no answer away."
 
 
@@ -54,7 +55,8 @@ def push_html(state: StateBlock, html: str, start: int, end: int) -> None:
 
 
 def make_title(kind: str, title: str, markers: str) -> list[Token]:
-    opening = f'<p class="callout-title" title="{escape(kind)}">'
+    """`markers` has the remark for a box that was folded."""
+    opening = f'<p class="callout-title{" folded" * bool(markers)}" title="{escape(kind)}">'
     return [
         Token("html", "", 0, content=opening),
         Token("inline", "", 0, content=title, children=[]),
@@ -105,7 +107,7 @@ def read_fence(state: StateBlock, start: int, end: int, silent: bool) -> bool:
     role = "callout" if is_callout else escape(" ".join(classes))
     push_html(state, f'<section id="{escape(name)}" class="{role}">', start, start + 1)
     if is_callout:
-        is_folded = attributes.get("collapse") == "true" or kind in ("details", "dropdown")
+        is_folded = attributes.get("collapse", "").lower() == "true" or kind in FOLDING
         state.tokens += make_title(kind, title, state.env["note"].mark(FOLDED) if is_folded else "")
     return True
 

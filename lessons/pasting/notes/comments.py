@@ -10,13 +10,22 @@ from lessons.pasting.notes.note import Note, compile_outside_code
 LEFT_OUT = "Comments and speaker notes were left out."
 UNCLOSED = "A comment is never closed, so the rest of its file or cell was left out."
 HIDING = r"\.(?:notes|speaker-notes?|hidden|content-hidden|d-none)(?![\w-])"
+PRIVATE_BOX = r"(?:speaker[_-]?notes?|notes|comment|hidden)"
+SLIDE_END = re.compile(r"(?=\n-{2,4} *\n)|\Z")
 OPENING = compile_outside_code(
-    r"(?P<html>(?<!\\)<!(?=--))"
+    r"(?P<slide><!-- *\.slide:[^>]*data-visibility=.hidden)"
+    r"|(?P<html>(?<!\\)<!(?=--))"
     r"|(?P<obsidian>(?<!\\)(?<!%[a-z])(?<!\.\df)(?:(?<!\d)|(?=%%.*\D%%))%%)"
     r"|(?P<liquid>\{%-?\s*comment\s*-?%\})|(?P<kramdown>\{::comment\})|(?P<critic>\{>>)"
     r"|(?P<remark>^\?\?\? *$)"
     rf"|(?P<div>:{{3,}}+ *+(?:(?:notes|hidden|\{{notes\}})[ :]*$"
     rf"|\{{.*?(?:{HIDING}|\.content-visible.*when-(?:profile|meta)).*))"
+    r"|(?P<jsx>\{\{?-? */\*(?=\s|[^{}\n]*\*/))"
+    r"|(?P<percent>^[ \t]*+%(?!%))|(?P<speaker>^ *+(?i:notes?):)"
+    rf"|(?P<shortcode>\{{\{{[<%] *(?:note(?= *[>%])|{PRIVATE_BOX})(?![\w-])"
+    r"[^{}]*(?<!/)[>%]\}\})"
+    r"|(?P<component><(?:Speaker)?Notes>)"
+    r"|(?<![^\n]\n)^\^ ?[^\W\d].* .*(?:\n.+)*"  # in Deckset
     r"|\{#\s(?s:.{0,2000}?)#\}|\{%-?\s*#[^%]*%\}"
     r"|\[[^\]\n^]*+\]: *+(?:#|<>) *+(?:\((?:.|\n(?!\n))*?\) *$|[\"'].*|$)|\[//\]:.*"
 )
@@ -26,6 +35,12 @@ CLOSINGS = {
     "liquid": re.compile(r"\{%-?\s*endcomment\s*-?%\}"),
     "kramdown": re.compile(r"\{:/(?:comment)?\}"),
     "critic": re.compile(r"<<\}"),
+    "jsx": re.compile(r"\*/ *-?\}\}?"),
+    "percent": re.compile("$", re.MULTILINE),
+    "speaker": SLIDE_END,
+    "slide": SLIDE_END,
+    "shortcode": re.compile(rf"\{{\{{[<%] */ *(?:note|{PRIVATE_BOX}) *[>%]\}}\}}"),
+    "component": re.compile("</(?:Speaker)?Notes>"),
     "remark": re.compile(r"(?=\n--- *\n)|\Z"),
 }
 DIV_FENCE = compile_outside_code(r"^[ \t>]*+:{3,}+ *+(?P<attributes>.*)")
@@ -39,11 +54,15 @@ def remove_comments(text: str, note: Note) -> str:
     while opening := OPENING.search(text, position):
         position = opening.end()
         is_code = opening["code"] or (opening["obsidian"] and is_percent_code)
-        if is_code or FOR_PRINT.search(opening[0]):
+        is_text = (opening["percent"] and not note.is_myst) or (
+            opening["speaker"] and not note.is_reveal
+        )
+        if is_code or is_text or FOR_PRINT.search(opening[0]):
             continue
         end = find_end(opening)
         pieces += [text[kept_from : opening.start()], note.mark(LEFT_OUT if end else UNCLOSED)]
         kept_from = position = end or len(text)
+        note.folder.report.discard(text[opening.start() : position])
     return "".join(pieces) + text[kept_from:]
 
 

@@ -40,18 +40,19 @@ def read_cells(note: Note) -> None:
     """Fills in the note's cells and properties. Raises Refused."""
     if get_suffix(note.path) == ".ipynb":
         notebooks.read_cells(note)
-        return
-    note.properties, text = split_properties(note.folder.read(note.path))
-    if get_suffix(note.path) in WEB_PAGES:
-        text = f"{fence_for(text, 3)}{{=html}}\n{text}\n{fence_for(text, 3)}"
-    note.cells = [text]
+    else:
+        note.properties, text = split_properties(note.folder.read(note.path))
+        if get_suffix(note.path) in WEB_PAGES:
+            text = f"{fence_for(text, 3)}{{=html}}\n{text}\n{fence_for(text, 3)}"
+        note.cells = [text]
+    note.detect_dialects()
 
 
 def list_navigation(folder: Folder) -> list[tuple[str, str]]:
     """Returns each entry of the settings after its title, which only MkDocs gives."""
     trees = [get_value(folder.settings, key) for key in (*NAVIGATION, "header_pages")]
     named = list(list_entries(folder.settings.get("nav")))
-    return named + [("", name) for name in list_strings(trees)]
+    return named + [("", name) for name in list_strings(trees) if name != "/"]
 
 
 def list_contents(folder: Folder) -> dict[str, str]:
@@ -90,9 +91,10 @@ def find_note(folder: Folder, address: str, origin: str = "") -> str | None:
     """Finds a file by its own name, or by the address that a site gives it."""
     stem = re.sub(r"\.(?:html?|md)$|/$", "", address.strip())
     names = [stem + index + suffix for index in ("", "/index", "/readme") for suffix in SUFFIXES]
-    paths = (folder.find(name, origin) for name in [address, *names])
-    found = [path for path in paths if path and get_suffix(path) in (*SUFFIXES, *WEB_PAGES, ".txt")]
-    return min(found, key=lambda path: get_suffix(path) in WEB_PAGES, default=None)
+    is_page = get_suffix(address) in WEB_PAGES  # which may have been made of the notes
+    paths = (folder.find(name, origin) for name in [address] * (not is_page) + [*names, address])
+    kinds = (*SUFFIXES, *WEB_PAGES, ".txt")
+    return next((path for path in paths if path and get_suffix(path) in kinds), None)
 
 
 def list_linked(notes: list[Note]) -> list[str]:

@@ -41,6 +41,7 @@ class Folder:
         self.paths = {path.casefold(): path for path in sorted(self.files, key=len)}
         self.used: set[str] = set()  # as a picture, an attachment or a part of another file
         self.withheld: set[str] = set()  # so that no page can include them or link to them
+        self.has_book = any(map(self.find, ("_toc.yml", "myst.yml", "conf.py")))  # in MyST
         self.is_vault = False  # of Obsidian
         self.settings: dict[str, Any] = {}  # of the program that made a site of the notes
         self.site = ""  # the folder with the sources of that site

@@ -168,7 +168,11 @@ LABEL = r"@((?i:sec|fig|tbl|eq|lst|thm|lem|cor|prp|def|exm|exr)-[\w-]*\w)"
 RULES: list[tuple[str, re.Pattern[str], Callable[[Match, StateInline], str | None]]] = [
     ("$\\", latex.INLINE, write_formula),
     ("<", re.compile(r"(?s)<(math|svg)\b.*?</\1>"), write_markup),
-    ("![", re.compile(r"(!?)(?<!\w)\[\[(?!\s)([^\[\]\n]++)\]\](?!\()"), write_wiki_link),
+    (
+        "![",
+        re.compile(r"(!?)(?<![^\W_])(?<![^\W_]_)\[\[(?!\s)([^\[\]\n]++)\]\](?!\()"),
+        write_wiki_link,
+    ),
     ("[", re.compile(rf"\[([^\[\]]*+)\]({ATTRIBUTES})"), write_span),
     ("{", re.compile(ATTRIBUTES), write_attributes),
     (

@@ -11,6 +11,25 @@ from lessons.pasting.notes.folder import Folder, clean_text, get_suffix, load_ya
 PROPERTIES = re.compile(r"\s*+(?:---|\+\+\+) *\n((?:.*\n){0,300}?)(?:---|\.\.\.|\+\+\+) *(?:\n|\Z)")
 PROPERTY = re.compile(r"^([\w-]+) ?[:=] *[\"']?(.*?)[\"']? *$", re.MULTILINE)
 INDEX_NAMES = ("index", "_index", "readme", "home")
+THEMES = (
+    "black",
+    "white",
+    "league",
+    "beige",
+    "night",
+    "serif",
+    "simple",
+    "solarized",
+    "moon",
+    "sky",
+)
+REVEAL_KEYS = {"revealoptions", "slideoptions", "separator", "verticalseparator", "highlighttheme"}
+REVEAL_SIGN = re.compile(r"<!-- *\.(?:slide|element):")
+MYST_SIGN = re.compile(
+    r"^ *(?:```|:::)[`:]* ?\{(?!(?:r|python|julia|ojs|bash|sql|mermaid|dot)\})[a-z][\w:-]+\}"
+    r"|^\([\w:.-]+\)=$|\{(?:math|ref|doc|cite)\}`",
+    re.MULTILINE,
+)
 # A fenced block, a span of code or an escaped backtick.
 CODE = (
     r"^[ \t>]*+(?:[-*+] +|\d+[.)] +)?(?P<fence>`{3,}+|~{3,}+)[^`\n]*+\n"
@@ -25,6 +44,8 @@ class Note:
     folder: Folder
     properties: dict[str, Any] = field(default_factory=dict)
     cells: list[str] = field(default_factory=list)  # Markdown; only a notebook has several
+    is_reveal: bool = False  # a deck for reveal.js, as reveal-md and HedgeDoc write it
+    is_myst: bool = False
 
     @property
     def is_index(self) -> bool:
@@ -45,6 +66,14 @@ class Note:
         path = PurePosixPath(self.path)
         stem = path.parent.name if self.is_index and path.parent.name else path.stem
         return re.sub(r"^\d{4}-\d\d-\d\d-", "", stem)
+
+    def detect_dialects(self) -> None:
+        text, keys = "\n".join(self.cells), self.properties.keys()
+        is_deck = self.get_property("type") == "slide" or self.get_property("theme") in THEMES
+        self.is_reveal = bool(is_deck or keys & REVEAL_KEYS or REVEAL_SIGN.search(text))
+        is_book = keys & {"jupytext", "kernelspec"} or self.folder.has_book
+        is_markdown = get_suffix(self.path) in (".md", ".ipynb")
+        self.is_myst = is_markdown and bool(is_book or MYST_SIGN.search(text))
 
     def get_property(self, name: str) -> str:
         return get_text(self.properties, name)

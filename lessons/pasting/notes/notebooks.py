@@ -2,13 +2,13 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 from urllib.parse import quote
 
 from lessons.conversion.refusal import Refused
 from lessons.pasting.html import describe_missing, escaped, fence_for
-from lessons.pasting.notes import comments
+from lessons.pasting.notes import comments, solutions
 from lessons.pasting.notes.folder import clean_text
 from lessons.pasting.notes.note import Note, get_text, split_properties
 
@@ -16,6 +16,16 @@ PICTURES = ("image/png", "image/jpeg", "image/gif", "image/webp", "image/svg+xml
 INTERACTIVE = re.compile("javascript|widget|plotly|vega|bokeh")
 TERMINAL_CODE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
 OPTION = re.compile(r"^(?:#|//|%%) ?\| *(?:([\w.-]+): *)?[\"']?(.*?)[\"']? *(?:\n|\Z)", re.M)
+# By the tags and the metadata of Jupyter, Jupyter Book, nbsphinx, nbconvert, nbdev and Colab.
+HIDING = {
+    **dict.fromkeys(("hidecell", "hide", "hidden", "private", "nbsphinxhidden"), "cell"),
+    **dict.fromkeys(("hideinput", "hidecode", "sourcehidden", "cellviewform"), "input"),
+    **dict.fromkeys(("hideoutput", "outputshidden", "collapsed"), "output"),
+    "hidestdout": "stdout",
+    "hidestderr": "stderr",
+}
+DIRECTIVE = re.compile(r"^# ?\|? *(hide(?:_input|_output)?) *$", re.MULTILINE)
+SOLUTION_CELL = re.compile(r"# ?(?:@title +(?:Solution|Answer)|to_remove\b)")
 OUTPUT_LINES_MAX = 200
 DAMAGED = "is damaged, or older than Jupyter's format 4. Open it in Jupyter and save it again."
 HIDDEN = "Code and outputs that your notes hide were left out."
@@ -30,22 +40,60 @@ def read_cells(note: Note) -> None:
         names = (get_text(metadata, key) for key in ("language_info.name", "kernelspec.language"))
         language = next(filter(None, names), "python")
         note.properties["title"] = get_text(metadata, "title")
-        for cell in notebook["cells"]:
+        for cell in skip_solutions(notebook["cells"], note):
             note.cells += list(read_cell(cell, language, note))
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
         raise Refused(f"The notebook {note.path} {DAMAGED}") from None
 
 
+def skip_solutions(cells: list[dict[str, Any]], note: Note) -> Iterator[dict[str, Any]]:
+    """Otter encloses them in two cells that hold nothing but a comment."""
+    closing = ""
+    for cell in cells:
+        source = join_lines(cell.get("source", "")).strip()
+        if closing:
+            closing = "" if closing in source.upper() else closing
+        elif opening := solutions.BEGIN.fullmatch(source):
+            closing = f"END {opening[1]}"
+            note.cells.append(note.mark(solutions.LEFT_OUT))
+        else:
+            yield cell
+    note.cells += [note.mark(solutions.UNCLOSED)] if closing else []
+
+
+def list_hidden(tags: Iterable[str], metadata: dict[str, Any]) -> set[str]:
+    """Returns which of "cell", "input", "output", "stdout" and "stderr" a cell's author hides."""
+    names = [*tags, *(key for key, value in metadata.items() if value is True)]
+    names += [key for key, value in (metadata.get("jupyter") or {}).items() if value]
+    names += [f"{key}{value}" for key, value in metadata.items() if isinstance(value, str)]
+    words = (re.sub("[_-]", "", name.lower()).replace("remove", "hide") for name in names)
+    return {HIDING[word] for word in words if word in HIDING}
+
+
+def is_solution(source: str, metadata: dict[str, Any]) -> bool:
+    """As a whole. In nbgrader, that is an answer's cell without marks around its solution."""
+    is_answer = (metadata.get("nbgrader") or {}).get("solution") and not solutions.BEGIN.search(
+        source
+    )
+    is_folded = any(
+        metadata.get(key) and not metadata.get(f"{key}_first") for key in ("solution", "solution2")
+    )
+    is_tagged = solutions.KINDS.intersection(map(str.lower, metadata.get("tags", ())))
+    return bool(is_answer or is_folded or is_tagged or SOLUTION_CELL.match(source))
+
+
 def read_cell(cell: dict[str, Any], language: str, note: Note) -> Iterator[str]:
     source, metadata = join_lines(cell.get("source", "")), cell.get("metadata") or {}
-    tags = {tag.replace("_", "-").replace("hide", "remove") for tag in metadata.get("tags", ())}
+    hidden = list_hidden(metadata.get("tags", ()), metadata)
     slide = get_text(metadata, "slideshow.slide_type")
     if not note.cells and cell["cell_type"] != "code":
         properties, source = split_properties(source)
         note.properties |= properties
     if slide == "notes":
         yield note.mark(comments.LEFT_OUT)
-    elif slide == "skip" or "remove-cell" in tags:
+    elif is_solution(source, metadata):
+        yield note.mark(solutions.LEFT_OUT)
+    elif slide == "skip" or "cell" in hidden or ("input" in hidden and cell["cell_type"] != "code"):
         yield note.mark("Cells that your notebook skips or hides were left out.")
     elif cell["cell_type"] == "markdown":
         for name, bundle in sorted((cell.get("attachments") or {}).items(), reverse=True):
@@ -53,24 +101,38 @@ def read_cell(cell: dict[str, Any], language: str, note: Note) -> Iterator[str]:
                 source = source.replace(f"attachment:{written}", locate_picture(bundle, note))
         yield source
     elif cell["cell_type"] == "code":
-        folded = metadata.get("jupyter") or {}
-        options, code = split_options(source, note)
-        if "remove-input" in tags or folded.get("source_hidden") or is_off(options, "echo"):
-            yield note.mark(HIDDEN)
-        else:
-            yield write_code(code, language)
-        if "remove-output" in tags or folded.get("outputs_hidden") or is_off(options, "output"):
-            yield note.mark(HIDDEN)
-        else:
-            yield from (read_output(output, options, note) for output in join_streams(cell))
+        yield from read_code(
+            cell, language, hidden | list_hidden(DIRECTIVE.findall(source), {}), note
+        )
     elif source.strip():
         yield note.mark("Raw cells, which are meant for other programs, were left out.")
 
 
+def read_code(cell: dict[str, Any], language: str, hidden: set[str], note: Note) -> Iterator[str]:
+    options, written = split_options(join_lines(cell.get("source", "")), note)
+    if hidden & {"cell", "input"} or is_off(options, "echo"):
+        code = written
+        yield note.mark(HIDDEN)
+    else:
+        code = solutions.remove_regions(written, note)
+        yield write_code(code, language)
+    outputs = cell.get("outputs") or []
+    is_solved = code != written or solutions.BEGIN.search(code)  # so its output gives it away
+    if hidden & {"cell", "output"} or is_off(options, "output") or is_solved:
+        shown = []
+    else:
+        shown = [output for output in outputs if output.get("name") not in hidden]
+    if len(shown) < len(outputs):
+        yield note.mark(solutions.LEFT_OUT if is_solved else HIDDEN)
+    yield from (read_output(output, options, note) for output in join_streams(shown))
+
+
 def split_options(code: str, note: Note) -> tuple[dict[str, str], str]:
     """Quarto's options are the first lines of a cell, as in `#| echo: false`."""
-    default = note.get_property("execute.echo") or get_text(note.folder.settings, "execute.echo")
-    options = {"echo": default}
+    options = {
+        key: note.get_property(f"execute.{key}") or get_text(note.folder.settings, f"execute.{key}")
+        for key in ("echo", "output", "include")
+    }
     while option := OPTION.match(code):
         options[option[1] or ""], code = option[2], code[option.end() :]
     return options, code
@@ -80,10 +142,10 @@ def is_off(options: dict[str, str], name: str) -> bool:
     return any(options.get(key, "").lower() in ("false", "f") for key in (name, "include"))
 
 
-def join_streams(cell: dict[str, Any]) -> list[dict[str, Any]]:
+def join_streams(pieces: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """A kernel sends printed text in arbitrary pieces."""
     outputs: list[dict[str, Any]] = []
-    for output in cell.get("outputs") or ():
+    for output in pieces:
         if "text" in output and outputs and "text" in outputs[-1]:
             outputs[-1]["text"] += output["text"]
         else:

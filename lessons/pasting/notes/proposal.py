@@ -5,6 +5,7 @@ order. Nothing is stored between the two steps, so the choice arrives with the a
 """
 
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from lessons.conversion import progress
@@ -141,8 +142,10 @@ def apply_choice(
         raise Refused(" ".join(["None of its pages is ticked, so nothing was imported.", *reasons]))
     unseen = (path for path in folder.files.keys() - by_path.keys() if not PICTURE.search(path))
     folder.withheld = {*left_out, *filter(privacy.has_private_name, unseen)}
+    counts = Counter(left_out.values())
     for path, reason in left_out.items():
-        folder.report.add(f"A file was left out. {reason}", path)
+        subject = "Each of these files" if counts[reason] > 1 else "This file"
+        folder.report.add(f"{subject} was left out. {reason}", path)
     for path in pages if chosen is None else ():
         if privacy.has_private_name(path):
             folder.report.add(f"Check that readers may see this file. {privacy.NAMED}", path)

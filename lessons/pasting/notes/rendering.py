@@ -15,7 +15,7 @@ from mdit_py_plugins.gfm_autolink import gfm_autolink_plugin
 
 from labs.markdown_parsers import warm_up
 from lessons.pasting import formulas
-from lessons.pasting.notes import block_rules, comments, inline_rules, notebooks, repairs
+from lessons.pasting.notes import block_rules, comments, inline_rules, notebooks, repairs, unknown
 from lessons.pasting.notes.latex import Latex
 from lessons.pasting.notes.note import Note
 from lessons.pasting.report import MARKER
@@ -35,6 +35,7 @@ PLUGINS = (
     "graphviz",
     "tikz",
 )
+KERNELS = ("python", "r", "julia", "bash")
 NOT_RUN = "Code is not run, so it is shown without its result."
 
 Tokens = Sequence[Token]
@@ -192,6 +193,8 @@ def render_fence(info: str, code: str, env: EnvType) -> str:
             return f'<p id="{escape(options.get("label", ""))}">{markers}' + (
                 f'<img alt="{escape(options["fig-cap"])}"></p>'
             )
+    elif is_cell and note.is_myst and language not in KERNELS:
+        markers = note.mark(unknown.UNKNOWN, info)
     elif is_cell or language in PLUGINS:
         markers = note.mark(NOT_RUN)
     title = escape(options.get("title") or options.get("filename", ""))

@@ -3,6 +3,8 @@
 import re
 from itertools import pairwise
 
+from lessons.pasting import indentation
+from lessons.pasting.html import fence_for
 from lessons.pasting.notes.folder import get_suffix
 from lessons.pasting.notes.note import Note, compile_outside_code, replace_outside_code
 from lessons.pasting.office import LETTERED
@@ -28,6 +30,10 @@ TABLE = compile_outside_code(
     r"^(?P<rows>(?=.*\|).*+\n(?P<rule>(?=.*\|)(?=.*-)[ \t>|:-]++)$(?:\n(?=.*\||\ue002).*+)*)"
     r"(?:\n\n?(?:Table)?: (?P<caption>.+))?"
 )
+BARE_VALUE = compile_outside_code(  # browsers take an equals sign in it, but CommonMark does not
+    r"(?P<start><(?:a|img|iframe) [^<>]*?(?<= )(?:href|src)=)(?P<value>[^\s\"'<>]++)"
+)
+OUTLINE = compile_outside_code(r"^[\w#].*+(?:\n[ \t]++\S.*+)++")
 BAR = re.compile(r"(?<!\\)\|")
 ENCLOSED = re.compile(r"`[^`]+`|\[\[[^\]]+\]\]|!\[[^\]]+\]|\$(?!\d+ *\|)[^$]+\$(?!\d)|\\\(.+?\\\)")
 EXTRA_CELLS = "A row had more cells than its table has columns, so its last cell holds the rest."
@@ -42,12 +48,24 @@ def repair_markdown(text: str, note: Note) -> str:
     text = replace_outside_code(DEFINITION, lambda match: "\n\n", text)
     text = replace_outside_code(TIGHT_HEADING, lambda match: f"{match[0]} ", text)
     text = replace_outside_code(LOOSE_ADDRESS, repair_address, text)
+    text = replace_outside_code(BARE_VALUE, lambda tag: f'{tag["start"]}"{tag["value"]}"', text)
     text = replace_outside_code(TABLE, lambda match: repair_table(match, note), text)
     if get_suffix(note.path) == ".txt":
         text = replace_outside_code(BULLET, lambda match: f"{match['indent']}- ", text)
+        text = replace_outside_code(OUTLINE, lambda match: write_outline(match[0]), text)
         if UNWRAPPED.search(text):
             text = replace_outside_code(NEW_LINE, lambda match: "  \n", text)
     return text
+
+
+def write_outline(text: str) -> str:
+    """Markdown would join the indented lines to the first one."""
+    block = text.split("\n")
+    if re.search(r"(?m)^[ \t]+(?:```|~~~|[>|])", text):
+        return text
+    if indentation.is_preformatted(block):
+        return f"{fence_for(text, 3)}\n{text}\n{fence_for(text, 3)}"
+    return "\n".join(indentation.write_outline(block))
 
 
 def number_sub_item(match: re.Match[str], note: Note) -> str:

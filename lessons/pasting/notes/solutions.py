@@ -6,7 +6,7 @@ import re
 
 from bs4 import BeautifulSoup, Tag
 
-from lessons.pasting.notes.note import Note
+from lessons.pasting.notes.note import Note, compile_outside_code, replace_outside_code
 from lessons.pasting.office import HEADINGS
 from lessons.pasting.report import MARKER
 
@@ -21,11 +21,14 @@ TITLE = re.compile(
     re.IGNORECASE,
 )
 # Of nbgrader and Otter, in the comment of any language.
-REGION = r"(?:SOLUTION|HIDDEN TESTS?|MARK SCHEME|TESTS)\b"
-BEGIN, END = (
-    re.compile(rf"^[^\w\n`]*+{word} {REGION}.*", re.MULTILINE) for word in ("BEGIN", "END")
+COMMENT = r"^[^\w\n`]*+"
+BEGIN = re.compile(rf"{COMMENT}BEGIN (SOLUTION|HIDDEN TEST|MARK SCHEME|TEST)S?\b.*", re.MULTILINE)
+LINE = re.compile(r"^[ \t]*+[^\s#].* (?:#|//) ?SOLUTION(?: NO PROMPT)? *$", re.MULTILINE)
+PAIR = compile_outside_code(  # of Hugo, Liquid or MDX
+    r"(?:\{\{[<%] *|\{%-? *|<)(?P<name>[Ss]olutions?|[Aa]nswers?)(?![\w-]|[^<>]*/>)"
+    r"(?s:.*?)"
+    r"(?:\{\{[<%] */ *|\{%-? *end|</)(?P=name) *(?:[>%]\}\}|-?%\}|>)"
 )
-LINE = re.compile(r"^[ \t]*+\S.*(?:#|//) ?SOLUTION(?: NO PROMPT)? *$", re.MULTILINE)
 
 
 def is_in_file(data: bytes) -> bool:
@@ -36,10 +39,11 @@ def remove_regions(text: str, note: Note) -> str:
     """Also within code, where most of them are."""
     pieces, position = [], 0
     while begin := BEGIN.search(text, position):
-        end = END.search(text, begin.end())
+        end = re.compile(rf"{COMMENT}END {begin[1]}.*", re.MULTILINE).search(text, begin.end())
         pieces += [text[position : begin.start()], note.mark(LEFT_OUT if end else UNCLOSED)]
         position = end.end() if end else len(text)
-    return LINE.sub(lambda line: note.mark(LEFT_OUT), "".join(pieces) + text[position:])
+    text = LINE.sub(lambda line: note.mark(LEFT_OUT), "".join(pieces) + text[position:])
+    return replace_outside_code(PAIR, lambda pair: note.mark(LEFT_OUT), text)
 
 
 def remove_boxes(soup: BeautifulSoup, note: Note) -> None:

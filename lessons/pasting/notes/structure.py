@@ -6,7 +6,7 @@ from hashlib import blake2b
 from bs4 import BeautifulSoup, Tag
 
 from lessons.pasting import hidden, html, office, tree
-from lessons.pasting.notes import block_rules, comments, inline_rules
+from lessons.pasting.notes import block_rules, comments, inline_rules, solutions, unknown
 from lessons.pasting.notes.folder import REMOTE
 from lessons.pasting.notes.note import Note
 from lessons.pasting.report import MARKER
@@ -26,6 +26,8 @@ def parse_note(source: str, note: Note) -> BeautifulSoup:
     soup.append("".join(map(note.mark, remarks)))
     apply_attributes(soup)
     remove_hidden(soup, note)
+    solutions.remove_boxes(soup, note)
+    unknown.mark_markup(soup, note)
     replace_embedded(soup, note)
     describe_pictures(soup, note)
     convert_callouts(soup, note)
@@ -74,8 +76,10 @@ def remove_hidden(soup: BeautifulSoup, note: Note) -> None:
                         break
                     following.extract()
             if tag.parent:
+                note.folder.report.discard(str(tag))
                 tag.replace_with(note.mark(comments.LEFT_OUT))
     for node in hidden.find_hidden(soup):
+        note.folder.report.discard(str(node))
         node.replace_with(note.mark("Hidden text was left out."))
 
 

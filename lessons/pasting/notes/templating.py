@@ -9,7 +9,7 @@ from textwrap import indent
 
 from lessons.conversion.refusal import Refused
 from lessons.pasting.html import escaped, fence_for
-from lessons.pasting.notes import SUFFIXES
+from lessons.pasting.notes import SUFFIXES, mdx, myst, solutions
 from lessons.pasting.notes.comments import remove_comments
 from lessons.pasting.notes.folder import get_suffix
 from lessons.pasting.notes.note import (
@@ -28,18 +28,23 @@ HIGHLIGHT = compile_outside_code(
 )
 RAW = re.compile(r"^[ \t]*\{%-? *(?:end)?raw *-?%\} *\n|\{%-? *(?:end)?raw *-?%\}", re.MULTILINE)
 SNIPPET = re.compile(r"^(?P<indent>[ \t]*+)-+8<-+ +[\"'](?P<snippet>.+)[\"'] *$", re.MULTILINE)
+EXCERPT = re.compile(  # of mdBook
+    r"(?<!\\)\{\{ *#(?:include|rustdoc_include|playground) +(?P<file>[^\s:{}]++)"
+    r"(?::(?P<lines>[\w:-]*+))?[^{}]*\}\}"
+)
 TAG = compile_outside_code(
     r"(?P<raw>\{%-? *raw *-?%\}(?s:.*?)\{%-? *endraw *-?%\})"
-    r"|(?P<conditional>\{%-? *(?P<condition>if|unless|for|capture) "
+    r"|(?P<conditional>\{%-? *(?P<condition>if|unless|for|capture|case) "
     r"(?:\{%-? *(?P=condition) (?s:.*?)end(?P=condition) *-?%\}|(?s:.))*?"
     r"\{%-? *end(?P=condition) *-?%\})"
     r"|(?:\{%-?|\{\{[<%]) *+(?P<tag>/?[\w-]++)\s*+(?P<arguments>(?s:.{0,1000}?))"
     r"\s*(?:[>%]\}\}|-?%\})"
     r"|\{\{-? *+(?P<value>(?:site\.|page\.|config\.|[\"'])[^{}\n]*?) *-?\}\}"
-    rf"|{SNIPPET.pattern}|data:image/[\w+.-]+;base64,(?P<picture>[A-Za-z0-9+/]++)=*"
+    rf"|{EXCERPT.pattern}|{SNIPPET.pattern}|data:image/[\w+.-]+;base64,(?P<picture>[A-Za-z0-9+/]++)=*"
 )
 ARGUMENT = re.compile(r"(\w+) *= *([\"'])(.*?)\2")
-NOT_RUN = "Template commands are not run, so they and what they would show were left out."
+NOT_RUN = "A template's conditions and loops are not run, so they were left out with their text."
+TAGS_ONLY = "Template commands are not run. They were left out, but any text between them was kept."
 WITHHELD = "A page includes a file that was left out."
 NO_VALUE = "A template's variable has no value here, so its name is shown."
 NOT_INCLUDED = "“(Missing file)” marks an included file that is absent, not text, or circular."
@@ -49,19 +54,26 @@ def expand(text: str, note: Note, including: tuple[str, ...] = ()) -> str:
     """Also removes the comments. `including` has the files whose inclusion led to this text."""
     including = including or (note.path,)
 
-    def include_code(snippet: re.Match[str]) -> str:
-        path = note.folder.find(snippet["snippet"], including[-1])
+    def read_code(address: str, lines: str | None = None) -> str:
+        path = note.folder.find(address, including[-1])
+        if path is None:
+            return "(Missing file)" + note.mark(NOT_INCLUDED, address)
         if path in note.folder.withheld:
             return note.mark(WITHHELD, path)
-        if path:
-            note.folder.used.add(path)
-            return indent(note.folder.read(path).rstrip(), snippet["indent"])
-        return snippet["indent"] + "(Missing file)" + note.mark(NOT_INCLUDED, snippet["snippet"])
+        note.folder.used.add(path)
+        return read_excerpt(path, lines, note)
+
+    def include_code(snippet: re.Match[str]) -> str:
+        return indent(read_code(snippet["snippet"]), snippet["indent"])
 
     def replace(match: re.Match[str]) -> str:
         if match["code"] or match["raw"]:
-            return SNIPPET.sub(include_code, RAW.sub("", match[0]))
+            code = EXCERPT.sub(lambda one: read_code(one["file"], one["lines"]), match[0])
+            return SNIPPET.sub(include_code, RAW.sub("", code))
+        if match["file"]:
+            return include(match["file"], note, including, match["lines"])
         if match["conditional"]:  # which may be what hides the solutions
+            note.folder.report.discard(match[0])
             return note.mark(NOT_RUN, match[0].partition("}")[0] + "}")
         if digits := match["picture"]:
             return note.folder.embed(base64.b64decode(digits + "A" * (len(digits) % 4 == 1) + "=="))
@@ -72,7 +84,8 @@ def expand(text: str, note: Note, including: tuple[str, ...] = ()) -> str:
             return match[0] + note.mark(NO_VALUE, match[0]) if value is None else value
         return expand_tag(match, note, including)
 
-    text = remove_comments(replace_outside_code(HIGHLIGHT, write_fence, text), note)
+    text = solutions.remove_regions(replace_outside_code(HIGHLIGHT, write_fence, text), note)
+    text = mdx.rewrite(remove_comments(myst.rewrite(text, note), note), note)
     return TAG.sub(replace, text)
 
 
@@ -109,10 +122,10 @@ def expand_tag(match: re.Match[str], note: Note, including: tuple[str, ...]) -> 
         return f"> [!{first.partition('.')[0]}]\n> {named['content']}\n"
     if tag.startswith("include") and not named:
         return include(first, note, including)
-    return note.mark(NOT_RUN, match[0])
+    return note.mark(TAGS_ONLY, match[0])
 
 
-def include(address: str, note: Note, including: tuple[str, ...]) -> str:
+def include(address: str, note: Note, including: tuple[str, ...], lines: str | None = None) -> str:
     path = note.folder.find(address, including[-1])
     if path in note.folder.withheld:
         return note.mark(WITHHELD, path)
@@ -125,8 +138,30 @@ def include(address: str, note: Note, including: tuple[str, ...]) -> str:
         return f"(Missing file: {escaped(address)}){note.mark(NOT_INCLUDED, address)}"
     note.folder.used.add(path)
     if get_suffix(path) not in (*SUFFIXES, ".html", ".svg", ".txt"):
-        return write_code(note.folder.read(path).rstrip(), get_suffix(path)[1:])
-    text = expand(split_properties(note.folder.read(path))[1], note, (*including, path))
+        return write_code(read_excerpt(path, lines, note), get_suffix(path)[1:])
+    text = expand(split_properties(read_excerpt(path, lines, note))[1], note, (*including, path))
     if len(text) > INCLUDED_LENGTH_MAX:
         raise Refused(f"{path} is too long for a lesson, with what it includes. Divide it.")
     return text.strip("\n")
+
+
+def read_excerpt(path: str, lines: str | None, note: Note) -> str:
+    """`lines` is a line's number, a range such as "2:5", or the name of an anchor in the file."""
+    text = note.folder.read(path)
+    if lines and (span := re.fullmatch(r"(\d{0,9})(:?)(\d{0,9})", lines)):
+        last = span[3] if span[2] else span[1]
+        text = "\n".join(
+            text.split("\n")[max(1, int(span[1] or 1)) - 1 : int(last) if last else None]
+        )
+    elif lines:
+        anchored = re.search(
+            rf"ANCHOR: *{lines}\b.*\n((?s:.*?))^.*ANCHOR_END: *{lines}\b", text, re.M
+        )
+        text = (
+            anchored[1]
+            if anchored
+            else "(Missing file)" + note.mark(NOT_INCLUDED, f"{path}:{lines}")
+        )
+    return solutions.remove_regions(
+        re.sub(r"(?m)^.*\bANCHOR(?:_END)?:.*\n?", "", text), note
+    ).rstrip()

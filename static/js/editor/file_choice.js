@@ -4,7 +4,7 @@ import { button, el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
 import { iconButton } from "./icons.js";
 
-const USES = { attachment: "Readers can download it.", part: "A page includes its text." };
+const USES = { attachment: "Linked for download", part: "Included in a page" };
 
 /**
  * Gives the form field `chosen`, which is empty if there is nothing to choose, or null after

@@ -14,6 +14,7 @@ KEPT = [
     "> ```mermaid\n> graph LR\n> a-->b{{c}}\n> ```",
     "| a | b |\n|:-:|--:|\n| c | `d \\| e` |",
     "a == b == c, {x=1}, C++ and C++, 2^a+2^b, at 10:30:45 and `<!-- d -->`",
+    "Note: a set {a, b} and the files {/\\*.md}",
 ]
 CONVERTED = [
     (":material-check: :material-close:", "✓ ✗"),
@@ -50,6 +51,7 @@ CONVERTED = [
     ("## 1. Ü\n## 1. Ü\n[a](#1-ü-1)", "## 1. Ü {#u}\n\n## 1. Ü {#u-2}\n\n[a](#u-2)"),
     ("## A {#sec-x .wide}\n@sec-x [[#A|b]]", "## A {#a}\n\n[A](#a) [b](#a)"),
     ('## A\n<a name="x"></a>\n## B\n[c](#x)', "## A {#a}\n\n## B {#b}\n\n[c](#b)"),
+    ("(a)=\n## B\n[c](#a)\n```{math}\n:label: d\ne\n```", "## B {#b}\n\n[c](#b)\n\n$$e$$"),
     ("Term\n: Meaning", "**Term**\n\nMeaning"),
     ('``` py title="a.py"\nb\n```', "**a.py**\n\n```py\nb\n```"),
     ("{% highlight go %}\na := <-b\n{% endhighlight %}", "```go\na := <-b\n```"),
@@ -86,6 +88,35 @@ REMARKED = [
     ("$\\newcommand{\\f}[1]{g(#1)}$\n\n$\\f{x}$", "$g({x})$", "macros"),
     (r"$\def\a{\a\a}\a$", r"`\a`", "could not be read"),
     ("{% include ../../secret.txt %}", "(Missing file: ../../secret.txt)", "included"),
+    ("{{< quote >}}\na\n{{< /quote >}}", "a", "between them was kept"),
+    ("## Solution\n\na", "## Solution\n\na", "it was kept"),
+    ("## SOLUTION\n\na", "## SOLUTION\n\na", "it was kept"),
+    ("> [!tip] Solution\n> a", "> **Tip: Solution**\n>\n> a", "it was kept"),
+    ("a\n\nNote: b\n\n---\n\nc", "a\n\nNote: b\n\n---\n\nc", "speaker note, and it was kept"),
+    ("% a", "% a", "it was kept"),
+    (
+        '<Tabs>\n  <TabItem value="a" label="Go">\n    b\n\n    ```go\n    c\n    ```\n'
+        "  </TabItem>\n</Tabs>",
+        "> **Go**\n>\n> b\n>\n> ```go\n> c\n> ```",
+        "tabs",
+    ),
+    (
+        "````{admonition} Why\n:class: tip\n```{code-block} go\n:linenos:\na\n```\n````",
+        "> **Tip: Why**\n>\n> ```go\n> a\n> ```",
+        "Callouts",
+    ),
+    ("```{warning} a\nb {math}`c`\n```", "> **Warning**\n>\n> a b $c$", "Callouts"),
+]
+UNKNOWN = [
+    '<Quiz id="a" />',
+    "{{ year }}",
+    "{{#title A}}",
+    "See {ref}`a`.",
+    "```{list-table}\n* - a\n```",
+    "::youtube[a]",
+    "\\textbf{a}",
+    ".. note:: a",
+    "{--a--}",
 ]
 PRIVATE = [
     "<!-- secret -->",
@@ -106,6 +137,33 @@ PRIVATE = [
     "$$\na % secret\n$$",
     "```mermaid\ngraph LR\n%% secret\n```",
     "```{r, echo = FALSE}\nsecret\n```",
+    "{/* secret\n\nsecret */}",
+    "{{% note %}}\nsecret\n{{% /note %}}",
+    "{{< speaker_note >}}secret{{< /speaker_note >}}",
+    "<Notes>\nsecret\n</Notes>",
+    "^ A secret for Deckset",
+    "<!-- .slide: class='a' -->\nNotes:\nsecret\n\n- secret\n\n---",
+    '<!-- .slide: data-visibility="hidden" -->\n# secret\n\n---',
+    "```{note}\na\n% secret\n```",
+    "```{code-cell} python\n:tags: [remove-cell]\nsecret\n```",
+]
+SOLUTIONS = [
+    "<!-- BEGIN SOLUTION -->\nsecret\n<!-- END SOLUTION -->",
+    "```go\na()\n// BEGIN SOLUTION\nsecret\n// END SOLUTION\n```",
+    "```py\na()\nb = secret # SOLUTION\n```",
+    "<details><summary>Show the answer</summary>\n\n==secret==\n</details>",
+    '??? success "Solution"\n\n    secret',
+    "!!! solution\n    secret",
+    "> [!check]- Answer\n> secret",
+    "::: {.solution}\n::: tip\nsecret\n:::\nsecret\n:::",
+    "::: {#sol-a}\nsecret\n:::",
+    '::: {.callout-tip collapse="true"}\n## Solution\nsecret\n:::',
+    "> secret\n{: .solution}",
+    "````{solution} a\n:class: dropdown\n```py\nsecret\n```\n````",
+    "```{solution-start} a\n```\nsecret\n```{solution-end}\n```",
+    "```{dropdown} Answer\nsecret\n```",
+    "{{< solution >}}secret{{< /solution >}}",
+    "<Solution>\nsecret\n</Solution>",
 ]
 
 
@@ -134,7 +192,23 @@ def test_comments_and_speaker_notes_are_left_out(private):
     assert any("left out" in remark["text"] and remark["places"] for remark in document.report)
 
 
-@pytest.mark.parametrize("opening", ["<!--", "%%", "::: notes"])
+@pytest.mark.parametrize("solution", SOLUTIONS)
+def test_a_solution_is_left_out_and_nothing_else_is_said_about_it(solution):
+    document = convert(f"Before\n\n{solution}\n\nAfter".encode(), "notes.md")
+    assert "secret" not in repr(document)
+    assert document.text.startswith("Before") and document.text.endswith("After")
+    [remark] = document.report
+    assert remark["text"].startswith("Solutions") and remark["places"]
+
+
+@pytest.mark.parametrize("markup", UNKNOWN)
+def test_unknown_markup_gets_a_remark_at_its_place(markup):
+    [remark] = convert(f"Before\n\n{markup}\n\nAfter".encode(), "notes.md").report
+    assert "does not understand" in remark["text"]
+    assert [place["line"] for place in remark["places"]] == [3]
+
+
+@pytest.mark.parametrize("opening", ["<!--", "%%", "::: notes", "{/*", "# BEGIN SOLUTION"])
 def test_a_comment_that_is_never_closed_stays_private(opening):
     text, remarks = read(f"Before\n\n{opening}\nsecret")
     assert text == "Before" and "never closed" in remarks

@@ -106,12 +106,51 @@ def test_a_notebook_keeps_its_outputs_and_hides_what_it_hid():
     assert (document.title, len(document.remarks)) == ("T", 2)
 
 
+def make_cell(source="secret", kind="code", output="secret", **metadata):
+    outputs = [{"name": "stderr", "text": output}]
+    return {"cell_type": kind, "source": source, "metadata": metadata, "outputs": outputs}
+
+
+@pytest.mark.parametrize(
+    "cells",
+    [
+        [make_cell("a\n### BEGIN HIDDEN TESTS\nsecret\n### END HIDDEN TESTS")],
+        [make_cell(kind="markdown", nbgrader={"solution": True})],
+        [make_cell(kind="markdown", jupyter={"source_hidden": True})],
+        [make_cell(tags=["solution"])],
+        [make_cell(solution2="hidden")],
+        [make_cell(nbsphinx="hidden")],
+        [make_cell("#| hide\nsecret")],
+        [make_cell(output="a", cellView="form")],
+        [make_cell(output="a", hide_input=True)],
+        [make_cell("a", tags=["remove-stderr"])],
+        [make_cell("a", collapsed=True)],
+        [make_cell("# BEGIN SOLUTION", "raw"), make_cell(), make_cell("# END SOLUTION", "raw")],
+    ],
+)
+def test_solutions_and_hidden_parts_of_a_notebook_are_left_out(cells):
+    document = read_notebook(*cells, make_cell("After", "markdown"))
+    assert "secret" not in repr(document) and document.text.endswith("After")
+    assert "left out" in document.remarks[0]
+
+
+@pytest.mark.parametrize(("lines", "code"), [(":2", "b"), (":4:", "d\ne"), (":part", "d")])
+def test_only_the_named_lines_of_a_file_are_included(lines, code):
+    source = "a\nb\n# ANCHOR: part\nd\n# ANCHOR_END: part\ne\n"
+    files = {"a.md": f"```\n{{{{#include b.py{lines}}}}}\n```", "b.py": source}
+    assert read(files).text == f"```\n{code}\n```"
+
+
 @pytest.mark.parametrize(
     ("files", "message"),
     [
         ({f"{n}.md": f"```\n{'a' * 90_000}\n```" for n in range(4)}, "2 parts.* at 2.md"),
         ({"a.md": "".join(f"## S{n}\n" + "a\n" * 3000 for n in range(5))}, "at “S1” in a.md, “S2”"),
         ({"a.png": PICTURE}, "has no notes"),
+        ({"a.rst": "A", "requirements.txt": "sphinx"}, "a.rst is a reStructuredText source"),
+        ({"Index/Slide.iwa": "a"}, "Keynote.*PDF"),
+        ({"a.zip": documents.zipped({"b.zip": "c"})}, "another ZIP archive"),
+        ({"exam1.md": "a", "exam2.md": "b"}, "None of its pages.*exam1.md: Its name"),
         ({"a.ipynb": '{"cells": [1]}'}, "a.ipynb is damaged"),
         ({"a.md": "<!-- a -->"}, "no text"),
         ({"a.md": "> " * 300 + "a"}, "deeply nested"),

@@ -11,6 +11,8 @@ from lessons.pasting.mojibake import repair_text
 
 OUTLINE = "🧠 WHAT IS IT?\nREPLICA = A COPY\n⚡ WHY KEEP ONE\n✔ Faster reads\n✔ Fewer outages\n"
 LESSON = "## WHAT IS IT?\n\nREPLICA = A COPY\n\n## WHY KEEP ONE\n\n- Faster reads\n- Fewer outages"
+LONG = "A holder that pauses for longer than its lease must not write again"
+DEEP = "\n".join(" " * depth + "a" for depth in range(12))
 
 
 def read(text):
@@ -32,6 +34,14 @@ def read(text):
             "## [[Queues]]\r1. [[Shedding|Drop]]\r### Code\r`[[a]]`",
             "## Queues\n\n1. Drop\n\n### Code\n\n`[[a]]`",
         ),
+        ("why\n\ta\n\t\tB: 1\n\tc", "why\n\n- a\n  - B: 1\n- c"),
+        ("- a\n  - b\n     c\n- d", "- a\n  - b\n    - c\n- d"),
+        ("# T\nwhy\n  a\n    b\n  1. c", "## T\n\nwhy\n\n- a\n  - b\n\n1. c"),
+        (f"- {LONG}\n  goes on\n- b", f"- {LONG} goes on\n- b"),
+        (f"He wrote:\n\n   {LONG}\n   and more.", f"He wrote:\n\n{LONG} and more."),
+        ("So:\n\nif (a) {\n  b();\n}", "So:\n\n```\nif (a) {\n  b();\n}\n```"),
+        ("1. a\n   a) b\n   b) c", "1. a\n   1. b\n   2. c"),
+        (DEEP, f"```\n{DEEP}\n```"),
         ("## Cost\n$n^2$ and \\(k\\) in <b>", "## Cost\n\n$n^2$ and $k$ in \\<b>"),
     ],
 )
