@@ -23,6 +23,7 @@ from lessons.authoring import (
     withdrawal,
 )
 from lessons.authoring import conflicts as file_conflicts
+from lessons.course.outlines import list_cut_short
 from lessons.media.access import list_private_files
 from lessons.models import FileFault, Lesson, LessonRevision, MediaFile, Question
 
@@ -173,8 +174,8 @@ class MediaFileAdmin(NeverMade):
 
 
 def conflicts(request: HttpRequest) -> dict[str, Any]:
-    """For the banner: course files that cannot be read, and lessons whose file changed after an
-    instructor had edited them.
+    """For the banner: course files that cannot be read, lessons that readers see only in part,
+    and lessons whose file changed after an instructor had edited them.
     """
     if not request.user.has_perm("lessons.view_lesson"):
         return {"lessons_in_conflict": [], "file_faults": []}
@@ -187,4 +188,4 @@ def conflicts(request: HttpRequest) -> dict[str, Any]:
         "file_faults": list(FileFault.objects.all()),
         "may_write_lessons": rights.may_write(request.user),
     }
-    return faults | {"lessons_in_conflict": list(waiting)}
+    return faults | {"lessons_in_conflict": list(waiting), "lessons_cut_short": list_cut_short()}

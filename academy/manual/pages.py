@@ -20,7 +20,7 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 from academy.runtime.paths import shipped
-from labs.markdown_parsers import warm_up
+from labs.markdown_parsers import read_deep_blocks, warm_up
 
 FOLDER = shipped("docs/teaching")
 INDEX = "README"
@@ -28,6 +28,7 @@ MOVED: dict[str, dict[str, str]] = tomllib.loads(
     Path(__file__).with_name("moved.toml").read_text(encoding="utf-8")
 )
 MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
+read_deep_blocks(MARKDOWN)
 warm_up(MARKDOWN)
 
 

@@ -7,12 +7,13 @@ from functools import lru_cache
 import nh3
 from markdown_it import MarkdownIt
 
-from labs.markdown_parsers import warm_up
+from labs.markdown_parsers import read_deep_blocks, warm_up
 
 TAGS = {"a", "code", "em", "h3", "li", "ol", "p", "pre", "strong", "ul"}
 TAGS |= {"table", "tbody", "td", "th", "thead", "tr"}
 MARKDOWN = MarkdownIt("commonmark", {"html": False, "typographer": True})
 MARKDOWN.enable(["smartquotes", "table"])
+read_deep_blocks(MARKDOWN)
 warm_up(MARKDOWN)
 
 

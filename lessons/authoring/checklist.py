@@ -52,6 +52,8 @@ class Checklist:
 
 def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
     text = parse(source)
+    if text.unread:  # any other finding may come from the text that is missing
+        return Checklist(errors=sort_problems(text.unread), warnings=())
     errors = list(text.problems)
     if text.matter is not NOTHING and text.matter.number != lesson.number:
         errors.append(report_wrong_number(text, lesson))

@@ -12,4 +12,9 @@ from lessons.diagrams import store
 @as_dialog_view
 def preview_diagram(request: HttpRequest) -> dict[str, Any]:
     drawing = store.draw_within_limits(line_ends.plain(request.POST.get("source", "")))
-    return {"html": diagrams.render_figure(drawing), "fault": drawing.fault, "line": drawing.line}
+    return {
+        "html": diagrams.render_figure(drawing),
+        "fault": drawing.fault,
+        "line": drawing.line,
+        "remarks": [remark for _, remark in drawing.remarks],
+    }

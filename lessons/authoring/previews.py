@@ -23,7 +23,6 @@ from lessons.access import readers, rights
 from lessons.authoring import checklist, drafts
 from lessons.content import layout, line_ends, pages, reader_text
 from lessons.content.blocks import Block, CardBlock, FigureBlock, GuideBlock, LabBlock
-from lessons.content.front_matter import NOTHING
 from lessons.content.problems import Problem
 from lessons.content.text import Prose, Text, parse
 from lessons.content.text_limits import SOURCE_BYTES_MAX
@@ -82,7 +81,7 @@ def build_preview_context(request: HttpRequest, lesson: Lesson, source: str) -> 
         "pieces": pieces,
         "lines": json.dumps([piece.lines for piece in pieces]),
         "checked": checked,
-        "outline": "" if text.matter is NOTHING else json.dumps(describe_outline(text)),
+        "outline": json.dumps(describe_outline(text)) if text.has_outline else "",
     }
 
 

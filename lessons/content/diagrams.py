@@ -7,7 +7,6 @@ no request during an exam, and can neither run a script nor load anything.
 import re
 from base64 import b64encode
 from dataclasses import dataclass
-from functools import lru_cache
 from html import unescape
 
 from django.conf import settings
@@ -16,8 +15,11 @@ from django.utils.module_loading import import_string
 from markdown_it.common.utils import unescapeAll
 from markdown_it.token import Token
 
+from lessons.content.expiry import expire_in, expiring_cache
+
 SOURCE_MAX = 5000  # characters
 COUNT_MAX = 50  # in one text
+RECHECK_S = 20  # how long a process remembers a failure that may pass
 SCALE_MIN = 0.8  # a wide picture shrinks this far, and then scrolls
 FENCED = re.compile(
     r"^[ >]*+(?P<marks>`{3,}+|~{3,}+) *mermaid\b.*\n(?:.*\n)*?[ >]*+(?P=marks)",
@@ -37,6 +39,8 @@ class Drawing:
     description: tuple[str, ...] = ()
     fault: str = ""
     line: int = 0  # of the fault, from 1 within the diagram, or 0 if it concerns the whole
+    remarks: tuple[tuple[int, str], ...] = ()  # on what the picture leaves out, each with its line
+    is_provisional: bool = False  # the layout did not finish, so it will be tried again
 
 
 def is_diagram(token: Token) -> bool:
@@ -49,9 +53,11 @@ def read_caption(token: Token) -> str:
     return unescapeAll(caption[1]) if caption else ""
 
 
-@lru_cache(maxsize=2 * COUNT_MAX)
+@expiring_cache(maxsize=2 * COUNT_MAX)
 def find_drawing(source: str) -> Drawing:
     drawing: Drawing = import_string(settings.LESSONS_LOAD_DRAWING)(source)
+    if drawing.is_provisional:
+        expire_in(RECHECK_S)
     return drawing
 
 

@@ -41,7 +41,7 @@ from html import unescape
 
 from markdown_it.token import Token
 
-from lessons.content import blocks
+from lessons.content import blocks, unread
 from lessons.content.markdown import QUESTION_MARKDOWN
 from lessons.content.problems import Problem
 
@@ -89,7 +89,7 @@ class StepError(Exception):
 
 def read(raw: blocks.Raw, problems: list[Problem]) -> Iterator[tuple[Step, int]]:
     """Each step, with its line in the file."""
-    tokens = QUESTION_MARKDOWN.parse(raw.body)
+    tokens = unread.parse_block(QUESTION_MARKDOWN, raw.body, raw.body_line, problems)
     steps = list(items(tokens))
     if len(top_blocks(tokens)) != 1 or tokens[0].tag != "ol" or len(steps) > STEPS_MAX:
         problems.append(
@@ -103,11 +103,26 @@ def read(raw: blocks.Raw, problems: list[Problem]) -> Iterator[tuple[Step, int]]
         return
     for item in steps:
         line = raw.body_line + (item[0].map or [0])[0] if item else raw.line
+        problems += find_blocks_in_choices(item, raw.body_line)
         try:
             yield step_of(item), line
         except StepError as error:
             what, expected = error.args
             problems.append(Problem(line=line, what=what, expected=expected, example=EXAMPLE))
+
+
+def find_blocks_in_choices(item: Tokens, line: int) -> Iterator[Problem]:
+    """A choice shows only its words."""
+    lists = [part for part in top_blocks(item) if part[0].tag in ("ol", "ul")]
+    for token in joined(lists):
+        if token.map and token.type in ("fence", "code_block", "math_block", "colon_fence"):
+            yield Problem(
+                line=line + token.map[0],
+                what="A block is inside a choice, where it cannot be read.",
+                expected="the block above the choices.",
+                example="- [x] It fills up",
+                is_unread=True,
+            )
 
 
 def step_of(item: Tokens) -> Step:

@@ -6,12 +6,12 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import lru_cache
 from html import escape
 from itertools import count
 
 from lessons.content import terms
 from lessons.content.blocks import Block, FigureBlock, GuideBlock, LabBlock, PictureBlock
+from lessons.content.expiry import expiring_cache
 from lessons.content.pages import Page, divide, label_page
 from lessons.content.reader_text import FOOTNOTES, all_minutes_of
 from lessons.content.sections import HEADING_ID, by_section, html_of, plain
@@ -27,7 +27,7 @@ FIGURE_MENTION = re.compile(r"\bfig(?:ures?|\.)\s\d", re.IGNORECASE)
 LAB_LINK = re.compile(r'<a [^>]*\bdata-lab="([^"]+)"')
 
 
-@lru_cache(maxsize=64)
+@expiring_cache(maxsize=64)
 def lay_out_lesson(source: str, numbers: frozenset[str]) -> tuple[Part, ...]:
     """The whole text, which says where each page begins, or else how long each section takes."""
     text = parse(source)
@@ -64,7 +64,7 @@ def is_title(heading: re.Match[str], page: Page) -> bool:
     return normalise(plain(heading["words"])) == normalise(page.title)
 
 
-@lru_cache(maxsize=64)
+@expiring_cache(maxsize=64)
 def lay_out_pages(source: str, numbers: frozenset[str]) -> dict[str, tuple[Part, ...]]:
     """By the page's id, which is left to its title: the page's first heading does not have it."""
     text = parse(source)

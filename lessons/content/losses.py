@@ -44,8 +44,18 @@ def find_losses(token: Token, line: int) -> Iterator[Problem]:
             expected="as many cells as headings, and a backslash before any other bar.",
             example=r"| read \| write | 2 |",
         )
-    elif diagrams.is_diagram(token) and (drawing := diagrams.find_drawing(token.content)).fault:
-        yield report_diagram(line + drawing.line, drawing.fault)
+    elif diagrams.is_diagram(token):
+        drawing = diagrams.find_drawing(token.content)
+        if drawing.fault:
+            yield report_diagram(line + drawing.line, drawing.fault)
+        for below, remark in drawing.remarks:
+            yield Problem(
+                line=line + below,
+                what=remark,
+                expected="only what the picture can show.",
+                example="Shop->>Bank: prepare",
+                advice=remark,
+            )
 
 
 def report_diagram(line: int, fault: str) -> Problem:

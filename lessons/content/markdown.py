@@ -18,7 +18,17 @@ from mdit_py_plugins.front_matter import front_matter_plugin
 
 from labs.markdown_parsers import warm_up
 from labs.studio import library
-from lessons.content import bare_addresses, comments, diagrams, links, maths, media, tables
+from lessons.content import (
+    bare_addresses,
+    comments,
+    diagrams,
+    footnotes,
+    links,
+    maths,
+    media,
+    tables,
+)
+from lessons.content.unread import mark_unread
 
 TAGS = {
     "a",
@@ -97,10 +107,12 @@ def reader(*, for_questions: bool = False) -> MarkdownIt:
     for name in ("math_inline", "math_inline_double", "math_block"):
         md.add_render_rule(name, maths.render_formula)
     md.block.ruler.at("table", tables.read_table, {"alt": ["paragraph", "reference"]})
+    md.core.ruler.before("footnote_tail", "unused_footnotes", footnotes.note_unused)
+    md.use(tables.allow_line_breaks)
     if not for_questions:
         md.use(comments.hide_comments)
         md.core.ruler.push("bare_addresses", bare_addresses.link_addresses)
-    return warm_up(md)
+    return warm_up(md.use(mark_unread))
 
 
 MARKDOWN = reader()
@@ -120,7 +132,8 @@ def to_former_html(tokens: Sequence[Token]) -> str:
 
 
 def count_line_ends(child: Token) -> int:
-    return (child.type in ("softbreak", "hardbreak")) + child.content.count("\n")
+    ends_line = child.type in ("softbreak", "hardbreak") and not child.markup  # unlike <br>
+    return ends_line + child.content.count("\n")
 
 
 @lru_cache(maxsize=1024)

@@ -17,6 +17,7 @@ class Problem:
     (static/js/editor/remedies.js). Without one, the editor offers the form of the block.
     `is_pending` marks a check that a worker has not finished, which is not the author's mistake.
     `is_computed` marks one that comes from a formula's values, which a release may correct.
+    `is_unread` marks text that the parser has skipped (`lessons.content.unread`).
     `advice` replaces the other words for an author who filled in a form and never saw the source.
     Without it, `expected` must also read well after “Use”.
     """
@@ -29,6 +30,7 @@ class Problem:
     advice: str = ""
     is_pending: bool = False
     is_computed: bool = False
+    is_unread: bool = False
 
     def describe(self) -> str:
         """Without the example, which is markup."""

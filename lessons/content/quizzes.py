@@ -14,6 +14,7 @@ from lessons.content import blocks, concepts
 from lessons.content.markdown import MARKDOWN
 from lessons.content.problems import Problem, one_of
 from lessons.content.quiz_display import Display
+from lessons.content.unread import parse_block
 from lessons.questions import labs, registry
 from lessons.questions.model import Question, Raw
 from lessons.questions.variants import survey
@@ -82,7 +83,7 @@ def read(
             )
         )
     found = []
-    for token in MARKDOWN.parse(raw.body):
+    for token in parse_block(MARKDOWN, raw.body, raw.body_line, problems):
         line = raw.body_line + (token.map or [0])[0]
         if token.type == "colon_fence" and token.level == 0:
             question = read_question(token, line, raw, problems, render)

@@ -1,15 +1,24 @@
-"""Tables whose formulas and code contain bars, as `$2|E|$` does.
+"""Tables whose formulas and code contain bars, as `$2|E|$` does, and whose cells have lines.
 
-Such a bar ends a cell, as on GitHub, unless the row would then have too many cells.
+Such a bar ends a cell, as on GitHub, unless the row would then have too many cells. A row is one
+line of the source, so `<br>` breaks a line within a cell.
 """
 
 import re
+from collections.abc import Iterator, Sequence
+from html import escape
+from itertools import pairwise
+from typing import Any
 
+from markdown_it import MarkdownIt
 from markdown_it.rules_block import StateBlock, table
+from markdown_it.rules_core import StateCore
+from markdown_it.token import Token
 
 RULE = re.compile(r"(?=.*\|)(?=.*-)[-:| \t]+")
 BAR = re.compile(r"(?<!\\)\|")
 VERBATIM = re.compile(r"\\.|(`++).+?\1|\$\$[^$]+\$\$|\$(?!\s)[^$]++(?<!\s)\$(?!\d)")
+LINE_BREAK = re.compile(r"( *<br ?/?> *)", re.IGNORECASE)
 MASK = "\0"  # which the parser has removed from the source
 
 
@@ -50,3 +59,30 @@ def read_table(state: StateBlock, first: int, limit: int, silent: bool) -> bool:
 
 def split_cells(line: str) -> list[str]:
     return BAR.split(line.strip().removeprefix("|").removesuffix("|"))
+
+
+def allow_line_breaks(parser: MarkdownIt) -> None:
+    parser.core.ruler.after("inline", "cell_lines", break_lines)  # while escapes are still apart
+    parser.add_render_rule("hardbreak", render_break)
+
+
+def break_lines(state: StateCore) -> None:
+    for cell, inline in pairwise(state.tokens):
+        if cell.type in ("td_open", "th_open") and "<" in inline.content:
+            inline.children = [part for one in inline.children or () for part in split_lines(one)]
+
+
+def split_lines(child: Token) -> Iterator[Token]:
+    if child.type != "text":
+        yield child
+        return
+    for at, part in enumerate(LINE_BREAK.split(child.content)):
+        if at % 2:
+            yield Token("hardbreak", "br", 0, markup=part, level=child.level)
+        else:
+            yield child.copy(content=part)
+
+
+def render_break(_: Any, tokens: Sequence[Token], at: int, options: Any, env: Any) -> str:
+    written = tokens[at].markup
+    return escape(written) if written and env.get("as_formerly") else "<br />\n"

@@ -5,12 +5,12 @@ what is wrong with it.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import lru_cache
 from itertools import chain, count, takewhile
 from typing import Any
 
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
+from markdown_it.utils import EnvType
 
 from lessons.content import (
     blocks,
@@ -28,6 +28,7 @@ from lessons.content import (
 )
 from lessons.content import front_matter as front
 from lessons.content.bank_references import read_references
+from lessons.content.expiry import expiring_cache
 from lessons.content.markdown import (
     MARKDOWN,
     QUESTION_MARKDOWN,
@@ -38,6 +39,7 @@ from lessons.content.markdown import (
     to_html,
 )
 from lessons.content.problems import ContentError, Problem, one_of
+from lessons.content.unread import find_unread, parse_block
 from lessons.questions import rendering
 from lessons.questions.model import Question
 
@@ -111,6 +113,16 @@ class Text:
     def questions(self) -> list[Question]:
         return [question for quiz in self.quizzes for question in quiz.questions]
 
+    @property
+    def unread(self) -> list[Problem]:
+        """Where the parser has skipped text."""
+        return [problem for problem in self.problems if problem.is_unread]
+
+    @property
+    def has_outline(self) -> bool:
+        """Whether the editor may rewrite the settings from it, without losing a page."""
+        return self.matter is not front.NOTHING and not self.unread
+
     def require(self, name: str) -> "Text":
         """Computed problems are left to the checks that know which questions are published."""
         if not all(problem.is_computed for problem in self.problems):
@@ -118,7 +130,7 @@ class Text:
         return self
 
 
-@lru_cache(maxsize=64)
+@expiring_cache(maxsize=64)
 def parse(source: str) -> Text:
     """Read a source. Kept by content, so a page costs its parsing once. Callers must not change
     what they get.
@@ -127,9 +139,11 @@ def parse(source: str) -> Text:
     if text.problems:
         return text
     source = no_break_spaces.plain(source)
-    tokens, never_closed = unclosed.parse(source)
+    env: EnvType = {}
+    tokens, never_closed = unclosed.parse(source, env)
     read_matter(tokens, text)
-    text.problems += never_closed
+    text.problems += [*never_closed, *find_unread(env)]
+    text.warnings += footnotes.find_unused(env)
     prose: list[Token] = []
     for token in tokens:
         if token.type == "colon_fence" and token.level == 0:
@@ -147,7 +161,7 @@ def parse(source: str) -> Text:
     fit_figures_to_guides(text)
     expect_named_sections(source, text)
     # what else is wrong around them comes from them
-    text.problems = list(text_limits.merge_markers(source)) or text.problems
+    text.problems = list(text_limits.merge_markers(source)) or text.unread or text.problems
     return text
 
 
@@ -420,7 +434,9 @@ def inner(source: str, line: int, text: Text, parser: MarkdownIt = MARKDOWN) -> 
     """Of what stands in a block. It is read alone, so it can have no footnotes: their numbers and
     places would be the lesson's.
     """
-    tokens = parser.parse(source)
+    env: EnvType = {}
+    tokens = parse_block(parser, source, line, text.problems, env)
+    text.warnings += footnotes.find_unused(env, line)
     if any(token.type == "footnote_block_open" for token in tokens):
         what = "A block has a footnote of its own."
         text.problems.append(

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 
 from markdown_it.token import Token
+from markdown_it.utils import EnvType
 
 from lessons.content import blocks
 from lessons.content.markdown import MARKDOWN
@@ -17,8 +18,9 @@ OPENING = re.compile(rf"(?P<colons>:{{3,}})\{{(?:{'|'.join(blocks.KINDS)})\}}")
 HEADING = re.compile(r"#{2,3} ")
 
 
-def parse(source: str) -> tuple[list[Token], list[Problem]]:
-    lines, tokens = lines_of(source), MARKDOWN.parse(source)
+def parse(source: str, env: EnvType) -> tuple[list[Token], list[Problem]]:
+    """`env` receives what the parser noted about the text that it read last."""
+    lines, tokens = lines_of(source), MARKDOWN.parse(source, env)
     found: dict[int, Problem] = {}
     for _ in range(REPAIRS_MAX):
         fence = next((one for one in tokens if is_unclosed(one, lines)), None)
@@ -26,7 +28,8 @@ def parse(source: str) -> tuple[list[Token], list[Problem]]:
             break
         found[first_row(fence)] = never_closed(fence)
         lines[end] = fence.markup
-        tokens = MARKDOWN.parse("\n".join(lines))
+        env.clear()
+        tokens = MARKDOWN.parse("\n".join(lines), env)
     found |= {first_row(one): never_closed(one) for one in tokens if is_unclosed(one, lines)}
     return tokens, list(found.values())
 

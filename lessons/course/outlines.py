@@ -22,7 +22,7 @@ from lessons.content.text import Text, parse
 from lessons.models import Lesson, LessonShape, Quiz
 
 # of what is kept; another one is read anew. Raise it when the same text comes to another shape
-FORM = 8
+FORM = 9
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,6 +64,7 @@ class Shape:
     moved: Mapping[str, str]  # ids that the text no longer has -> "8.3#range" or "#range"
     quizzes: Mapping[str, QuizShape]  # by name
     predictions: Mapping[str, PredictionShape]  # by `GuideStep.key`
+    unread_line: int = 0  # the first that the parser skips, in a text of an earlier release
     route_additions: Mapping[str, list[str]] = field(default_factory=dict)  # as `Lesson` has them
     hosts: Mapping[str, str] = field(default_factory=dict)  # likewise
     # What `load_open_shape` has left out for one reader: when pages open, by id, and their anchors.
@@ -188,6 +189,12 @@ def load_shapes() -> dict[str, Shape]:
     return {lesson.number: load_shape(lesson) for lesson in readers.list_published()}
 
 
+def list_cut_short() -> list[tuple[Lesson, int]]:
+    """The published lessons that the parser does not read whole, each with the line to correct."""
+    lines = ((lesson, load_shape(lesson).unread_line) for lesson in readers.list_published())
+    return [(lesson, line) for lesson, line in lines if line]
+
+
 @lru_cache(maxsize=256)
 def _get_cache_slot(sha256: str) -> list[Shape]:
     """Returns the list that caches the shape of this text, which is empty at first."""
@@ -203,7 +210,7 @@ def decode_shape(data: Mapping[str, Any]) -> Shape:
         Page(**page | {name: tuple(page[name]) for name in ("sections", "quizzes", "anchors")})
         for page in data["pages"]
     )
-    maps = {name: data[name] for name in ("within", "minutes", "moved")}
+    maps = {name: data[name] for name in ("within", "minutes", "moved", "unread_line")}
     quizzes = {name: QuizShape(**quiz) for name, quiz in data["quizzes"].items()}
     predictions = {
         key: PredictionShape(**prediction) for key, prediction in data["predictions"].items()
@@ -229,6 +236,7 @@ def build_shape(text: Text) -> Shape:
         minutes=minutes_of(text),
         pages=divide(text),
         moved=dict(text.matter.moved),
+        unread_line=min((problem.line for problem in text.unread), default=0),
         predictions={
             step.key: PredictionShape(
                 guide=part.key,

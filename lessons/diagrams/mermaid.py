@@ -14,13 +14,19 @@ from xml.etree.ElementTree import Element, SubElement, register_namespace, tostr
 
 from defusedxml.ElementTree import fromstring
 
-from lessons.diagrams import descriptions
+from lessons.diagrams import descriptions, labels, notation
 
 SVG = "http://www.w3.org/2000/svg"
 SVG_BYTES_MAX = 400_000
 FONT = "Arial, Liberation Sans, Helvetica, sans-serif"  # an image cannot use the page's fonts
 INK, LINE, FILL, BORDER = "#1b1f24", "#4c535b", "#e4eef7", "#0a5a9c"
-SETTINGS = {
+# Paul Tol's palettes for colour-blind readers: strong for lines and bars, light behind labels.
+SERIES = ("#0077bb", "#ee7733", "#009988", "#cc3311", "#aa3377", "#33bbee", "#555555")
+SLICES = ("#77aadd", "#ee8866", "#eedd88", "#44bb99", "#ffaabb", "#99ddff", "#bbcc33", "#dddddd")
+SLICES += ("#aaaa00", "#c2a5cf", "#d9f0d3", "#999999")
+# A participant's width and margin. A wider pair is used if a narrower one breaks a word.
+SPACINGS = ((80, 24), (110, 36), (150, 50), (200, 50), (260, 50))
+SETTINGS: dict[str, Any] = {
     "theme": "base",
     "layout": "dagre",
     "look": "classic",
@@ -40,13 +46,17 @@ SETTINGS = {
         "clusterBkg": "#f3f1ea",
         "clusterBorder": "#b9b4a5",
         "edgeLabelBackground": "#ffffff",
+        "xyChart": {"backgroundColor": "#ffffff", "plotColorPalette": ",".join(SERIES)},
+        "critBkgColor": "#f6c9c0",
+        "pieOpacity": "1",
+        "pieStrokeColor": "#ffffff",
+        "pieOuterStrokeWidth": "0px",
+        **{f"pie{number}": colour for number, colour in enumerate(SLICES, 1)},
     },
     "flowchart": {"htmlLabels": False, "minNodeWidth": 0, "wrappingWidth": 200},
     "state": {"minNodeWidth": 0, "wrappingWidth": 200},
     "sequence": {
         "mirrorActors": False,
-        "width": 80,
-        "actorMargin": 24,
         "diagramMarginX": 8,
         "diagramMarginY": 16,
     },
@@ -59,7 +69,8 @@ text { font-size-adjust: ch-width 0.545 }
 .edgeLabel rect { opacity: 1 !important; fill: #fff !important }
 .statediagram text { font-size-adjust: ch-width 0.51 }
 .statediagram .edgeLabel text { transform: translateY(-50%); transform-box: fill-box }
-.messageText, .loopText, .loopText tspan {
+.classDiagram .edgeLabel *, .erDiagram .edgeLabel * { text-anchor: start !important }
+.messageText, .loopText, .loopText tspan, .erDiagram .edgeLabel tspan {
   stroke: #fff !important; stroke-width: 4px; stroke-linejoin: round; paint-order: stroke
 }
 """
@@ -69,19 +80,16 @@ REASONS = {
     "structural characters": 'put a label with brackets in quotation marks, as in a["f(x)"]',
     "no actorOrder": "add a message below it",
 }
-NUMBER_SIGN = re.compile(r"(?<![\"'])(?<!rect )(?<!box )#(?=\d++(?!;))")  # "entry #3" is no comment
 OUTLINE, EXTRA_DIGITS = re.compile(r"<path [^<>]*>"), re.compile(r"(?<=\.\d\d)\d+")
 ENTITY = re.compile(r"&#?\w+;")
-FORMATTING = re.compile(r"<(b|i|u|em|strong|small|code)>(.*?)</\1>")
 # Mermaid would drop <vote, 3> as a tag, so a letter of the same width stands in for its bracket.
 BRACKET, STAND_IN = re.compile(r"(?<!<)<(?!/?br\b)(?=/?[^\W\d])", re.IGNORECASE), "\u1438"
 
 
 def draw_diagram(source: str) -> dict[str, Any]:
     """Returns the fields of a `Drawing`."""
-    source = FORMATTING.sub(r"\2", source)
     try:
-        svg = render_svg(source)
+        svg = render_whole_words(source)
     except ValueError as error:
         return explain_error(source, str(error))
     svg = OUTLINE.sub(lambda path: EXTRA_DIGITS.sub("", path[0]), svg)
@@ -90,11 +98,13 @@ def draw_diagram(source: str) -> dict[str, Any]:
     root = fromstring(svg)
     for words in root.iterfind(".//{*}tspan"):  # some labels come escaped twice
         words.text = ENTITY.sub(lambda entity: unescape(entity[0]), words.text or "")
-    title, description = descriptions.describe_diagram(root, source)
+    title, description = descriptions.describe_diagram(root, notation.rewrite_source(source))
     if not description or "viewBox" not in root.attrib:
         return {"fault": "It has nothing to show yet."}
-    width, height = (math.ceil(float(size)) for size in root.get("viewBox").split()[2:])
+    width, height = fit_frames(root)
     root.attrib.update(width=str(width), height=str(height), style="")
+    labels.colour_labels(root)
+    labels.shift_scripts(root)
     remove_unused_shapes(root, svg)
     SubElement(root, f"{{{SVG}}}style").text = STYLE
     register_namespace("", SVG)
@@ -102,17 +112,36 @@ def draw_diagram(source: str) -> dict[str, Any]:
         "svg": tostring(root, encoding="unicode"),
         "width": width,
         "height": height,
-        "title": title,
-        "description": tuple(description),
+        "title": labels.spell_scripts(title),
+        "description": tuple(map(labels.spell_scripts, description)),
+        "remarks": tuple(notation.list_remarks(source)),
     }
 
 
-def render_svg(source: str) -> str:
+def fit_frames(root: Element) -> tuple[int, int]:
+    """Returns the size. Mermaid cuts off a last frame that holds a message to the sender itself."""
+    left, top, width, height = map(float, root.attrib["viewBox"].split())
+    borders = (float(line.get("y2", 0)) for line in descriptions.select(root, "loopLine"))
+    height = max([height, *(border + 8 - top for border in borders)])
+    root.set("viewBox", f"{left} {top} {width} {height}")
+    return math.ceil(width), math.ceil(height)
+
+
+def render_whole_words(source: str) -> str:
+    for spacing in SPACINGS:
+        svg = render_svg(source, spacing)
+        if "sequenceDiagram" not in source or not labels.has_broken_word(fromstring(svg), source):
+            break
+    return svg
+
+
+def render_svg(source: str, spacing: tuple[int, int] = SPACINGS[0]) -> str:
     import mmdr  # the web process does not need it
 
-    if "sequenceDiagram" in source:
-        source = NUMBER_SIGN.sub("#35;", source)
-    text = f"{BRACKET.sub(STAND_IN, source).strip()}\n%%{{init: {json.dumps(SETTINGS)}}}%%"
+    sequence = SETTINGS["sequence"] | {"width": spacing[0], "actorMargin": spacing[1]}
+    settings = json.dumps(SETTINGS | {"sequence": sequence})
+    text = BRACKET.sub(STAND_IN, notation.rewrite_source(source)).strip()
+    text += f"\n%%{{init: {settings}}}%%"
     return str(mmdr.render(text).svg()).replace(STAND_IN, "&lt;")
 
 

@@ -16,7 +16,7 @@ from urllib.parse import unquote
 import msgspec
 from markdown_it import MarkdownIt
 
-from labs.markdown_parsers import warm_up
+from labs.markdown_parsers import read_deep_blocks, warm_up
 from lessons.conversion import progress
 from lessons.conversion.refusal import Refused
 from lessons.pasting.html import CROP, describe_missing, to_markdown, visible
@@ -44,6 +44,7 @@ LATEX = re.compile(
 )
 BLACKBOARD_ID = re.compile(r"xid-\d+_\d+")  # in a picture's address and in its file's name
 WITH_HTML = MarkdownIt("commonmark").enable("table")
+read_deep_blocks(WITH_HTML)
 warm_up(WITH_HTML)
 PICTURE = re.compile(r"!\[([^\[\]]*)\]\(([^()\s]++)[^()]*+\)")
 

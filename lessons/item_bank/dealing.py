@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from functools import lru_cache, partial
+from functools import partial
 from typing import Any
 
+from lessons.content.expiry import expiring_cache
 from lessons.item_bank import question_store, variant_picks
 from lessons.item_bank.purposes import Purpose as Purpose
 from lessons.item_bank.purposes import find_purpose as find_purpose
@@ -167,7 +168,7 @@ def correct_stored_key(version: QuestionVersion, dealt: Mapping[str, Any]) -> mo
     return _correct_key(version.question.uid, version.source, json.dumps(variant))
 
 
-@lru_cache(maxsize=question_store.CACHED_MAX)
+@expiring_cache(maxsize=question_store.CACHED_MAX)
 def _correct_key(uid: str, source: str, encoded_variant: str) -> model.Question | None:
     question, dealt = (
         question_store.parse_question(uid, source),

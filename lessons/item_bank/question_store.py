@@ -7,7 +7,6 @@ import json
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from functools import lru_cache
 from typing import Any
 
 from django.db.models import F, Q, QuerySet
@@ -16,6 +15,7 @@ from django.dispatch import Signal
 from labs.queries import compile_once, match_any
 from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
+from lessons.content.expiry import expiring_cache
 from lessons.content.problems import Problem
 from lessons.content.text import Text, parse, render_in_question
 from lessons.course.outlines import may_read_quiz
@@ -288,7 +288,7 @@ def extract_prompt(version: QuestionVersion) -> str:
     return registry.parsed(raw, registry.type_of(version.question.type)).prompt.strip("\r\n")
 
 
-@lru_cache(maxsize=CACHED_MAX)
+@expiring_cache(maxsize=CACHED_MAX)
 def parse_question(uid: str, source: str) -> model.Question:
     return registry.read(make_raw_question(uid, source))
 
@@ -306,7 +306,7 @@ def make_raw_question(uid: str, source: str) -> model.Raw:
     )
 
 
-@lru_cache(maxsize=CACHED_MAX // 2)
+@expiring_cache(maxsize=CACHED_MAX // 2)
 def render_words(words: str) -> str:
     """The variants of a question share most of their choices and feedback."""
     return render_in_question(words, 1, Text())

@@ -11,7 +11,7 @@ from markdownify import ATX, BACKSLASH, MarkdownConverter
 
 from lessons.content import text_limits
 from lessons.conversion.refusal import Refused
-from lessons.pasting import formulas, hidden, office, tree
+from lessons.pasting import formulas, hidden, listings, office, tree
 from lessons.pasting.tree import TOO_LONG as TOO_LONG
 
 COLUMNS_MAX = 40
@@ -23,6 +23,8 @@ LINE_START = re.compile(r"^ *(\d+(?=[.)](?: |$))|(?=[#>+=|:-]))", re.MULTILINE)
 ITEM = r" *(?:-|\d+[.)]) "
 LINK = "\x02"  # marks the start of a link for a moment, because after "!" it would be a picture
 BLANK = "\x03"  # stands on an empty line that a list must keep
+CELL_BREAK = "\x04"  # stands for `<br>` until its cell is complete
+CELLS = {"td", "th"}
 INVISIBLE = re.compile(
     "[\x00-\x08\x0e-\x1f\x7f-\x9f\u00ad\u200b\u2060\ufeff\u202a-\u202e\u2066-\u2069]"
 )
@@ -62,6 +64,7 @@ def to_markdown(
         writer.remarks += hidden.remove(soup)
         writer.remarks += mark_embedded(soup)
         writer.remarks += office.tidy(soup, titled)
+        listings.join_lines(soup)
         heading = soup.find("h1") if titled else None
         title = " ".join(visible(heading.extract().get_text()).split()) if heading else ""
         text = writer.convert_soup(soup).replace(f"!{LINK}", "\\!").replace(LINK, "")
@@ -140,7 +143,7 @@ class Writer(MarkdownConverter):
     def convert_p(self, el: Tag, text: str, parent_tags: Parents) -> str:
         text = re.sub(r" {2,}", " ", text)
         if "_inline" in parent_tags:
-            return f" {text.strip()} "
+            return set_apart(text, parent_tags)
         text = re.sub(r"(?: ?\\\n ?){2,}", "\n\n", text)
         text = re.sub(r"^(?:\\\n|\s)+|(?:\\\n|\s)+$", "", text)
         text = LINE_START.sub(r"\1\\", text)
@@ -168,7 +171,7 @@ class Writer(MarkdownConverter):
 
     def convert_li(self, el: Tag, text: str, parent_tags: Parents) -> str:
         if "_inline" in parent_tags:
-            return f" • {text.strip()} "
+            return set_apart(f"• {text.strip()}", parent_tags)
         tight = re.sub(rf"\n\n(?={ITEM})", "\n", text.strip())
         bullet = f"{el.get('data-bullet', '-')} "
         indented = re.sub(r"\n(?=.)", "\n" + " " * len(bullet), tight)
@@ -191,8 +194,13 @@ class Writer(MarkdownConverter):
         for line_break in el.find_all("br"):
             line_break.replace_with("\n")
         code = visible(el.get_text()).strip("\n")
+        if "_inline" in parent_tags:
+            return "".join(set_apart(escaped(line), parent_tags) for line in code.split("\n"))
         fence = fence_for(code, 3)
-        return escaped(code) if "_inline" in parent_tags else f"\n\n{fence}\n{code}\n{fence}\n\n"
+        return f"\n\n{fence}\n{code}\n{fence}\n\n"
+
+    def convert_br(self, el: Tag, text: str, parent_tags: Parents) -> str:
+        return set_apart("", parent_tags) if "_inline" in parent_tags else "\\\n"
 
     def convert_a(self, el: Tag, text: str, parent_tags: Parents) -> str:
         address, words = target(str(el.get("href", ""))), text.strip()
@@ -225,7 +233,8 @@ class Writer(MarkdownConverter):
         return f"\n\n[^{el['label']}]: {' '.join(text.split())}\n\n"
 
     def convert_td(self, el: Tag, text: str, parent_tags: Parents) -> str:
-        self.cells[id(el)] = " ".join(text.split())
+        lines = (" ".join(line.split()) for line in text.split(CELL_BREAK))
+        self.cells[id(el)] = "<br>".join(filter(None, lines))
         return text
 
     convert_th = convert_caption = convert_td
@@ -236,7 +245,7 @@ class Writer(MarkdownConverter):
     def convert_table(self, el: Tag, text: str, parent_tags: Parents) -> str:
         """The first row becomes the header, because Markdown has no table without one."""
         if "_inline" in parent_tags:
-            return text
+            return text if parent_tags & CELLS else text.replace(CELL_BREAK, " ")
         rows = self.grid([row for row in el.find_all("tr") if row.find_parent("table") is el])
         if not rows:
             return ""
@@ -275,6 +284,12 @@ class Writer(MarkdownConverter):
                     raise Refused(TOO_SPARSE)
             grid += [texts] if any(texts) else []
         return grid
+
+
+def set_apart(text: str, parent_tags: Parents) -> str:
+    """Where Markdown has no blocks: as a line of a cell, and elsewhere between spaces."""
+    gap = CELL_BREAK if parent_tags & CELLS and not parent_tags & {"a", "minor"} else " "
+    return f"{gap}{text.strip()}{gap}" if text.strip() else gap
 
 
 def touches_word(node: Any, side: int) -> bool:

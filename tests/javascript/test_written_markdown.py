@@ -17,7 +17,7 @@ WRITE = """async (nodes) => {
 }"""
 PIECES = [
     *"ab1 é漢😀  .,()[]!*_~`\\$#>+-=:|<&^\"'\u00a0",
-    *("word", "1. ", "&amp;", "<a:b>", "<!--", "-->", ":::", "---", "https://a.org/b_c"),
+    *("word", "1. ", "&amp;", "<a:b>", "<br />", "<!--", "-->", ":::", "---", "https://a.org/b_c"),
 ]
 ATOMS = [
     make_node("formula", source="$x_1$"),
@@ -86,12 +86,44 @@ def test_an_edited_block_keeps_its_spelling():
         'It\'s "so", 5\\" and snake_case\nin [two](lab:a?b=1#c "T") lines.[^flp] <https://a.org/é>',
         "## Why *so* {#why}",
         "| a | b |\n|---:|---|\n| 1 | |",
+        "| **read**<br>write | \\<br> |\n|---|---|",
         "3) One\n   * Two\n4) Three\\\n   lines",
         "> - Loose\n>\n> - ```py\n>   x\n>   ```",
         "[^a]: One.\n\n    Two.",
         ":::{note}\n$$\nx\n$$\n:::",
     ]
     assert evaluate(WRITE, [read_fragment(text)["blocks"][0]["node"] for text in texts]) == texts
+
+
+def test_code_on_the_clipboard_is_told_from_markdown_and_prose():
+    code = "# renew early\ndef renew(lease):\n    if lease.left < 2:\n        __send__(lease)"
+    notes, yaml = "## Leases\n\n- *Renew* early\n- Or lose it", "# peers\nraft:\n  size: 3"
+    cases = [  # the text, whether an editor copied it, VS Code's mode, and the result
+        (f"{code}\n", False, "", f"```\n{code}\n```"),
+        (code, True, "python", f"```python\n{code}\n```"),
+        (yaml, True, "", f"```\n{yaml}\n```"),
+        ("\tfor {\r\n\t\tx++\r\n\t}", True, "go", "```go\nfor {\n\tx++\n}\n```"),
+        ("  __send__(a)\n", True, "python", "`__send__(a)`"),
+        (code, True, "markdown", None),
+        (notes, True, "", None),
+        (notes, False, "", None),
+        (f"```\n{code}\n```", False, "", None),
+        ("# Leases\n\nA lease expires.\nIts holder renews it.", True, "", None),
+        ("We need a majority, so\nq = n / 2 + 1\nfor these reasons:", False, "", None),
+    ]
+    script = """async (cases) => {
+      const { readCode } = await import("/static/js/editor/pasted_code.js");
+      return cases.map(([text, isFromEditor, mode]) => {
+        const html = `<div style="font-family: Menlo, monospace; white-space: pre">${text}</div>`;
+        const data = {
+          "text/plain": text,
+          "text/html": isFromEditor ? html : "",
+          "vscode-editor-data": mode && JSON.stringify({ mode }),
+        };
+        return readCode({ getData: (type) => data[type] });
+      });
+    }"""
+    assert evaluate(script, cases) == [case[-1] for case in cases]
 
 
 def test_a_diagram_of_arrows_is_drawn_with_its_words_and_read_back():

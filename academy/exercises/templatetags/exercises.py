@@ -17,7 +17,7 @@ from academy.judging.models import State
 from academy.quizzes.models import Attempt, RegradeRun
 from labs.exercises.definition import counted
 from labs.live import sandbox_workers
-from labs.markdown_parsers import warm_up
+from labs.markdown_parsers import read_deep_blocks, warm_up
 from labs.queries import compile_once, take_first
 
 LEXERS = {"python": PythonLexer(), "diff": DiffLexer()}
@@ -40,6 +40,7 @@ def listing(code: str, language: str, attributes: str) -> str:
 
 
 MARKDOWN = MarkdownIt("commonmark", {"html": False, "highlight": listing}).enable("table")
+read_deep_blocks(MARKDOWN)
 warm_up(MARKDOWN)
 
 

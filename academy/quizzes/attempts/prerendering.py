@@ -30,6 +30,7 @@ logger = logging.getLogger(__name__)
 ROOT = Path(registry.__file__).parents[2]
 CODE = (
     "lessons/content/*.py",
+    "lessons/diagrams/*.py",
     "lessons/questions/**/*.py",
     "templates/quizzes/pictures/**/*.html",
     "templates/quizzes/types/**/*.html",

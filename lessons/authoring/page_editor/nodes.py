@@ -24,6 +24,7 @@ from lessons.content import (
     pages,
     text_limits,
     unclosed,
+    unread,
 )
 from lessons.content.front_matter import NOTHING
 from lessons.content.text import EXPLICIT_ID, Text, name_headings, plain, read_matter
@@ -60,6 +61,8 @@ def read_lesson(source: str) -> dict[str, Any]:
     """Raises Unreadable."""
     reader, text = Reader(source), Text()
     tokens = reader.tokenize()
+    for problem in unread.find_unread(reader.env):
+        raise Unreadable(f"Line {problem.line}: {problem.describe_for_form()}")
     read_matter(tokens, text)
     if text.matter is NOTHING:
         raise Unreadable("The settings in the first lines cannot be read.")

@@ -17,7 +17,6 @@ from lessons.authoring.page_editor import fields, nodes, pieces, versions
 from lessons.authoring.question_forms import as_dialog_view, as_editor_view, render_student_preview
 from lessons.content import layout, line_ends, merge, text_limits
 from lessons.content.blocks import FigureBlock, LabBlock, PictureBlock
-from lessons.content.front_matter import NOTHING
 from lessons.content.problems import Problem
 from lessons.content.text import parse
 from lessons.conversion.refusal import Refused
@@ -124,7 +123,7 @@ def review_lesson(request: HttpRequest) -> dict[str, Any]:
     return {
         "errors": [describe_problem(error) for error in checked.errors],
         "warnings": [describe_problem(warning) for warning in checked.warnings],
-        "outline": None if text.matter is NOTHING else previews.describe_outline(text),
+        "outline": previews.describe_outline(text) if text.has_outline else None,
         "figures": {
             part.line: part.figure
             for parts in laid_out.values()

@@ -154,6 +154,7 @@ class Command(BaseCommand):
             )
 
     def do_import(self, options: dict[str, Any]) -> None:
+        from lessons.course.outlines import list_cut_short
         from lessons.diagrams.store import refresh_drawings
         from lessons.item_bank import borrowing, question_store, quiz_changes, task_quizzes
         from lessons.models import Lesson
@@ -186,6 +187,8 @@ class Command(BaseCommand):
                 )
         self.stdout.write(f"{indexing.rebuild_index()} entries to search.")
         importing.store_shapes()
+        for lesson, line in list_cut_short():
+            self.stderr.write(f"Warning: readers do not see all of {lesson}. Correct line {line}.")
         task_quizzes.refresh_quizzes()
         refresh_drawings()
         question_store.index_older_questions()

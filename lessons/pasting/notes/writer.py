@@ -24,7 +24,6 @@ REMOTE_PICTURE = f"Pictures on other sites are not fetched. {DROP}"
 ABSENT_PICTURE = f"Pictures did not come with the notes. {DROP} A ZIP archive can bring them along."
 ELSEWHERE = "Pictures were found in another folder than your notes name. Check that they are right."
 DIVIDED = "Long code and quotations were divided into several blocks."
-CELL_LINES = "A table's cell has only one line here, so dots (·) separate its former lines."
 
 
 class NotesWriter(html.Writer):
@@ -100,10 +99,7 @@ class NotesWriter(html.Writer):
         return markdown.replace("\\", "\\\\")
 
     def convert_br(self, el: Tag, text: str, parent_tags: Parents) -> str:
-        if parent_tags & {"td", "th"} and el.previous_sibling and el.next_sibling:
-            self.remarks.append(CELL_LINES)
-            return " · "
-        return " " if parent_tags & {"_inline", "minor", "a"} else "\\\n"
+        return " " if parent_tags & {"minor", "a"} else super().convert_br(el, text, parent_tags)
 
     def convert_pre(self, el: Tag, text: str, parent_tags: Parents) -> str:
         for line_break in el.find_all("br"):

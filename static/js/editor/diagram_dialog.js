@@ -56,12 +56,13 @@ export function diagramDialog(editor, block = null) {
 
   const draw = async () => {
     const { value } = source;
-    const { html, fault, line } = await ask(editor, "diagram", { source: value }, dialog.signal);
+    const answer = await ask(editor, "diagram", { source: value }, dialog.signal);
+    const { html, fault, line, remarks } = answer;
     if (value === source.value) {
       if (html) picture.innerHTML = html;
       else if (!picture.querySelector("img")) picture.replaceChildren();
       source.ariaInvalid = String(Boolean(fault));
-      dialog.say(line ? `Line ${line}: ${fault}` : fault);
+      dialog.say(line ? `Line ${line}: ${fault}` : fault || remarks.join(" "));
     }
     return { fault, line };
   };

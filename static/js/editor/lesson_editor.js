@@ -140,8 +140,10 @@ export class LessonEditor {
     const isCurrent = await review.catchUp();
     this.tell();
     if (!isCurrent) this.tell("The site has not read your latest changes. Try again in a moment.");
-    else if (!review.outline)
-      this.showSource({ first: 0 }, "Correct the mistake in the first lines of the source first.");
+    else if (!review.outline) {
+      const { line = 1 } = review.found.find(({ type }) => type === "error") ?? {};
+      this.showSource({ first: line - 1 }, `Correct the mistake in line ${line} first.`);
+    }
     // a dialog is open if the button was pressed twice while waiting
     else if (!document.querySelector("dialog[open]")) return review.outline;
     return null;

@@ -7,6 +7,7 @@ import { followLines } from "./findings.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 import { OWN_TYPE } from "./page/clipboard.js";
 import { writeLink } from "./page/parts.js";
+import { readCode } from "./pasted_code.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
 const STRUCTURE =
@@ -14,6 +15,7 @@ const STRUCTURE =
 const FORMULA = /\\\(.+\\\)|\\\[[^\]]+\\\]/;
 const DOCUMENTS = ".docx,.html,.htm,.txt,.md,.markdown,.mdx,.qmd,.rmd,.ipynb,.zip";
 const LESSON_HEAD = /^---\n(\w+:.*\n)(.*\n)*?---\n+(# .*\n)?/;
+const CELL = /(?:"((?:[^"]|"")*\n(?:[^"]|"")*)"|([^\t\n]*))(\t|\n)/g;
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\\w+-?\d* ?|\{[^{}]*\}|\s)*([\da-f\s]{64,})\}/gi;
 
 export function addPasting(editor) {
@@ -54,16 +56,47 @@ function pasteOnPage(editor, clipboard) {
   if (surface.tiptap.isActive("table") && /[\t\n]/.test(plain)) return pasteCells(surface, plain);
   if (editor.selected && /^https?:\/\/\S+$/.test(plain)) writeLink(surface.view, "", plain);
   else if (pasted(editor, clipboard)) return true;
-  else if (MARKUP.test(plain) || /\n|`.+`|\$.+\$/.test(plain.trim()))
-    insertMarkdown(editor, plain.replace(LESSON_HEAD, "").trimEnd(), plain);
-  else insertPlain(editor, plain);
+  else insertText(editor, plain);
   return true;
 }
 
-/** From the cursor's cell on. The table grows if it has to. */
+function insertText(editor, plain) {
+  if (editor.surface && (MARKUP.test(plain) || /\n|`.+`|\$.+\$/.test(plain.trim())))
+    insertMarkdown(editor, plain.replace(LESSON_HEAD, "").trimEnd(), plain);
+  else insertPlain(editor, plain);
+}
+
+/** From the cursor's cell on, and the table grows. Spreadsheets quote a cell of several lines. */
 function pasteCells({ view }, plain) {
-  const makeRow = (line) => el("tr", {}, ...line.split("\t").map((words) => el("td", {}, words)));
-  return view.pasteHTML(el("table", {}, ...plain.trimEnd().split("\n").map(makeRow)).outerHTML);
+  const rows = [el("tr")];
+  for (const [, quoted, bare, end] of `${plain.trimEnd()}\n`.matchAll(CELL)) {
+    const lines = (quoted?.replaceAll('""', '"') ?? bare).split("\n");
+    rows.at(-1).append(el("td", {}, ...lines.flatMap((line) => [el("br"), line]).slice(1)));
+    if (end === "\n") rows.push(el("tr"));
+  }
+  return view.pasteHTML(el("table", {}, ...rows.slice(0, -1)).outerHTML);
+}
+
+function insertCode(editor, code, plain) {
+  insertMarkdown(editor, code, plain);
+  const undo = offerUndo(editor, "Paste it as text instead", () => insertText(editor, plain));
+  editor.tell("Pasted as code. ", undo);
+  return true;
+}
+
+/** A button that takes back the last step, and then pastes in another way. */
+function offerUndo(editor, label, pasteAgain) {
+  const undo = button(label, () => {
+    editor.source.undo();
+    pasteAgain();
+    editor.tell();
+  });
+  // After any further step, Undo would take back that one.
+  const steps = editor.surface?.history.past.at(-1);
+  editor.source.onChange(
+    () => (steps && steps === editor.surface?.history.past.at(-1)) || undo.remove(),
+  );
+  return undo;
 }
 
 function insertPlain(editor, plain) {
@@ -82,7 +115,7 @@ function insertMarkdown(editor, text, plain) {
   return null;
 }
 
-/** Gives whether it is taken care of. Markdown, code and single lines are pasted as they are. */
+/** Gives whether it is taken care of. Markdown and single lines are pasted as they are. */
 function pasted(editor, clipboard) {
   const [plain, html] = [clipboard.getData("text/plain"), clipboard.getData("text/html")];
   const page = new DOMParser().parseFromString(html, "text/html");
@@ -90,14 +123,22 @@ function pasted(editor, clipboard) {
   if (clipboard.files.length && !page.body.textContent.trim())
     return takeFiles(editor, [...clipboard.files]);
   if (!editor.surface && !inProse(editor)) return false;
-  const isFormatted = page.querySelector(STRUCTURE) && !/^(#{1,6} |:{3,})/m.test(plain);
-  if (isFormatted) {
+  const code = readCode(clipboard);
+  if (code && (editor.surface || code.includes("\n"))) return insertCode(editor, code, plain);
+  if (page.querySelector(STRUCTURE) && !showsMarkdown(page, plain)) {
     embedPictures(page, clipboard.getData("text/rtf"));
     return convert(editor, new File([page.documentElement.outerHTML], "clipboard.html"), plain);
   }
   const needsConverting = plain.trim().includes("\n") || FORMULA.test(plain);
   const isDocument = needsConverting && !MARKUP.test(plain) && !/^ {2}/m.test(plain);
   return isDocument && convert(editor, new File([plain], "clipboard.txt"), plain);
+}
+
+/** A comment in a listing looks like a heading, but it does not make the whole page Markdown. */
+function showsMarkdown(page, plain) {
+  const listings = page.querySelectorAll("pre, code, [style*=Courier], [style*=Consolas]");
+  const code = [...listings].map((one) => one.textContent).join("\n");
+  return (plain.match(/^(#{1,6} |:{3,}).*/gm) ?? []).some((line) => !code.includes(line.trim()));
 }
 
 function inProse(editor) {
@@ -153,16 +194,7 @@ async function convert(editor, file, plain) {
       progress.show,
     );
     const from = insertMarkdown(editor, answer.text, plain);
-    const undo = button("Use the plain text instead", () => {
-      editor.source.undo();
-      insertPlain(editor, plain);
-      editor.tell();
-    });
-    // After any further step, Undo would take back that one.
-    const steps = editor.surface?.history.past.at(-1);
-    editor.source.onChange(
-      () => (steps && steps === editor.surface?.history.past.at(-1)) || undo.remove(),
-    );
+    const undo = offerUndo(editor, "Use the plain text instead", () => insertPlain(editor, plain));
     if (from === null && !answer.remarks.length) editor.tell();
     else editor.tell("Pasted with its formatting. ", undo, listRemarks(editor, answer, from));
   } catch (error) {

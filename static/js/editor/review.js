@@ -8,7 +8,7 @@ const PAUSE_MS = 900;
 const AGAIN_MS = 3000;
 
 export class Review extends EventTarget {
-  outline = null; // null if the front matter cannot be read
+  outline = null; // null if the front matter or a part of the text cannot be read
   found = [];
 
   constructor(editor) {

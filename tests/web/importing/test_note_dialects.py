@@ -25,6 +25,7 @@ CONVERTED = [
     ("2<sup>64</sup> H~2~O 2^10^ <kbd>q</kbd> ++ctrl+c++ :tada:", "2⁶⁴ H₂O 2¹⁰ `q` `ctrl+c` 🎉"),
     ("List<T>, <vote, 3>, a<b and c>d <b>e</b>", r"List\<T>, \<vote, 3>, a\<b and c>d **e**"),
     ("a<br>b\nc", "a\\\nb c"),
+    ("| a<br>b |\n|---|", "| a<br>b |\n|---|"),
     ("- [x] a\n- [ ] b", "- ☑ a\n- ☐ b"),
     (
         "[a][b] www.example.org\n\n[b]: https://b.org",
@@ -74,7 +75,6 @@ REMARKED = [
     ("{: .warning }\na", "> **Warning**\n>\n> a", "Callouts"),
     ("> a\n{: .prompt-tip }", "> **Tip**\n>\n> a", "Callouts"),
     ("<details>\n<summary>Key</summary>\n\na\n</details>", "> **Key**\n>\n> a", "Folded"),
-    (TABLE + "| c | sorts<br>expires |", TABLE + "| c | sorts · expires |", "one line"),
     (TABLE + "| c | d | e |", TABLE + r"| c | d \| e |", "more cells"),
     ('<img src="bits.png" alt="The bits" width="300">', "(Missing picture: The bits)", "ZIP"),
     ("![bg left:40% w:20](https://example.org/a.png)", "(Missing picture: a.png)", "not fetched"),

@@ -145,7 +145,16 @@ def test_an_archive_is_not_unpacked_beyond_the_limit(convert):
         ("<table><tr><td><p>Boxed</p></td></tr></table>", "Boxed"),
         (
             "<table><tr><td rowspan=2>a|<td colspan=2>b<tr><td>c<td><p>d<p>e</table>",
-            "| a\\| | b |  |\n|---|---|---|\n|  | c | d e |",
+            "| a\\| | b |  |\n|---|---|---|\n|  | c | d<br>e |",
+        ),
+        (
+            "<table><tr><td><b>read<br>write</b><br><td><ul><li>a<li>&lt;br></ul></table>",
+            "| **read**<br>**write** | • a<br>• \\<br> |\n|---|---|",
+        ),
+        (  # code in Word
+            "<p>So:</p><p style='font-family:Consolas'># renew\r\nearly</p>\r\n<p>&nbsp;</p>"
+            "<p><span style='font-family:Consolas'>&nbsp;&nbsp;&nbsp; __send__(a)</span></p>",
+            "So:\n\n```\n# renew early\n\n    __send__(a)\n```",
         ),
         (  # Word for the web
             '<div><p role="heading" aria-level="1">A</p></div>'

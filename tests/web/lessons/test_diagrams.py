@@ -3,16 +3,18 @@
 import re
 from base64 import b64decode
 from datetime import timedelta
+from time import monotonic, time
 
 import pytest
+from defusedxml.ElementTree import fromstring
 from django.utils import timezone
 
-from lessons.content import diagrams
+from lessons.content import diagrams, expiry
 from lessons.content.text import Text, inner, parse
 from lessons.conversion import limits
-from lessons.diagrams import store
+from lessons.diagrams import mermaid, store
 from lessons.item_bank import question_store, standalone
-from lessons.models import Diagram
+from lessons.models import Diagram, sha256_of
 from lessons.publishing import revisions
 from tests.quiz_source import quiz_of
 from tests.rule_cases import set_exam
@@ -46,6 +48,7 @@ flowchart LR
 
 @pytest.fixture(autouse=True)
 def new_process():
+    store.retries.paused_until = 0
     forget_caches()
 
 
@@ -117,6 +120,100 @@ def test_a_diagram_is_drawn_within_limits(monkeypatch):
     assert "5,000 characters" in store.draw_within_limits("graph LR\n" + "a-->b\n" * 900).fault
     monkeypatch.setattr(limits, "ELAPSED_S_MAX", 0)
     assert "too much time" in store.draw_within_limits(SEQUENCE).fault
+
+
+def test_readers_get_a_diagram_that_once_ran_out_of_time(db, client, lesson_source, monkeypatch):
+    def is_drawn():
+        return "svg+xml;base64" in client.get("/lessons/9.1/", follow=True).text
+
+    with monkeypatch.context() as busy:
+        busy.setattr(limits, "ELAPSED_S_MAX", 0)
+        revisions.take_file(lesson_source(extra=fence("graph LR\nbusy-->idle")))
+    assert not is_drawn()
+    monkeypatch.setattr(store, "time", lambda: time() + 61)
+    monkeypatch.setattr(expiry, "monotonic", lambda: monotonic() + 61)
+    assert is_drawn()
+
+
+def test_retries_become_rare_and_a_mistake_is_never_tried_again(db, monkeypatch):
+    now, tried = [0], []
+
+    def fail(source):
+        tried.append((source, now[0]))
+        return diagrams.Drawing(fault="No.", is_provisional=source == "costly")
+
+    monkeypatch.setattr(store, "draw_within_limits", fail)
+    monkeypatch.setattr(store, "time", lambda: now[0])
+    for now[0] in range(0, 1200, 30):
+        store.load_drawing("wrong"), store.load_drawing("costly")
+    assert tried == [("wrong", 0), *(("costly", at) for at in (0, 30, 90, 690))]
+
+
+def test_a_new_renderer_draws_again_and_keeps_the_old_picture_until_it_can(db, monkeypatch):
+    source = "graph LR\nold-->new\n"
+    Diagram.objects.create(sha256=sha256_of(source), drawing={"svg": "<svg>0.6.0</svg>"})
+    with monkeypatch.context() as busy:
+        busy.setattr(limits, "ELAPSED_S_MAX", 0)
+        assert store.load_drawing(source).svg == "<svg>0.6.0</svg>"
+    store.store_drawings([fence(source)])
+    assert Diagram.objects.get().drawing["description"] == ["From old to new"]
+    monkeypatch.setattr(store, "identify_renderer", lambda: "next")
+    monkeypatch.setattr(store, "draw_within_limits", lambda _: diagrams.Drawing(svg="<svg/>"))
+    store.store_drawings([fence(source)])
+    assert Diagram.objects.get().drawing["svg"] == "<svg/>"
+
+
+@pytest.mark.parametrize(
+    ("source", "words", "remarked"),
+    [
+        ("sequenceDiagram\nalt ok\nA->>B: x\nelse timeout\nB->>A: y\nend", "|[timeout]|", []),
+        ("sequenceDiagram\n# hidden\nA->>B: C# client #9829;", "B: C# client ♥", []),
+        ("sequenceDiagram\nA->>B: x\nA->>B: send # of votes", "B: send", [3]),
+        ('graph LR\na["x<sub>1</sub> n<sup>2</sup>"]-->b[fa:fa-car Van]', "x_1 n^2 to Van", [2]),
+    ],
+)
+def test_a_label_stays_whole_or_gets_a_remark(source, words, remarked):
+    drawn = mermaid.draw_diagram(source)
+    assert words in "|".join(drawn["description"])
+    assert not re.search("hidden|&lt;su|fa-car|[\u1400-\u167f]", drawn["svg"])
+    assert [line for line, _ in drawn["remarks"]] == remarked
+
+
+def draw(source):
+    return fromstring(mermaid.draw_diagram(source)["svg"])
+
+
+def test_a_label_has_its_authors_colour_or_one_that_shows_on_its_fill():
+    root = draw("graph LR\nA-->B-->C\nstyle A fill:#036,color:#ff0\nstyle B fill:navy")
+    styles = {one.text: one.get("style") for one in root.iterfind(".//{*}tspan") if one.text}
+    assert styles == {"A": "fill:#ff0 !important", "B": "fill:#fff !important", "C": None}
+
+
+def test_charts_have_strong_colours():
+    assert f'stroke="{mermaid.SERIES[0]}"' in mermaid.render_svg("xychart-beta\nline [1, 2]")
+    assert f'fill="{mermaid.SLICES[0]}"' in mermaid.render_svg('pie\n"a": 1')
+
+
+@pytest.mark.parametrize("unit", ["X", "x"])
+def test_a_task_starts_at_its_timestamp(unit):
+    root = draw(f"gantt\ndateFormat {unit}\none: a, 0, 4\ntwo: b, 4, 9")
+    one, two = (root.find(f".//{{*}}rect[@id='merman-{id}']") for id in "ab")
+    assert float(two.get("x")) == float(one.get("x")) + float(one.get("width"))
+
+
+def test_the_last_frame_is_inside_the_picture():
+    root = draw("sequenceDiagram\nA->>B: x\nloop a\nA->>A: y\nend\nopt b\nB->>B: z\nend")
+    _, top, _, height = map(float, root.get("viewBox").split())
+    borders = root.iterfind(".//{*}line[@class='loopLine']")
+    assert max(float(line.get("y2")) for line in borders) < top + height
+
+
+def test_an_authors_theme_is_ignored_with_a_warning(db):
+    theme = '%%{init: {"themeVariables": {"signalColor": "#fffffe"}}}%%'
+    source, text = f"{theme}\nsequenceDiagram\nA->>B: x\n", Text()
+    inner(fence(source), 1, text)
+    assert "#fffffe" not in diagrams.find_drawing(source).svg
+    assert [(one.line, "theme" in one.what) for one in text.warnings] == [(3, True)]
 
 
 def test_an_exam_in_a_room_shows_the_picture_and_draws_nothing(

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from bs4 import BeautifulSoup
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
@@ -110,6 +111,15 @@ def test_a_paper_is_done_with_any_total_and_missed_only_after_the_release(
     steps.release(ines, paper, "marks", sure=1)
     assert (read(alice), read(bob)) == (("done", "done"), ("missed", "overdue"))
     assert read_cell(paper, bob) == 0
+
+
+def test_imported_totals_count_as_done(paper, ines, read, alice, bob):
+    rows = f"username;total\n{alice.username};1\n{bob.username};2\n"
+    upload = {"file": SimpleUploadedFile("paper-marks.csv", rows.encode())}
+    save_shown_sheet(ines, paper, ines.post(locate_sheet(paper), upload))
+    steps.release(ines, paper, "marks", sure=1)
+    assert read(alice) == read(bob) == ("done", "done")
+    assert not ines.get(f"/classes/{paper.school_class_id}/progress/").context["progress"].behind
 
 
 def test_solutions_that_are_released_before_the_marking_tell_nobody_missed(

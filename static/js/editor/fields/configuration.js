@@ -6,6 +6,7 @@ import { makeInlineViews } from "../page/inline_views.js";
 import { listInlineRules } from "../page/input_rules.js";
 import { Fragment, keydownHandler, Slice, Tiptap } from "../page/library.js";
 import { listExtensions } from "../page/schema.js";
+import { readCode } from "../pasted_code.js";
 import { nameQuotedNumber, VARIABLE } from "./placeholders.js";
 import { drawings } from "./readings.js";
 import { editFormula, editLink, focusTools, showTools } from "./tools.js";
@@ -74,6 +75,11 @@ function listHandlers(field) {
 function pasteText(field, data) {
   const text = data.getData("text/plain");
   const isCode = ["code", "codeBlock"].some((name) => field.tiptap.isActive(name));
+  const code = !isCode && !field.isLine && readCode(data);
+  if (code) {
+    field.insert(code);
+    return true;
+  }
   if (isCode || FORMATTED.test(data.getData("text/html")) || !/[\n*`$[]/.test(text)) return false;
   field.insert(field.isLine ? text.replace(/\s+/g, " ") : text, true);
   return true;

@@ -6,6 +6,8 @@ import { keydownHandler, NodeSelection, Plugin, Tiptap } from "./library.js";
 import { deleteBlock, stepBlock } from "./moving.js";
 import { editTitle } from "./title.js";
 
+const LISTS_MAX = 9; // as in lessons/content/unread.py
+
 export function handleKeys(editor, surface) {
   const always = (run) => () => run() || true;
   const open = () => {
@@ -17,8 +19,9 @@ export function handleKeys(editor, surface) {
   };
   const isIn = (...names) => names.some((name) => surface.tiptap.isActive(name));
   const breakLine = () => {
-    if (!surface.selectedBlock) return isIn("table", "heading"); // Markdown has no breaks there
-    surface.makeWayForText();
+    if (surface.selectedBlock) surface.makeWayForText();
+    else if (isIn("heading")) surface.view.dispatch(surface.view.state.tr.insertText(" "));
+    else return false;
     return true;
   };
   const handle = keydownHandler({
@@ -34,7 +37,7 @@ export function handleKeys(editor, surface) {
     "Mod-Alt-1": always(() => applyFormat(editor, "Heading")),
     "Mod-Alt-2": always(() => applyFormat(editor, "Subheading")),
     ArrowUp: ({ selection }) => selection.to === 1 && selection.empty && always(editTitle)(),
-    Tab: () => surface.selectedBlock && focusTools(surface),
+    Tab: () => (surface.selectedBlock ? focusTools(surface) : refuseDeeperList(editor, surface)),
     Escape: () => focusTools(surface),
     "Alt-F10": () => focusTools(surface),
   });
@@ -69,6 +72,14 @@ function focusTools({ view, selectedBlock }) {
     .map((one) => one?.querySelector("button"))
     .find(Boolean)
     .focus();
+  return true;
+}
+
+function refuseDeeperList(editor, { view }) {
+  const { $from } = view.state.selection;
+  const around = Array.from({ length: $from.depth }, (_, depth) => $from.node(depth + 1));
+  if (around.filter(({ type }) => type.name === "listItem").length < LISTS_MAX) return false;
+  editor.tellUntilChanged(`A list can have ${LISTS_MAX} levels.`);
   return true;
 }
 

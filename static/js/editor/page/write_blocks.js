@@ -100,7 +100,7 @@ function writeTable({ attrs, content = [] }) {
   /** @param {string} line */
   const condense = (line) => line.replace(/-+/g, "-").replaceAll(" ", "");
   const [head, ...body] = rows.map((row) => {
-    const cells = row.map((cell) => writeWords(cell.content?.[0].content, { isOneLine: true }));
+    const cells = row.map((cell) => writeWords(cell.content?.[0].content, { isCell: true }));
     return `|${cells.map((words) => `${words && ` ${words.replaceAll("|", "\\|")}`} |`).join("")}`;
   });
   return [head, condense(attrs.rule) === condense(rule) ? attrs.rule : rule, ...body].join("\n");

@@ -22,9 +22,9 @@ const isSpace = ({ kind, text }) => kind === "break" || (kind === "sign" && SPAC
 /** @type {(kind: string, text: string, marks?: string[]) => Piece} */
 const makePiece = (kind, text, marks = []) => ({ kind, text, marks });
 
-/** @param {Json[]} content */
-export function writeWords(content = [], { isOneLine = false } = {}) {
-  const pieces = trimLines(joinCode(content).flatMap((node) => splitNode(node, isOneLine)));
+/** A cell is one line of Markdown too, but it can have breaks. @param {Json[]} content */
+export function writeWords(content = [], { isCell = false, isOneLine = isCell } = {}) {
+  const pieces = trimLines(joinCode(content).flatMap((node) => splitNode(node, isOneLine, isCell)));
   return writePieces(joinLinks(pieces), "", "");
 }
 
@@ -44,13 +44,14 @@ function joinCode(content) {
   return joined;
 }
 
-/** @type {(node: Json, isOneLine: boolean) => Piece[]} */
-function splitNode({ type, attrs, text = "", marks: all = [] }, isOneLine) {
+/** @type {(node: Json, isOneLine: boolean, isCell: boolean) => Piece[]} */
+function splitNode({ type, attrs, text = "", marks: all = [] }, isOneLine, isCell) {
   const names = all.map((mark) => mark.type);
   const marks = Object.keys(DELIMITERS).filter((name) => names.includes(name));
   const link = all.find((mark) => mark.type === "link")?.attrs;
   /** @type {(kind: string, text: string) => Piece} */
   const make = (kind, written) => ({ kind, text: written, marks, link });
+  if (type === "hardBreak" && isCell) return [make("break", "<br>")];
   if (type === "hardBreak") return [isOneLine ? make("sign", " ") : make("break", "\\\n")];
   if (type === "footnoteCall") return [makePiece("call", `[^${attrs.label}]`, marks)];
   if (type === "image") {
@@ -222,7 +223,7 @@ function isMarkup(sign, before, after) {
   if (sign === "*") return !(before.endsWith(" ") && after.startsWith(" "));
   if (sign === "_") return !(/[\p{L}\p{N}]$/u.test(before) && /^[\p{L}\p{N}]/u.test(after));
   if (sign === "~") return before.endsWith("~") || after.startsWith("~");
-  if (sign === "<") return /^(!--|[^\s<>]+>)/.test(after);
+  if (sign === "<") return /^(!--|[^\s<>]+>|br \/?>)/i.test(after);
   if (sign === "{") return before.endsWith("=> "); // or it is the id of a question's match
   if (sign === "&") return /^#?\w+;/.test(after);
   return (sign === "!" && after.startsWith("[")) || (sign === "^" && before.endsWith("["));
