@@ -34,10 +34,12 @@ from labs.pages.subjects import encode_subjects
 from labs.real import demonstrations
 from labs.real.definition import RealLab
 from labs.runs import posters
+from labs.runs.rights import why_embargoed
 
 # What the player expects of a lab, and the labs of the first release do not say.
 LATER_FIELDS: dict[str, Any] = {"outcomes": [], "labels": {}}
 UNUSED = ("brief", "figures", "measures", "givens", "puzzles", "story")  # by the player
+QUESTION_PLACES = ("attempt:", "checked:", "review:")  # where a run belongs to a question
 
 
 def player_context(
@@ -105,6 +107,7 @@ def player_context(
         "source_url": _build_versioned_url("labs:source", lab, older),
         "subjects_url": _build_versioned_url("labs:subjects", lab, older),
         "hosts_url": reverse("labs:hosts", args=[slug]) if listed else "",
+        "export_url": reverse("labs:lab", args=[slug]) if may_export(place, run) else "",
         "listed": listed,
         "older": older,
         "ws_path": "/ws/runs/",
@@ -120,6 +123,11 @@ def player_context(
         name = figure["challenge"]["name"]
         context["is_passed"] = bool(user.pk) and passes.filter(challenge=name).exists()
     return context
+
+
+def may_export(place: str, run: Run | None) -> bool:
+    """Whether the menu offers a picture, a film and a link, which could pass an answer on."""
+    return not (place.startswith(QUESTION_PLACES) or (run and why_embargoed(run)))
 
 
 def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:

@@ -63,6 +63,7 @@ export class Exhibit {
 
   /** Needs `width`, which is the picture's. */
   update(moment) {
+    this.moment = moment;
     this.drawPicture(moment);
     for (const readout of this.readouts) readout.update(moment);
     this.controls.update(moment);
@@ -76,6 +77,7 @@ export class Exhibit {
     const status = STATUS[this.subject](verdict, moment, this.figure);
     setAttribute(this.status, "data-kind", status.kind);
     setText(this.status, status.text);
+    this.shownStatus = status;
     return status;
   }
 

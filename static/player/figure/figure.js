@@ -5,6 +5,7 @@ import { adaptToTouch, button, el, icon, setAttribute, setText } from "../dom.js
 import { add } from "../page/registry.js";
 import { Banner } from "../widgets/banner.js";
 import { Exhibit } from "./exhibit.js";
+import { makeDisclosure, makeMoreButton } from "./more.js";
 import { Scrubber } from "./scrubber.js";
 import { useTitles } from "./transcript.js";
 
@@ -35,12 +36,9 @@ export class Figure extends Exhibit {
       if (this.describer.matches(":focus-visible"))
         this.describer.scrollIntoView({ block: "nearest", behavior: "instant" });
     });
-    const more = { class: "figure-more icon bare", title: "More", "aria-label": "More" };
-    this.more = makeDisclosure(more, icon("dots"), (isOpen) =>
-      this.element.classList.toggle("expanded", isOpen),
-    );
     const bench = button("Open in the workbench", () => host.openWorkbench(), "link");
     this.extras = el("div", { class: "figure-extras" }, this.describer, bench);
+    this.more = makeMoreButton(parts, this.extras, () => this.element);
     const notices = el("div", { class: "notices" });
     this.banner = new Banner(this.picture, notices);
     this.element = el(
@@ -204,16 +202,6 @@ export class Figure extends Exhibit {
   }
 
   cameFrom() {}
-}
-
-function makeDisclosure(attributes, content, show) {
-  const made = el("button", { ...attributes, type: "button", "aria-expanded": "false" }, content);
-  made.addEventListener("click", () => {
-    const isOpen = made.getAttribute("aria-expanded") === "false";
-    made.setAttribute("aria-expanded", isOpen);
-    show(isOpen);
-  });
-  return made;
 }
 
 add("figure", Figure);

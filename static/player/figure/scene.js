@@ -24,6 +24,7 @@ export class Scene {
     /** @type {Map<string, string>} The title under which each node was drawn, by its id. */
     this.titles = new Map();
     this.isLifting = false;
+    this.isExported = false; // as a picture or a film, in which nobody can press or drag
     /** @type {{label: string, thing?: string} | null} What the reader is operating right now. */
     this.operated = null;
     this.frame = 0;

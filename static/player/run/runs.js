@@ -15,6 +15,7 @@ import { SPEEDS } from "./clock.js";
 const POSTER_REST_MS = 1500; // the poster rests at its end before it starts over
 // a run is made this long before the poster ends under a student who watches on
 const AHEAD_MS = 1500;
+const EARLIER_RUNS_MAX = 3;
 
 const query = () => new URLSearchParams(location.search);
 
@@ -370,7 +371,11 @@ export class Runs {
 
   /** A new run in which these parameters differ. */
   startWith(parameters) {
-    this.startAgain({ parameters: { ...this.session.place.request.parameters, ...parameters } });
+    const { session, settings, clock } = this;
+    const left = { store: session.store, settings, t_us: clock.t_us, speed: clock.speed };
+    const earlier = [...session.earlier, left].slice(-EARLIER_RUNS_MAX);
+    this.startAgain({ parameters: { ...session.place.request.parameters, ...parameters } });
+    if (session.store !== left.store) session.earlier = earlier;
   }
 
   /** A run that begins as a challenge asks, with the seed of its scenario. */

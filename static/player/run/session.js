@@ -30,6 +30,7 @@ export class Session extends EventTarget {
 
   reset() {
     this.store = new Store({ markOf: this.markOf });
+    this.earlier = []; // {store, settings, t_us, speed} of the runs just before, for a film
     this.revision = 0;
     this.commands = []; // the log, as of the last welcome
     this.accepted = []; // {seq, at_us} of the commands that this connection has added to it

@@ -2,6 +2,7 @@
 // the place of the network diagram. A menu leads to the other subjects.
 
 import { adaptToTouch, button, el, icon, setAttribute, setText } from "../dom.js";
+import { makeMoreButton } from "../figure/more.js";
 import { explainFailure, loadPicture } from "../figure/picture.js";
 import { find } from "../page/registry.js";
 import { TabStorage } from "../page/tab_storage.js";
@@ -46,6 +47,13 @@ export class FreePlay {
     this.again = button("Start again", () => this.startAgain(), "figure-again bare");
     this.again.prepend(icon("replay"));
     this.bar = el("div", { class: "task-bar" }, this.task, this.again, this.answer);
+    if (this.page.exportUrl) {
+      const extras = el("div", { class: "figure-extras" });
+      this.again.after(
+        makeMoreButton(this, extras, () => this.bar),
+        extras,
+      );
+    }
     this.element = el("div", { class: "free-play" });
     const canDrop = this.lab.actions.some(({ name }) => name === "drop_message");
     this.buttons = canDrop ? [button("Drop a message", () => this.beginCatching())] : [];

@@ -78,6 +78,7 @@ def test_a_checked_prediction_offers_its_run_to_its_student(practice, as_user, a
     page = client.get(address).text
     assert f"Your answer: <b>{wrong_of(item)}</b>" in page
     assert f"Outcome: <b>{right_of(item)}</b>" in page
+    assert "<lab-run" in page and "data-export-url" not in page
     assert f'data-opens-at-us="{item.dealt["facts"]["opens_us"]}"' in page
     assert Run.objects.get().seed == item.dealt["seed"]
     assert as_user(bob).post(address).status_code == as_user(bob).get(address).status_code == 404

@@ -26,6 +26,7 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import embargoes, exposure, policy, visibility
 from academy.site.refusals import Refused
 from labs import runs
+from labs.runs import copies
 from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.publishing import revisions
@@ -454,6 +455,28 @@ def test_a_run_that_is_an_answer_is_not_passed_on(schedule, quiz, alice, bob, as
     assert client.get(link).status_code == 200
     QuizSchedule.objects.update(practice_open=False)
     assert client.get(link).status_code == 404
+
+
+def test_the_figure_of_an_answer_cannot_be_exported(schedule, quiz, alice, as_user):
+    attempt = lifecycle.begin(alice, quiz, schedule(alice).school_class)
+    item = attempt.items.get(question_version__question__uid="q-elect")
+    run, student = challenges.begin(item, alice), as_user(alice)
+    copy = student.post(f"/runs/{run.pk}/copy/", {}, "application/json").json()["run"]
+
+    def offers_export(address):
+        page = student.get(address).text
+        assert "<lab-run" in page
+        return "data-export-url" in page
+
+    in_attempt = f"/attempts/{attempt.pk}/{item.slot}/lab/"
+    QuizSchedule.objects.update(practice_open=True)  # which ends the embargo
+    own = [in_attempt, f"{in_attempt}?part=figure", f"/runs/{run.pk}/", f"/runs/{copy}/"]
+    assert not any(map(offers_export, own))
+    assert offers_export(f"/runs/{runs.create(alice, 'raft').pk}/")
+    shared = f"/runs/{copies.share(alice, run).pk}/"
+    assert offers_export(shared)
+    QuizSchedule.objects.update(practice_open=False)
+    assert not offers_export(shared)
 
 
 # --- what readers are told, and what they keep ---

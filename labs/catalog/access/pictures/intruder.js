@@ -229,6 +229,7 @@ function drawGuard(scene, view, target, control, x, left, length) {
  */
 function drawAttack(scene, view, target, point) {
   const [area, haul] = [around(point, 108, 36), describeHaul(view, target)];
+  if (!haul && scene.isExported) return;
   const [verb, preposition] = isWire(target) ? ["Listen", "on"] : ["Steal rows", "from"];
   const label = `${verb} ${preposition} ${view.constants.intruder.targets[target]}`;
   rect(scene, area, { tone: haul?.tone ?? "ink", fill: haul ? "soft" : "solid", radius: 16 });

@@ -21,6 +21,7 @@ function drawKey(scene, key, area, words, label, draft) {
 
 /** Returns the lower edge. */
 export function drawSearchBox(scene, view, top) {
+  if (scene.isExported) return top;
   const draft = drafts.get(scene) ?? [];
   const typed = draft.join("");
   const box = { x: 1, y: top, width: view.width - BUTTON - GAP - 2, height: ROW };

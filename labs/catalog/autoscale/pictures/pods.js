@@ -279,6 +279,7 @@ function drawSlider(scene, view, { x, y, width }, name, label) {
 function drawResult(scene, view, row, mode) {
   const [{ label, asks }, { y }] = [MODES[mode], centre(row)];
   const area = { x: row.x, y: y - 16, width: 100, height: 32 };
+  if (scene.isExported) text(scene, row.x, y, label, { anchor: "start", strong: true });
   drawButton(scene, view, mode, { area, label, action: "begin_update", args: { mode } });
   const [update, before] = findUpdates(view, mode);
   const x = row.x + 108;
@@ -286,7 +287,8 @@ function drawResult(scene, view, row, mode) {
   if (update) {
     const { words, tone } = judge(view, update);
     text(scene, x, line, words, { ...LABEL, strong: true, tone });
-  } else text(scene, x, line, before ? "Not tried with these settings" : asks, NOTE);
+  } else if (!scene.isExported)
+    text(scene, x, line, before ? "Not tried with these settings" : asks, NOTE);
   if (before) text(scene, x, y + 8, `before: ${summarise(before)}`, NOTE);
 }
 

@@ -122,6 +122,7 @@ function drawZone(scene, view, area, zone) {
     strong: lost >= 0,
     tone: lost ? "bad" : lost === 0 ? "ok" : "muted",
   });
+  if (scene.isExported) return;
   rect(scene, button, { tone: "ink", fill: "solid", radius: 16 });
   text(scene, x, y - 21, isCut ? "Restore" : "Cut power", { ...chooseFont(view), tone: "inverse" });
   offerTap(scene, view, `power ${zone}`, {

@@ -42,7 +42,7 @@ export function drawShelf(scene, view, top) {
       width: limitWidth,
       height: 32,
     });
-  if (view.width > 680)
+  if (view.width > 680 && !scene.isExported)
     text(scene, view.width - 2, top + 16, "Press a product to change its price.", {
       ...CAPTION,
       anchor: "end",
@@ -98,7 +98,7 @@ function drawStepper(scene, view, { name, value, stops, format, action, arg }, a
       next: stops.find((stop) => stop > value),
     },
   ];
-  for (const { sign, verb, x, next } of buttons) {
+  for (const { sign, verb, x, next } of scene.isExported ? [] : buttons) {
     circle(scene, { x, y }, 13, { tone: next ? "ink" : "empty" });
     text(scene, x, y - 1, sign, { size: "big", tone: next ? "ink" : "muted" });
     const label = `${verb} ${name} to ${format(next ?? value)}`;

@@ -106,7 +106,7 @@ function draw(scene, view) {
 function labelTile(scene, view, tile, product, verb) {
   const point = { x: centre(tile).x, y: tile.y + tile.height - 16 };
   const size = tile.width < 100 ? "small" : "normal";
-  if (!verb) return text(scene, point.x, point.y, product, { size });
+  if (!verb || scene.isExported) return text(scene, point.x, point.y, product, { size });
   const label = `${verb} ${product}`;
   rect(scene, around(point, tile.width - 10, 22), { tone: "ink", fill: "solid", radius: 11 });
   text(scene, point.x, point.y, verb === "evict" ? label : product, { size, tone: "inverse" });

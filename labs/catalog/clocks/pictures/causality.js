@@ -139,6 +139,7 @@ function drawScreen(scene, area, server, { titles, isFinal }) {
 }
 
 function drawMoves(scene, view, { events, writes }, server, screen) {
+  if (scene.isExported) return;
   const { x } = centre(screen);
   const index = SERVERS.indexOf(server);
   const title = view.constants.titles[index][writes.filter((one) => one.server === server).length];

@@ -84,8 +84,9 @@ function draw(scene, view) {
       });
   }
   const isOver = !events.length && state.nodes.A.state.lamport > 0; // the player forgets old events
-  const explained = show.vectors ? verdict(pair, compared) : caption(view);
-  const foot = isOver ? "The writes were minutes ago. Press Start again to see them." : explained;
+  const explained = show.vectors ? verdict(scene, pair, compared) : caption(view);
+  const hint = scene.isExported ? "" : " Press Start again to see them.";
+  const foot = isOver ? `The writes were minutes ago.${hint}` : explained;
   const style = { ...SMALL, room: width - 8, strong: Boolean(pair) };
   paragraph(scene, width / 2, 3 * LANE + 10, foot, { ...style, tone: pair ? "accent" : "muted" });
   return 3 * LANE + 38;
@@ -194,9 +195,10 @@ function caption(view) {
     : `${boxes} Lamport timestamp, L. Time runs to the right.`;
 }
 
-function verdict(pair, compared) {
+function verdict(scene, pair, compared) {
+  const hint = scene.isExported ? "" : " Pick an event to compare it with Tiger.";
   if (!pair?.every(Boolean))
-    return "L is the Lamport timestamp, and the vector counts the events of (A,B,C). Pick an event to compare it with Tiger.";
+    return `L is the Lamport timestamp, and the vector counts the events of (A,B,C).${hint}`;
   const words = (one) => `${one.value ?? "the arrival"} ${one.vector}`;
   const [first, second] = (compared.in_order || compared.concurrent ? pair : pair.toReversed()).map(
     words,

@@ -232,6 +232,7 @@ function drawLease(scene, view, box, { state }) {
 }
 
 function drawScissors(scene, view, point) {
+  if (scene.isExported) return;
   const { x, y } = point;
   scene.lift(() => {
     circle(scene, point, 11, { tone: "ink", fill: "solid" });
@@ -293,7 +294,8 @@ function drawTimeline(scene, view, track) {
 function drawDrill(scene, view, fault, { x, y, width }) {
   const { label, action, asks } = FAULTS[fault];
   const area = { x, y: y + 4, width: 106, height: 34 };
-  if (isReady(view)) drawButton(scene, view, fault, { area, label, action });
+  if (scene.isExported) text(scene, x, centre(area).y, label, { anchor: "start", strong: true });
+  else if (isReady(view)) drawButton(scene, view, fault, { area, label, action });
   else {
     const tone = drillsOf(view).at(-1).fault === fault ? "plain" : "muted";
     rect(scene, area, { tone, fill: "none", dashed: tone === "muted", radius: 17 });

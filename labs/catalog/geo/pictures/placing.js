@@ -9,6 +9,7 @@ const selected = new WeakMap(); // scene -> the key of a thing
  * {name, area, pin, action, args}. `hint` is {y, words}.
  */
 export function placing(scene, view, things, hint) {
+  if (scene.isExported) return;
   const held = things.find(({ key }) => key === selected.get(scene));
   const select = (key, focus) => {
     selected.set(scene, key);

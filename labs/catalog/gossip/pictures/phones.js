@@ -133,6 +133,7 @@ function drawTags(scene, tags, { x, y, width }, tone) {
 }
 
 function drawEdit(scene, view, { id, name }, item, action, point) {
+  if (scene.isExported) return;
   const { x, y } = point;
   const isAdding = action === "add";
   circle(scene, point, 11.5, { tone: "ink", fill: isAdding ? "solid" : "soft" });

@@ -124,9 +124,10 @@ function drawCounts(scene, replicas, { x, width }) {
   text(scene, x + 22, 10, offers, { ...LABEL, strong: true });
   const right = { ...SMALL, anchor: "end" };
   const parts = [knowing && `✓ ${knowing} know`, stopped && `✕ ${stopped} stopped`].filter(Boolean);
-  if (!parts.length)
+  if (parts.length)
+    text(scene, x + width, 10, parts.join(", "), { ...right, tone: "highlight", strong: true });
+  else if (!scene.isExported)
     text(scene, x + width, 10, "Tap a node to stop it", { ...right, tone: "muted" });
-  else text(scene, x + width, 10, parts.join(", "), { ...right, tone: "highlight", strong: true });
 }
 
 function drawMessages(scene, view, replicas, points) {

@@ -149,7 +149,7 @@ function drawRow(scene, view, transfer, area) {
   for (const [index, key] of order.entries()) {
     const chip = around({ x: middle + (index ? 54 : -54), y }, 64, 32);
     const { x } = centre(chip);
-    if (key === next) {
+    if (key === next && !scene.isExported) {
       rect(scene, chip, { tone: "ink", fill: "solid", radius: 16 });
       text(scene, x, y, `Lock ${key}`, { tone: "inverse", strong: true });
       const tap = { action: "take_lock", args: { worker: id } };
@@ -162,6 +162,7 @@ function drawRow(scene, view, transfer, area) {
     const verb = holds ? "holds" : waits ? "wants" : index ? "then" : "first";
     text(scene, x, y, `${verb} ${key}`, { ...SMALL, tone, strong: holds || waits });
   }
+  if (scene.isExported) return;
   const swap = around({ x: middle, y }, 32, 32);
   rect(scene, swap, { tone: "ink", fill: "none", radius: 16 });
   const arrows = `M${middle - 8} ${y - 4}h16l-4 -4M${middle + 8} ${y + 4}h-16l4 4`;

@@ -60,7 +60,8 @@ function draw(scene, view) {
 
 /** Returns the middle of each packet. */
 function drawPackets(scene, view, { x, width }, lost) {
-  text(scene, x, 9, "Drag a packet, or tap its number to drop it", HEADING);
+  const hint = "Drag a packet, or tap its number to drop it";
+  text(scene, x, 9, scene.isExported ? "The order of the packets" : hint, HEADING);
   const order = view.state.nodes.browser2.state.next_order;
   const pitch = (width + 3) / PACKETS.length;
   const homeOf = (packet) => ({ x: x + (packet - 1) * pitch, y: 22, width: pitch - 3, height: 36 });

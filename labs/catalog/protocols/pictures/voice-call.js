@@ -82,7 +82,8 @@ function network(scene, view, from, to, isTcp) {
   wire(scene, from, to);
   const area = { x: from.x, y: from.y - 24, width: to.x - from.x, height: 64 };
   offerTap(scene, view, "network", { area, label: "Drop a packet", action: "lose_packet" });
-  text(scene, (from.x + to.x) / 2, from.y + 32, "Tap to drop a packet", CAPTION);
+  if (!scene.isExported)
+    text(scene, (from.x + to.x) / 2, from.y + 32, "Tap to drop a packet", CAPTION);
   const below = ({ x, y }) => ({ x, y: y + 17 });
   const back = isTcp && wire(scene, below(to), below({ ...from, x: from.x + 40 }));
   if (isTcp) text(scene, from.x + 4, from.y + 18, "ACK", NOTE);

@@ -74,6 +74,7 @@ export function drawServer(scene, server, point, radius) {
  * @param {number} radius
  */
 export function offerPower(scene, view, server, point, radius) {
+  if (scene.isExported) return;
   const [x, y] = [point.x + radius * 0.85, point.y + radius * 0.65];
   circle(scene, { x, y }, 9.5, { tone: "ink", fill: "solid" });
   path(scene, `M${x - 3.2} ${y - 2.8}a4.6 4.6 0 1 0 6.4 0M${x} ${y - 5.2}v4.6`, {
@@ -186,7 +187,7 @@ export function drawArcs(scene, view, server, row) {
  * @param {Area} area
  */
 export function offerPayment(scene, view, name, area) {
-  if (listPayments(view, name).at(-1)?.outcome === "waiting") return;
+  if (scene.isExported || listPayments(view, name).at(-1)?.outcome === "waiting") return;
   const label = `Let ${name} pay`;
   const { x, y } = centre(area);
   rect(scene, area, { tone: "ink", fill: "solid", radius: area.height / 2 });
@@ -202,6 +203,7 @@ export function offerPayment(scene, view, name, area) {
  * @param {Area} area
  */
 export function offerCampaign(scene, view, { id }, area) {
+  if (scene.isExported) return;
   const label = `Elect ${id}`;
   const { x, y } = centre(area);
   rect(scene, area, { tone: "ink", fill: "solid", radius: area.height / 2 });

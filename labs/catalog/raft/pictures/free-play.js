@@ -243,7 +243,7 @@ function drawLinks(scene, view, places) {
       const shift = isLong ? (2 * (gap + 1) > ids.length ? 0.15 : -0.15) : 0;
       const point = between(places[a], places[b], 0.5 + shift);
       if (isCut) cross(scene, point, { r: 5 });
-      else {
+      else if (!scene.isExported) {
         circle(scene, point, 9, { fill: "tint" });
         path(scene, `M${point.x} ${point.y}${SCISSORS}`, { tone: "muted", layer: "shapes" });
       }
@@ -271,7 +271,7 @@ function drawMessage(scene, view, message, places) {
   const tone = type.startsWith("Client") ? "plain" : chooseTermTone(fields.term);
   if (view.reduced && view.playing) return arrow(scene, locate(0.3), locate(0.7), { tone });
   const point = locate(part);
-  if (!view.playing) {
+  if (!view.playing && !scene.isExported) {
     circle(scene, point, 13, { tone: "ink" });
     offerTap(scene, view, `message ${seq}`, {
       area: around(point, 0, 0),
@@ -297,7 +297,7 @@ function drawMessage(scene, view, message, places) {
 function offerJoining(scene, view, area) {
   const { servers, members } = readCluster(view);
   const node = servers.find(({ id, status }) => status === "up" && !members.includes(id))?.id;
-  if (!node) return;
+  if (!node || scene.isExported) return;
   const label = `Add ${node} to the cluster`;
   rect(scene, area, { tone: "wire", radius: area.height / 2 });
   text(scene, centre(area).x, centre(area).y, `Add ${node}`, SMALL);

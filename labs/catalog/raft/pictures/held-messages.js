@@ -239,6 +239,7 @@ function drawHeld(scene, view, message, area) {
   const payment = readLog(view.state.nodes[src]).at(-1)?.label ?? "";
   const content = isEntry ? payment : `“${payment.replace("Ana", "Got")}”`;
   text(scene, x, envelope.y + 27, content, { ...font, tone });
+  if (scene.isExported) return;
   rect(scene, around({ x, y: envelope.y + 52 }, width - 6, 24), {
     tone: "ink",
     fill: "solid",

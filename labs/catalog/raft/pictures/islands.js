@@ -220,7 +220,7 @@ function drawRow(scene, view, server) {
     circle(scene, vacancy, radius - 1, { tone: "wire", fill: "none", dashed: true });
     const isLast = server === listServers(view).findLast(({ state }) => state.island !== other);
     const hint = isTight ? "Drag one here" : "Drag a server here, or tap it";
-    if (isLast && !readIsland(view, other).hasQuorum)
+    if (isLast && !readIsland(view, other).hasQuorum && !scene.isExported)
       text(scene, vacancy.x + radius + 8, vacancy.y, hint, { ...NOTE, tone: "plain" });
   }
   const rise = radius + 16;
@@ -257,6 +257,7 @@ function drawRow(scene, view, server) {
  * @param {Point} point
  */
 function drawGrip(scene, { x, y }) {
+  if (scene.isExported) return;
   rect(scene, around({ x, y }, 22, 11), { tone: "ink", fill: "solid" });
   path(scene, `M${x - 2} ${y - 3}v6l-5 -3zM${x + 2} ${y - 3}v6l5 -3z`, {
     tone: "inverse",

@@ -5,6 +5,7 @@ import {
   around,
   CAPTION,
   chooseFont,
+  circle,
   clamp,
   definePicture,
   dragAlong,
@@ -254,12 +255,15 @@ function drawRange(scene, view) {
   };
   rect(scene, band, { tone: "warn", fill: "tint", layer: "back" });
   path(scene, [from, to], { tone: "track", heavy: true });
-  rect(scene, around(handle.point, 28, 34), { tone: "ink", fill: "solid", radius: 14 });
-  path(scene, `M${x - 5} ${handle.point.y - 3}h10l-5 -8zm0 6h10l-5 8z`, {
-    tone: "inverse",
-    fill: "solid",
-    layer: "shapes",
-  });
+  if (scene.isExported) circle(scene, handle.point, 8, { tone: "ink", fill: "solid" });
+  else {
+    rect(scene, around(handle.point, 28, 34), { tone: "ink", fill: "solid", radius: 14 });
+    path(scene, `M${x - 5} ${handle.point.y - 3}h10l-5 -8zm0 6h10l-5 8z`, {
+      tone: "inverse",
+      fill: "solid",
+      layer: "shapes",
+    });
+  }
   const lines = view.narrow
     ? ["timer", `${least_ms}–`, most_ms, "ms"]
     : ["Election timeout:", "random, from", `${least_ms} to ${most_ms} ms`];
@@ -288,7 +292,7 @@ function drawWaits(scene, view, y) {
       elections,
     })),
   ];
-  if (waits.length === 1)
+  if (waits.length === 1 && !scene.isExported)
     text(scene, left + 12, top + 58, "Each leader that you stop adds a bar.", NOTE);
   const shown = waits.slice(-WAITS_SHOWN);
   const room = panel.width - (shown.some(({ elections }) => elections > 1) ? 265 : 190);

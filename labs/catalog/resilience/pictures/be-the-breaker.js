@@ -248,6 +248,7 @@ function drawBreaker(scene, view, from, to) {
  * @param {Area} area
  */
 function drawMoves(scene, view, area) {
+  if (scene.isExported) return;
   const cells = divideArea(area, 3, 1, 8);
   for (const [index, [state, label]] of Object.entries(MOVES).entries()) {
     const tap = { area: cells[index], label, action: "move_breaker", args: { state } };

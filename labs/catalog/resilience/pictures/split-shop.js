@@ -133,6 +133,7 @@ function drawModule(scene, view, area, id) {
     const x = area.x + chooseSizes(view).name;
     drawCustomers(scene, view, { ...area, x, width: button.x - x - 5 }, firstVisit);
   }
+  if (scene.isExported) return;
   rect(scene, button, { tone: "ink", fill: "none", radius: 15 });
   text(scene, centre(button).x, y, verb, { strong: true });
   offerTap(scene, view, `crash ${id}`, {
@@ -205,6 +206,7 @@ function drawBoundary(scene, view, area, index) {
   const [{ callee }, { y }, button] = [dependencies[index], centre(area), placeButton(view, area)];
   const verb = isRemote(view, dependencies[index]) ? "Join" : "Split";
   drawSwitch(scene, view, callee, { x: area.x + chooseSizes(view).name - 8, y });
+  if (scene.isExported) return;
   rect(scene, button, { tone: "ink", fill: "solid", radius: 15 });
   text(scene, centre(button).x, y, verb, { tone: "inverse", strong: true });
   offerTap(scene, view, `boundary ${callee}`, {

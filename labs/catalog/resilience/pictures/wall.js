@@ -265,7 +265,8 @@ function drawWall(scene, view, pool) {
   }
   if (!wall) {
     text(scene, 1, y - 43, `No wall: all share ${workers} workers`, HEADING);
-    if (handle && !handle.isHeld) text(scene, x + 26, y, "drag the wall into the workers →", NOTE);
+    if (handle && !handle.isHeld && !scene.isExported)
+      text(scene, x + 26, y, "drag the wall into the workers →", NOTE);
     return;
   }
   if (handle) path(scene, [from, to], { tone: "track", heavy: true });

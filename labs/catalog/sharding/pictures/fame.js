@@ -313,7 +313,7 @@ function drawPortrait(scene, area, label, { isFailing, isOriginal }) {
   const grip = { ...area, y: area.y + area.height - 20, height: 20 };
   if (isOriginal) rect(scene, grip, { tone: "ink", fill: "solid", radius: 10 });
   const tone = isOriginal ? "inverse" : "highlight";
-  text(scene, x, centre(grip).y, isOriginal ? `◂ ${label} ▸` : label, {
+  text(scene, x, centre(grip).y, isOriginal && !scene.isExported ? `◂ ${label} ▸` : label, {
     tone,
     size: "small",
     strong: true,

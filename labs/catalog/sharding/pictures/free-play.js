@@ -106,7 +106,7 @@ function drawSpare(scene, view, box, { node, name }) {
   const { x, y } = centre(box);
   const label = `Add ${name.toLowerCase()}`;
   rect(scene, box, { tone: "empty", fill: "none", dashed: true, radius: 10 });
-  text(scene, x, y, `+ ${label}`, {
+  text(scene, x, y, scene.isExported ? "spare" : `+ ${label}`, {
     tone: view.state.nodes.m1.state.phase === "idle" ? "ink" : "muted",
   });
   offerTap(scene, view, `add ${node.id}`, {
@@ -190,7 +190,7 @@ function offerRemoval(scene, view, area, { node, name }) {
   const { can_shrink, phase } = view.state.nodes.m1.state;
   const { x, y } = centre(area);
   if (node.state.role !== "shard") return text(scene, x, y, node.state.role, CAPTION);
-  if (!can_shrink) return;
+  if (!can_shrink || scene.isExported) return;
   const isReady = phase === "idle" && node.status === "up";
   rect(scene, area, { tone: isReady ? "plain" : "empty", radius: area.height / 2 });
   text(scene, x, y, "Remove", isReady ? SMALL : CAPTION);

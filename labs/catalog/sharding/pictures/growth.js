@@ -242,7 +242,8 @@ function drawRing(scene, view, area, keys) {
     else if (number === NEW_SERVER && handle)
       scene.lift(() => {
         rect(scene, around(point, 50, 28), { tone: "ink", fill: "solid", radius: 14 });
-        text(scene, point.x, point.y, `◂S${number}▸`, { tone: "inverse" });
+        const name = scene.isExported ? `S${number}` : `◂S${number}▸`;
+        text(scene, point.x, point.y, name, { tone: "inverse" });
       });
     else if (!handle || end !== positions[NEW_SERVER]) {
       rect(scene, around(point, 28, 24), { tone: TONES[number], fill: "solid" });

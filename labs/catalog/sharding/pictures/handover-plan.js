@@ -53,6 +53,7 @@ export function drawPlan(scene, view, top) {
  * @param {Area} area
  */
 function drawHandwork(scene, view, area) {
+  if (scene.isExported) return;
   const { isMoving, isPaused, awaitsHand } = readMove(view);
   const { x } = centre(area);
   const now = isMoving ? "Rows are being copied" : "Drag the shard to copy a snapshot";

@@ -117,7 +117,8 @@ function offerSteps(scene, view, source, target) {
     const { area } = dragOnto(scene, view, step, { area: home, label, zones: [zone] });
     scene.lift(() => {
       rect(scene, area, { tone: "ink", fill: "solid", radius: 14 });
-      text(scene, centre(area).x, centre(area).y, `◂ ${label} ▸`, { tone: "inverse" });
+      const words = scene.isExported ? label : `◂ ${label} ▸`;
+      text(scene, centre(area).x, centre(area).y, words, { tone: "inverse" });
     });
   }
 }
@@ -193,7 +194,8 @@ function drawRow(scene, view, area, { name, euros, remark = "", tone }) {
 function drawShard(scene, view, card) {
   const { isMoving, isPaused, awaitsHand } = readMove(view);
   const tone = isMoving ? (isPaused ? "warn" : "info") : "ink";
-  const title = isMoving ? (isPaused ? "Writes paused" : "Taking writes") : "◂ Shard ▸";
+  const atRest = scene.isExported ? "Shard" : "◂ Shard ▸";
+  const title = isMoving ? (isPaused ? "Writes paused" : "Taking writes") : atRest;
   rect(scene, card, { tone: "inverse", fill: "solid", radius: 10 });
   rect(scene, card, { tone, fill: "none", radius: 10 });
   rect(scene, { ...card, height: TITLE - 2 }, { tone, fill: "solid", radius: 10 });
@@ -225,7 +227,10 @@ function drawCopy(scene, view, card) {
   if (!isMoving && hasGhost && commandsSoFar(view).at(-1)?.action === "move_shard")
     return drawDeleted(scene, view, card);
   if (!isMoving)
-    return text(scene, x, y, "Drag the shard here", { ...CAPTION, ...chooseFont(view) });
+    return text(scene, x, y, scene.isExported ? "Empty" : "Drag the shard here", {
+      ...CAPTION,
+      ...chooseFont(view),
+    });
   text(scene, x, card.y + 14, awaitsHand ? "Copy" : "Copy in progress", { strong: true });
   for (const [index, { name, balance, copy }] of readAccounts(view).entries()) {
     const remark = copy === balance ? "" : "stale";

@@ -68,11 +68,12 @@ function draw(scene, view) {
   }
   const y = TOP + ROWS * ROW + 8;
   key(scene, y, show.snapshots);
+  const hint = scene.isExported ? "" : "drag the slider";
   const boxes = show.snapshots
     ? [
         ["Projection", now, "info", "in memory"],
         ["Snapshot", snapshots[0], "ok", "on disk"],
-        ["Time travel", past, "accent", now ? "drag the slider" : "unavailable"],
+        ["Time travel", past, "accent", now ? hint : "unavailable"],
       ]
     : [
         [

@@ -24,6 +24,7 @@ export const listFlights = (view) =>
  * @param {Point} point
  */
 export function drawGrip(scene, { x, y }) {
+  if (scene.isExported) return;
   rect(scene, around({ x, y }, 22, 12), { tone: "ink", fill: "solid" });
   path(scene, `M${x - 2} ${y - 3}v6l-5 -3zM${x + 2} ${y - 3}v6l5 -3z`, {
     tone: "inverse",

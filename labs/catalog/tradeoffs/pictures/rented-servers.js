@@ -162,6 +162,7 @@ function drawServer(scene, view, node, area, slot) {
     ...SMALL,
     strong: true,
   });
+  if (scene.isExported) return;
   rect(scene, around({ x, y: floor + 29 }, Math.min(area.width - 8, 76), 24), {
     tone: "ink",
     fill: "solid",

@@ -144,7 +144,8 @@ function drawEffect(scene, view, { board, locateCard }, statement) {
 function drawRetry(scene, area, round) {
   const { x, y } = centre(area);
   if (!round.aborted) {
-    text(scene, x, y, "Time runs downwards. Drag a card, or tap it.", CAPTION);
+    const hint = scene.isExported ? "" : " Drag a card, or tap it.";
+    text(scene, x, y, `Time runs downwards.${hint}`, CAPTION);
     return;
   }
   rect(scene, area, { tone: TONES[round.aborted] });

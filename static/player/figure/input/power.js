@@ -10,6 +10,7 @@ import { offerTap } from "./taps.js";
  * @param {Point} point
  */
 export function drawPowerSymbol(scene, point) {
+  if (scene.isExported) return;
   const { x, y } = point;
   const symbol = `M${x - 3.2} ${y - 2.8}a4.6 4.6 0 1 0 6.4 0M${x} ${y - 5.2}v4.6`;
   circle(scene, point, 9.5, { tone: "ink", fill: "solid" });

@@ -199,6 +199,7 @@ export function drawDial(scene, dial, handle) {
 export function drawHandle(scene, { point, isHeld }) {
   const { x, y } = point;
   scene.lift(() => {
+    if (scene.isExported) return circle(scene, point, 8, { tone: "ink", fill: "solid" });
     if (isHeld) circle(scene, point, FINGER / 2, { tone: "wire", fill: "solid", faint: true });
     rect(scene, around(point, 38, 26), { tone: "ink", fill: "solid", radius: 13 });
     const arrows = `M${x - 3} ${y - 5}v10l-8 -5zM${x + 3} ${y - 5}v10l8 -5z`;

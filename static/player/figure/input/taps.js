@@ -30,6 +30,7 @@ export function offerTap(scene, view, key, { area, label, action, args = {} }) {
  * @param {Tap} tap
  */
 export function drawButton(scene, view, key, tap) {
+  if (scene.isExported) return;
   const { x, y } = centre(tap.area);
   rect(scene, tap.area, { tone: "ink", fill: "solid", radius: tap.area.height / 2 });
   text(scene, x, y, tap.label, { tone: "inverse", strong: true, room: tap.area.width - 8 });

@@ -100,7 +100,8 @@ export function drawTries(scene, area, { x, y, tries, goal }) {
   }
   text(scene, area.x, area.y + 8, y.label, NOTE);
   text(scene, right, bottom + 27, x.label, { ...NOTE, anchor: "end" });
-  if (!tries.length) text(scene, (left + right) / 2, top + 20, "Each try adds a point", CAPTION);
+  if (!tries.length && !scene.isExported)
+    text(scene, (left + right) / 2, top + 20, "Each try adds a point", CAPTION);
   for (const series of new Set(tries.map((attempt) => attempt.series))) {
     const line = tries.filter((attempt) => attempt.series === series).map(locate);
     line.sort((a, b) => a.x - b.x || a.y - b.y);
