@@ -1,6 +1,14 @@
 from django.urls import include, path, re_path
 
-from lessons.authoring import autosave, figure_gallery, previews, recorder, uploads, vocabulary
+from lessons.authoring import (
+    autosave,
+    figure_gallery,
+    previews,
+    recorder,
+    slide_views,
+    uploads,
+    vocabulary,
+)
 from lessons.authoring.page_editor import views as page_editor
 from lessons.concepts import views as concept_views
 from lessons.content.front_matter import NUMBER
@@ -70,6 +78,9 @@ urlpatterns = [
     path("lessons/record/askable/", recorder.suggest_questions, name="record_askable"),
     path("lessons/media/upload/", uploads.upload_media, name="media_upload"),
     path("lessons/document/upload/", uploads.upload_document, name="document_upload"),
+    path("lessons/slides/upload/", slide_views.upload_slides, name="slides_upload"),
+    path("lessons/slides/new/upload/", slide_views.start_from_slides, name="slides_start"),
+    path("lessons/slides/figures/", slide_views.suggest_for_slides, name="slides_figures"),
     re_path(r"^media/(?P<name>[a-z0-9._-]{1,90})$", media.file, name="media"),
     path("", include("lessons.authoring.question_urls")),
     path("progress/read/", progress_views.receive_report, name="progress_read"),

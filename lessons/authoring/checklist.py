@@ -10,7 +10,7 @@ from typing import Any
 from django.template import TemplateDoesNotExist
 from django.template.loader import get_template
 
-from lessons.authoring.import_reports import check_missing_pictures
+from lessons.authoring.import_reports import check_missing_pictures, check_speaker_notes
 from lessons.content import blocks, concepts, media, pages, text_limits
 from lessons.content.course_files import anchors_of
 from lessons.content.front_matter import EXAMPLES, NOTHING
@@ -206,6 +206,7 @@ def find_warnings(text: Text, source: str) -> Iterator[Problem]:
     yield from check_drawing_titles(text)
     yield from check_alternative_texts(text)
     yield from check_missing_pictures(source)
+    yield from check_speaker_notes(text)
     yield from check_pasted_layout(source)
     for slug in sorted(set(text.matter.concepts) - set(concepts.by_slug())):
         yield Problem(

@@ -31,7 +31,7 @@ from lessons.pasting.report import Remark, list_without_places
 PICTURE_STARTS = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
 DOCUMENT_SUFFIXES = (".docx", ".doc", ".odt", ".rtf", ".pdf", ".zip", ".ipynb", ".qmd", ".rmd")
 # With the formats that are refused, because the refusal tells the way in.
-ACCEPTED = (".docx", ".txt", ".html", ".zip", *notes.SUFFIXES, *formats.BY_SUFFIX)
+ACCEPTED = (".pdf", ".docx", ".txt", ".html", ".zip", *notes.SUFFIXES, *formats.BY_SUFFIX)
 IS_A_PICTURE = "This is a picture. Open its lesson in the editor, and drop it on the text."
 
 
@@ -151,12 +151,14 @@ class UploadForm(forms.Form):
             raise forms.ValidationError([f"{path.name}, {problem}" for problem in text.problems])
 
 
+def propose_number(request: HttpRequest) -> str:
+    module = request.GET.get("module", "")
+    return modules.find_free_number(int(module) if module.isdecimal() and len(module) < 3 else None)
+
+
 def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
     rights.require_writer(request)
-    module = request.GET.get("module", "")
-    number = modules.find_free_number(
-        int(module) if module.isdecimal() and len(module) < 3 else None
-    )
+    number = propose_number(request)
     new_form, upload_form = NewForm(initial={"number": number}), UploadForm(number)
     if request.method == "POST" and "upload" in request.POST:
         upload_form = UploadForm(number, request.POST, request.FILES)

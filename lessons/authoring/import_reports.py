@@ -1,5 +1,5 @@
-"""What remains to do after an import: its report, which stays with the draft, and the pictures
-that are missing.
+"""What remains to do after an import: its report, which stays with the draft, the pictures that
+are missing, and the slides that show speaker notes.
 """
 
 import re
@@ -10,7 +10,9 @@ from zlib import crc32
 
 from lessons.content import media
 from lessons.content.problems import Problem
+from lessons.content.text import Text
 from lessons.content.text_limits import lines_of
+from lessons.media.folders import links_of
 from lessons.models import Draft
 from lessons.pasting.report import Remark
 
@@ -66,4 +68,17 @@ def check_missing_pictures(source: str) -> Iterator[Problem]:
                 example=media.EXAMPLE,
                 remedy="picture",
                 advice="A picture is missing here. Choose it, or drop it on these words.",
+            )
+
+
+def check_speaker_notes(text: Text) -> Iterator[Problem]:
+    for link in links_of(text):
+        if (name := media.SLIDE_NAME.fullmatch(link.name)) and name["notes"]:
+            what = "This slide seems to have speaker notes beside it, which readers will see."
+            yield Problem(
+                line=link.line,
+                what=what,
+                expected="a slide that was exported without its notes.",
+                example=media.EXAMPLE,
+                advice=f"{what} Leave it out, or export the slides without their notes.",
             )

@@ -14,6 +14,7 @@ from lessons.access import rights
 from lessons.conversion import process
 from lessons.media import store
 from lessons.pasting import documents
+from lessons.slides import importing
 
 Reader = Callable[[bytes, str], dict[str, Any]]  # of a file's content and name
 
@@ -46,7 +47,10 @@ def import_document(
     data: bytes, filename: str, *, titled: bool = False, choice: str = ""
 ) -> documents.Document:
     """Converts it and stores its files. Raises Refused."""
-    converted = process.run(documents.convert, data, filename, titled, read_choice(choice))
+    if importing.is_pdf(data):
+        converted = importing.convert_slides(data).document
+    else:
+        converted = process.run(documents.convert, data, filename, titled, read_choice(choice))
     store.put_pictures(converted.pictures)
     for name, content in converted.attachments.items():
         store.put(name, content)

@@ -2,7 +2,8 @@
 and `[The slides](media:slides.pdf)`. `lessons.media` stores the files.
 
 A picture with a name like `slide-0123456789abcdef.webp` is a slide. Several slides in one paragraph
-are the steps that build up the last of them.
+are the steps that build up the last of them. `slide-with-notes-…` marks one that seems to show its
+speaker notes, so that Check can warn of it for as long as it is in the text.
 """
 
 import re
@@ -13,7 +14,7 @@ from markdown_it.token import Token
 
 NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,80}\.[a-z0-9]{1,5}")
 REFERENCE = re.compile(rf"\bmedia:({NAME.pattern})\b")
-SLIDE_NAME = re.compile(r"slide-[0-9a-f]{16}\.webp")
+SLIDE_NAME = re.compile(r"slide-(?P<notes>with-notes-)?[0-9a-f]{16}\.webp")
 PICTURE_TYPES = {
     "png": "image/png",
     "jpg": "image/jpeg",

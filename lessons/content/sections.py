@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from html import escape
 from html.parser import HTMLParser
 
 from lessons.content.blocks import (
@@ -39,7 +40,11 @@ def sections(text: Text, *, has_results: bool = True) -> list[Section]:
     reader.begin("")
     reader.pieces[-1].title.append(plain(text.title))
     for part in text.parts:
-        for html in (*html_of(part, has_results=has_results), *label_puzzles(part)):
+        for html in (
+            *html_of(part, has_results=has_results),
+            *label_puzzles(part),
+            *read_slide(part),
+        ):
             reader.feed(html)
             reader.feed(" ")
     reader.close()
@@ -66,6 +71,11 @@ def html_of(part: Prose | Block, *, has_results: bool = True) -> Iterator[str]:
         yield part.title
         for step in part.steps:
             yield from filter(None, (step.question, step.html, step.result if has_results else ""))
+
+
+def read_slide(part: Prose | Block) -> Iterator[str]:
+    if isinstance(part, PictureBlock) and part.is_slide:
+        yield escape(part.alt)
 
 
 def label_puzzles(part: Prose | Block) -> Iterator[str]:

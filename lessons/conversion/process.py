@@ -23,6 +23,7 @@ BUSY = "The site is converting several other files. Try again in a minute."
 FAILED = "The file could not be read. Open it, save it again, and try once more."
 
 Result = TypeVar("Result")
+TimeLimit = tuple[int, int]  # seconds of CPU time, and seconds by the clock
 log = logging.getLogger(__name__)
 
 
@@ -52,15 +53,21 @@ queue: deque[Watcher] = deque()  # in order of arrival, so the first ones are ru
 queue_changed = threading.Condition()
 
 
-def run(read: Callable[..., Result], *arguments: Any, needs_django: bool = False) -> Result:
+def run(
+    read: Callable[..., Result],
+    *arguments: Any,
+    needs_django: bool = False,
+    time_limit: TimeLimit | None = None,
+) -> Result:
     """Returns `read(*arguments)`. The function, its arguments and its result are pickled. Raises
     Refused with the reader's own reason, or as TooCostly or Busy.
     """
     watcher = current_watcher.get() or Watcher()
     watcher.begin_waiting()
-    with take_turn(watcher), start_child(needs_django) as (program, connection):
+    cpu_s = time_limit[0] if time_limit else None
+    with take_turn(watcher), start_child(needs_django, cpu_s) as (program, connection):
         watcher.show("Reading the file")
-        return call_child(program, connection, watcher, read, arguments)
+        return call_child(program, connection, watcher, read, arguments, time_limit)
 
 
 def run_at_once(read: Callable[..., Result], *arguments: Any, cpu_s: int) -> Result:
@@ -75,10 +82,11 @@ def call_child(
     watcher: Watcher,
     read: Callable[..., Result],
     arguments: tuple[Any, ...],
+    time_limit: TimeLimit | None = None,
 ) -> Result:
     with suppress(ConnectionError):  # its exit status says why it has ended
         connection.send((read, arguments))
-    kind, value = await_outcome(program, connection, watcher)
+    kind, value = await_outcome(program, connection, watcher, time_limit)
     if kind == "refused":
         raise Refused(value)
     if kind == "failed":
@@ -136,10 +144,14 @@ def start_child(
 
 
 def await_outcome(
-    program: subprocess.Popen[bytes], connection: Connection, watcher: Watcher
+    program: subprocess.Popen[bytes],
+    connection: Connection,
+    watcher: Watcher,
+    time_limit: TimeLimit | None,
 ) -> tuple[str, Any]:
-    deadline = time.monotonic() + limits.ELAPSED_S_MAX
-    too_slow = f"Reading this takes more than {limits.CPU_S_MAX} seconds. {ADVICE}"
+    cpu_s, elapsed_s = time_limit or (limits.CPU_S_MAX, limits.ELAPSED_S_MAX)
+    deadline = time.monotonic() + elapsed_s
+    too_slow = f"Reading this takes more than {cpu_s} seconds. {ADVICE}"
     too_large = f"Reading this needs more than {limits.MEMORY_MEGABYTES_MAX} MB of memory. {ADVICE}"
     while True:
         check_in(watcher, deadline, TooCostly(too_slow))

@@ -5,6 +5,7 @@ camera, and no other file hidden behind it. Only a conversion's child process sh
 import io
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
@@ -70,7 +71,7 @@ def measure(files: Mapping[str, bytes]) -> dict[str, Size]:
     for number, (name, data) in enumerate(files.items(), 1):
         progress.report(f"Checking picture {number} of {len(files)}")
         try:
-            made = encoded(data)
+            made = (name.startswith("slide-") and read_slide(data)) or encoded(data)
         except Refused as error:
             raise Refused(f"{name}: {error}") from None
         if (made.extension == "svg") != name.endswith(".svg"):
@@ -79,11 +80,20 @@ def measure(files: Mapping[str, bytes]) -> dict[str, Size]:
     return sizes
 
 
+def read_slide(data: bytes) -> Picture | None:
+    """Only decodes it, because a lesson can have hundreds. None if it is no such picture."""
+    with suppress(Exception), Image.open(io.BytesIO(data), formats=["WEBP"]) as image:
+        if max(image.size) <= SIZE_MAX[0] and getattr(image, "n_frames", 1) == 1:
+            image.load()
+            return Picture(data=data, extension="webp", width=image.width, height=image.height)
+    return None
+
+
 def why_not(data: bytes) -> str:
     if data[4:8] == b"ftyp" and data[8:12] in (b"heic", b"heix", b"mif1", b"hevc"):
         return "This is a HEIC photo, which most browsers cannot show. Export it as JPEG."
     if data.startswith(b"%PDF"):
-        return "This is a PDF document. Attach it as a file, or export the page as PNG."
+        return "This is a PDF document. Insert it as slides or as an attachment."
     if b"<mxfile" in data[:1024]:
         return "This is a draw.io file. In draw.io, choose File, Export as, and PNG or SVG."
     return f"This file is not a picture. {EXPECTED}" if data else "The file is empty."

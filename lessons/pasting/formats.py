@@ -33,7 +33,6 @@ BY_SUFFIX = {
 BY_START = {
     b"\xd0\xcf\x11\xe0": f"This is an old Word document (.doc), or it has a password. {SAVE_AS}",
     b"{\\rtf": f"This is an RTF document. {SAVE_AS}",
-    b"%PDF": "This is a PDF document. Attach it as a file, or copy and paste its text.",
 }
 UNPACK = "Unpack the archive, and upload that file by itself."
 ONLY_ALONE = {

@@ -151,7 +151,8 @@ def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     transfer(page, texts=word | {"text/plain": "Before"})
     has_text(page, "Before\n\n![A ring](media:picture-")
     transfer(page, "drop", file=("Slides.pdf", "application/pdf", b"%PDF-1.7"))
-    confirm(page.get_by_role("dialog"))
+    page.get_by_role("button", name="Attach it instead").click()
+    confirm(page.get_by_role("dialog", name="Attach a file"))
     has_text(page, "[Slides.pdf](media:slides-")
 
 

@@ -80,7 +80,7 @@ class Command(BaseCommand):
             "read", help="print a document as the editor would import it; store nothing"
         )
         reader.add_argument(
-            "file", type=Path, help="a .docx, .html, .txt, .md, .qmd, .ipynb or .zip file"
+            "file", type=Path, help="a .pdf, .docx, .html, .txt, .md, .qmd, .ipynb or .zip file"
         )
         reader.add_argument(
             "--json",
@@ -102,12 +102,16 @@ class Command(BaseCommand):
 
     def do_read(self, options: dict[str, Any]) -> None:
         from lessons.pasting import documents
+        from lessons.slides.importing import convert_slides, is_pdf
 
         file = options["file"]
         try:
             with file.open("rb") as opened:
                 data = opened.read(documents.BYTES_MAX + 1)
-            document = process.run(documents.convert, data, file.name)
+            if is_pdf(data):
+                document = convert_slides(data).document
+            else:
+                document = process.run(documents.convert, data, file.name)
         except OSError as error:
             raise CommandError(f"{file} cannot be read: {error.strerror}.") from error
         except Refused as refused:

@@ -19,6 +19,7 @@ import { resumePublishing } from "./publishing.js";
 import { addQuestionTools } from "./questions.js";
 import { addRemedies } from "./remedies.js";
 import { Review } from "./review.js";
+import { addSlideTools, arrangeImportedSlides } from "./slides/tools.js";
 import { addTextTools } from "./text_tools.js";
 import { addToolbar } from "./toolbar.js";
 import { UnfinishedForms } from "./unfinished_forms.js";
@@ -30,6 +31,7 @@ const TOOLS = [
   addQuestionTools,
   addMediaTools,
   addDiagramTools,
+  addSlideTools,
   addPasting,
   addTextTools,
 ];
@@ -78,3 +80,4 @@ editor.review.schedule();
 editor.review.addEventListener("reviewed", () => editor.names(), { once: true }); // for the forms
 keepTelling(form);
 resumePublishing(editor);
+arrangeImportedSlides(editor);

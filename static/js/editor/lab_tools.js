@@ -26,6 +26,12 @@ export function addLabTools(editor) {
   editor.addForm("guide", (block) => editGuide(editor, block));
 }
 
+/** The block for a figure of the gallery. */
+export function writeFigure(editor, { lab, figure, title, alt }) {
+  const options = { name: editor.freeName(lab), figure, caption: escaped(title) };
+  return blockText("lab", lab, options, escaped(alt));
+}
+
 /** The recorder's query for the figure as this block sets it up. */
 function listSetUp({ argument, options }) {
   const listNames = (kind) => options[kind]?.match(/[^\s,]+/g)?.map((name) => [kind, name]) ?? [];
@@ -125,9 +131,8 @@ class RecorderDialog {
     document.body.append(this.element);
   }
 
-  insertFigure({ lab, figure, title, alt }) {
-    const options = { name: this.editor.freeName(lab), figure, caption: escaped(title) };
-    this.place(blockText("lab", lab, options, escaped(alt)));
+  insertFigure(figure) {
+    this.place(writeFigure(this.editor, figure));
     this.isUsed = true;
     this.element.close();
     this.element.querySelector("iframe").remove(); // which ends the gallery's players

@@ -14,7 +14,7 @@ const PICTURES = ".png,.jpg,.jpeg,.gif,.webp,.avif,.bmp,.tif,.tiff,.svg";
 export function addMediaTools(editor) {
   const entries = [
     ["Picture…", "An image or a photo. You can also drop or paste one.", pictureDialog],
-    ["Attachment…", "Slides, a PDF or data for readers to download.", attachmentDialog],
+    ["Attachment…", "A paper, data or code for readers to download.", attachmentDialog],
     ["Video…", "A link to a video on another site.", videoDialog],
     ["Drawing…", "One of the course's own diagrams.", drawingDialog],
   ];
@@ -68,7 +68,8 @@ export function pictureDialog(editor, file = null, old = findMissing(editor)) {
     async submit(_, signal, onProgress) {
       const [chosen] = input.files;
       const { name } = chosen ? await editor.storePicture(chosen, signal, onProgress) : old;
-      const text = picture({ name, alt: alt.value, caption: caption.value });
+      const steps = chosen ? "" : (old.steps ?? "");
+      const text = steps + picture({ name, alt: alt.value, caption: caption.value });
       if (old?.replace) old.replace(text);
       else if (old) editor.replace(old, text);
       else if (editor.surface) editor.insertBlock(text);

@@ -1,5 +1,6 @@
 // On the page "New lesson", the author chooses among an archive's files before the form is sent.
-import { button } from "../../player/dom.js";
+// A PDF is sent from here, so that its progress can be shown.
+import { button, el } from "../../player/dom.js";
 import { progressLine } from "./dialog.js";
 import { chooseFiles } from "./file_choice.js";
 import { post } from "./post.js";
@@ -16,8 +17,8 @@ form.addEventListener("submit", async (event) => {
   const { signal } = working;
   const [file] = input.files;
   const progress = progressLine();
-  const send = (fields) =>
-    post(form.dataset.documentUrl, { file, ...fields }, csrf.value, signal, progress.show).finally(
+  const send = (fields, url = form.dataset.documentUrl) =>
+    post(url, { file, ...fields }, csrf.value, signal, progress.show).finally(
       () => signal.aborted || status.replaceChildren(),
     );
   const showWork = () =>
@@ -25,6 +26,11 @@ form.addEventListener("submit", async (event) => {
   for (const old of form.querySelectorAll(".academy-error")) old.textContent = "";
   showWork();
   try {
+    if (/\.pdf$/i.test(file.name)) {
+      const fields = { pdf: event.submitter?.value ?? "", audience: form.elements.audience.value };
+      followPdf(await send(fields, form.dataset.slidesUrl));
+      return;
+    }
     const choice = await chooseFiles(file, send, chosen.value);
     if (choice === null) return;
     chosen.value = choice;
@@ -36,6 +42,20 @@ form.addEventListener("submit", async (event) => {
   }
 });
 window.addEventListener("pageshow", () => status.replaceChildren());
+
+input.addEventListener("change", () => working && cancel());
+
+/** Opens the new lesson, or asks what to do with a PDF of running text. */
+function followPdf({ url, runningText }) {
+  if (url) return location.assign(url);
+  const choices = [
+    ["attachment", "academy-button academy-primary", "Attach it to a new lesson"],
+    ["slides", "academy-button", "Import it as slides anyway"],
+  ].map(([value, kind, words]) => el("button", { value, class: kind }, words));
+  const words = el("p", { class: "academy-soft", role: "alert" }, runningText);
+  status.replaceChildren(words, el("div", { class: "academy-row" }, ...choices));
+  return choices[0].focus();
+}
 
 function cancel() {
   working.abort();

@@ -8,6 +8,7 @@ import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_
 import { OWN_TYPE } from "./page/clipboard.js";
 import { writeLink } from "./page/parts.js";
 import { readCode } from "./pasted_code.js";
+import { slidesDialog } from "./slides/tools.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
 const STRUCTURE =
@@ -228,7 +229,9 @@ async function takeFiles(editor, files) {
       ? pictureDialog
       : /\.(docx?|md|markdown|mdx|qmd|rmd)$/i.test(file.name)
         ? documentDialog
-        : attachmentDialog;
+        : /\.pdf$/i.test(file.name)
+          ? slidesDialog
+          : attachmentDialog;
     const { element } = open(editor, file);
     await new Promise((closed) => element.addEventListener("close", closed));
   }

@@ -4,6 +4,7 @@ import { blocksOf } from "../blocks.js";
 import { nameQuotedNumber } from "../fields/placeholders.js";
 import { nounOf } from "../kinds.js";
 import { menuButton } from "../menu.js";
+import { readSlide } from "../slides/slide_text.js";
 import { makeGrip } from "./dragging.js";
 import * as moving from "./moving.js";
 import { showVariantWhenSeen } from "./variants.js";
@@ -16,7 +17,8 @@ const QUIZ_LABELS = { inline: "Answered in the page", none: "Quiz" };
 const tool = (words, run) => button(words, run, "block-tool");
 
 /** [label, what students do not see]. */
-function describe({ kind, options }) {
+function describe({ kind, options, slide }) {
+  if (slide) return [slide.steps.length > 1 ? `Slide in ${slide.steps.length} steps` : "Slide"];
   if (kind === "unread") return ["Loading…"];
   if (kind === "lab")
     return [options.figure ? "Live figure" : options.challenge ? "Challenge" : "Workbench"];
@@ -67,7 +69,12 @@ export class EmbedView {
     this.key = null;
     this.dom.ariaBusy = !AS_SOURCE.includes(kind);
     if (isWaiting) return;
-    this.block = { options: {}, ...blocksOf(source.split("\n"))[0], kind };
+    this.block = {
+      options: {},
+      ...blocksOf(source.split("\n"))[0],
+      kind,
+      slide: readSlide(source),
+    };
     const [label, hidden] = describe(this.block);
     Object.assign(this.dom, { ariaLabel: label }).dataset.kind = kind;
     this.dom.toggleAttribute("data-hidden", Boolean(hidden));
@@ -96,7 +103,7 @@ export class EmbedView {
 
   listTools() {
     const { editor } = this;
-    const { kind, options } = this.block;
+    const { kind, options, slide } = this.block;
     const open = (form) => () => editor.forms.get(form)(this.select());
     const edit = () => editor.openForm(this.select());
     const addQuestion = () => this.select() && editor.runEntry("Question…");
@@ -104,6 +111,7 @@ export class EmbedView {
     if (kind === "quiz") return [tool("Add a question", addQuestion), tool("Settings", edit)];
     return [
       tool("Edit", edit),
+      slide && tool("Arrange the slides", open("slides")),
       kind === "lab" && tool("Swap", open("gallery")),
       kind === "lab" && options.figure && tool("Record a guide", open("recorder")),
     ];

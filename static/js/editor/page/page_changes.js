@@ -2,7 +2,7 @@
 import { isSection, textOf } from "./manuscript.js";
 
 /** A lesson of one page has no page titles, so readers see the lesson's title and every heading. */
-function withPages(manuscript, pages) {
+export function withPages(manuscript, pages) {
   const [first] = pages;
   if (pages.length === 1 && !manuscript.original.keepsPages) {
     const nodes = first.title === manuscript.title ? first.nodes : revealTitle(manuscript, first);
@@ -14,7 +14,7 @@ function withPages(manuscript, pages) {
 }
 
 /** The page's nodes under a heading, which keeps the page's id for links. */
-function revealTitle(manuscript, page) {
+export function revealTitle(manuscript, page) {
   const hasHeading = page.id && page.nodes.some(({ attrs }) => attrs.id === page.id);
   const nodes = page.nodes.filter(textOf);
   return hasHeading || !page.title.trim() ? nodes : [manuscript.makeOpener(page), ...nodes];

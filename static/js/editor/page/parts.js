@@ -8,8 +8,10 @@ export function findPart(editor, surface) {
   if (!surface.manuscript) return null;
   if (node?.type.name === "embed") {
     const { first, last, text } = surface.findSpan(surface.index);
-    const picture = node.attrs.kind === "picture" && readPicture(text);
-    return editor.blockAt() ?? { kind: node.attrs.kind, first, last, text, ...picture };
+    const steps = text.slice(0, text.lastIndexOf("\n") + 1); // of a slide
+    const picture = node.attrs.kind === "picture" && readPicture(text.slice(steps.length));
+    const part = { kind: node.attrs.kind, first, last, text };
+    return editor.blockAt() ?? { ...part, ...(picture && { ...picture, steps }) };
   }
   if (node?.type.name.startsWith("formula")) {
     const replace = (source, isBlock) => replaceFormula(surface, source, isBlock);

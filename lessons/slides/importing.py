@@ -1,0 +1,93 @@
+"""Converts a PDF of slides, under the limits for slides."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from lessons.content import text_limits
+from lessons.content.text import slug
+from lessons.conversion import limits, process
+from lessons.conversion.refusal import Refused
+from lessons.pasting.report import list_without_places
+from lessons.pasting.result import Document
+
+if TYPE_CHECKING:
+    from lessons.slides.deck import Deck
+    from lessons.slides.writing import Part
+
+RUNNING_TEXT = (
+    "This PDF has running text rather than slides. Attach it to a lesson for readers to download, "
+    "or copy and paste its text."
+)
+ANNOTATIONS = (
+    "Comments, drawings and form fields that were added to the PDF are left out. If one of them "
+    "covered something, that is visible now."
+)
+TOO_WORDY = "These slides have more text than fits into one lesson. Export them in parts."
+
+
+class RunningText(Refused):
+    """The PDF is a document, which is better attached."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Slides:
+    parts: list[Part]
+    document: Document  # the same parts as one text
+
+
+def is_pdf(data: bytes) -> bool:
+    return data.startswith(b"%PDF")
+
+
+def convert_slides(data: bytes, *, takes_text: bool = False) -> Slides:
+    """Stores nothing. Raises Refused, or RunningText unless it `takes_text`."""
+    from lessons.slides import reading, writing  # Django's setup should not wait for PDFium
+
+    if len(data) > limits.FILE_MEGABYTES_MAX * limits.MEGABYTE:
+        raise Refused(
+            f"A file may have up to {limits.FILE_MEGABYTES_MAX} MB. Export the slides with smaller "
+            "pictures, or in parts."
+        )
+    deck = process.run(reading.read_deck, data, takes_text, time_limit=limits.SLIDES_TIME)
+    if deck is None:
+        raise RunningText(RUNNING_TEXT)
+    parts = writing.write_parts(deck)
+    text, page_ids = write_text(parts)
+    if len(text.encode()) > text_limits.SOURCE_BYTES_MAX * 0.9:
+        raise Refused(TOO_WORDY)
+    document = Document(
+        text=text,
+        report=list_without_places(list_remarks(deck)),
+        title=writing.write_title(deck.pages[0]),
+        pictures={writing.name_picture(page): page.picture for page in deck.pages},
+        pages=page_ids,
+    )
+    return Slides(parts=parts, document=document)
+
+
+def write_text(parts: list[Part]) -> tuple[str, list[str]]:
+    """Returns the text and the ids of its pages. A single part needs no heading."""
+    from lessons.pasting.html import escaped
+
+    if len(parts) == 1:
+        return "\n\n".join(parts[0].slides), []
+    paragraphs: list[str] = []
+    ids: list[str] = []
+    for number, part in enumerate(parts, 1):
+        id = slug(part.title)[:50].rstrip("-")
+        ids.append(id if id[0].isalpha() and id not in ids else f"part-{number}-{id}")
+        paragraphs += [f"## {escaped(part.title)} {{#{ids[-1]}}}", *part.slides]
+    return "\n\n".join(paragraphs), ids
+
+
+def list_remarks(deck: Deck) -> list[str]:
+    remarks = [ANNOTATIONS] if deck.has_annotations else []
+    if noted := [str(number) for number, page in enumerate(deck.pages, 1) if page.has_notes]:
+        which = f"page {noted[0]}" if len(noted) == 1 else f"{len(noted)} pages"
+        remarks.append(
+            f"There seem to be speaker notes beside the slide on {which} of the PDF. Readers see "
+            "the whole page, so leave such pages out, or export the slides without their notes."
+        )
+    return remarks
