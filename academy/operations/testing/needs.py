@@ -20,6 +20,15 @@ from labs.sandbox import downloads
 from labs.sandbox.jail.bubblewrap import ISOLATION
 
 BUBBLEWRAP_VERSION = "0.11"
+ORCA_PACKAGES = {  # by a program of each
+    "orca": "orca",
+    "chromium": "chromium",
+    "dbus-daemon": "dbus-daemon",
+    "openbox": "openbox",
+    "pgrep": "procps",
+    "xdotool": "xdotool",
+    "Xvfb": "xvfb",
+}
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -81,6 +90,13 @@ NEEDS = {
         find=lambda: shutil.which("WebKitWebDriver") and shutil.which("Xvfb"),
         install=lambda: debian_packages.install("WebKitWebDriver", "webkit2gtk-driver", "xvfb"),
         remedy="sudo apt-get install webkit2gtk-driver xvfb",
+        is_for_ci=False,
+    ),
+    "orca": Need(
+        title="Orca, a desktop for it, and Chromium with its window",
+        find=lambda: all(map(shutil.which, ORCA_PACKAGES)),
+        install=lambda: debian_packages.install("orca", *ORCA_PACKAGES.values(), "at-spi2-core"),
+        remedy=f"sudo apt-get install {' '.join(ORCA_PACKAGES.values())} at-spi2-core",
         is_for_ci=False,
     ),
     "pgbouncer": Need(
