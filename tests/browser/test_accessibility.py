@@ -1,5 +1,7 @@
 """Accessibility that axe cannot see: announcements, focus, translation and forced colours."""
 
+import re
+
 import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import expect
@@ -32,7 +34,7 @@ POLL = """(part) => {
 @pytest.mark.usefixtures("alice")
 def test_a_quiz_announces_an_outage_once_and_keeps_its_translation(page, live_site):
     begin(page, live_site)
-    status, count = page.locator("[data-said] [role=status]"), page.locator("[data-count]")
+    status, count = page.locator("[data-said] [aria-live]"), page.locator("[data-count]")
     field = page.locator("#q4").get_by_role("textbox")
     status.evaluate(LISTEN)
     field.fill("Major")
@@ -46,6 +48,27 @@ def test_a_quiz_announces_an_outage_once_and_keeps_its_translation(page, live_si
     expect(status).to_have_text("All saved", timeout=30_000)
     assert page.evaluate("heard")[1:] == ["All saved"]
     expect(count).to_have_text("1 von 7")
+
+
+@pytest.mark.usefixtures("alice")
+def test_a_timed_quiz_says_its_time_and_each_question_once(page, live_site):
+    begin(page, live_site)
+    clock = page.get_by_role("region", name="Clock")
+    expect(clock).to_contain_text("minutes left")
+    assert re.search(r"text: 5\d minutes left\. Press Alt\+T", clock.aria_snapshot())
+    assert not re.search(r"\d:\d", clock.aria_snapshot())
+    tree = page.locator("main").aria_snapshot()
+    assert re.search(r'heading "Question 1 ?, +1 point"', tree)
+    assert tree.count("How many votes") == 1
+    assert "- status" not in tree
+
+    page.locator("#q3 a").last.focus()
+    page.keyboard.press("Tab")
+    field = page.locator("#q4").get_by_role("textbox")
+    expect(field).to_have_accessible_description(page.locator("#q4-prompt").inner_text())
+    page.keyboard.press("Alt+t")
+    expect(clock.locator("[aria-live]")).to_have_text(re.compile(r"^5\d minutes.* left\.$"))
+    expect(field).to_be_focused()
 
 
 def swap_in(page, html):

@@ -35,7 +35,7 @@ def give_time(schedule, minutes):
 def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
     alice.clock.install()
     begin(alice, live_site)
-    timer = alice.get_by_role("timer")
+    timer = alice.get_by_role("region", name="Clock")
     expect(timer).to_contain_text("left")
     alice.route("**/clock/*", lambda route: route.abort())  # the socket alone must bring it
     give_time(scheduled, 80)
@@ -52,7 +52,7 @@ def test_a_poll_makes_up_for_a_lost_signal(alice, live_site, scheduled, monkeypa
     monkeypatch.setattr(changes, "publish", lambda topics: None)
     alice.clock.install()
     begin(alice, live_site)
-    timer = alice.get_by_role("timer")
+    timer = alice.get_by_role("region", name="Clock")
     expect(timer).to_contain_text("left")
     for minutes, wait in ((80, "00:10"), (90, "01:30")):
         give_time(scheduled, minutes)
@@ -172,7 +172,9 @@ def test_the_code_editor_follows_the_time_and_keeps_the_code(alice, live_site, s
     address = f"{alice.url}1/code/"
     alice.goto(address)
     give_time(scheduled, 80)
-    expect(alice.get_by_role("timer")).to_contain_text(re.compile(r"^1:19:"), timeout=20_000)
+    expect(alice.get_by_role("region", name="Clock")).to_contain_text(
+        re.compile(r"^1:19:"), timeout=20_000
+    )
     Session.objects.all().delete()
     write(alice, "pass  # unsaved")
     alice.get_by_role("link", name="Log in again").click()

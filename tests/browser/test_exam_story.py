@@ -222,7 +222,9 @@ def test_an_eventful_exam_ends_with_the_right_grades(open_laptop):
     ines.act("ben", "Add time", {"Minutes": "25"})
     let_pass(25)
     dan = arrive("dan")
-    expect(dan.page.get_by_role("timer")).to_contain_text(re.compile(r"^2\d:\d\d left"))
+    expect(dan.page.get_by_role("region", name="Clock")).to_contain_text(
+        re.compile(r"^2\d:\d\d left")
+    )
     dan.answer()
     let_pass(35)
     dan.sees("Time ran out")

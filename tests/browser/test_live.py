@@ -37,7 +37,7 @@ def open_device(new_context, live_site, scheduled):
 def type_code(page, code):
     page.get_by_label("Code shown in the room").fill(code)
     page.keyboard.press("Enter")
-    expect(page.get_by_role("timer")).to_contain_text("left")
+    expect(page.get_by_role("region", name="Clock")).to_contain_text("left")
 
 
 def test_an_answer_from_a_failed_laptop_is_accepted_on_live(open_device, scheduled):
@@ -68,7 +68,7 @@ def test_an_answer_from_a_failed_laptop_is_accepted_on_live(open_device, schedul
     live.get_by_role("link", name="Add time for all").click()
     live.get_by_label("Extra minutes").fill("30")
     live.keyboard.press("Enter")
-    expect(phone.get_by_role("timer")).to_contain_text("1:2")
+    expect(phone.get_by_role("region", name="Clock")).to_contain_text("1:2")
     live.get_by_role("button", name="not begun").click()
     expect(row).to_be_hidden()
 
@@ -89,6 +89,6 @@ def test_the_hold_leaves_a_lab_an_editor_and_a_board_working(open_device, schedu
     opened.value.wait_for_event("framereceived")
     for place in ("2/code/", "3/design/"):
         page.goto(address + place)
-        expect(page.get_by_role("timer")).to_contain_text("left")
+        expect(page.get_by_role("region", name="Clock")).to_contain_text("left")
         assert page.url != address
     assert refused == [] and Attempt.objects.get().device

@@ -1,5 +1,7 @@
 """A visitor answers the questions of a page on a phone, with and without JavaScript."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -33,6 +35,7 @@ def test_feedback_and_the_focus_stay_with_the_question(page, live_site):
         votes.get_by_label(choice).check()
         press(votes, "Check")
         expect(votes.locator(".check-feedback:focus")).to_contain_text(choice)
+        expect(votes.locator(".check-feedback")).to_have_accessible_description(re.compile(choice))
     expect(votes.locator(".check-hint")).to_be_in_viewport()
     press(order, "Check")
     expect(order.locator(":focus")).to_contain_text("Enter an answer")

@@ -39,8 +39,16 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     attempt = lifecycle.begin(student, Quiz.objects.get(name="check-9-1"))
     *early, vote, last = open_attempt(page, live_site, attempt)
     picture, steps = page.locator(".puzzle-picture"), page.locator(".puzzle-steps button")
+    voice = page.locator(".puzzle-announcement")
+    expect(voice).to_be_empty()
+    assert picture.locator("[data-owner][tabindex]").count() == 0
+    picture.get_by_role("button").first.press("Enter")
+    expect(voice).to_contain_text("Press Tab for the moves of")
+    page.keyboard.press("Tab")
+    expect(picture.locator("[data-owner]:focus")).to_be_visible()
     make_move(page, vote)
-    expect(page.locator(".puzzle-status")).to_contain_text("only a candidate")
+    expect(voice).to_contain_text("only a candidate")
+    assert voice.text_content() == page.locator(".puzzle-status").text_content()
     for text in (*early, vote):
         make_move(page, text)
     expect(picture).to_contain_text("leader")
@@ -112,7 +120,10 @@ def test_a_final_takes_moves_in_a_picture_that_stays_as_dealt(page, live_site, s
     expect(page.get_by_role("button", name="Undo")).to_be_focused()
     make_move(page, solution[-1])
     expect(page.locator(".puzzle-steps button")).to_have_text(solution)
-    expect(page.locator(".puzzle-picture")).not_to_contain_text("leader")
+    expect(page.locator(".puzzle-announcement")).to_contain_text(
+        f"{solution[-1]}. {len(solution)} of"
+    )
+    assert "leader" not in page.locator(".puzzle-picture").aria_snapshot()
 
 
 @pytest.mark.full

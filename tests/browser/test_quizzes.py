@@ -169,10 +169,14 @@ def test_a_countdown_begins_a_day_before_the_end(alice, live_site, scheduled):
     QuizSchedule.objects.update(time_limit_s=None, closes_at=begun + datetime.timedelta(days=23))
     begin(alice, live_site)
     expect(alice.locator("[data-count]")).to_contain_text("answered")  # the script runs
-    expect(alice.get_by_role("timer")).to_have_text(re.compile(r"^Ends \w+ \d+ \w+ \d{4}, "))
+    expect(alice.get_by_role("region", name="Clock")).to_have_text(
+        re.compile(r"^Ends \w+ \d+ \w+ \d{4}, ")
+    )
     Attempt.objects.update(deadline_at=begun + datetime.timedelta(hours=23))
     alice.reload()
-    expect(alice.get_by_role("timer")).to_have_text(re.compile(r"^22:\d\d:\d\d left"))
+    expect(alice.get_by_role("region", name="Clock")).to_have_text(
+        re.compile(r"^22:\d\d:\d\d left")
+    )
 
 
 @pytest.mark.quick

@@ -111,7 +111,7 @@ class Quiz:
 
     @property
     def said(self) -> str:
-        return self.page.get_by_role("status").inner_text()
+        return self.page.locator("[data-order-said]").inner_text()
 
 
 @pytest.fixture

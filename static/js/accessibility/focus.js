@@ -2,8 +2,10 @@
 
 const SCROLL_REST_MS = 100;
 const CONTROLS = "a[href], button, summary";
+const QUESTION = ".question, .page-question";
 
 let timer = null;
+let tabbedFrom = null;
 const focusedBeforeSwap = new WeakMap(); // by request
 
 /** Whether a sticky or fixed element lies over the middle of the control. */
@@ -44,7 +46,29 @@ function restoreFocus({ target: part, detail: { xhr } }) {
   successor.focus({ preventScroll: true });
 }
 
-addEventListener("keydown", ({ key }) => key === "Tab" && uncoverAfterScrolling(), true);
+/**
+ * A question's fields are named "Answer", because a reader who goes line by line has just heard the
+ * prompt. One who arrives by Tab from elsewhere has not, and gets it as the field's description.
+ */
+function introduceQuestion({ target: field }) {
+  const question = field.closest?.(QUESTION);
+  const prompt = question?.querySelector(".prompt[id]");
+  if (!tabbedFrom || !prompt || !field.closest(".answer")) return;
+  const isAbove = prompt.compareDocumentPosition(tabbedFrom) === Node.DOCUMENT_POSITION_PRECEDING;
+  if (question.contains(tabbedFrom) && !isAbove) return;
+  const own = field.getAttribute("aria-describedby") ?? "";
+  field.setAttribute("aria-describedby", `${prompt.id} ${own}`);
+  field.addEventListener("blur", () => field.setAttribute("aria-describedby", own), { once: true });
+}
+
+function followKey({ key, target }) {
+  const place = target === document.body ? (getSelection().focusNode ?? target) : target;
+  tabbedFrom = key === "Tab" ? place : null;
+  if (key === "Tab") uncoverAfterScrolling();
+}
+
+addEventListener("keydown", followKey, true);
+addEventListener("focusin", introduceQuestion);
 addEventListener("scroll", () => timer && uncoverAfterScrolling(), true);
 addEventListener("htmx:beforeSwap", rememberFocus);
 addEventListener("htmx:afterSettle", restoreFocus);

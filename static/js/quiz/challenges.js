@@ -74,7 +74,7 @@ attempt?.addEventListener("click", async (event) => {
   event.preventDefault();
   if (opener.ariaDisabled) return;
   const answer = opener.closest(".answer-challenge");
-  const status = answer.querySelector(".challenge-player [role=status]");
+  const status = answer.querySelector(".challenge-player [aria-live]");
   opener.ariaDisabled = "true";
   status.textContent = "Starting…";
   try {

@@ -2,12 +2,15 @@
 // that the time is up. The page's socket brings each change of the clock and of the instructor's
 // notices, and the page polls in case one was lost.
 
-import { el, setText } from "../../player/dom.js";
+import { el, setAttribute, setText } from "../../player/dom.js";
+import { LiveRegion } from "../../player/live_region.js";
 import { Connection } from "../../player/run/connection.js";
 import { askForLogin, loggedIn } from "../login.js";
 import { Notices } from "./notices.js";
 import { ALERT_MS, choosePollInterval } from "./poll_interval.js";
+import { spellRoundedTimeLeft, spellTimeLeft } from "./spoken_time.js";
 
+const SHORTCUT = "Press Alt+T to hear the time from anywhere on this page.";
 const TOLD_AT_S = [600, 300, 60, 30];
 const COUNTED_S = 24 * 3600; // while more is left, the page shows the moment of the end
 const LAST_CALL_S = 2;
@@ -32,10 +35,10 @@ class Countdown {
     Object.assign(this, { element, onTime, state: "running", told: Infinity, asking: null });
     this.left = element.querySelector("[data-left]");
     this.digits = el("span", { translate: "no" });
-    this.live = document.createElement("span");
-    this.live.className = "visually-hidden";
-    this.live.setAttribute("aria-live", "assertive");
-    element.append(this.live);
+    this.words = el("span", { class: "visually-hidden" });
+    this.live = new LiveRegion("clock-announcement", "assertive");
+    element.append(this.words, this.live.element);
+    addEventListener("keydown", (event) => this.answerShortcut(event));
     this.end = performance.now() + Number(element.dataset.clock || Infinity);
     this.tick();
     if (!("follows" in element.dataset)) return; // practice has no deadline that could change
@@ -95,7 +98,10 @@ class Countdown {
     if (this.element.hidden) return;
     const left_ms = Math.max(0, this.end - performance.now());
     const seconds = Math.ceil(left_ms / 1000);
-    if (seconds <= COUNTED_S) this.showDigits(seconds);
+    const isCounted = seconds <= COUNTED_S;
+    if (isCounted) this.showDigits(seconds);
+    setAttribute(this.left, "aria-hidden", isCounted && "true");
+    setText(this.words, isCounted ? `${spellRoundedTimeLeft(seconds)} ${SHORTCUT}` : "");
     this.element.classList.toggle("soon", seconds <= 60);
     if (this.state !== "over") this.announce(seconds); // it may have been submitted in good time
     if (seconds <= LAST_CALL_S) dispatchEvent(new Event("deadline")); // for `Autosave`
@@ -112,8 +118,24 @@ class Countdown {
   announce(seconds) {
     const mark = TOLD_AT_S.findLast((at) => seconds <= at) ?? Infinity;
     if (mark < this.told && (this.told !== Infinity || seconds > mark - 5))
-      this.live.textContent = `${spelled(seconds)} left`;
+      this.live.say(spellTimeLeft(seconds));
     this.told = mark;
+  }
+
+  /** Says the time without moving the focus, so the student keeps their place. */
+  answerShortcut(event) {
+    const { altKey, ctrlKey, metaKey, shiftKey, key, code } = event;
+    // On a Mac, Option turns the letter into a symbol.
+    const isT = /^[a-z]$/i.test(key) ? key.toLowerCase() === "t" : code === "KeyT";
+    if (!isT || !altKey || ctrlKey || metaKey || shiftKey || this.element.hidden) return;
+    event.preventDefault();
+    this.live.say(this.describe());
+  }
+
+  describe() {
+    if (this.end === Infinity) return "There is no time limit.";
+    const seconds = Math.max(0, Math.ceil((this.end - performance.now()) / 1000));
+    return seconds <= COUNTED_S ? spellTimeLeft(seconds) : this.left.textContent;
   }
 
   /** A site that begins to stop drops its sockets first, so a working one saves a request. */
@@ -164,7 +186,7 @@ class Countdown {
     if (ends !== this.ends) this.left.innerHTML = ends; // a piece of this site's own page
     this.ends = ends;
     this.tick();
-    if (changed) this.live.textContent = `Your time has changed. ${this.left.textContent}`;
+    if (changed) this.live.say(`Your time has changed. ${this.describe()}`);
     if (this.state !== before) this.onTime(this.state);
   }
 }

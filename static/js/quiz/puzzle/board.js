@@ -27,7 +27,10 @@ export class Board {
       button.addEventListener("click", () => this.choose(letter));
     }
     this.stepper = practice && new Stepper(practice, this.field);
-    this.picture = new Picture(frame, this.isOrdered, (letter) => this.choose(letter));
+    this.picture = new Picture(frame, this.isOrdered, {
+      choose: (letter) => this.choose(letter),
+      speak: (text) => this.panel.speak(text),
+    });
     this.panel = new Panel(this);
     (this.picture.start ? frame : details).after(this.panel.element);
     const isPlain = this.field.value === this.letters.join(" ");
@@ -64,8 +67,11 @@ export class Board {
   choose(letter) {
     const { letters } = this;
     if (!this.isOrdered && letters.includes(letter)) return this.remove(letters.indexOf(letter));
-    if (letters.length >= this.max)
-      return this.panel.say(`You have used all ${this.max} moves. Undo one first.`, "bad");
+    if (letters.length >= this.max) {
+      const refusal = `You have used all ${this.max} moves. Undo one first.`;
+      this.panel.show(refusal, "bad");
+      return this.panel.speak(refusal);
+    }
     this.firstTapped = Math.min(this.firstTapped, letters.length);
     this.letters = [...letters, letter];
     this.update(`${this.describe(letter)}.`);
@@ -85,11 +91,13 @@ export class Board {
     this.update(news, true);
   }
 
+  /** A move is spoken once, with its outcome. Without `news`, the reader has made no move. */
   async update(news = "", keepsNews = false) {
     const { letters, picture, stepper } = this;
     this.draw();
     const text = (letters.length && news) || this.prompt;
-    this.panel.say(picture.start && !stepper ? `${text} ${FROZEN}` : text);
+    this.panel.show(picture.start && !stepper ? `${text} ${FROZEN}` : text);
+    if (news && (!stepper || !letters.length)) this.panel.speak(news, this.describeCount());
     if (!stepper) return;
     if (!letters.length) return picture.show(picture.start);
     const typed = this.field.value;
@@ -99,6 +107,17 @@ export class Board {
     picture.show(state.scene ?? picture.start);
     this.report(keepsNews && state.possible === letters.length ? { ...state, text: news } : state);
     this.firstTapped = Infinity;
+    if (news || this.field === document.activeElement) this.speakOutcome(news);
+  }
+
+  /** The site's reply often names the move too. @param {string} news */
+  speakOutcome(news) {
+    const outcome = this.panel.status.textContent ?? "";
+    this.panel.speak(outcome.includes(news.slice(0, -1)) ? "" : news, outcome);
+  }
+
+  describeCount() {
+    return this.panel.count.textContent ?? "";
   }
 
   /**
@@ -122,15 +141,15 @@ export class Board {
    */
   report({ text, possible, is_solved: isSolved }) {
     const { letters, panel } = this;
-    if (possible === undefined) panel.say(`${text} The picture shows the start.`, "bad");
+    if (possible === undefined) panel.show(`${text} The picture shows the start.`, "bad");
     else if (possible < letters.length) {
       if (possible >= this.firstTapped) this.letters = letters.slice(0, possible);
       this.draw(possible);
-      panel.say(`“${this.describe(letters[possible])}” cannot happen. ${text}`, "bad");
+      panel.show(`“${this.describe(letters[possible])}” cannot happen. ${text}`, "bad");
     } else if (isSolved)
-      panel.say(`${text} ✓\u00a0You have reached the goal. Now choose Check.`, "good");
-    else if (letters.length < this.max) panel.say(text);
-    else panel.say(`${text} No moves are left. Undo some, or choose Check to see why.`);
+      panel.show(`${text} ✓\u00a0You have reached the goal. Now choose Check.`, "good");
+    else if (letters.length < this.max) panel.show(text);
+    else panel.show(`${text} No moves are left. Undo some, or choose Check to see why.`);
   }
 
   draw(impossible = -1) {

@@ -2,6 +2,7 @@
 // The status of a puzzle, and its chosen steps. Tapping a step offers to move or remove it.
 
 import { button, el } from "../../../player/dom.js";
+import { joinSentences, LiveRegion } from "../../../player/live_region.js";
 
 /**
  * @typedef {object} Board
@@ -19,11 +20,12 @@ export class Panel {
   constructor(board) {
     this.board = board;
     this.selected = -1;
-    this.status = el("p", { class: "puzzle-status", role: "status" });
+    this.status = el("p", { class: "puzzle-status" });
+    this.voice = new LiveRegion("puzzle-announcement");
     this.count = el("span");
     this.list = el("ol", { class: "puzzle-steps", role: "list", "aria-label": "Your moves" });
     this.undo = button("Undo", () => board.remove(-1));
-    this.clear = button("Start over", () => board.edit([], ""));
+    this.clear = button("Start over", () => board.edit([], "All moves are removed."));
     const shifts = [
       button("Move earlier", () => this.shift(-1)),
       button("Move later", () => this.shift(1)),
@@ -32,12 +34,18 @@ export class Panel {
     this.editor = el("div", { class: "puzzle-tools" }, ...(board.isOrdered ? shifts : []), remove);
     const tools = el("div", { class: "puzzle-tools" }, this.undo, this.clear, this.count);
     this.element = el("div", { class: "puzzle-panel" }, tools, this.status, this.list, this.editor);
+    this.element.append(this.voice.element);
   }
 
   /** @param {string} text */
-  say(text, tone = "") {
+  show(text, tone = "") {
     this.status.textContent = text;
     this.status.dataset.tone = tone;
+  }
+
+  /** @param {string[]} sentences */
+  speak(...sentences) {
+    this.voice.say(joinSentences(...sentences));
   }
 
   /** @param {number} impossible the position of the step to mark */

@@ -7,18 +7,21 @@ import { svg } from "../../../player/dom.js";
 export class Picture {
   /**
    * @param {HTMLElement} frame @param {boolean} isOrdered
-   * @param {(letter: string) => void} choose
+   * @param {{choose: (letter: string) => void, speak: (text: string) => void}} board
    */
-  constructor(frame, isOrdered, choose) {
+  constructor(frame, isOrdered, { choose, speak }) {
     this.frame = frame;
     this.isOrdered = isOrdered;
     this.choose = choose;
+    this.speak = speak;
+    this.leadsTab = false; // from the owner that was just chosen to its first button
     this.start = this.shown = frame.innerHTML.trim(); // empty if the puzzle has no scene
     this.owner = "";
     /** @type {string[]} */
     this.letters = [];
     frame.addEventListener("click", ({ target }) => this.press(/** @type {Element} */ (target)));
     frame.addEventListener("keydown", (event) => {
+      if (event.key === "Tab") this.leadTab(event);
       if (event.key !== "Enter" && event.key !== " ") return;
       event.preventDefault();
       this.press(/** @type {Element} */ (event.target));
@@ -36,10 +39,29 @@ export class Picture {
     if (shape?.querySelector(".scene-radio")) {
       this.owner = shape.dataset.name ?? "";
       this.mark(this.letters);
+      this.leadsTab = true;
+      const moves = new Set(this.listOwnersButtons().map(({ dataset }) => dataset.text));
+      const offer = `Press Tab for the moves of ${this.owner}: ${[...moves].join("; ")}`;
+      this.speak(moves.size ? offer : `${this.owner} has no move now`);
     } else if (shape) {
       const letter = shape.dataset.move ?? this.findOnlyMove(shape);
       if (letter) this.choose(letter);
     }
+  }
+
+  listOwnersButtons() {
+    return this.list("[data-owner].scene-offered");
+  }
+
+  /** An owner's buttons may be drawn anywhere, also before it. @param {KeyboardEvent} event */
+  leadTab(event) {
+    const [first] = this.listOwnersButtons();
+    const isOnOwner = /** @type {SVGGElement} */ (event.target).dataset.name === this.owner;
+    if (this.leadsTab && isOnOwner && first && !event.shiftKey) {
+      event.preventDefault();
+      first.focus();
+    }
+    this.leadsTab = false;
   }
 
   /** A box that contains a single button stands for it. @param {SVGGElement} box */
@@ -79,8 +101,10 @@ export class Picture {
   /** @param {string[]} letters */
   mark(letters) {
     this.letters = letters;
-    for (const box of this.list("g:has(> .scene-radio)"))
+    for (const box of this.list("g:has(> .scene-radio)")) {
       makeButton(box, box.dataset.name === this.owner);
+      box.setAttribute("aria-description", "Choose it to get its moves.");
+    }
     for (const button of this.list("[data-move]")) {
       const { move, owner = this.owner } = button.dataset;
       const twins = this.list(`[data-move="${move}"]`);
@@ -91,6 +115,9 @@ export class Picture {
       button.querySelector(".scene-badge")?.remove();
       if (steps.length) button.append(drawBadge(button, this.isOrdered ? steps.join(",") : "✓"));
       makeButton(button, this.isOrdered ? undefined : steps.length > 0);
+      // Chromium tells screen readers of an SVG button even while it is not displayed.
+      button.setAttribute("aria-hidden", String(owner !== this.owner));
+      if (owner !== this.owner) button.removeAttribute("tabindex");
     }
   }
 }
@@ -116,7 +143,8 @@ function copyShape(from, to) {
 function makeButton(shape, isPressed) {
   const words = shape.textContent?.replace(/\s+/g, " ").trim() ?? "";
   const move = shape.dataset.text ?? "";
-  shape.setAttribute("aria-label", words.includes(move) ? words : `${move}: ${words}`);
+  const label = words.includes(move) ? words : move.includes(words) ? move : `${move}: ${words}`;
+  shape.setAttribute("aria-label", label);
   shape.setAttribute("role", "button");
   shape.setAttribute("tabindex", "0");
   if (isPressed !== undefined) shape.setAttribute("aria-pressed", String(isPressed));
