@@ -47,8 +47,12 @@ export class Board {
     const tools = el("div", { class: "board-tools" }, ...TOOLS.map(tool));
     this.bar = el("div", { class: "board-bar" }, tools, this.days);
     this.zoom = commandButton(this, "fit", "100 %");
-    this.note = el("p", { class: "board-note", role: "status" });
-    this.voice = el("p", { class: "visually-hidden", role: "status" });
+    this.note = el("p", { class: "board-note", "aria-live": "polite", "aria-atomic": "true" });
+    this.voice = el("p", {
+      class: "visually-hidden",
+      "aria-live": "polite",
+      "aria-atomic": "true",
+    });
     this.corner = el("div", { class: "board-zoom" }, tool("zoomOut"), this.zoom, tool("zoomIn"));
     this.element.append(
       this.bar,

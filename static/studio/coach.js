@@ -22,7 +22,7 @@ export class Coach {
   /** `run`: the parts of player/run/assemble.js. */
   constructor(board, move, { runs, transport, viewer }) {
     Object.assign(this, { board, move });
-    this.words = el("p", { class: "coach-words", role: "status" });
+    this.words = el("p", { class: "coach-words", "aria-live": "polite", "aria-atomic": "true" });
     this.outcome = el("b", {});
     this.pause = button("Pause", () => transport.toggle());
     const again = button("Start again", () => {

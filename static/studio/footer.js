@@ -10,7 +10,7 @@ import { figure, purposeOf } from "./readings.js";
 export class Rehearsal {
   constructor(board) {
     this.board = board;
-    this.outcome = el("b", { role: "status" });
+    this.outcome = el("b", { "aria-live": "polite", "aria-atomic": "true" });
     this.text = el("span", {});
     this.element = el("p", { class: "board-rehearsal", hidden: true }, this.outcome, this.text);
   }
@@ -100,7 +100,11 @@ export class Problems {
   constructor(board) {
     this.board = board;
     this.list = el("ul", { class: "board-problems", "aria-label": "Problems" });
-    this.count = el("p", { class: "visually-hidden", role: "status" });
+    this.count = el("p", {
+      class: "visually-hidden",
+      "aria-live": "polite",
+      "aria-atomic": "true",
+    });
     this.element = el("div", {}, this.list, this.count);
   }
 

@@ -46,7 +46,7 @@ ADVANCE = f"""([until_us, terms]) => {{ {FIND}
 
 OVERLAPS = """() => {
   const p = document.querySelector("lab-run");
-  p.view.description.updated_ms = -Infinity;
+  p.view.description.steady = new p.view.description.steady.constructor();
   p.draw(performance.now(), p.ready_us);
   const picture = document.querySelector(".figure-picture > svg");
   const boxOf = (one) => ({ one, ...one.getBoundingClientRect().toJSON() });

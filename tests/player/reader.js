@@ -138,3 +138,31 @@ export async function operate(selector, index) {
   await settle();
   draw();
 }
+
+/** Plays with ten frames a second, and lists the changes of which a screen reader is told. */
+export async function listChanges(seconds) {
+  const { clock, runs } = lab;
+  const changes = [];
+  const note = (records) => {
+    for (const { target, attributeName } of records) {
+      const element = target instanceof Element ? target : target.parentElement;
+      if (element && !element.closest("[aria-hidden=true], [role=img], [hidden]"))
+        changes.push(`${element.closest("[class]").className} ${attributeName ?? "text"}`);
+    }
+  };
+  const observer = new MutationObserver(note);
+  const attributeFilter = ["aria-label", "aria-valuetext", "aria-valuenow", "value", "max"];
+  lab.transport.play();
+  const start_ms = performance.now();
+  lab.draw(start_ms, lab.ready_us);
+  observer.observe(lab, { subtree: true, childList: true, characterData: true, attributeFilter });
+  for (let frame = 1; frame <= 10 * seconds && clock.playing; frame++) {
+    const next_us = clock.t_us + 100_000 * runs.scenario.speed;
+    await load(next_us);
+    clock.seek(next_us);
+    lab.draw(start_ms + 100 * frame, lab.ready_us);
+  }
+  note(observer.takeRecords());
+  observer.disconnect();
+  return changes;
+}

@@ -1,19 +1,20 @@
 // The current step of a guide, above its lab, where a figure would show its task.
 import { button, el, setText } from "../../player/dom.js";
+import { FINISHED, GuideVoice, NEXT_MOVE } from "./voice.js";
 
 const FOCUS_MARGIN_PX = 8;
 const STRAYED = " With your changes, the figure may show something else.";
 const DETOUR = "The steps wait while you explore. Going back to them undoes your changes.";
-const FINISHED = "You have finished the steps, so experiment as you like.";
 const PAST = "You are looking at an earlier moment of the run.";
 
 export class GuideStrip {
   constructor(lab) {
     this.lab = lab;
     this.count = el("span", { class: "strip-count" });
-    this.words = el("div", { class: "strip-words", "aria-live": "polite" });
-    this.receipt = el("span", { class: "strip-receipt", "aria-live": "polite" });
+    this.words = el("div", { class: "strip-words" });
+    this.receipt = el("span", { class: "strip-receipt" });
     this.buttons = el("div", { class: "strip-buttons" });
+    this.voice = new GuideVoice(lab, this.buttons);
     // A lab's own guide hides the timeline, so its strip has to offer the pause.
     this.pause = button("Pause", () => lab.transport.toggle(), "strip-pause");
     lab.viewer.on("drawn", ({ playing }) => setText(this.pause, playing ? "Pause" : "Play"));
@@ -22,7 +23,7 @@ export class GuideStrip {
       else lab.comeIntoSight();
     });
     // A hint opens over the picture, under its button, and joins the comments at the next touch.
-    this.hint = el("div", { class: "strip-hint", "aria-live": "polite" });
+    this.hint = el("div", { class: "strip-hint" });
     for (const type of ["pointerdown", "focusin"])
       lab.addEventListener(type, ({ target }) => this.element.contains(target) || this.lowerHint());
     lab.viewer.on("move", () => this.lowerHint());
@@ -37,7 +38,7 @@ export class GuideStrip {
       this.hint,
     );
     // Comments stand below the figure, so that they never move it under the hand.
-    this.remarks = el("div", { class: "guide-remarks", "aria-live": "polite" });
+    this.remarks = el("div", { class: "guide-remarks" });
     lab.viewer.on("drawn", () => this.remarks.isConnected || lab.append(this.remarks));
     lab.hang(this.element);
     lab.addEventListener("focusin", ({ target }) =>
@@ -76,6 +77,7 @@ export class GuideStrip {
     const hadFocus = this.element.contains(document.activeElement);
     if (!guide && !this.element.hidden) this.handOverToTask();
     this.element.hidden = !guide;
+    const former = this.guide;
     this.guide = guide;
     const isIntroducing = Boolean(guide?.isOwn) && !this.lab.dataset.figure;
     this.pause.hidden = !isIntroducing;
@@ -83,6 +85,7 @@ export class GuideStrip {
     const phase = guide && choosePhase(guide);
     this.markPicture(guide, phase);
     this.showRemarks(phase === "watch" ? guide.coach : {});
+    if (!guide) this.voice.follow(null);
     if (!guide) return void (hadFocus && this.lab.view.element.focus({ preventScroll: true }));
     const { done, steps, title } = guide;
     this.enterPhase(phase, guide.viewer.isReviewing);
@@ -91,8 +94,14 @@ export class GuideStrip {
     const [words, buttons] = PHASES[phase](guide);
     const shown = `${title} ${done} ${phase} ${guide.tense} ${guide.early?.index}`;
     if (shown !== this.shown) this.words.replaceChildren(...words);
-    this.shown = shown;
-    this.buttons.replaceChildren(...buttons);
+    // New buttons would cost a screen reader its place. A detour's button works only once.
+    const offered = buttons.map((one) => one.textContent ?? "").join("");
+    const isSame = shown === this.shown && offered === this.offered && guide === former;
+    if (!isSame || phase === "detour") this.buttons.replaceChildren(...buttons);
+    Object.assign(this, { shown, offered });
+    const { comment, hint } = this.coach;
+    const [count, receipt] = [this.count.textContent, this.receipt.textContent];
+    this.voice.follow({ phase, count, words: this.words, receipt, comment, hint });
     if (hadFocus && !this.element.contains(document.activeElement))
       this.element.focus({ preventScroll: true });
   }
@@ -158,10 +167,12 @@ export class GuideStrip {
   come() {
     this.lab.comeIntoSight();
     this.element.focus({ preventScroll: true });
+    this.voice.repeat();
+    this.show(this.guide);
   }
 }
 
-/** Leaves unchanged remarks alone, because a screen reader would speak them again. */
+/** Leaves unchanged remarks alone, so that a screen reader keeps its place in them. */
 function fillRemarks(place, wordsByLead) {
   const remarks = Object.entries(wordsByLead)
     .filter(([, words]) => words)
@@ -187,7 +198,7 @@ function acknowledgeMoves({ progress, coach, hasActed }) {
   if (!hasActed || !progress.met.some((term) => term.isReaders)) return "";
   if (coach.comment) return "Not there yet: see below the figure";
   const isReadersTurn = progress.due.some((term) => term.isReaders);
-  return isReadersTurn ? "✓ Now make the next move" : "✓ Move made";
+  return isReadersTurn ? `✓ ${NEXT_MOVE}` : "✓ Move made";
 }
 
 /** [words, buttons] of each phase. */

@@ -18,7 +18,7 @@ export class Outcome {
     this.lab = lab;
     this.challenge = lab.challenges.find(({ name }) => name === figure.challenge.name);
     this.isMet = false;
-    this.verdict = el("b", { role: "status" });
+    this.verdict = el("b", { "aria-atomic": "true" });
     this.announcer = new ProgressAnnouncer(lab);
     this.details = el("span");
     this.bar = el("progress", { max: 1, value: 0, "aria-label": "Progress towards the goal" });
@@ -51,6 +51,7 @@ export class Outcome {
     this.isMet = progress >= 1;
     this.bar.value = progress;
     this.element.classList.toggle("met", this.isMet);
+    if (state) this.verdict.setAttribute("aria-live", "polite"); // and not while the page loads
     setText(this.verdict, this.isMet ? "Challenge met." : state ? "Not met yet." : "Not started.");
     setText(this.details, describeProgress(lab, text));
     this.announcer.update(goal);

@@ -1,6 +1,7 @@
 // @ts-check
 // Announces the progress towards a challenge's goal. Many goals report a new measurement every
 // second, so only a different sentence or another quarter of the way counts as news.
+import { LiveRegion } from "../live_region.js";
 import { withLabels, withNames } from "../text/labels.js";
 
 /** @import { Fields } from "../figure/types.js" */
@@ -20,9 +21,8 @@ export class ProgressAnnouncer {
   /** @param {Fields} lab */
   constructor(lab) {
     this.lab = lab;
-    this.element = document.createElement("p");
-    this.element.className = "visually-hidden challenge-announcement";
-    this.element.setAttribute("role", "status");
+    this.region = new LiveRegion("challenge-announcement");
+    this.element = this.region.element;
     this.announcedKey = "";
     /** @type {{progress: number, text: string} | undefined} */
     this.goal = undefined;
@@ -42,8 +42,9 @@ export class ProgressAnnouncer {
     const key = text && `${Math.floor(4 * progress)} ${text.replace(MEASUREMENT, "")}`;
     if (key === this.announcedKey) return;
     this.announcedKey = key;
-    this.element.textContent =
-      text && `Progress: ${Math.round(100 * progress)} %. ${describeProgress(this.lab, text)}`;
+    this.region.say(
+      text && `Progress: ${Math.round(100 * progress)} %. ${describeProgress(this.lab, text)}`,
+    );
     if (text) this.timer = setTimeout(() => this.announce(), PROGRESS_GAP_MS);
   }
 }

@@ -24,7 +24,7 @@ export class ChallengeView extends Figure {
       .map((control) => new ActionForm(control, parts, (option) => this.send(option)));
     this.controls.element.append(...this.forms.map(({ element }) => element));
     this.controls.element.hidden = !this.controls.element.children.length;
-    this.time = el("span", { class: "challenge-time", role: "timer" });
+    this.time = el("span", { class: "challenge-time", "aria-hidden": "true" });
     this.again = button("Try again", ({ detail }) => detail < 2 && this.startAgain());
     this.arrange(parts);
     viewer.on("restart", () => this.forgetTry(), signal);

@@ -7,7 +7,11 @@ const ALOUD_SENTENCES_MAX = 3;
 
 export class Announcer {
   constructor() {
-    this.element = el("div", { class: "visually-hidden", role: "status", "aria-live": "polite" });
+    this.element = el("div", {
+      class: "visually-hidden",
+      "aria-live": "polite",
+      "aria-atomic": "true",
+    });
     this.waiting = []; // [letter or "", sentence]
     this.spoken_ms = -ALOUD_MS_MIN;
   }

@@ -1,14 +1,14 @@
 // @ts-check
 // The live region of a figure. Sentences that come close together are announced together.
+import { LiveRegion } from "../live_region.js";
 
 const GAP_MS = 1500;
 const SENTENCES_MAX = 4;
 
 export class MomentAnnouncer {
   constructor() {
-    this.element = document.createElement("p");
-    this.element.className = "visually-hidden figure-announcement";
-    this.element.setAttribute("role", "status");
+    this.region = new LiveRegion("figure-announcement");
+    this.element = this.region.element;
     /** @type {Set<string>} */
     this.waiting = new Set();
     this.spoken_ms = -Infinity;
@@ -33,7 +33,7 @@ export class MomentAnnouncer {
 
   flush() {
     if (!this.waiting.size) return;
-    this.element.textContent = [...this.waiting].slice(-SENTENCES_MAX).join(" ");
+    this.region.say([...this.waiting].slice(-SENTENCES_MAX).join(" "));
     this.waiting.clear();
     this.spoken_ms = performance.now();
   }

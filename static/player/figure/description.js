@@ -1,10 +1,10 @@
 // A picture in words: a summary, lists and tables. It is always in the accessibility tree, and is
 // never announced. Its elements are updated in place, so that a screen reader keeps its position.
 import { el, setAttribute, setText } from "../dom.js";
+import { SteadyText } from "./steady_text.js";
 
 const SYMBOLS = /[✓✕✗] (?=\w)/g; // before a word, which says the same
 const CODE_START = /^(SELECT|UPDATE|BEGIN|COMMIT|WHERE|AND|GET|POST|PATCH)\b/;
-const REFRESH_MS = 1000; // while the run plays
 
 export class PictureDescription {
   constructor() {
@@ -12,14 +12,15 @@ export class PictureDescription {
     this.parts = el("div");
     const attributes = { class: "figure-description", role: "group", "aria-label": "In words" };
     this.element = el("div", attributes, this.summary, this.parts);
-    this.updated_ms = -Infinity;
+    this.steady = new SteadyText();
   }
 
   /** `describe()` returns a `Description` (types.js). */
-  update({ playing, jumped, now_ms }, describe) {
-    if (playing && !jumped && now_ms < this.updated_ms + REFRESH_MS) return;
-    this.updated_ms = now_ms;
+  update(frame, describe) {
+    if (!this.steady.isDue(frame)) return;
     const { summary, parts = [] } = describe();
+    const texts = [summary, ...parts.flatMap((part) => (part.items ?? part.rows).flat())];
+    if (!this.steady.accept(frame, texts.map(String))) return;
     setText(this.summary, summary.replace(SYMBOLS, ""));
     const filled = parts.filter((part) => (part.items ?? part.rows).length);
     const outlines = filled.map((part) => (part.items ? outlineList(part) : outlineTable(part)));

@@ -9,6 +9,7 @@ import { Controls, hasParameters } from "./controls.js";
 import { PictureDescription } from "./description.js";
 import { Readout } from "./numbers.js";
 import { CustomerStrip } from "./pieces/customers.js";
+import { Readings } from "./readings.js";
 import { Scene } from "./scene.js";
 import { transcribePicture } from "./transcript.js";
 import { viewOf } from "./view.js";
@@ -51,14 +52,20 @@ export class Exhibit {
         ...clicks.map(({ label }) => adaptToTouch(el("p", { class: "figure-hint" }, label))),
         this.description.element,
       ),
-      el("dl", { class: "figure-numbers" }, ...this.readouts.map(({ element }) => element)),
+      el(
+        "dl",
+        { class: "figure-numbers", "aria-hidden": "true" },
+        ...this.readouts.map(({ element }) => element),
+      ),
     );
     this.subject = figure.status ?? "service"; // archived labs and stored lectures name none
     this.verdict = new Verdict(lab, { brief: true });
     this.status = el("p", { class: "figure-status", "data-subject": this.subject });
     if (this.subject === "service") this.status.title = checked(lab, scenario);
     if (this.subject === "none") this.status.hidden = true;
-    this.stage.append(this.status);
+    this.status.ariaHidden = "true";
+    this.readings = new Readings();
+    this.stage.append(this.status, this.readings.element);
   }
 
   /** Needs `width`, which is the picture's. */
@@ -68,6 +75,13 @@ export class Exhibit {
     for (const readout of this.readouts) readout.update(moment);
     this.controls.update(moment);
     this.description.update(moment, () => this.describe(moment));
+    if (this.figure.challenge) this.updateReadings(moment); // which has no status
+  }
+
+  updateReadings(moment) {
+    const shown = this.readouts.filter(({ number }) => !number.drawn);
+    const listLines = () => [...shown.map((one) => one.describe()), this.status.textContent];
+    this.readings.update(moment, listLines);
   }
 
   /** Writes the status line, and returns its {kind, text}. */
@@ -78,6 +92,7 @@ export class Exhibit {
     setAttribute(this.status, "data-kind", status.kind);
     setText(this.status, status.text);
     this.shownStatus = status;
+    this.updateReadings(moment);
     return status;
   }
 
@@ -112,7 +127,8 @@ export class Exhibit {
       width,
       pace,
       narrow: width < NARROW,
-      send: (action, args) => this.controls.enqueue({ action, args, operated: scene.operated }),
+      send: (action, args, confirmation) =>
+        this.controls.enqueue({ action, args, confirmation, operated: scene.operated }),
       isSending: this.controls.sending,
       findControl: (name, { orBelow } = {}) =>
         this.controls.findDrawn(name, moment, () => scene.invalidate(), orBelow),

@@ -24,7 +24,7 @@ export class Figure extends Exhibit {
     this.scrubber = new Scrubber(parts, this.pace, signal);
     this.scrubber.announcer.reword = (sentence) => useTitles(this.scene, sentence);
     this.announcement = this.scrubber.announcer.element;
-    this.notice = el("p", { class: "figure-notice", role: "status" });
+    this.notice = el("p", { class: "figure-notice", "aria-live": "polite", "aria-atomic": "true" });
     const back = button("Back to the earlier try", () => this.returnToEarlierTry(), "link");
     this.branch = el("p", { class: "figure-branch", hidden: true }, NEW_TRY, back);
     this.pause = button("Pause", () => this.togglePlay(), "figure-pause");
@@ -119,6 +119,7 @@ export class Figure extends Exhibit {
       return undefined;
     }
     if (viewer.isReviewing) this.left_us = viewer.present_us;
+    this.scrubber.confirmation = option.confirmation;
     await commands.enqueue(action, args);
     // A figure has no other way to show what the command did.
     if (!this.clock.playing && !viewer.reduced) this.transport.play();

@@ -13,6 +13,7 @@ import { isOptionOf } from "./controls.js";
  * @property {string} label The name if an author wrote it, or else empty.
  * @property {string} text
  * @property {string} [slider]
+ * @property {boolean} isCommand
  * @property {boolean} [isInConsole] The console's log announces it already.
  */
 
@@ -91,10 +92,23 @@ function nameMoment(mark, figure, lab) {
     kind: mark.kind,
     name: withNames(lab, name),
     label: isWritten ? withNames(lab, name) : "",
-    text: (usual.text || name).replace(/[^.?!]$/, "$&."),
+    text: addOutcome(usual.text || name, template, mark).replace(/[^.?!]$/, "$&."),
     slider: control?.kind === "slider" ? control.name : undefined,
+    isCommand: Boolean(mark.action),
     isInConsole: mark.action === "console" && !mark.text?.startsWith("Nothing done"),
   };
+}
+
+/**
+ * "The round is over" says less than its label, "3 lost", so a listener gets both.
+ * @param {string} text
+ * @param {string | undefined} template
+ * @param {Fields} mark
+ */
+function addOutcome(text, template, { kind, fields = {} }) {
+  if (kind !== "note" || !template?.includes("{") || /\d/.test(text)) return text;
+  const label = fill(template, fields);
+  return /(?<![\w-])\d/.test(label) ? `${text.replace(/\.$/, "")}: ${label}` : text;
 }
 
 /**

@@ -106,6 +106,13 @@ export class Readout {
     return { kind: "failing", text: `${label}: ${side} the limit` };
   }
 
+  /** The number as one sentence, with its verdict and its target. */
+  describe() {
+    const remarks = [...this.element.querySelectorAll(".figure-target > *, .hint")];
+    const parts = [this.reading || "no value yet", ...remarks.map((one) => one.textContent)];
+    return `${this.number.label}: ${parts.filter(Boolean).join(", ")}.`;
+  }
+
   showTarget(value, goal) {
     const format = (limit) => `${formatNumber({ unit: this.number.unit }, limit)} ${this.unit}`;
     const { kind, verdict, target } = judgeNumber(this.number, value, goal, format);

@@ -145,8 +145,18 @@ export class Scene {
     setAttribute(element, "title", label);
     setAttribute(element, "aria-label", label);
     setAttribute(element, "data-action", action ?? "");
+    setAttribute(element, "aria-disabled", false);
     placeElement(element, area);
     return element;
+  }
+
+  /** For a button that is drawn as disabled: if it has the focus, it stays and keeps it. */
+  disableTarget(key) {
+    const { element } = this.overlays.get(`target ${key}`) ?? {};
+    if (!element?.matches(":focus-visible")) return;
+    this.wanted.add(`target ${key}`);
+    element.onclick = null;
+    setAttribute(element, "aria-disabled", "true");
   }
 }
 

@@ -17,6 +17,7 @@ export class Scrubber {
     this.observed = []; // marks that no event has, such as a change of the status
     this.announcer = new MomentAnnouncer();
     this.announced_us = Infinity;
+    this.confirmation = ""; // the picture's own words for the command that is under way
     this.hasNarrator = false; // with one, only the reader's own steps are announced here
     this.range = el("input", {
       type: "range",
@@ -24,6 +25,7 @@ export class Scrubber {
       "aria-label": "Time in the run",
       oninput: () => this.goTo(this.range.valueAsNumber),
       onkeydown: (event) => this.handleKey(event),
+      onfocus: () => this.showPosition(),
     });
     this.marks = el("div", { class: "scrubber-moments", "aria-hidden": "true" });
     this.bars = el("div", { class: "scrubber-bars" }, el("i"), el("i"), el("i"));
@@ -137,9 +139,14 @@ export class Scrubber {
     this.bars.style.setProperty("--seen", this.scale.place(seen_us));
     this.drawMoments();
     if (settled) this.announce(t_us);
-    // A screen reader speaks every change of the focused slider.
-    if (playing && document.activeElement === this.range) return;
-    Object.assign(this.range, { max: Math.ceil(seen_us), value: t_us });
+    // A screen reader is told of every change of the slider, and speaks those of a focused one.
+    if (!playing) this.showPosition();
+    else if (document.activeElement !== this.range)
+      setAttribute(this.range, "aria-valuetext", "Playing");
+  }
+
+  showPosition() {
+    Object.assign(this.range, { max: Math.ceil(this.viewer.seen_us), value: this.clock.t_us });
     setAttribute(this.range, "aria-valuetext", this.describePosition());
   }
 
@@ -175,8 +182,11 @@ export class Scrubber {
   /** A figure that plays by itself stays silent until the reader takes part. */
   announce(until_us) {
     const moments = this.viewer.engaged && !this.hasNarrator ? this.moments : [];
-    for (const { t_us, text, isInConsole } of moments)
-      if (!isInConsole && t_us > this.announced_us && t_us <= until_us) this.announcer.add(text);
+    for (const { t_us, text, isInConsole, isCommand } of moments) {
+      if (isInConsole || t_us <= this.announced_us || t_us > until_us) continue;
+      this.announcer.add((isCommand && this.confirmation) || text);
+      if (isCommand) this.confirmation = "";
+    }
     this.announced_us = until_us;
   }
 }

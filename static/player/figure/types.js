@@ -117,7 +117,7 @@
  * @property {number} width In the units of the picture, which the frame may enlarge.
  * @property {boolean} narrow Whether to lay the picture out for a phone.
  * @property {number} pace The speed of the figure's scenario.
- * @property {(action: string, args: Fields) => unknown} send Sends a command.
+ * @property {(action: string, args: Fields, confirmation?: string) => unknown} send A command.
  * @property {boolean} isSending Whether the run has yet to answer a move.
  * @property {(name: string, options?: {orBelow?: boolean}) => DrawnControl | undefined} findControl
  * @property {(thing: Record<string, string>, area: Area, name: string) => HTMLElement | undefined} clickable

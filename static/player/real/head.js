@@ -15,7 +15,7 @@ export class Head {
     const keepAlive = lab.actions.find(({ name }) => name === "keep_alive");
     this.told = new EventList(({ kind, name }) => kind === "fault" || TOLD.includes(name));
     this.badge = el("b", { class: "real-badge" });
-    this.words = el("p", { class: "real-words", role: "status" });
+    this.words = el("p", { class: "real-words", "aria-live": "polite", "aria-atomic": "true" });
     this.buttons = {
       live: button("Go live", () => runs.goLive()),
       keep: button("Keep running", () => commands.act(keepAlive, {}), "primary"),

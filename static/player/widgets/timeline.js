@@ -43,7 +43,7 @@ export class Timeline {
       this.range,
       this.knob,
     );
-    this.time = el("span", { class: "time", role: "timer", "aria-label": "Moment" }, "0.00 s");
+    this.time = el("span", { class: "time", "aria-hidden": "true" }, "0.00 s");
     this.speed = speedSelect(transport);
     const steps = [
       button("back", "Step back to the previous event", () => transport.step(-1)),

@@ -9,7 +9,7 @@ export class HostBar {
   constructor({ page, session, clock, playback, viewer, transport }, notices) {
     Object.assign(this, { page, session, clock, playback, viewer, notices });
     this.title = el("b");
-    this.words = el("span", { role: "status" });
+    this.words = el("span", { "aria-live": "polite", "aria-atomic": "true" });
     this.present = button("Go to the present", () => transport.goToPresent());
     this.stop = button("End the run", () => this.end());
     this.processes = el("ul", { "aria-label": "Processes", tabindex: 0 });

@@ -16,7 +16,7 @@ export function hostChoice(url, host = "simulator") {
     el("option", { value: "processes" }, "In virtual time"),
     el("option", { value: "wall_clock", selected: host === "wall_clock" }, "In wall-clock time"),
   );
-  const hint = el("p", { class: "hint", role: "status" });
+  const hint = el("p", { class: "hint", "aria-live": "polite", "aria-atomic": "true" });
   const label = el("label", { class: "box" }, real, "Run on real processes");
   const element = el("div", { class: "host-choice" }, label, clock, hint);
   const value = () => (real.checked ? clock.value : "simulator");

@@ -15,7 +15,11 @@ export class Narrator {
   constructor(lab) {
     this.lab = lab;
     this.line = el("span", { class: "line" });
-    this.live = el("div", { class: "visually-hidden", role: "status", "aria-live": "polite" });
+    this.live = el("div", {
+      class: "visually-hidden",
+      "aria-live": "polite",
+      "aria-atomic": "true",
+    });
     this.element = el("div", { class: "say" }, this.line, this.live);
     this.aloud = [];
     this.spoken_ms = 0;

@@ -21,7 +21,7 @@ export class SeedSweep {
     this.url = null; // of the trial that is shown
     this.begun = false; // just now, by hand, and not seen yet
     this.head = el("h3", {});
-    this.words = el("p", { class: "seeds-words", role: "status" });
+    this.words = el("p", { class: "seeds-words", "aria-live": "polite", "aria-atomic": "true" });
     this.strip = el("ol", { class: "seeds-strip", onkeydown: (event) => this.moved(event) });
     this.cancel = el("button", { type: "button", onclick: () => this.stop() }, "Cancel");
     const close = el(

@@ -297,6 +297,7 @@ function drawDrill(scene, view, fault, { x, y, width }) {
   if (scene.isExported) text(scene, x, centre(area).y, label, { anchor: "start", strong: true });
   else if (isReady(view)) drawButton(scene, view, fault, { area, label, action });
   else {
+    scene.disableTarget(fault);
     const tone = drillsOf(view).at(-1).fault === fault ? "plain" : "muted";
     rect(scene, area, { tone, fill: "none", dashed: tone === "muted", radius: 17 });
     text(scene, centre(area).x, centre(area).y, label, { tone, strong: true });

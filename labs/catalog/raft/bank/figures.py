@@ -53,7 +53,11 @@ BANK_FIGURES = (
             ).put_in_picture(),
         ),
         numbers=(readout("wait", "Ana's wait after the last crash", "ms", drawn=True),),
-        moments={"served_again": "Ana is served"},
+        moments={
+            "election_started": "{node} asks for votes",
+            "became_leader": "{node} elected",
+            "served_again": "Ana is served",
+        },
     ),
     define_figure(
         name="held-messages",
@@ -125,7 +129,11 @@ BANK_FIGURES = (
         "timeout. A band marks the range from which the timeouts are drawn.",
         controls=(SPREAD.put_in_picture(),),
         numbers=(readout("wait", "Ana's wait after the last crash", "ms", drawn=True), TERM),
-        moments={"served_again": "Ana is served"},
+        moments={
+            "election_started": "{node} asks for votes",
+            "became_leader": "{node} elected",
+            "served_again": "Ana is served",
+        },
     ),
     define_figure(
         name="faulty-link",

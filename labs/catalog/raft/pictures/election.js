@@ -22,6 +22,7 @@ import {
   VOTE,
   VOTE_REQUEST,
 } from "/static/player/drawing.js";
+import { describeTimeLeft, describeVotes } from "./timer-race-model.js";
 
 const RADIUS = 37;
 
@@ -81,13 +82,13 @@ function countdown(scene, { x, y }, r, part) {
 }
 
 function describe(view) {
-  const rows = serversOf(view.state).map((node) => {
-    const { role, term, votes, voted_for } = node.state;
-    const left_ms = Math.round(timeoutLeft(view, node) * view.settings.election_ms_max);
-    const ballot =
-      role === "follower" ? `voted for ${voted_for || "nobody"}` : `has ${votes.length}`;
-    return [node.id, roleOf(node).word, term, ballot, left_ms > 0 ? `in ${left_ms} ms` : "none"];
-  });
+  const rows = serversOf(view.state).map((node) => [
+    node.id,
+    roleOf(node).word,
+    node.state.term,
+    describeVotes(node),
+    describeTimeLeft(view, node),
+  ]);
   const leading = rows
     .filter(([, role]) => role === "leader")
     .map(([id, , term]) => `${id} leads term ${term}.`);

@@ -143,20 +143,39 @@ export function measureWait(view) {
   return hasCrashed ? last.wait_ms : null;
 }
 
+/** @param {number} ms */
+const formatTime = (ms) => (ms ? `${ms} ms` : "none");
+
+/**
+ * A countdown has a value only while the run is paused, so that the table holds still.
+ * @param {View} view
+ * @param {Node} server
+ */
+export function describeTimeLeft(view, server) {
+  const left_ms = readTimeLeft(view, server);
+  return left_ms && view.playing ? "counting down" : formatTime(left_ms);
+}
+
+/** @param {Node} server */
+export function describeVotes({ state: { role, votes, voted_for } }) {
+  return role === "follower" ? `voted for ${voted_for || "nobody"}` : `has ${votes.length}`;
+}
+
 /** @param {View} view */
 export function describe(view) {
-  const formatTime = (/** @type {number} */ ms) => (ms ? `${ms} ms` : "none");
+  const { outcome } = readAna(view);
   return {
-    summary: `Ana: ${readAna(view).outcome}. ${summarise(view).replace(/\w$/, "$&.")}`,
+    summary: `Ana: ${view.playing ? outcome.replace(/ for \d+ ms/, "") : outcome}. ${summarise(view).replace(/\w$/, "$&.")}`,
     parts: [
       {
         title: "Servers",
-        columns: ["Server", "Role", "Term", "Time left", "Timeout in the last race"],
+        columns: ["Server", "Role", "Term", "Votes", "Time left", "Timeout in the last race"],
         rows: listServers(view).map((server) => [
           server.id,
           roleOf(server).word,
           server.state.term,
-          formatTime(readTimeLeft(view, server)),
+          describeVotes(server),
+          describeTimeLeft(view, server),
           formatTime(server.state.raced_ms),
         ]),
       },

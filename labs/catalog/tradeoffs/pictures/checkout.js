@@ -154,6 +154,7 @@ function drawWire(scene, view, service, from, to) {
   offerTap(scene, view, `queue ${service}`, {
     area: around({ x: middle.x, y: middle.y - 12 }, 116, 54),
     label: `${capitalise(service)}: switch to ${isQueued ? "Call" : "Queue"}`,
+    confirmation: `The shop now reaches ${capitalise(service)} by a ${isQueued ? "call" : "queue"}.`,
     action: "toggle_queue",
     args: { service },
   });

@@ -132,6 +132,7 @@ function drawSpare(scene, view, layout, { id, price }) {
   offerTap(scene, view, `spare ${id}`, {
     area,
     label: `${isBought ? "Return the" : "Buy a"} spare for ${capitalise(id)}, $${price}`,
+    confirmation: `You ${isBought ? "returned the" : "bought a"} spare for ${capitalise(id)}.`,
     action: "toggle_spare",
     args: { service: id },
   });

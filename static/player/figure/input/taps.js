@@ -5,7 +5,11 @@ import { placeElement } from "../scene.js";
 import { around, centre, circle, rect, text, widthOf } from "../shapes.js";
 
 /** @import { Area, DrawingView, Fields, Point, Scene } from "../types.js" */
-/** @typedef {{area: Area, label: string, action: string, args?: Fields}} Tap */
+/**
+ * `confirmation` is spoken in place of the action's sentence, which for a toggle cannot say which
+ * way it went.
+ * @typedef {{area: Area, label: string, action: string, args?: Fields, confirmation?: string}} Tap
+ */
 
 const TARGET_MIN = 32;
 
@@ -16,9 +20,9 @@ const TARGET_MIN = 32;
  * @param {string} key The same in every frame, so that the button keeps the focus.
  * @param {Tap} tap
  */
-export function offerTap(scene, view, key, { area, label, action, args = {} }) {
+export function offerTap(scene, view, key, { area, label, action, args = {}, confirmation }) {
   const [width, height] = [area.width, area.height].map((size) => Math.max(size, TARGET_MIN));
-  const onclick = () => view.send(action, args);
+  const onclick = () => view.send(action, args, confirmation);
   scene.target(key, around(centre(area), width, height), { label, action, onclick });
 }
 
