@@ -1,6 +1,6 @@
 // @ts-check
-// Speaks to screen readers. It is not a `status`, because they stop at an empty one, and it takes
-// only plain text, because they speak each piece of markup as a message of its own.
+// Speaks to screen readers. It is not a `status`, because Orca stops at one and says only
+// "statusbar". It takes plain text, because each piece of markup would be a message of its own.
 
 const KEEP_MS = 10_000; // after which the reader would only meet it again, out of its context
 

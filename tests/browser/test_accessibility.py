@@ -65,7 +65,7 @@ def test_a_timed_quiz_says_its_time_and_each_question_once(page, live_site):
     page.locator("#q3 a").last.focus()
     page.keyboard.press("Tab")
     field = page.locator("#q4").get_by_role("textbox")
-    expect(field).to_have_accessible_description(page.locator("#q4-prompt").inner_text())
+    expect(field).to_have_accessible_name(page.locator("#q4-prompt").inner_text())
     page.keyboard.press("Alt+t")
     expect(clock.locator("[aria-live]")).to_have_text(re.compile(r"^5\d minutes.* left\.$"))
     expect(field).to_be_focused()

@@ -49,7 +49,7 @@ def play_figure(orca, site):
     assert orca.open(f"{site}/lessons/8.0/page/stops/").endswith("Skip to content link.")
     orca.seek("h", "Single points of failure")
     orca.seek("b", "Replay")
-    said = orca.seek("Down", "Pause")
+    said = orca.seek("Down", "Start again")
     assert "Orders lost: 0" in said
     assert "statusbar" not in said + orca.press("Down")
     orca.seek("shift+b", "Stop Payment")
@@ -83,18 +83,17 @@ def begin_exam(orca, site):
 
 
 def solve_puzzle(orca):
-    """Each move begins with the name of its actor."""
-    item = Attempt.objects.get(quiz__name="check-9-1").items.get(slot=2)
-    moves = list_solution(item.dealt)
+    moves = list_solution(Attempt.objects.get(quiz__name="check-9-1").items.get(slot=2).dealt)
+    offered = ""
+    assert "Question 2, 3 points" in orca.press("h")
     for number, move in enumerate(moves, 1):
-        orca.press("ctrl+Home")
-        orca.seek("h", "Question 2")
-        for _ in range(3):
-            orca.seek("b", "Choose it to get its moves")
-            if move in orca.press_for("Return", "Press Tab for the moves"):
-                break
-        orca.seek("Tab", move)
-        assert orca.press_for("Return", f"{number} of ").count(move) == 1
+        if move not in offered and number > 1:
+            orca.seek("shift+h", "Question 2")
+        while move not in offered:
+            orca.seek("b", "Choose it to get its moves", presses_max=6)
+            offered = orca.press_for("Return", "Press Tab for the moves")
+        orca.seek("Tab", move, presses_max=6)
+        assert orca.press_for("Return", f"{move}. {number} of ").count(f"{move}.") == 1
 
 
 def test_a_student_plays_a_figure_and_sits_an_exam_by_ear(live_site, exam):
@@ -107,3 +106,4 @@ def test_a_student_plays_a_figure_and_sits_an_exam_by_ear(live_site, exam):
         orca.seek("b", "Submit")
         orca.press_for("Return", PAGE_SUMMARY)
         assert "Submitted" in orca.seek("Down", "Receipt")
+    assert Attempt.objects.get(quiz__name="check-9-1").is_over

@@ -48,17 +48,17 @@ function restoreFocus({ target: part, detail: { xhr } }) {
 
 /**
  * A question's fields are named "Answer", because a reader who goes line by line has just heard the
- * prompt. One who arrives by Tab from elsewhere has not, and gets it as the field's description.
+ * prompt. One whose Tab has skipped the prompt gets it as their name instead.
  */
-function introduceQuestion({ target: field }) {
-  const question = field.closest?.(QUESTION);
-  const prompt = question?.querySelector(".prompt[id]");
-  if (!tabbedFrom || !prompt || !field.closest(".answer")) return;
-  const isAbove = prompt.compareDocumentPosition(tabbedFrom) === Node.DOCUMENT_POSITION_PRECEDING;
-  if (question.contains(tabbedFrom) && !isAbove) return;
-  const own = field.getAttribute("aria-describedby") ?? "";
-  field.setAttribute("aria-describedby", `${prompt.id} ${own}`);
-  field.addEventListener("blur", () => field.setAttribute("aria-describedby", own), { once: true });
+function introduceQuestion({ target }) {
+  const [answer, from] = [target.closest?.("[data-asked-by]"), tabbedFrom];
+  tabbedFrom = null;
+  const prompt = answer && from && document.getElementById(answer.dataset.askedBy);
+  if (!prompt) return;
+  const isAbove = prompt.compareDocumentPosition(from) === Node.DOCUMENT_POSITION_PRECEDING;
+  if (answer.closest(QUESTION)?.contains(from) && !isAbove) return;
+  answer.setAttribute("aria-labelledby", prompt.id);
+  target.addEventListener("blur", () => answer.removeAttribute("aria-labelledby"), { once: true });
 }
 
 function followKey({ key, target }) {

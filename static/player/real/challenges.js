@@ -5,7 +5,7 @@ import { button, el, setAttribute, setText } from "../dom.js";
 export class Challenges {
   constructor({ lab, page, session, viewer, runs }) {
     Object.assign(this, { lab, session });
-    this.title = el("b", { role: "status" });
+    this.title = el("b", { "aria-live": "polite", "aria-atomic": "true" });
     this.announcer = new ProgressAnnouncer(lab);
     this.progress = el("span");
     this.current = el("p", { class: "real-challenge" }, this.title, " ", this.progress);

@@ -24,7 +24,7 @@ const STAGES = {
 export class StartupProgress {
   constructor() {
     this.notes = new EventList((/** @type {Fields} */ { name }) => name === "starting");
-    this.words = el("b", { role: "status" });
+    this.words = el("b", { "aria-live": "polite", "aria-atomic": "true" });
     this.bar = el("progress", { "aria-label": "Start of the cluster" });
     this.amount = el("span");
     this.meanwhile = el("p", {}, MEANWHILE);

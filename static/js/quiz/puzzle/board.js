@@ -96,8 +96,10 @@ export class Board {
     const { letters, picture, stepper } = this;
     this.draw();
     const text = (letters.length && news) || this.prompt;
-    this.panel.show(picture.start && !stepper ? `${text} ${FROZEN}` : text);
-    if (news && (!stepper || !letters.length)) this.panel.speak(news, this.describeCount());
+    const frozen = picture.start && !stepper ? FROZEN : "";
+    this.panel.show(`${text} ${frozen}`.trim());
+    if (news && (!stepper || !letters.length))
+      this.panel.speak(news, this.describeCount(), letters.length === 1 ? frozen : "");
     if (!stepper) return;
     if (!letters.length) return picture.show(picture.start);
     const typed = this.field.value;

@@ -102,8 +102,9 @@ export class Picture {
   mark(letters) {
     this.letters = letters;
     for (const box of this.list("g:has(> .scene-radio)")) {
-      makeButton(box, box.dataset.name === this.owner);
-      box.setAttribute("aria-description", "Choose it to get its moves.");
+      const isChosen = box.dataset.name === this.owner;
+      makeButton(box, isChosen);
+      box.setAttribute("aria-description", isChosen ? "" : "Choose it to get its moves.");
     }
     for (const button of this.list("[data-move]")) {
       const { move, owner = this.owner } = button.dataset;
