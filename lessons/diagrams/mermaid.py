@@ -22,8 +22,10 @@ FONT = "Arial, Liberation Sans, Helvetica, sans-serif"  # an image cannot use th
 INK, LINE, FILL, BORDER = "#1b1f24", "#4c535b", "#e4eef7", "#0a5a9c"
 # Paul Tol's palettes for colour-blind readers: strong for lines and bars, light behind labels.
 SERIES = ("#0077bb", "#ee7733", "#009988", "#cc3311", "#aa3377", "#33bbee", "#555555")
-SLICES = ("#77aadd", "#ee8866", "#eedd88", "#44bb99", "#ffaabb", "#99ddff", "#bbcc33", "#dddddd")
-SLICES += ("#aaaa00", "#c2a5cf", "#d9f0d3", "#999999")
+SLICES = (
+    *("#77aadd", "#ee8866", "#eedd88", "#44bb99", "#ffaabb", "#99ddff"),
+    *("#bbcc33", "#dddddd", "#aaaa00", "#c2a5cf", "#d9f0d3", "#999999"),
+)
 # A participant's width and margin. A wider pair is used if a narrower one breaks a word.
 SPACINGS = ((80, 24), (110, 36), (150, 50), (200, 50), (260, 50))
 SETTINGS: dict[str, Any] = {

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Literal
+
 from labs.catalog.access.defences import csrf, ssrf, webhooks, xss
 from labs.catalog.access.defences.trial import Defence, Trial
 from labs.engine.definition import Scenario, Step
@@ -13,7 +15,7 @@ TRIALS = (xss.TRIAL, csrf.TRIAL, ssrf.TRIAL, webhooks.TRIAL)
 
 def make_control(defence: Defence) -> Control:
     name, label, options = defence
-    kind = "toggle" if options == OFF_ON else "choice"
+    kind: Literal["toggle", "choice"] = "toggle" if options == OFF_ON else "choice"
     start = next(iter(options))
     return choice(name, label, options, start, action=f"choose_{name}", arg="value", kind=kind)
 

@@ -22,7 +22,11 @@ const isSpace = ({ kind, text }) => kind === "break" || (kind === "sign" && SPAC
 /** @type {(kind: string, text: string, marks?: string[]) => Piece} */
 const makePiece = (kind, text, marks = []) => ({ kind, text, marks });
 
-/** A cell is one line of Markdown too, but it can have breaks. @param {Json[]} content */
+/**
+ * A cell is one line of Markdown too, but it can have breaks.
+ * @param {Json[]} content
+ * @param {{ isCell?: boolean, isOneLine?: boolean }} options
+ */
 export function writeWords(content = [], { isCell = false, isOneLine = isCell } = {}) {
   const pieces = trimLines(joinCode(content).flatMap((node) => splitNode(node, isOneLine, isCell)));
   return writePieces(joinLinks(pieces), "", "");
