@@ -6,6 +6,8 @@
 import { el, setAttribute, setText, svg } from "../dom.js";
 import { centre } from "./shapes.js";
 
+/** @import { Area } from "./types.js" */
+
 // From back to front. Moving marks pass behind shapes, and text is covered only by a thing
 // that the reader can hold.
 const LAYERS = ["back", "marks", "shapes", "text", "lifted"];
@@ -19,7 +21,7 @@ export class Scene {
     const group = { class: "figure-picture", role: "group", "aria-label": "Drawing", tabindex: -1 };
     this.element = el("div", group, this.svg);
     this.overlays = new Map(); // key -> {element}
-    /** @type {{area: import("./types.js").Area, words: string | (() => string)}[]} Of this frame. */
+    /** @type {{area: Area, words: string | (() => string)}[]} Of this frame. */
     this.captions = [];
     /** @type {Map<string, string>} The title under which each node was drawn, by its id. */
     this.titles = new Map();
