@@ -20,10 +20,10 @@ from academy.classes.models import Invitation, SchoolClass
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from academy.web.parameters import to_non_negative_int
 from academy.web.public_address import build_public_url
 
 LINKS_MAX = 200  # on a page; the file has them all
-DIGITS_MAX = 19
 HEAD = ("name", "username", "email", "link", "valid until", *member_details.EXPORTED)
 
 
@@ -41,7 +41,7 @@ def links(request: HttpRequest, pk: int) -> HttpResponse:
     found = require_instructor_of_open_class(request, pk)
     waiting = matching.waiting(found)
     if chosen := request.POST.get("invitation", ""):
-        asked = waiting.filter(pk=get_object_or_404(waiting, pk=number(chosen)).pk)
+        asked = waiting.filter(pk=get_object_or_404(waiting, pk=to_non_negative_int(chosen)).pk)
         return show_new_links(request, found, asked)
     return show_new_links(request, found, waiting.filter(token_hash=None))
 
@@ -94,11 +94,6 @@ def until(one: Invitation) -> str:
     return f"{at.astimezone(zone):%Y-%m-%d %H:%M} {zone.key}" if at else ""
 
 
-def number(typed: str) -> int:
-    """0, which no row has, for what is no number of one."""
-    return int(typed) if typed.isdecimal() and len(typed) < DIGITS_MAX else 0
-
-
 @login_required
 @require_GET
 def who(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
@@ -121,7 +116,7 @@ def match(request: HttpRequest, pk: int) -> HttpResponse:
     found = require_instructor_of_open_class(request, pk)
     sent = request.POST.get("pair", "").split()[: members.MEMBERS_MAX]
     pairs = [
-        (number(line), number(enrolment))
+        (to_non_negative_int(line), to_non_negative_int(enrolment))
         for line, _, enrolment in (one.partition(":") for one in sent)
     ]
     same = request.POST.get("do") != "no"

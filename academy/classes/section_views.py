@@ -12,11 +12,11 @@ from django.views.decorators.http import require_http_methods, require_POST
 from academy.classes import matching, names, sections
 from academy.classes.forms import SectionForm, SectionNameForm
 from academy.classes.gates import require_instructor_of_open_class
-from academy.classes.invitation_views import number
 from academy.classes.models import Role, Section
 from academy.classes.staff_views import report_closed_work
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 
 
 def find_section_to_change(request: HttpRequest, pk: int, section: int) -> Section:
@@ -77,7 +77,7 @@ def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     held, into = find_section_to_change(request, pk, section), request.POST.get("do") == "in"
     try:
         with report_closed_work(request, held.school_class):
-            chosen = list(map(number, request.POST.getlist("student")))
+            chosen = list(map(to_non_negative_int, request.POST.getlist("student")))
             moved = sections.move(held, chosen, into=into)
     except Refused as refused:
         messages.error(request, str(refused))

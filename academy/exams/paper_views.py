@@ -10,7 +10,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from academy.classes.gates import require_instructor
-from academy.classes.invitation_views import number
 from academy.exams import papers
 from academy.exams.drafts import load_draft
 from academy.exams.forms import PrintForm
@@ -20,6 +19,7 @@ from academy.quiz_management.paper_totals import VERSIONS_MAX
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 
 STUDENTS = (1, 2, 3)
 
@@ -29,7 +29,7 @@ STUDENTS = (1, 2, 3)
 @never_cache
 def preview_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id, archived=True)
-    student, show_key = number(request.GET.get("student", "1")), "key" in request.GET
+    student, show_key = to_non_negative_int(request.GET.get("student", "1")), "key" in request.GET
     if student not in STUDENTS:
         raise Http404("The preview has no such student.")
     try:
@@ -71,7 +71,7 @@ def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> HttpResponse:
     """The versions that `?version=` names, or their keys."""
     exam = get_exam(request, pk, exam_id, archived=True)
-    numbers = [number(text) for text in request.GET.getlist("version")[:VERSIONS_MAX]]
+    numbers = [to_non_negative_int(text) for text in request.GET.getlist("version")[:VERSIONS_MAX]]
     chosen = list(exam.papers.filter(number__in=numbers))
     if not chosen:
         raise Http404("The exam has no such version.")
@@ -95,7 +95,7 @@ def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> 
 def print_quiz(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     """`?count=` versions of the quiz of a lesson, or with `?key` their keys."""
     assessment = schedule_of(require_instructor(request, pk), schedule)
-    count, show_key = number(request.GET.get("count", "1")), "key" in request.GET
+    count, show_key = to_non_negative_int(request.GET.get("count", "1")), "key" in request.GET
     if not 1 <= count <= VERSIONS_MAX:
         raise Http404(f"You can print 1 to {VERSIONS_MAX} versions.")
     try:

@@ -12,11 +12,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from academy.classes.gates import require_staff
-from academy.classes.invitation_views import number
 from academy.exams import papers, sheets
 from academy.quiz_management.paper_totals import VERSIONS_MAX
 from academy.quiz_management.views import schedule_of
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 from labs.engine.errors import LabError
 from lessons.questions import workers
 from lessons.questions.model import Mark, Unreadable
@@ -49,7 +49,7 @@ def check_puzzles(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     assessment = schedule_of(require_staff(request, pk)[0], schedule)
     exam = assessment.school_class.exams.filter(quiz=assessment.quiz_id).first()
     numbers = exam.papers.values_list("number", flat=True) if exam else range(1, VERSIONS_MAX + 1)
-    version = number(request.GET["version"]) if "version" in request.GET else None
+    version = to_non_negative_int(request.GET["version"]) if "version" in request.GET else None
     printed = []
     if version is not None:
         if version not in numbers:

@@ -19,7 +19,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from academy.classes.gates import require_instructor_of_open_class
-from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook import bulk, cautions, cell_values, standings
@@ -31,6 +30,7 @@ from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
 from academy.web.local_addresses import keep_local
+from academy.web.parameters import to_non_negative_int
 
 OFFERED_MAX = 500  # fit into an address and a form
 USUAL_REASON = "Your own work counts instead."
@@ -123,4 +123,6 @@ def map_earned_points(marks: Sequence[GradebookEvent]) -> dict[tuple[int, int], 
 
 def load_marks(school_class: SchoolClass, keys: Sequence[str]) -> list[GradebookEvent]:
     """Only those still in force, so that an old form never lifts a newer mark."""
-    return standings.load_decisions(school_class=school_class, pk__in=list(map(number, keys)))
+    return standings.load_decisions(
+        school_class=school_class, pk__in=list(map(to_non_negative_int, keys))
+    )

@@ -9,12 +9,12 @@ from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_safe
 
 from academy.classes.gates import require_staff
-from academy.classes.invitation_views import number as read_number
 from academy.classes.models import SchoolClass
 from academy.handouts.scope import find_scope
 from academy.handouts.sections import Handout
 from academy.planning.class_reader import ClassReader
 from academy.runtime.site_address import is_loopback, read_host
+from academy.web.parameters import to_non_negative_int
 from academy.web.public_address import build_public_url
 from lessons.access import readers
 from lessons.course.outlines import load_shape
@@ -58,7 +58,7 @@ def show_handout(request: HttpRequest, number: str) -> HttpResponse:
 def find_class(request: HttpRequest) -> SchoolClass | None:
     """Checks that the user teaches it. The site's staff can also print the public course."""
     if request.GET.get("class"):
-        return require_staff(request, read_number(request.GET["class"]))[0]
+        return require_staff(request, to_non_negative_int(request.GET["class"]))[0]
     if not request.user.is_staff:
         raise PermissionDenied
     return None

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator, Sequence
 
 from django.http import QueryDict
 
-from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import first_error
 from academy.formats.plurals import counted
@@ -19,6 +18,7 @@ from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.schedules.exposure import describe_twins
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
+from academy.web.parameters import to_non_negative_int
 from lessons.item_bank.task_quizzes import name_quiz
 from lessons.models import Quiz
 
@@ -38,7 +38,7 @@ def read_keys(sent: QueryDict) -> list[str]:
 
 
 def read_week(sent: QueryDict) -> int:
-    return number(str(sent.get("week", "")))
+    return to_non_negative_int(str(sent.get("week", "")))
 
 
 def name_entries(entries: Sequence[Entry]) -> str:
@@ -89,7 +89,7 @@ def remove(school_class: SchoolClass, sent: QueryDict) -> str:
 
 
 def undo_removal(school_class: SchoolClass, sent: QueryDict) -> str:
-    return restore(school_class, number(str(sent.get("removal", ""))))
+    return restore(school_class, to_non_negative_int(str(sent.get("removal", ""))))
 
 
 def restore(school_class: SchoolClass, removal_pk: int) -> str:

@@ -21,7 +21,6 @@ from academy.classes import holds, members, sections
 from academy.classes.access import managed_by
 from academy.classes.forms import check_printable, section_field
 from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
-from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
 from academy.classes.staff_views import first_error
 from academy.planning import editing
@@ -30,6 +29,7 @@ from academy.planning.plan_views import describe_plan
 from academy.quiz_management import scheduling
 from academy.quiz_management.forms import OnTheClassClock
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 from lessons.models import Lesson
 
 
@@ -91,7 +91,7 @@ def delete_date(request: HttpRequest, pk: int, date: int) -> HttpResponse:
 @login_required
 def redirect_from_admin(request: HttpRequest, key: str = "") -> HttpResponse:
     """The admin could only show dates, so each of its pages leads to where they are now."""
-    pk = number(key)
+    pk = to_non_negative_int(key)
     has_date = Q(plan__items=pk) | Q(plan__items__section_dates__former_id=pk)
     found = managed_by(request.user).filter(has_date).first() if pk else None
     return redirect("planning:plan", found.pk) if found else redirect("classes:classes")

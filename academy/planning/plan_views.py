@@ -21,7 +21,6 @@ from django_htmx.http import retarget
 
 from academy.classes import holds, sections
 from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
-from academy.classes.invitation_views import number
 from academy.classes.models import SchoolClass, Section
 from academy.gradebook import lifting
 from academy.planning import actions, editing
@@ -37,6 +36,7 @@ from academy.planning.terms import WEEK, Entry, load_term
 from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.site.refusals import Refused
 from academy.web.local_addresses import keep_local
+from academy.web.parameters import to_non_negative_int
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
 from lessons.models import Lesson, Quiz
@@ -154,7 +154,7 @@ def start_plan(school_class: SchoolClass, data: dict[str, Any], page_name: str) 
 def add(request: HttpRequest, pk: int) -> HttpResponse:
     """To the week `?week=`."""
     found, course = require_instructor_of_open_class(request, pk), load_course()
-    term, week_pk = load_term(found, course), number(request.GET.get("week", ""))
+    term, week_pk = load_term(found, course), to_non_negative_int(request.GET.get("week", ""))
     week = next((one for one in term.weeks if one.pk == week_pk), None) if term else None
     if term is None or week is None:
         messages.error(request, "That week is no longer in the plan.")
@@ -190,7 +190,7 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     week = next(week for week in term.weeks if entry in week.entries)
     section = None
     if chosen := request.GET.get("section"):
-        section = get_object_or_404(found.sections, pk=number(chosen))
+        section = get_object_or_404(found.sections, pk=to_non_negative_int(chosen))
         form = DatesForm(found, entry, section, request.POST or None)
     else:
         form = ItemForm(term, entry, week.pk, request.POST or None)

@@ -15,7 +15,6 @@ from django.views.decorators.http import require_GET, require_http_methods
 
 from academy.classes import matching, members, names, time_zones
 from academy.classes.gates import require_instructor, require_instructor_of_open_class
-from academy.classes.invitation_views import number
 from academy.classes.models import Role, RosterDetails, SchoolClass
 from academy.classes.section_views import find_section_to_change
 from academy.classes.staff_views import student_of
@@ -28,6 +27,7 @@ from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import originals
 from academy.quizzes.schedules import placements, policy, rule_warnings
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 
 INVITED = "invited-"  # before an invitation's id, in the choice of a student
 
@@ -154,8 +154,12 @@ def accommodations(request: HttpRequest, pk: int) -> HttpResponse:
     found = require_instructor_of_open_class(request, pk)
     if chosen := request.GET.get("student"):
         if chosen.startswith(INVITED):
-            return redirect("planning:invited", pk, number(chosen.removeprefix(INVITED)))
-        return redirect("planning:accommodation", pk, student_of(found, number(chosen)).pk)
+            return redirect(
+                "planning:invited", pk, to_non_negative_int(chosen.removeprefix(INVITED))
+            )
+        return redirect(
+            "planning:accommodation", pk, student_of(found, to_non_negative_int(chosen)).pk
+        )
     students = names.by_last_name(
         found.memberships.filter(role=Role.STUDENT).select_related("user")
     )

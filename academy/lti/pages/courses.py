@@ -21,13 +21,13 @@ from academy.classes import members, time_zones
 from academy.classes.access import managed_by, may_open_classes
 from academy.classes.forms import ClassForm
 from academy.classes.gates import require_instructor
-from academy.classes.invitation_views import number
 from academy.classes.models import Role, SchoolClass
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_points
 from academy.lti import enrolment, grades, problems, rosters
 from academy.lti.models import Course, LineItem, Score
 from academy.site.refusals import Refused
+from academy.web.parameters import to_non_negative_int
 
 SCORES_PER_PAGE = 200
 State = Score.State
@@ -58,7 +58,9 @@ def connect(request: HttpRequest, pk: int) -> HttpResponse:
                 chosen = (
                     members.open_class(user, form.instance)
                     if is_new
-                    else get_object_or_404(classes, pk=number(request.POST.get("class", "")))
+                    else get_object_or_404(
+                        classes, pk=to_non_negative_int(request.POST.get("class", ""))
+                    )
                 )
                 enrolment.connect(course, chosen)
                 rosters.ask_for(course)
@@ -135,12 +137,14 @@ def change(request: HttpRequest, pk: int, course: int) -> HttpResponse:
     chosen = get_object_or_404(Course, pk=course, school_class=found)
     columns, form = select_columns(found), request.POST
     if "send" in form:
-        column = get_object_or_404(columns, pk=number(form.get("send", "")))
+        column = get_object_or_404(columns, pk=to_non_negative_int(form.get("send", "")))
         grades.start(chosen, column)
         record(column, "sent the grades to the LMS")
         messages.success(request, f"The grades of {column} are queued for the LMS.")
     elif "stop" in form:
-        grades.stop(chosen, get_object_or_404(columns, pk=number(form.get("stop", ""))))
+        grades.stop(
+            chosen, get_object_or_404(columns, pk=to_non_negative_int(form.get("stop", "")))
+        )
     elif "sync" in form:
         rosters.ask_for(chosen)
         record(chosen, "asked for the roster")
@@ -149,7 +153,7 @@ def change(request: HttpRequest, pk: int, course: int) -> HttpResponse:
         messages.success(request, f"{chosen} is no longer connected to this class.")
         return redirect("classes:class", pk)
     if "column" in form:  # the form is on that column's page
-        return redirect("lti:scores", pk, course, number(form.get("column", "")))
+        return redirect("lti:scores", pk, course, to_non_negative_int(form.get("column", "")))
     return redirect("lti:courses", pk)
 
 
