@@ -19,7 +19,9 @@ export class LiveRegion {
     // The same text again would be no change, and so would not be spoken.
     element.textContent = text && text === element.textContent ? `${text}\u00a0` : text;
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => element.replaceChildren(), KEEP_MS);
+    this.timer = setTimeout(() => {
+      element.textContent = "";
+    }, KEEP_MS);
   }
 }
 

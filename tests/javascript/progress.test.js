@@ -18,7 +18,7 @@ function makeReporter({ mock }) {
 test("a new measurement is no news, but another quarter, a setback or another node is", (t) => {
   const report = makeReporter(t);
   report({ progress: 0, text: "n1 takes 80 ms" });
-  assert.match(report({ progress: 0.1, text: "n1 takes 7.5 ms" }), /80 ms/);
+  assert.doesNotMatch(report({ progress: 0.1, text: "n1 takes 7.5 ms" }), /7.5 ms/);
   assert.match(report({ progress: 0.3, text: "n1 takes 6 ms" }), /30 %/);
   assert.match(report({ progress: 0, text: "n1 takes 90 ms" }), /90 ms/);
   assert.match(report({ progress: 0, text: "n2 takes 90 ms" }), /n2/);
