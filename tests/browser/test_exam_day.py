@@ -2,6 +2,7 @@
 session ends.
 """
 
+import json
 import re
 from decimal import Decimal
 
@@ -11,7 +12,6 @@ from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.quiz_management import notices, scheduling
-from academy.quizzes.attempts import changes
 from academy.quizzes.models import Attempt, Notice, State
 from lessons.models import Question
 from lessons.publishing import revisions
@@ -48,16 +48,24 @@ def test_extra_time_reaches_the_open_page(alice, live_site, scheduled):
     assert Attempt.objects.get().state == State.IN_PROGRESS
 
 
-def test_a_poll_makes_up_for_a_lost_signal(alice, live_site, scheduled, monkeypatch):
-    monkeypatch.setattr(changes, "publish", lambda topics: None)
+def test_a_page_polls_only_once_its_socket_has_fallen_silent(alice, live_site, scheduled):
+    sockets, requested = [], []
+    alice.route_web_socket(re.compile("/ws/attempts/"), lambda socket: sockets.append(socket))
     alice.clock.install()
     begin(alice, live_site)
     timer = alice.get_by_role("region", name="Clock")
-    expect(timer).to_contain_text("left")
-    for minutes, wait in ((80, "00:10"), (90, "01:30")):
-        give_time(scheduled, minutes)
-        alice.clock.fast_forward(wait)
-        expect(timer).to_contain_text(re.compile(rf"^1:{minutes - 61}:"))
+    alice.get_by_label("Three", exact=True).check()
+    saved(alice)
+    sockets[-1].send(json.dumps({"kind": "welcome"}))
+    for hours in (4, 3, 2):
+        sockets[-1].send(json.dumps({"kind": "changed", "left_ms": hours * 3600_000, "ends": ""}))
+        expect(timer).to_contain_text(re.compile(rf"^({hours}:00|{hours - 1}:59):"))
+        alice.on("request", lambda request: requested.append(request.url))
+        alice.clock.fast_forward("01:03")
+    assert not [url for url in requested if "/clock/" in url]
+    give_time(scheduled, 80)
+    alice.clock.fast_forward("00:30")
+    expect(timer).to_contain_text(re.compile(r"^1:19:"))
 
 
 @pytest.mark.slow

@@ -52,10 +52,10 @@ def expect_close(socket):
 
 
 def read_update(socket):
-    """The minutes that are left, and the notices if they have changed."""
+    """The minutes that are left, and the notices."""
     frame = json.loads(socket.recv(timeout=ANSWER_S))
     assert frame["kind"] == "changed"
-    return math.ceil(frame["left_ms"] / 60_000), frame.get("notices", {}).get("html")
+    return math.ceil(frame["left_ms"] / 60_000), frame["notices"]["html"]
 
 
 def send_notice(schedule, text):
@@ -74,7 +74,7 @@ def test_notices_reach_the_class_but_time_and_endings_only_their_student(served,
         assert "Hello" in read_update(hers)[1] and "Hello" in read_update(his)[1]
         schedule.overrides.create(user=first.user, time_limit_s=900)
         deadlines.redate(schedule)
-        assert read_update(hers) == (15, None)
+        assert read_update(hers)[0] == 15
         notices.withdraw(notice)
         assert "Hello" not in read_update(hers)[1]
         minutes, html = read_update(his)
@@ -84,25 +84,56 @@ def test_notices_reach_the_class_but_time_and_endings_only_their_student(served,
         expect_close(his)
 
 
+def test_a_regular_update_makes_up_for_a_lost_signal(served, sitting, monkeypatch):
+    monkeypatch.setattr(changes, "publish", lambda topics: None)
+    monkeypatch.setattr(clock_socket, "TURN_S", 0.02)
+    schedule, first, _ = sitting
+    with listen(served, first, first.user) as socket:
+        expect(socket, "welcome")
+        assert read_update(socket)[0] == 10
+        with transaction.atomic():
+            send_notice(schedule, "Hello")
+            schedule.overrides.create(user=first.user, time_limit_s=900)
+            deadlines.redate(schedule)
+        assert any(
+            minutes == 15 and "Hello" in html
+            for minutes, html in (read_update(socket) for _ in range(100))
+        )
+
+
+def test_only_a_page_near_its_deadline_is_updated_in_every_turn(served, sitting, monkeypatch):
+    monkeypatch.setattr(clock_socket, "TURN_S", 0.02)
+    monkeypatch.setattr(clock_socket, "UPDATE_TURNS", 10**9)
+    schedule, first, second = sitting
+    Attempt.objects.filter(pk=first.pk).update(deadline_at=policy.now() + timedelta(seconds=120))
+    with listen(served, first, first.user) as hers, listen(served, second, second.user) as his:
+        for socket in (hers, his):
+            expect(socket, "welcome")
+        assert read_update(his)[0] == 10
+        assert [read_update(hers)[0] for _ in range(4)] == [2] * 4
+        send_notice(schedule, "Hello")
+        assert "Hello" in read_update(his)[1]
+
+
 def test_a_page_asks_for_itself_if_its_update_cannot_be_built(served, sitting, monkeypatch):
-    monkeypatch.setattr(clock_socket, "build_updates", lambda topics: 1 / 0)
+    monkeypatch.setattr(clock_socket, "build_updates", lambda pages: 1 / 0)
     with listen(served, sitting[1], sitting[1].user) as socket:
         expect(socket, "welcome")
         expect(socket, "changed")
 
 
 def open_pages(*attempts):
-    topics = {}
+    pages = []
     for attempt in attempts:
         client = Client()
         client.force_login(attempt.user)
         scope = {"user": attempt.user, "session": client.session, "cookies": {}}
-        topics[clock_updates.OpenPage(attempt, scope)] = clock_socket.list_topics(attempt)
-    return topics
+        pages.append(clock_updates.OpenPage(attempt, scope))
+    return pages
 
 
 def test_a_page_that_has_lost_its_right_gets_no_update(sitting):
-    hers, his = topics = open_pages(*sitting[1:])
+    hers, his = pages = open_pages(*sitting[1:])
     session = Session.objects.filter(pk=hers.scope["session"].session_key)
     user = get_user_model().objects.filter(pk=hers.attempt.user_id)
     for revoke in (
@@ -113,17 +144,17 @@ def test_a_page_that_has_lost_its_right_gets_no_update(sitting):
         lambda: Attempt.objects.filter(pk=hers.attempt.pk).update(device="another"),
     ):
         with transaction.atomic():
-            assert list(clock_updates.build_updates(topics)) == [hers, his]
+            assert list(clock_updates.build_updates(pages)) == [hers, his]
             revoke()
-            assert list(clock_updates.build_updates(topics)) == [his]
+            assert list(clock_updates.build_updates(pages)) == [his]
             transaction.set_rollback(True)
 
 
 def test_more_pages_need_no_more_queries(sitting, django_assert_num_queries):
     send_notice(sitting[0], "Hello")
-    for topics in (open_pages(sitting[1]), open_pages(*sitting[1:])):
+    for pages in (open_pages(sitting[1]), open_pages(*sitting[1:])):
         with django_assert_num_queries(5):
-            assert len(clock_updates.build_updates(topics)) == len(topics)
+            assert len(clock_updates.build_updates(pages)) == len(pages)
 
 
 def test_a_change_is_signalled_only_after_its_commit(sitting):
@@ -143,7 +174,7 @@ def test_only_the_student_of_a_running_attempt_is_admitted(served, sitting):
 
 
 def test_a_silent_socket_and_a_poll_count_as_contact(served, sitting, client, monkeypatch):
-    monkeypatch.setattr(clock_socket, "CONTACT_S", 0)
+    monkeypatch.setattr(clock_socket, "TURN_S", 0.1)
     schedule, first, second = sitting
     seen, until_s = set(), time.monotonic() + ANSWER_S
     with listen(served, first, first.user):

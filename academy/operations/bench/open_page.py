@@ -26,6 +26,7 @@ class OpenPage:
         """`do` calls a function in a thread."""
         self.student, self.do = student, do
         self.has_socket, self.poll_at, self.is_sooner = False, math.inf, asyncio.Event()
+        self.has_failed = False  # in its last poll
         self.notice_ids = ""
         self.shown_at: dict[str, float] = {}  # by the HTML of each deadline and list of notices
         self.closed_at: float | None = None  # when its student began to hand in
@@ -41,6 +42,8 @@ class OpenPage:
     def receive(self, frame: dict[str, Any]) -> None:
         self.has_socket = True
         if "left_ms" in frame:
+            if not self.has_failed:
+                self.poll_at = math.inf
             self.show(frame)
         else:
             self.poll_within(self.student.rng.random() if frame["kind"] == "changed" else ALERT_S)
@@ -86,13 +89,15 @@ class OpenPage:
                         await self.is_sooner.wait()
             self.poll_at = math.inf
             address = f"{path}?notices={self.notice_ids}"
+            self.has_failed = True
             if reply := await self.do(page.visit, "the clock", "GET", address, None, JSON):
+                self.has_failed = False
                 self.show(json.loads(reply))
             else:
                 self.poll_within(URGENT_S)
 
     def choose_interval(self, left_ms: int | None) -> float:
-        if left_ms == 0:
+        if self.has_failed or left_ms == 0:
             return URGENT_S
         left_s = math.inf if left_ms is None else left_ms / 1000
         return max(ALERT_S, min(CALM_S, left_s - NEAR_S)) if self.has_socket else ALERT_S

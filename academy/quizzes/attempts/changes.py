@@ -1,7 +1,7 @@
 """Signals to the open pages of attempts that their clock or their notices have changed.
 
-A signal carries no data, because the news is in the database. It may be lost, so pages also poll.
-It goes into one Redis stream, which every web process with such pages follows.
+A signal carries no data, because the news is in the database. It may be lost, so pages also get
+regular updates. It goes into one Redis stream, which every web process with such pages follows.
 """
 
 from __future__ import annotations

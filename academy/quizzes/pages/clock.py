@@ -1,5 +1,5 @@
 """The time that an attempt has left. Staff can change it, and only the server decides that it is
-up. Open pages get each change from `clock_socket`, and poll in case one was lost.
+up. Open pages get each change from `clock_socket`, and poll while that is silent.
 """
 
 from __future__ import annotations

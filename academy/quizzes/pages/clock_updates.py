@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -10,7 +10,7 @@ from uuid import UUID
 
 from django.contrib.sessions.models import Session
 
-from academy.quizzes.attempts import changes, devices
+from academy.quizzes.attempts import devices
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.pages import notices
 from academy.quizzes.pages.clock import describe_time_left
@@ -23,23 +23,22 @@ class OpenPage:
     scope: Any
 
 
-def build_updates(topics: Mapping[OpenPage, set[str]]) -> dict[OpenPage, dict[str, Any]]:
-    """Takes the topics that have changed for each page. An update has the form of the clock's
-    reply. A page that may no longer follow its attempt gets none.
+def build_updates(pages: Collection[OpenPage]) -> dict[OpenPage, dict[str, Any]]:
+    """An update has the form of the clock's reply, and replaces all earlier ones. A page that may
+    no longer follow its attempt gets none.
     """
-    deadlines = load_deadlines(list(topics))
-    notified = [page for page in deadlines if changes.name_sitting(page.attempt) in topics[page]]
-    by_attempt = notices.load_notices({page.attempt for page in notified})
-    rendered = {page: by_attempt[page.attempt.pk].render_update() for page in notified}
+    deadlines = load_deadlines(pages)
+    by_attempt = notices.load_notices({page.attempt for page in deadlines})
+    rendered = {page: by_attempt[page.attempt.pk].render_update() for page in deadlines}
     now = policy.now()  # last, or the pages would count the time of the rendering as time left
     return {
         page: describe_time_left(deadline, page.attempt.school_class, now)
-        | ({"notices": rendered[page]} if page in rendered else {})
+        | {"notices": rendered[page]}
         for page, deadline in deadlines.items()
     }
 
 
-def load_deadlines(pages: list[OpenPage]) -> dict[OpenPage, datetime | None]:
+def load_deadlines(pages: Collection[OpenPage]) -> dict[OpenPage, datetime | None]:
     """A socket outlives a logout, a new password and a move to another device, so its page is left
     out after any of them.
     """

@@ -1,6 +1,6 @@
 // How long an attempt has left. Display only: staff can change the deadline, and only the site says
 // that the time is up. The page's socket brings each change of the clock and of the instructor's
-// notices, and the page polls in case one was lost.
+// notices, and repeats them at regular times. The page polls only while the socket is silent.
 
 import { el, setAttribute, setText } from "../../player/dom.js";
 import { LiveRegion } from "../../player/live_region.js";
@@ -67,6 +67,7 @@ class Countdown {
     else if (this.state !== "over") {
       this.updateCount += 1;
       this.show(update);
+      if (!this.hasFailed) this.cancelPoll();
       this.planPoll();
     }
   }
@@ -79,9 +80,13 @@ class Countdown {
     this.pollTimer = setTimeout(() => this.poll(), ms);
   }
 
-  async poll() {
+  cancelPoll() {
     clearTimeout(this.pollTimer);
     this.pollAt = Infinity;
+  }
+
+  async poll() {
+    this.cancelPoll();
     await this.asking; // its reply may be older than the signal
     if (!document.hidden && this.state !== "over") this.ask();
   }

@@ -1,5 +1,6 @@
 // @ts-check
-// How long an attempt's page waits before it fetches the clock again without a signal.
+// How long an attempt's page waits for an update before it fetches the clock itself. A working
+// socket brings one sooner, until the time is up (academy/quizzes/pages/clock_socket.py).
 
 const CALM_MS = 90_000;
 export const ALERT_MS = 10_000;
