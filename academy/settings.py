@@ -416,6 +416,7 @@ LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
 LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
 LABS_WHY_EMBARGOED = "academy.studio.briefs.why_run_is_embargoed"  # nor quizzes and the studio
 LABS_DIVERT = "academy.quizzes.pages.assignments.divert"  # to the assignment, if a lab is graded
+LABS_MUST_YIELD = "academy.web.page_queue.must_yield"
 LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
 LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
 LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"

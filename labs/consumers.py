@@ -30,7 +30,7 @@ from redis.exceptions import RedisError
 from labs import runs, tasks
 from labs.engine import limits
 from labs.live import quotas, real_clusters, stream, telemetry, timeline_markers
-from labs.live.demand import DELETED, Demand
+from labs.live.demand import BUSY_MS, DELETED, Demand
 from labs.live.frames import CommandFrame, Hello, Judge, Need, Seek, Waited, read
 from labs.live.hub import Player, hub
 from labs.live.one_off_requests import ask_worker
@@ -56,7 +56,6 @@ SOUGHT_SECONDS = 5
 JUDGED_SECONDS = 25
 STORE_AGAIN_SECONDS = (0.5, 1, 2, 2, 2, 2, 2, 2)
 MALFORMED_MAX = 5
-BUSY_MS = 1_000
 
 IDLE_SECONDS = 30 * 60  # without a frame: nobody plays, and the page wakes by itself
 USED_SECONDS = 60  # how often a run's time of use is written down

@@ -4,7 +4,11 @@ Django under ASGI gives every request a thread. A class that hands in together w
 them, which would wait for database connections until they fail, and take the interpreter from the
 labs' sockets. So requests wait for a slot, by `priorities` and then in order of arrival.
 A view that waits for something slow gives its slot up meanwhile, with `step_aside`.
+
+Labs take a share of the processors that no slot limits, so they pause while a class queues here.
 """
+
+from __future__ import annotations
 
 import asyncio
 import heapq
@@ -13,17 +17,29 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from django.db import connection
 
 from academy.web import arrivals, busy, lifespan, priorities
 from academy.web.priorities import ANSWER, Priority
 
+if TYPE_CHECKING:
+    from labs.models import Run
+
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
 STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a bare 500
 UNQUEUED = ("/healthz", "/readyz", "/statusz", "/metrics")  # a monitor needs its answer at once
+URGENT_WAITERS_MAX = 8  # about half a second of work; beyond it, labs pause
+GRADED_PLACES = ("attempt:", "design:")  # of the runs that a student may need for an answer
+
+urgent_waiters: set[asyncio.Future[None]] = set()  # their slots, in this process
+
+
+def must_yield(run: Run) -> bool:
+    """Whether no worker may be asked for more of this run now. It is `LABS_MUST_YIELD`."""
+    return len(urgent_waiters) > URGENT_WAITERS_MAX and not run.place.startswith(GRADED_PLACES)
 
 
 class PageQueue:
@@ -120,6 +136,9 @@ class Slots:
         slot: asyncio.Future[None] = asyncio.Future()
         heapq.heappush(self.waiting, Waiter(priority.rank, since_s, next(self.order), slot))
         self.grant()
+        if priority.is_urgent and not slot.done():
+            urgent_waiters.add(slot)
+            slot.add_done_callback(urgent_waiters.discard)
         return slot
 
     def release(self, slot: asyncio.Future[None]) -> None:

@@ -15,16 +15,18 @@ class Priority:
     rank: int  # lower goes first
     wait_s_max: float  # after that, the site replies that it is busy
     keeps_place: bool = False  # or else it has the browser send the request again: see `busy`
+    is_urgent: bool = False  # labs pause for a queue of these: see `page_queue.must_yield`
 
 
-ANSWER = Priority(0, 300)  # it still counts if the browser has given up by then
+ANSWER = Priority(0, 300, is_urgent=True)  # it still counts if the browser has given up by then
 # Many proxies give up after 60 s, and their error page does not retry.
 INVIGILATION = Priority(0, 50, keeps_place=True)
-EXAM = Priority(1, 50, keeps_place=True)
+EXAM = Priority(1, 50, keeps_place=True, is_urgent=True)
 # A class polls most in its last minutes, when receipts matter more. The next poll follows anyway.
 POLL = Priority(2, 3)
-ENTRY = Priority(3, 50, keeps_place=True)
-ORDINARY = Priority(3, 50)
+BEGIN = Priority(3, 50, keeps_place=True, is_urgent=True)
+ENTRY = Priority(4, 50, keeps_place=True)
+ORDINARY = Priority(4, 50)
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.
 REPLY_S_MAX = ANSWER.wait_s_max + 30
 
@@ -38,7 +40,8 @@ POLLS = re.compile(ATTEMPT + "clock/")
 STAFF_ACTIONS = re.compile(r"/classes/\d+/quizzes/\d+/(?:live|notices|wording)/")
 # An attempt's clock is already running, and staff give extra time on a class's quiz pages.
 EXAM_PAGES = re.compile(r"/attempts/(?!.*/status/)|/classes/\d+/(?:quizzes|assessments)/")
-ENTRIES = re.compile(r"/$|/(?:accounts|lti|quizzes)/")  # logging in and beginning
+BEGINNINGS = re.compile(r"/quizzes/[^/]+/begin/")
+ENTRIES = re.compile(r"/$|/(?:accounts|lti|quizzes)/")  # the way there
 
 
 def classify(scope: Any) -> Priority:
@@ -50,6 +53,8 @@ def classify(scope: Any) -> Priority:
         return POLL
     if EXAM_PAGES.match(scope["path"]):
         return EXAM
+    if scope["method"] == "POST" and BEGINNINGS.fullmatch(scope["path"]):
+        return BEGIN
     return ENTRY if ENTRIES.match(scope["path"]) else ORDINARY
 
 

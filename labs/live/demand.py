@@ -8,6 +8,9 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
+from django.conf import settings
+from django.utils.module_loading import import_string
+
 from labs.live import costs, processes, quotas, schedule, telemetry
 from labs.live.admission import Admission, Ticket
 from labs.live.batches import Batch
@@ -19,6 +22,7 @@ from labs.runs import faults
 
 GATHER_SECONDS = 0.05  # requests that have time go to Redis together
 LOOK_UP_SECONDS = 2  # how soon a player hears that its run was deleted, or ended by a fault
+BUSY_MS = 1_000
 DELETED = "This run was deleted."
 LIVE_AGAIN_SECONDS = quotas.LIVE_SECONDS * 2 / 3  # how often a run is said to be played
 
@@ -48,8 +52,9 @@ class Demand:
         await self.shared.admission.keep(self.ticket)
 
     async def ask(self, request: Request) -> None:
-        """Have the run computed, unless its owner waits for admission. Raises RunRequestRefused,
-        and the errors of Redis and the broker.
+        """Have the run computed, unless its owner waits for admission or the site has more urgent
+        work. A player asks again by itself. Raises RunRequestRefused, and the errors of Redis and
+        the broker.
         """
         self.shared.look_ups.add(self)
         if time.monotonic() >= self.live_until:
@@ -58,7 +63,9 @@ class Demand:
         self.ticket.speed = request.speed
         if not await self.admitted():
             return
-        if processes.host_of(self.run) == Run.Host.PROCESSES:
+        if import_string(settings.LABS_MUST_YIELD)(self.run):
+            self.ticket.tell({"kind": "busy", "eta_ms": BUSY_MS})
+        elif processes.host_of(self.run) == Run.Host.PROCESSES:
             await in_a_thread(partial(self._ask_sandbox, request))
         elif request.ready_us <= request.at_us:  # the player waits
             await self.shared.requests.flush(request)

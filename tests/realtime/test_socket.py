@@ -8,6 +8,7 @@ import pytest
 from django.contrib.auth import get_user_model
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
+from academy.web import page_queue
 from labs import consumers, runs
 from labs.live import admission, quotas, stream
 from labs.runs import copies
@@ -107,6 +108,18 @@ def test_a_run_is_computed_by_a_worker_and_arrives_in_order(live_site, alice, ru
         assert tab.chunks()[3:] == [(0, 4)]
         seqs = [row[1] for f in tab.frames if f["kind"] == "chunk" for row in f["events"]]
         assert seqs == list(range(1, len(seqs) + 1)), "no event twice, none missing"
+
+
+def test_a_run_waits_while_a_class_queues_and_then_goes_on(live_site, alice, run, monkeypatch):
+    with Tab(live_site, alice, run.pk) as tab:
+        tab.hello()
+        with monkeypatch.context() as patch:
+            patch.setattr(page_queue, "URGENT_WAITERS_MAX", -1)
+            assert tab.act(0, 0, node="n1")["kind"] == "accepted"
+            tab.say("need", until_us=2_000_000)
+            tab.until(lambda frame: frame["kind"] == "busy")
+            assert stream.newest(run.pk) is None
+        assert tab.need(2_000_000)["revision"] == 1
 
 
 @pytest.mark.quick

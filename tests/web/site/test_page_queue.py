@@ -11,7 +11,8 @@ import pytest
 from django.urls import resolve
 
 from academy.web import arrivals, page_queue, priorities
-from academy.web.priorities import ANSWER, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
+from academy.web.priorities import ANSWER, BEGIN, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
+from labs.models import Run
 
 ATTEMPT = uuid.UUID(int=7)
 
@@ -100,17 +101,38 @@ async def test_so_many_pages_are_made_at_once_and_the_others_come_in_their_order
     assert site.begun == ["a", "b", "c", "d"]
 
 
-async def test_a_poll_goes_after_an_attempts_page_but_before_readers():
-    site = Site(pages_max=1)
-    first, *others = paths = ["/", f"/attempts/{ATTEMPT}/", f"/attempts/{ATTEMPT}/clock/", "/labs/"]
+async def test_an_attempts_page_goes_first_and_then_a_poll_a_beginning_and_a_reader():
+    site, page, begin = Site(pages_max=1), f"/attempts/{ATTEMPT}/", "/quizzes/midterm/begin/"
+    first, *others = paths = ["/", page, f"{page}clock/", begin, "/labs/"]
     for path in (first, *reversed(others)):
-        site.ask(path)
+        site.ask(path, "POST" if path == begin else "GET")
     await site.wait_until_queued(len(others))
     for path in paths:
         site.finish(path)
     await until(lambda: len(site.begun) == len(paths))
     assert site.begun == paths
     await site.close()
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "pauses"),
+    [
+        ("POST", "/quizzes/check-8-5/begin/", True),
+        ("GET", f"/attempts/{ATTEMPT}/", True),
+        ("GET", "/lessons/8.3/", False),
+    ],
+)
+async def test_labs_pause_while_a_class_queues_unless_they_are_graded(method, path, pauses):
+    site, free, graded = Site(pages_max=1), Run(place="lab:raft"), Run(place=f"attempt:{ATTEMPT}:1")
+    for _ in range(page_queue.URGENT_WAITERS_MAX + 1):
+        site.ask(path, method)
+    await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX)
+    assert not page_queue.must_yield(free)
+    site.ask(path, method)
+    await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX + 1)
+    assert (page_queue.must_yield(free), page_queue.must_yield(graded)) == (pauses, False)
+    await site.close()
+    assert not page_queue.urgent_waiters
 
 
 async def test_a_page_that_still_waits_when_the_process_stops_tries_again_by_itself():
@@ -225,14 +247,14 @@ async def test_answers_have_a_spare_slot_and_go_before_exam_pages_and_those_befo
     [
         ("/quizzes/midterm/begin/", b"", True),
         ("/quizzes/midterm/begin/", b"forged", False),
-        ("/accounts/login/", b"", False),
+        ("/quizzes/final/begin/", b"", False),
     ],
 )
 async def test_a_student_who_waits_to_begin_keeps_that_place_in_any_process(
     monkeypatch, path, suffix, is_first
 ):
     with monkeypatch.context() as patch:
-        patch.setattr(priorities, "ENTRY", replace(ENTRY, wait_s_max=0.01))
+        patch.setattr(priorities, "BEGIN", replace(BEGIN, wait_s_max=0.01))
         student = Site(pages_max=0).ask("/quizzes/midterm/begin/", "POST")
         await student.task
     start, _ = student.messages
@@ -240,13 +262,13 @@ async def test_a_student_who_waits_to_begin_keeps_that_place_in_any_process(
     assert (start["status"], headers[b"location"]) == (307, b"/quizzes/midterm/begin/?next=/")
     other = Site(pages_max=1)
     other.ask("running")
-    other.ask("later")
+    other.ask(later := "/quizzes/later/begin/", "POST")
     await other.wait_until_queued(1)
     other.ask(path, "POST", headers=[(b"cookie", headers[b"set-cookie"].split(b";")[0] + suffix)])
     await other.wait_until_queued(2)
     other.finish("running")
     await until(lambda: len(other.begun) == 2)
-    assert other.begun[1] == (path if is_first else "later")
+    assert other.begun[1] == (path if is_first else later)
 
 
 async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_process():
@@ -277,7 +299,7 @@ async def test_a_hand_in_waits_for_an_upload_that_arrived_earlier_in_another_pro
         ("GET", "{attempt}1/upload/", EXAM),
         ("GET", "{attempt}", EXAM),
         ("POST", "{attempt}1/lab/runs/", EXAM),
-        ("POST", "/quizzes/check-8-5/begin/", ENTRY),
+        ("POST", "/quizzes/check-8-5/begin/", BEGIN),
         ("POST", "/accounts/login/", ENTRY),
         ("GET", "/", ENTRY),
         ("GET", "/classes/1/quizzes/2/attempts/", EXAM),
