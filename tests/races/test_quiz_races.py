@@ -359,6 +359,15 @@ def test_students_do_not_wait_for_each_other_to_begin(course):
     assert is_dated_by(told[0][0], LONG_S)
 
 
+def test_a_repeated_submission_does_not_wait_for_the_worker_that_marks_it(course):
+    made = course()
+    [attempt] = made.begun(made.enrol(1))
+    receipt = submit(attempt, RIGHT)
+    with transaction.atomic():
+        locks.lock(attempt.pk)
+        assert race(1, lambda i: submit(attempt, RIGHT)) == [[receipt]]
+
+
 def test_an_attempt_made_while_another_tab_waits_is_counted(course, eventually):
     """There may be one. A tab begins, and before it is its turn another one begins and hands in."""
     made = course(attempts_max=1)

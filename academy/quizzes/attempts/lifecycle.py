@@ -18,7 +18,7 @@ from django.db.models import BigIntegerField, Exists, F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.quizzes.attempts import aside, devices, papers, question_selection, tries
+from academy.quizzes.attempts import aside, devices, papers, prerendering, question_selection, tries
 from academy.quizzes.attempts.answer_log import (
     LOGGED_DRAFTS_MAX,
     compute_log_limit,
@@ -419,6 +419,8 @@ def submit_read(
     read: Callable[[Mapping[int, AttemptItem]], Mapping[int, Sent]],
 ) -> Receipt:
     """The same for answers that only their questions can read. Also raises what `read` does."""
+    if receipt := find_repeated_submission(pk, user, submit_key, read):
+        return receipt
     with transaction.atomic():
         attempt = lock(pk, user)
         at = read_arrival_time()
@@ -437,6 +439,35 @@ def submit_read(
     if attempt.state == State.IN_PROGRESS:  # it ends when its earlier answers are stored
         raise _refuse_as_over(attempt)
     return receipt_of(pk)
+
+
+def find_repeated_submission(
+    pk: uuid.UUID,
+    user: Any,
+    submit_key: uuid.UUID,
+    read: Callable[[Mapping[int, AttemptItem]], Mapping[int, Sent]],
+) -> Receipt | None:
+    """The receipt, if the attempt has ended with exactly these answers.
+
+    This takes no lock, because a worker may be holding the attempt to mark it. That worker has a
+    low priority, so on a busy machine a few such requests would block all answers for seconds.
+    """
+    receipt = take_first(_list_receipts(pk, user, submit_key))
+    if receipt is None or devices.is_displaced(receipt.attempt):
+        return None
+    items = {item.slot: item for item in prerendering.list_items(receipt.attempt)}
+    sent = read(items)
+    is_same = all(
+        sent[slot].means(items[slot].draft, items[slot].typed)
+        for slot in sent.keys() & items.keys()
+    )
+    return receipt if is_same else None
+
+
+@compile_once
+def _list_receipts(pk: uuid.UUID, user: int, submit_key: uuid.UUID) -> QuerySet[Receipt]:
+    own = Receipt.objects.filter(attempt=pk, attempt__user=user, attempt__submit_key=submit_key)
+    return own.exclude(attempt__state=State.IN_PROGRESS).select_related("attempt")
 
 
 def receipt_of(pk: uuid.UUID) -> Receipt:

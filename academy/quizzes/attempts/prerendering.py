@@ -16,11 +16,12 @@ from pathlib import Path
 
 import msgspec
 from django.conf import settings
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.template.loader import render_to_string
 
-from academy.quizzes.models import AttemptItem, PreparedItem
+from academy.quizzes.models import Attempt, AttemptItem, PreparedItem
 from academy.version import VERSION
+from labs.queries import compile_once
 from lessons.item_bank import question_store
 from lessons.own_folders import lesson_folders
 from lessons.questions import registry
@@ -94,6 +95,21 @@ def select_prepared(column: str) -> Subquery:
     same = {name: OuterRef(name) for name in ("slot", "question_version_id", "dealt")}
     rows = PreparedItem.objects.filter(paper=OuterRef("attempt"), **same)
     return Subquery(rows.filter(renderer=identify_renderer()).values(column))
+
+
+def list_items(attempt: Attempt) -> list[AttemptItem]:
+    """By slot, with their questions."""
+    items = _list_items(attempt)
+    for item in items:
+        item.attempt = attempt
+    return items
+
+
+@compile_once
+def _list_items(attempt: Attempt) -> QuerySet[AttemptItem]:
+    rows = AttemptItem.objects.select_related("question_version__question")
+    prepared = {name: select_prepared(name) for name in ("parsed", "blank_html")}
+    return rows.filter(attempt=attempt).annotate(**prepared).order_by("slot")
 
 
 def load_question(item: AttemptItem) -> Question:

@@ -22,7 +22,7 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect
 
 from academy.classes.access import is_somebody
-from academy.quizzes.attempts import devices, endings, lifecycle, refusals
+from academy.quizzes.attempts import devices, endings, lifecycle, prerendering, refusals
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
@@ -297,7 +297,7 @@ def tell_saved(request: HttpRequest, unreadable: list[int]) -> None:
 
 
 def items_of(found: Attempt) -> dict[int, AttemptItem]:
-    return {item.slot: item for item in presentation.list_items(found)}
+    return {item.slot: item for item in prerendering.list_items(found)}
 
 
 def in_form(request: HttpRequest, items: Mapping[int, AttemptItem]) -> dict[int, Sent]:

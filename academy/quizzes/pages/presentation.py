@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
-from django.db.models import QuerySet
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
@@ -20,7 +19,6 @@ from academy.quizzes.models import Attempt, AttemptItem, ChallengeAttempt, Grade
 from academy.quizzes.pages import notices
 from academy.quizzes.schedules import visibility
 from academy.quizzes.schedules.curves import NO_CURVE, Curve
-from labs.queries import compile_once
 from lessons.item_bank import question_store
 from lessons.questions.model import VARIANT, Feedback, Mark, Question, QuestionType, Unreadable
 
@@ -223,7 +221,7 @@ def missing_half(item: AttemptItem, answer: Any, played: bool) -> str:
 
 
 def rows(attempt: Attempt) -> list[Row]:
-    return [show_prepared(item) or asked(item) for item in list_items(attempt)]
+    return [show_prepared(item) or asked(item) for item in prerendering.list_items(attempt)]
 
 
 def show_prepared(item: AttemptItem) -> Row | None:
@@ -231,21 +229,6 @@ def show_prepared(item: AttemptItem) -> Row | None:
         return None
     html = mark_safe(item.blank_html)  # noqa: S308 - made by the site's own template
     return Row(item=item, question=prerendering.load_question(item), blank_html=html)
-
-
-def list_items(attempt: Attempt) -> list[AttemptItem]:
-    """By slot, with their questions."""
-    items = _list_items(attempt)
-    for item in items:
-        item.attempt = attempt
-    return items
-
-
-@compile_once
-def _list_items(attempt: Attempt) -> QuerySet[AttemptItem]:
-    rows = AttemptItem.objects.select_related("question_version__question")
-    prepared = {name: prerendering.select_prepared(name) for name in ("parsed", "blank_html")}
-    return rows.filter(attempt=attempt).annotate(**prepared).order_by("slot")
 
 
 def releases(attempt: Attempt) -> dict[str, bool]:
