@@ -92,8 +92,14 @@ class Shape:
         return self.page_of(self.quizzes[name].section) or self.pages[0]
 
     def list_inline_quizzes(self, page: Page) -> list[str]:
-        inline = (name for name, quiz in self.quizzes.items() if quiz.display == Display.INLINE)
-        return [name for name in inline if self.find_quiz_page(name) == page]
+        is_first = page == self.pages[0]
+        return [
+            name
+            for name, quiz in self.quizzes.items()
+            if (is_first or quiz.section in page.anchors)  # so most quizzes need no search
+            and quiz.display == Display.INLINE
+            and self.find_quiz_page(name) == page
+        ]
 
     def address(self, number: str, anchor: str = "") -> str:
         """The URL of an anchor or a page's id in this lesson, which has this number. Any other

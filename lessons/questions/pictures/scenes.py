@@ -1,10 +1,13 @@
-"""Draws the scene of a puzzle as SVG. `static/js/quiz/puzzle/` makes its buttons work."""
+"""Draws the scene of a puzzle as SVG. `static/js/quiz/puzzle/` makes its buttons work.
+
+It uses no template, because that took a quarter of the time of an exam's results page.
+"""
 
 import math
 from collections.abc import Collection, Mapping, Sequence
+from html import escape
 from typing import Any
 
-from django.template.loader import render_to_string
 from django.utils.safestring import mark_safe
 
 from lessons.questions.pictures.rows import Layout
@@ -24,8 +27,9 @@ def draw_scene(
     owners = {shape["owner"] for shape in scene["shapes"] if "owner" in shape}
     shapes = [
         {
-            **dict.fromkeys(("tone", "name", "owner", "alt", "paths", "texts", "rect", "radio")),
+            **dict.fromkeys(("tone", "name", "owner", "alt")),
             **shape,
+            **dict.fromkeys(("paths", "texts", "rect", "radio")),  # only ever from the layout
             **lay_out_shape(shape, owners),
             "letter": (letters or {}).get(shape.get("move")),
             "is_missed": shape.get("name") in missed,
@@ -33,9 +37,39 @@ def draw_scene(
         for shape in scene["shapes"]
         if letters or "owner" not in shape
     ]
-    context = {"shapes": shapes, "height": scene["height"] + 4}
-    html = render_to_string("quizzes/pictures/scene.html", context)
-    return mark_safe(" ".join(html.split()))  # noqa: S308 - the template has escaped every text
+    html = (
+        f'<svg class="scene" viewBox="-2 -2 364 {scene["height"] + 4:g}" role="group" '
+        f'aria-label="The puzzle’s picture"> {" ".join(map(draw_shape, shapes))} </svg>'
+    )
+    return mark_safe(" ".join(html.split()))  # noqa: S308 - `draw_shape` has escaped every text
+
+
+def draw_shape(shape: Shape) -> str:
+    tone = f" scene-tone-{shape['tone']}" if shape["tone"] else ""
+    mark, hint = ("scene-missed", "Look here: ") if shape["is_missed"] else ("", "")
+    attributes = {
+        "class": f"scene-{shape['kind']}{tone} {mark}",
+        "role": shape["alt"] and "img",
+        "aria-label": shape["alt"] and f"{hint}{shape['alt']}",
+        "data-name": shape["name"],
+        "data-move": shape["letter"],
+        "data-text": shape["letter"] and shape["move"],
+        "data-owner": shape["owner"],
+    }
+    written = (f'{name}="{escape(str(value))}"' for name, value in attributes.items() if value)
+    parts = [f"<g {' '.join(written)}>"]
+    if shape["rect"]:
+        parts.append('<rect x="{}" y="{}" width="{}" height="{}" rx="5"/>'.format(*shape["rect"]))
+    if shape["radio"]:
+        parts.append(
+            '<circle class="scene-radio" cx="{}" cy="{}" r="5.5"/>'.format(*shape["radio"])
+        )
+    parts.append("".join(f'<path d="{escape(path)}"/>' for path in shape["paths"] or ()))
+    for text, is_title, x, y in shape["texts"] or ():
+        title = ' class="scene-title"' if is_title else ""
+        place = f'x="{x}" y="{y}" text-anchor="{shape["anchor"]}"'
+        parts.append(f"<text {place}{title}>{escape(str(text))}</text>")
+    return " ".join([*parts, "</g>"])
 
 
 def lay_out_shape(shape: Shape, owners: Collection[str]) -> Layout:
