@@ -22,6 +22,7 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
            [--together [S]] [--lab SLUG] [--scenario NAME]
        manage.py bench class [--students N] [--within S] [--speed X] [--every S] [--lab SLUG]
            [--scenario deadline|rush|paced] [--last S] [--paper exam|quiz] [--nginx]
+       manage.py bench exam [--students N] [--seconds S]
        manage.py bench follow [--students N] [--seconds S] [--speed X] [--every S]
        manage.py bench gradebook [--students N] [--columns N] [--times N]
        manage.py bench reading [--students N] [--within S] [--seconds S]
@@ -185,6 +186,21 @@ def classroom() -> argparse.ArgumentParser:
     return parser
 
 
+def exam() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench exam",
+        description="Measure the CPU time of a student's exam of 45 minutes, with its open page.",
+    )
+    parser.add_argument("--students", type=between(int, 1, 1000), default=30)
+    parser.add_argument(
+        "--seconds",
+        type=between(float, 5, 2700),
+        default=189,  # three regular updates
+        help="how long the open pages are measured, and then the idle site",
+    )
+    return parser
+
+
 def follow() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="manage.py bench follow",
@@ -297,6 +313,7 @@ def between(kind: Callable[[str], float], low: float, high: float) -> Callable[[
 PARSERS = {
     "stream": stream,
     "class": classroom,
+    "exam": exam,
     "follow": follow,
     "gradebook": gradebook,
     "reading": reading,

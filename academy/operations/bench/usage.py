@@ -23,11 +23,11 @@ class Usage:
             "memory_mb": _with_total(self._of_each(_megabytes), None),
         }
 
-    def count_seconds(self) -> dict[str, float]:
+    def count_seconds(self, digits: int = 1) -> dict[str, float]:
         """The site's CPU seconds, without those of the bench."""
         after = self._of_each(_seconds)
         del after["players"]
-        return _with_total({name: after[name] - self.before[name] for name in after}, 1)
+        return _with_total({name: after[name] - self.before[name] for name in after}, digits)
 
     def _of_each(self, measure: Callable[[psutil.Process], float]) -> dict[str, float]:
         sums = dict.fromkeys(self.processes, 0.0)
