@@ -126,6 +126,7 @@ async def test_labs_pause_while_a_class_queues_unless_they_are_graded(method, pa
     site, free, graded = Site(pages_max=1), Run(place="lab:raft"), Run(place=f"attempt:{ATTEMPT}:1")
     for _ in range(page_queue.URGENT_WAITERS_MAX + 1):
         site.ask(path, method)
+    await site.wait_until_begun(path)
     await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX)
     assert not page_queue.must_yield(free)
     site.ask(path, method)
