@@ -3,7 +3,8 @@
 
 The students take each step one after the other. A step's cost is the CPU time of the programs that
 do its work, less what they use in the same time on the idle site. The pages stay open for a few
-minutes, and that cost is scaled to the whole exam.
+minutes, and that cost is scaled to the whole exam. It covers only the web processes, because the
+scaling would also multiply the database's own housekeeping.
 """
 
 from __future__ import annotations
@@ -91,7 +92,7 @@ class Sitting:
                     asyncio.create_task(OpenPage(student, asyncio.to_thread).follow_clock())
                 )
         await self.take_step("20 saves", answer_all)
-        with self.meter.measure(OPEN_PAGE, EXAM_S / open_s / len(self.students)):
+        with self.meter.measure(OPEN_PAGE, EXAM_S / open_s / len(self.students), ["web"]):
             await asyncio.sleep(open_s)
         with self.meter.measure("hand in, with marking", 1 / len(self.students), SERVERS + WORKERS):
             for student, clock in zip(self.students, clocks, strict=True):
