@@ -2,9 +2,9 @@
 `academy.operations.bench.main`.
 
 The students take each step one after the other. A step's cost is the CPU time of the programs that
-do its work, less what they use in the same time on the idle site. The pages stay open for a few
-minutes, and that cost is scaled to the whole exam. It covers only the web processes, because the
-scaling would also multiply the database's own housekeeping.
+do its work, less what the web processes use in the same time on the idle site. The pages stay open
+for a few minutes, and that cost is scaled to the whole exam. It covers only the web processes,
+because the scaling would also multiply whatever the workers ask of the database meanwhile.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ class Meter:
             step: round(
                 1000
                 * weight
-                * sum(s - idle_s[name] * passed_s / idle_for_s for name, s in used_s.items())
+                * sum(s - idle_s.get(name, 0) * passed_s / idle_for_s for name, s in used_s.items())
             )
             for step, used_s, passed_s, weight in self.steps
             if step
@@ -133,7 +133,7 @@ def main() -> int:
     asyncio.run(first.write(names[:WARM_UP], quiz, school_class, 1))
     ledger.costs.clear()
     asyncio.run(others.write(names[WARM_UP:], quiz, school_class, open_s))
-    with meter.measure("", 0, SERVERS + WORKERS):
+    with meter.measure("", 0, ["web"]):
         time.sleep(open_s)
     enrolment.close_quiz_in(0)
     enrolment.release_results()
