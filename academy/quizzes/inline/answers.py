@@ -53,6 +53,7 @@ def check_answer(item: AttemptItem, user: Any, answer: Any) -> None:
         mark = marks.mark(item, answer)  # outside the transaction, as it may wait for a worker
     except LabError as error:
         raise Refused(str(error)) from error
+    dealing.prepare([item.question_version])  # for those who want another variant
     at = policy.now()
     if item.pk:
         lifecycle.note_check(item, answer, at)

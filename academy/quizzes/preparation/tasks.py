@@ -19,6 +19,7 @@ from academy.quizzes.preparation import paper_stock
 from labs.engine.errors import LabError
 from labs.live import crashes
 from labs.runs import workers
+from lessons.content.quiz_display import Display
 from lessons.item_bank import variant_stock
 from lessons.item_bank.purposes import Purpose
 from lessons.models import QuestionVersion, Quiz
@@ -27,6 +28,7 @@ from lessons.questions.trials import SURVEY_RUNS
 logger = logging.getLogger(__name__)
 TASK_S_MAX = 120
 TURN_S = 0.5
+FIRST_RUNS = 14  # give enough variants for practice 97 times in 100, if they all differ
 # These register their functions.
 MODULES = ("labs.runs.posters", "labs.replay.puzzles", "lessons.authoring.recorder")
 
@@ -94,12 +96,25 @@ def stock_questions(version_ids: list[int], runs: int) -> None:
 
 @shared_task
 def stock_bank() -> None:
-    """Periodic. It catches up with imports, corrections, upgrades and lost messages."""
+    """Periodic. It catches up with imports, corrections, upgrades and lost messages. The quizzes of
+    lessons are left until somebody opens them.
+    """
     variant_stock.forget_failures()
-    versions = variant_stock.select_simulated()
-    in_bank = versions.exclude(question__lesson=None, question__stands_alone=False)
-    variant_stock.order_runs(in_bank, SURVEY_RUNS)
+    alone = variant_stock.select_simulated().filter(question__stands_alone=True)
+    variant_stock.order_runs(alone, SURVEY_RUNS)
+    stock_pages()
     stock_set_quizzes()
+
+
+def stock_pages() -> None:
+    """Only what a page needs to show its questions, because it never waits for runs."""
+    quizzes = Quiz.objects.filter(display=Display.INLINE, is_asked=True, lesson__withdrawn=None)
+    uids = {uid for quiz in quizzes for uid in quiz.uids}
+    for version in variant_stock.select_simulated().filter(question__uid__in=uids):
+        stock = variant_stock.open_stock(version)
+        if not variant_stock.is_ready(stock, Purpose.PRACTICE):
+            runs = FIRST_RUNS if stock.runs < FIRST_RUNS else SURVEY_RUNS
+            variant_stock.order_runs([version], runs)
 
 
 def stock_set_quizzes() -> None:

@@ -1,6 +1,7 @@
 """Questions that are answered in a lesson's page."""
 
 import re
+import uuid
 from types import SimpleNamespace
 
 import pytest
@@ -18,13 +19,15 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.inline import answers
 from academy.quizzes.marking import marks, mastery
 from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, Receipt
+from academy.quizzes.preparation.tasks import FIRST_RUNS, stock_bank
 from lessons.content.text import parse
 from lessons.course.outlines import load_shapes
 from lessons.item_bank import borrowing, dealing
-from lessons.models import Audience, Lesson, PreparedVariant, Quiz
+from lessons.models import Audience, Lesson, PreparedVariant, Question, Quiz, VariantStock
 from lessons.publishing import revisions
 from lessons.routes import steps
 from lessons.routes.files import Route
+from tests.job_cases import work_off
 from tests.quiz_source import (
     CAUSE,
     ELECT,
@@ -160,6 +163,21 @@ def test_a_form_counts_only_for_its_reader_and_its_version(publish, as_user, ali
     monkeypatch.setattr(answers, "QUESTIONS_PER_HOUR_MAX", 0)
     assert "Wait a while" in form.press(value=1)
     assert not Attempt.objects.exists()
+
+
+def test_a_page_gets_its_first_runs_ahead_and_more_once_somebody_answers(
+    publish, client, monkeypatch
+):
+    publish(write_inline(PREDICT))
+    Question.objects.update(secret=uuid.UUID(int=1))
+    for _ in range(2):
+        stock_bank()
+        work_off("default")
+    form, ordered = Form(client), []
+    assert "Who leads" in form.html and VariantStock.objects.get().runs == FIRST_RUNS
+    monkeypatch.setattr(dealing, "prepare", ordered.extend)
+    form.press(value=re.search(r'name="q1-here-value" value="([^"]+)"', form.html)[1])
+    assert ordered == [AttemptItem.objects.get().question_version]
 
 
 def test_a_prediction_is_marked_as_shown_although_its_stock_has_grown(publish, client):

@@ -157,7 +157,8 @@ def test_a_failing_lab_costs_no_attempt_and_is_tried_again(version, fake_runs, a
     assert not Attempt.objects.exists()
     fake_runs()
     tasks.stock_bank()
-    work_off("default")
+    assert not Job.objects.exists(), "nobody has opened this quiz since"
+    fill(version)
     assert PreparedVariant.objects.count() == SURVEY_RUNS
 
 
