@@ -219,7 +219,7 @@ CELERY_BROKER_CONNECTION_RETRY_ON_STARTUP = True
 # Redelivery after a dead worker takes about 100 s with the defaults.
 CELERY_BROKER_TRANSPORT_OPTIONS = {
     "visibility_timeout": 60,
-    "unacked_restore_interval": 2,
+    "unacked_restore_interval": 10,
     "unacked_restore_throttle": 1,
     # a broker that hangs must not hold for ever whoever hands in; longer than a worker's BRPOP,
     # which takes 1 s
@@ -310,6 +310,7 @@ CELERY_BEAT_SCHEDULE = {
         "schedule": crontab(hour=3, minute=50),
     },
 }
+CELERY_BEAT_SCHEDULER = "academy.runtime.beat:Scheduler"
 CELERY_WORKER_AUTOSCALER = "academy.runtime.autoscaler:Autoscaler"
 CELERY_WORKER_PREFETCH_MULTIPLIER = 1
 CELERY_WORKER_MAX_MEMORY_PER_CHILD = 400_000  # KiB

@@ -3,10 +3,14 @@ from __future__ import annotations
 from typing import Any
 
 from celery import shared_task
+from django.db.models import QuerySet
+from django.db.models.functions import Now
 
 from academy.jobs import broker, worker
+from academy.jobs.models import Job
 from academy.jobs.queue import KINDS
 from labs.budget.guard import forbid_simulation
+from labs.queries import compile_once
 
 # Messages for these tasks may still wait in the broker after an upgrade. The migrations have put
 # their work into the queue.
@@ -30,7 +34,12 @@ def work(queue: str) -> None:
         broker.wake(queue)
 
 
-@shared_task
+@compile_once
+def find_due_job() -> QuerySet[Job, int]:
+    return Job.objects.filter(due_at__lte=Now()).values_list("pk", flat=True)[:1]
+
+
+@shared_task(has_work=staticmethod(find_due_job))
 def sweep() -> None:
     """Runs every few seconds. It makes up for lost messages and killed workers, and starts the
     retries that have become due.

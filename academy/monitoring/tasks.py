@@ -4,6 +4,7 @@ from typing import Any
 import msgspec
 from celery import shared_task
 from celery.signals import worker_init, worker_shutdown
+from django.db.models import Count
 
 from academy.exercises.models import Submission
 from academy.jobs import worker
@@ -16,8 +17,9 @@ from labs.live import stream
 def sample() -> None:
     history.record()
     lengths = Counter(submissions=Submission.unfinished().count())
+    due = dict(worker.due(KINDS.values()).order_by().values_list("kind").annotate(Count("pk")))
     for kind in KINDS.values():
-        lengths[kind.queue] += worker.due([kind]).count()
+        lengths[kind.queue] += due.get(kind.name, 0)
     stream.connection().set(snapshots.JOBS, msgspec.json.encode(lengths), ex=60)
 
 

@@ -17,7 +17,7 @@ REPLAY_S = 300
 ENDING_S = 3.0  # of the 5 between two calls, so that commands have their turn
 
 
-@shared_task
+@shared_task(has_work=staticmethod(deadlines.find_due))
 def end_attempts() -> None:
     deadlines.end_due(ENDING_S)
 

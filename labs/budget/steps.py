@@ -113,7 +113,7 @@ class Watchdog:
         self.steps: dict[int, Step] = {}  # by thread
         self.lock = threading.Lock()  # so that no step is interrupted after it has left
         self.turn = threading.Lock()
-        self.stopping = threading.Event()
+        self.stopping, self.needed = threading.Event(), threading.Event()
         self.thread: threading.Thread | None = None
 
     def enter(self, step: Step) -> None:
@@ -122,6 +122,8 @@ class Watchdog:
                 crash_notes.handle_sigprof()
                 self.thread = threading.Thread(target=self.watch, name="budget", daemon=True)
                 self.thread.start()
+            if not self.needed.is_set():
+                self.needed.set()
             self.steps[step.thread] = step
             restart_timer()
 
@@ -134,8 +136,11 @@ class Watchdog:
     def watch(self) -> None:
         while not self.stopping.is_set():
             with suppress(MemoryError):  # a step has used it up
+                self.needed.wait()
                 time.sleep(TICK_S)
                 with self.lock:
+                    if not self.steps:
+                        self.needed.clear()
                     for step in self.steps.values():
                         step.inspect()
                         restart_timer()
@@ -153,6 +158,7 @@ def stop_watchdog() -> None:
     """For a process that is about to fork. The next step starts the thread again."""
     if watchdog.thread is not None:
         watchdog.stopping.set()
+        watchdog.needed.set()
         watchdog.thread.join()
         watchdog.reset()
 

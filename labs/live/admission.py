@@ -247,6 +247,8 @@ class Admission:
 
 def has_players() -> bool:
     """Whether anybody is admitted or waits in the queue. Raises RedisError."""
+    if not connection().exists(SEEN):
+        return False
     now: Any = connection().time()
     return bool(connection().zcount(SEEN, 1000 * now[0] - GRACE_MS, "+inf"))
 

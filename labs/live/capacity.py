@@ -1,7 +1,7 @@
 """How much processor time the site has for live runs, in milliseconds per second.
 
-Every second, each worker process reports its cores, how busy they are, and how much of that was
-its own work. What is left after the load of other programs is the site's capacity. It is measured
+Every second, unless it rests, each worker process reports its cores, how busy they are, and how
+much of that was its own work. What other programs leave is the site's capacity. It is measured
 in time and not in players, so a slower machine admits fewer players without any setting.
 The same reports tell the headroom, which is the part of that time that nothing uses at present.
 """

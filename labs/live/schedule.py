@@ -7,6 +7,8 @@ would reach the end of what is computed. A player who has just acted waits alrea
 - A job has a home: the worker that computed the run last, and still has it in memory. Other workers
   take the job only when its deadline is near. So a worker that died keeps nobody waiting.
 - A job that was taken expires soon. If its worker died, the player's next request makes a new one.
+- When nobody has asked for so long that no run has a home, workers rest. The next request wakes
+  them all.
 
 All times are milliseconds on the clock of Redis.
 """
@@ -24,7 +26,7 @@ from labs.live.lease import COMPUTING_MS, StreamPosition
 from labs.live.redis_client import NOW, Script, connection
 from labs.live.stream import Cursor
 
-QUEUE = "live:due"
+QUEUE, ASKED = "live:due", "live:asked"
 KEEP_MS = 60_000  # a job that nobody takes, and the home of a run that nobody plays
 DELIVERY_MS = 150  # a job is due so long before its player needs the chunk
 HORIZON_MS = 3_000  # no deadline is further away: a player may speed up
@@ -33,6 +35,7 @@ HOME_BONUS_MS = 100  # a worker prefers its own job, unless another is due so mu
 COMMAND_BONUS_MS = 1_000  # a command overtakes jobs that are less late than this
 LATE_MS = 250
 WITHHELD_MS = 10_000  # by then, the sockets of a run that has ended are closed
+REST_MS = 4_000  # shorter than the timeout of the socket
 JOBS_SEEN_MAX = 32  # by a worker that looks for one of its own
 JOBS_TAKEN_MAX = 6
 
@@ -93,6 +96,9 @@ local function wake(worker)
   redis.call('PEXPIRE', key, {KEEP_MS})
 end
 
+if not redis.call('SET', '{ASKED}', 1, 'PX', {KEEP_MS}, 'GET') then
+  for _ = 1, {JOBS_SEEN_MAX} do wake('any') end
+end
 for _, job in ipairs(cjson.decode(ARGV[1])) do
   local key = key_of(job.run, job.revision)
   local before = redis.call('GET', key)
@@ -204,9 +210,11 @@ def withhold(run: uuid.UUID | str) -> None:
     connection().set(f"run:{run}:withheld", 1, px=WITHHELD_MS)
 
 
-def wait(worker: str) -> None:
-    """Until there may be a job for this worker."""
-    connection().blpop([f"live:wake:{worker}", "live:wake:any"], STEAL_MS / 1000)
+def wait(worker: str, may_rest: bool) -> bool:
+    """Until there may be a job for this worker. Returns whether its next wait may be a rest."""
+    timeout_ms = REST_MS if may_rest else STEAL_MS
+    is_woken = connection().blpop([f"live:wake:{worker}", "live:wake:any"], timeout_ms / 1000)
+    return not is_woken and not connection().exists(ASKED)
 
 
 def length() -> int:

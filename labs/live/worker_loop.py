@@ -87,12 +87,11 @@ class Loop:
         self.has_leaked = False
 
     def run(self) -> None:
-        away = False
+        away = may_rest = False
         while True:
             signal.alarm(STUCK_SECONDS)
             try:
-                if not self.step():
-                    schedule.wait(self.name)
+                may_rest = not self.step() and schedule.wait(self.name, may_rest)
                 if self.has_leaked:
                     os._exit(1)  # Celery starts another process
                 away = False

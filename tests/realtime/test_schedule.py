@@ -180,3 +180,13 @@ def test_a_run_that_fails_takes_no_other_run_of_its_round_with_it(run, monkeypat
 def test_the_job_of_a_deleted_run_is_dropped():
     compute(Loop(), request(uuid.uuid4(), 4))
     assert schedule.length() == 0
+
+
+def test_workers_rest_until_a_request_wakes_them_all(monkeypatch):
+    empty_redis()
+    monkeypatch.setattr(schedule, "STEAL_MS", 10)
+    assert schedule.wait("one", may_rest=False)
+    ask(request(uuid.uuid4(), 4))
+    assert stream.connection().llen("live:wake:any") == schedule.JOBS_SEEN_MAX
+    assert take("one") and not take("one")
+    assert not schedule.wait("other", may_rest=False), "it may have to take over that run"

@@ -26,8 +26,11 @@ async def keep_watching() -> None:
 
 
 def try_to_check() -> None:
+    """The web processes take turns, so one skips its round if another has just checked."""
     try:
-        check_site()
+        checked_at = load_state().checked_at
+        if not checked_at or not 0 <= (timezone.now() - checked_at).total_seconds() < INTERVAL_S:
+            check_site()
     except Exception:  # the next round must still run
         logger.exception("The site's checks failed.")
     finally:

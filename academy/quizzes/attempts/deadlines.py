@@ -17,12 +17,14 @@ from datetime import datetime
 from typing import Any
 
 from django.db import connection, transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
+from django.db.models.functions import Now
 
 from academy.quizzes.attempts import changes, endings, locks
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import PRACTICE, Policy
+from labs.queries import compile_once
 
 logger = logging.getLogger(__name__)
 TOGETHER = 100  # ended in one transaction: a student whose request needs one of them waits for that
@@ -44,14 +46,23 @@ def end_due(seconds: float) -> int:
 
 
 def due(limit: int = LOOKED_AT) -> list[uuid.UUID]:
+    return list(select_due(policy.now())[:limit])
+
+
+@compile_once
+def find_due() -> QuerySet[Attempt, uuid.UUID]:
+    return select_due(Now())[:1]
+
+
+def select_due(at: datetime | Now) -> QuerySet[Attempt, uuid.UUID]:
     """Attempts whose time is up, as far as is written down; those in a class without a deadline are
     looked at when they are opened.
     """
     late = Attempt.objects.filter(
-        Q(deadline_at__lt=policy.now()) | ~Q(school_class__archived_at=None),
+        Q(deadline_at__lt=at) | ~Q(school_class__archived_at=None),
         state=State.IN_PROGRESS,
     )
-    return list(late.order_by("deadline_at").values_list("pk", flat=True)[:limit])
+    return late.order_by("deadline_at").values_list("pk", flat=True)
 
 
 def end_some(pks: Sequence[uuid.UUID]) -> int:

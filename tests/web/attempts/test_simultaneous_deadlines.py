@@ -111,8 +111,9 @@ def test_rules_that_end_many_attempts_hold_at_once_and_a_worker_ends_the_rest(be
     left = Attempt.objects.filter(pk__in=pks, state=State.IN_PROGRESS).first()
     with pytest.raises(refusals.AttemptOver):
         lifecycle.save(left.pk, left.user, 1, lifecycle.Sent(answer="b", base_rev=0))
+    assert tasks.end_attempts.has_work()
     tasks.end_attempts()
-    assert states(pks) == {State.SUBMITTED}
+    assert states(pks) == {State.SUBMITTED} and not tasks.end_attempts.has_work()
 
 
 def test_a_small_class_does_not_wait_for_a_large_one(begun, monkeypatch):

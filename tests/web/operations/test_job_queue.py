@@ -246,8 +246,9 @@ def test_the_sweeper_makes_quick_marks_while_the_workers_replay(hand_in, alice, 
     assert snapshots.queue_lengths()["grading"] >= 2, "workers are scaled by this number"
     Job.objects.update(due_at=Now() + timedelta(minutes=1))
     tasks.sweep()
-    assert state(quick) == "submitted"
+    assert state(quick) == "submitted" and not tasks.sweep.has_work()
     Job.objects.update(due_at=Now() - worker.OVERDUE)
+    assert tasks.sweep.has_work()
     tasks.sweep()
     assert (state(slow), state(quick)) == ("submitted", "graded")
 
