@@ -26,6 +26,7 @@ class Heartbeat(msgspec.Struct, frozen=True):
     name: str  # without the host, because a pod is replaced by one with another host name
     at: float
     queues: list[str]
+    is_resting: bool = False  # the launcher then writes it
 
 
 class HeartbeatStep(bootsteps.StartStopStep):
@@ -53,7 +54,7 @@ def record_heartbeat(hostname: str, queues: list[str]) -> None:
 def record_start(hostname: str) -> None:
     with suppress(RedisError):
         last_heartbeat: Any = stream.connection().hget(HEARTBEATS, hostname)
-        if last_heartbeat:
+        if last_heartbeat and not msgspec.json.decode(last_heartbeat, type=Heartbeat).is_resting:
             stream.connection().lpush(DEATHS, last_heartbeat)
             stream.connection().ltrim(DEATHS, 0, DEATHS_KEPT - 1)
     record_heartbeat(hostname, [])

@@ -16,6 +16,8 @@ import os
 import sys
 
 PR_SET_PDEATHSIG = 1
+# With this variable, a program may exit with this code, and is started again when it is needed.
+MAY_REST, RESTS = "ACADEMY_MAY_REST", 75
 
 
 def end_with_parent(parent: int, signal_number: int) -> None:

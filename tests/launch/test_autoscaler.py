@@ -1,7 +1,11 @@
 """A worker has spare processes only while its tasks or the site's players need them."""
 
+import pytest
+from celery.worker import state
+
 from academy.runtime import autoscaler
 from academy.runtime.autoscaler import CHECK_S, KEEP_S, WAIT_S
+from academy.runtime.child_process import MAY_REST, RESTS
 from labs.live import admission, redis_client, worker_loop
 
 
@@ -9,7 +13,7 @@ class Pool:
     """Stands for Celery's pool, its queue of tasks and the clock."""
 
     def __init__(self, monkeypatch, idle):
-        self.num_processes, self.now, self.tasks = idle, 0, 0
+        self.num_processes, self.now, self.tasks, self.ended = idle, 0, 0, 0
         monkeypatch.setattr(autoscaler, "monotonic", lambda: self.now)
         monkeypatch.setattr(autoscaler.Autoscaler, "qty", property(lambda _: self.tasks))
         self.scaler = autoscaler.Autoscaler(self, 2, idle)
@@ -19,6 +23,7 @@ class Pool:
 
     def shrink(self, count):
         self.num_processes -= count
+        self.ended += count
 
     def maintain_pool(self):
         pass
@@ -41,11 +46,22 @@ def test_a_worker_without_processes_forks_at_once_and_ends_none_beside_a_task(mo
 
 def test_short_tasks_that_meet_neither_get_nor_keep_a_second_process(monkeypatch):
     pool = Pool(monkeypatch, idle=1)
-    assert (pool.run(3), pool.run(0), pool.run(2, WAIT_S)) == (1, 1, 2)
+    assert (pool.run(3), pool.run(0), pool.run(2, CHECK_S + WAIT_S)) == (1, 1, 2)
     for _ in range(KEEP_S // 10 + 1):
         pool.run(3)
         pool.run(0, 10)
-    assert pool.num_processes == 1
+    assert (pool.num_processes, pool.ended) == (1, 2), "a new one has replaced both"
+
+
+def test_a_worker_that_may_rest_exits_long_after_its_last_task(monkeypatch):
+    monkeypatch.setenv(MAY_REST, "1")
+    monkeypatch.setattr(state, "should_stop", None)
+    pool = Pool(monkeypatch, idle=0)
+    pool.run(1, 2 * KEEP_S)
+    pool.run(0, KEEP_S)
+    with pytest.raises(SystemExit) as ending:
+        pool.run(0)
+    assert ending.value.code == RESTS
 
 
 def test_only_a_worker_of_live_runs_grows_for_a_player_who_is_still_there(monkeypatch):

@@ -25,6 +25,7 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
        manage.py bench exam [--students N] [--seconds S]
        manage.py bench follow [--students N] [--seconds S] [--speed X] [--every S]
        manage.py bench gradebook [--students N] [--columns N] [--times N]
+       manage.py bench idle [--students N] [--after S] [--seconds S]
        manage.py bench reading [--students N] [--within S] [--seconds S]
        manage.py bench real [--lab SLUG] [--times N]
        manage.py bench requests [--students N] [--times N] [--paper exam|quiz]
@@ -44,6 +45,13 @@ def main(arguments: list[str]) -> int:
         from academy.operations.bench.sandbox import measure
 
         print(json.dumps(measure(options.times), indent=2))
+        return 0
+    if what == "idle":
+        from academy.operations.bench import idle as idle_site
+
+        asked = ["--students", str(options.students)]
+        first = vars(classroom().parse_args(asked)) if options.students else None
+        print(json.dumps(idle_site.measure(options.after, options.seconds, first), indent=2))
         return 0
     if what == "stream":
         return max(on_a_site(what, vars(options) | {"players": one}) for one in options.players)
@@ -230,6 +238,22 @@ def gradebook() -> argparse.ArgumentParser:
     return parser
 
 
+def idle() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench idle",
+        description="Measure the CPU time and the memory of a site that nobody uses.",
+    )
+    parser.add_argument(
+        "--students", type=between(int, 2, 1000), help="so many first do what `bench class` does"
+    )
+    for name, default, meaning in (
+        ("--after", 480, "seconds for which the site is left alone first"),
+        ("--seconds", 60, "how many seconds are measured"),
+    ):
+        parser.add_argument(name, type=between(float, 1, 3600), default=default, help=meaning)
+    return parser
+
+
 def reading() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="manage.py bench reading",
@@ -316,6 +340,7 @@ PARSERS = {
     "exam": exam,
     "follow": follow,
     "gradebook": gradebook,
+    "idle": idle,
     "reading": reading,
     "real": real,
     "requests": requests,

@@ -120,6 +120,7 @@ def celery_arguments(name: str, queues: str, processes: int) -> list[str]:
     return [
         *("--app", "academy", "worker", "--hostname", f"{name}@%h", "--queues", queues),
         *("--concurrency", str(processes), "--without-gossip", "--without-mingle"),
+        "--heartbeat-interval=10",
         *([f"--autoscale={processes},{IDLE_PROCESSES[name]}"] if name in IDLE_PROCESSES else []),
     ]
 

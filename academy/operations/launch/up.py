@@ -17,6 +17,7 @@ from academy.operations.launch import (
     maintenance,
     readiness,
     reload,
+    resting,
     site_programs,
 )
 from academy.operations.launch.configuration import login_policy, settings_file
@@ -88,7 +89,7 @@ def serve_site(options: argparse.Namespace, manager: str) -> None:
     if options.reload:
         os.environ[reload.VARIABLE] = "1"
     snapshot = reload.take_snapshot() if options.reload else {}
-    with site(data, options.host, options.port) as running:
+    with site(data, options.host, options.port, may_rest=not options.reload) as running:
         try:
             welcome(running, overridden, is_service=bool(manager))
             if manager:
@@ -142,10 +143,12 @@ def site(
     throwaway: bool = False,
     application: str = site_programs.SITE,
     quick: bool = False,
+    may_rest: bool = False,
 ) -> Iterator[Site]:
     """A site that is ready when the block begins. No process is left when it ends or fails.
 
-    `quick` is the option of `manage.py prepare`.
+    `quick` is the option of `manage.py prepare`. `may_rest` is for a caller that keeps the
+    supervisor running, which wakes the resting workers.
     """
     data.path.mkdir(parents=True, exist_ok=True)
     data.require_space()
@@ -169,6 +172,8 @@ def site(
         shared = {name: environment[name] for name in services.SHARED if environment.get(name)}
         write_private(data.env_file, json.dumps(shared | {"ADDRESS": running.public_address}))
         programs = site_programs.all_programs(data, environment, listener.fileno(), application)
+        if may_rest:
+            programs = [resting.allow_rest(program) for program in programs]
         site_programs.start_programs(supervisor, programs, after=lambda: prepare(running, quick))
         readiness.wait_until(
             supervisor,

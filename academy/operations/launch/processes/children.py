@@ -19,6 +19,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from queue import Empty, SimpleQueue
 from typing import Any
 
 from academy.operations.launch.errors import LaunchError, Stopped
@@ -50,6 +51,7 @@ class Program(Command):
     name: str
     log: Path
     stage: int = PROGRAMS
+    stand_in: Callable[[], None] | None = None  # runs while it rests, and returns when it is needed
 
 
 class Adopted:
@@ -76,6 +78,7 @@ class Processes:
         """`lock` is a descriptor that the watchdog holds until the last child has ended."""
         self.lock = lock
         self.stopping = False
+        self.news: SimpleQueue[None] = SimpleQueue()  # ends a pause; safe in a signal handler
         self.children: dict[Child, str] = {}  # with the line that registered each
         self.removals: list[str] = []
         self.watchdog = self._start_watchdog()
@@ -240,9 +243,10 @@ class Processes:
         self._tell_watchdog(self.removals[-1])
 
     def pause(self, seconds: float) -> None:
-        """Sleep. Raises Stopped after Ctrl-C, SIGTERM or SIGHUP."""
+        """Sleep, until there are `news`. Raises Stopped after Ctrl-C, SIGTERM or SIGHUP."""
         if not self.stopping:
-            time.sleep(seconds)
+            with suppress(Empty):
+                self.news.get(timeout=seconds)
         if self.stopping:
             raise Stopped
 
@@ -298,6 +302,7 @@ def processes(lock: int | None = None) -> Iterator[Processes]:
 
     def stop(*_: object) -> None:
         ours.stopping = True
+        ours.news.put(None)
 
     signals = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
     before = {number: signal.signal(number, stop) for number in signals}

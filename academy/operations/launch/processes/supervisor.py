@@ -1,8 +1,11 @@
 """Keeps programs running. A program that dies is restarted at once, and with exponential backoff if
 it dies again. One that keeps dying stops the whole site, unless the site has started and can report
-the failure without it.
+the failure without it. One that rests is started again when its stand-in returns.
 """
 
+import math
+import signal
+import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
@@ -12,8 +15,9 @@ from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes.children import Child, Processes, Program
 from academy.operations.launch.processes.logs import last_lines, trim_log
 from academy.operations.launch.terminal import complain
+from academy.runtime.child_process import RESTS
 
-POLL_S = 0.1
+POLL_S = 2  # a death or a stand-in ends that pause at once
 QUICK_S = 20  # dying sooner than this after its start is quick
 # After each death in a row. PostgreSQL refuses to start until its old backends have ended.
 PAUSES_S = (0, 0.2, 1, 4, 10)
@@ -94,9 +98,13 @@ class Supervisor:
         assert watched.child
         program, code = watched.program, watched.child.returncode
         assert code is not None
-        how = f"was ended by signal {-code}" if code < 0 else f"ended with exit code {code}"
         self.processes.clear(watched.child)
         watched.child = None
+        if code == RESTS and program.stand_in:
+            watched.start_at = math.inf
+            threading.Thread(target=self._stand_in, args=(watched,), daemon=True).start()
+            return
+        how = f"was ended by signal {-code}" if code < 0 else f"ended with exit code {code}"
         watched.quick_deaths = watched.quick_deaths + 1 if now - watched.started_at < QUICK_S else 1
         keeps_dying = watched.quick_deaths > len(PAUSES_S)
         if keeps_dying and (self.essential is None or program.name in self.essential):
@@ -110,9 +118,26 @@ class Supervisor:
         when = f"in {pause_s:g} s" if pause_s else "now"
         complain(f"{program.name} {how}; it is started again {when}. Its log: {program.log}")
 
+    def _stand_in(self, watched: Watched) -> None:
+        assert watched.program.stand_in
+        try:
+            watched.program.stand_in()
+        finally:
+            watched.start_at = 0
+            self.processes.news.put(None)
+
     def run_forever(self, essential: Collection[str]) -> None:
         """From now on, only the programs with these names can stop the site."""
         self.essential = essential
-        while True:
-            self.poll()
-            self.processes.pause(POLL_S)
+        self.run_for(math.inf)
+
+    def run_for(self, seconds: float) -> None:
+        until = time.monotonic() + seconds
+        before = signal.signal(signal.SIGCHLD, lambda *_: self.processes.news.put(None))
+        try:
+            while time.monotonic() < until:
+                self.poll()
+                due_at = min([until, *(one.start_at for one in self.watched if not one.child)])
+                self.processes.pause(min(max(due_at - time.monotonic(), 0), POLL_S))
+        finally:
+            signal.signal(signal.SIGCHLD, before)
