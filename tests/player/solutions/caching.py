@@ -70,11 +70,6 @@ def count_dirty(solver):
     return len(solver.nodes["n1"]["state"]["unsaved"])
 
 
-def stop_while_dirty(solver):
-    solver.wait_until(lambda: count_dirty(solver) >= 3)
-    press_power(solver, 0)
-
-
 def stop_before_a_flush(solver):
     for _ in range(4):  # chance can leave an interval with too few views
         solver.wait_until(lambda: count_dirty(solver) >= 3)
@@ -116,7 +111,7 @@ def shed_load(solver):
 
 
 SOLUTIONS = {
-    "flushes": {1: stop_while_dirty, 2: stop_before_a_flush, 3: flush_and_keep_a_journal},
+    "flushes": {1: stop_before_a_flush, 2: flush_and_keep_a_journal},
     "collapse": {1: expire_twice, 2: shed_load},
     "old-price": {
         1: lambda solver: solver.tap("cut"),

@@ -34,8 +34,8 @@ CASES = tuple(
         ("link", "Bob's link", "the link works", "<a href=https://pics.example>Pics</a>"),
     )
 )
-TAGS = {"any": "Any", "blocklist": "No script", "allowlist": "b and a", "escaped": "Escape"}
-ATTRIBUTES = {"any": "Any", "blocklist": "No on…", "none": "None", "https": "https links"}
+TAGS = {"any": "Any", "blocklist": "No script", "allowlist": "Only b, a", "escaped": "Escape"}
+ATTRIBUTES = {"any": "Any", "blocklist": "No events", "none": "None", "https": "https links"}
 DEFENCES = (
     Defence("tags", "Tags", TAGS),
     Defence("attributes", "Attributes", ATTRIBUTES),

@@ -1,6 +1,7 @@
 // One request on its way through the shop's gates, above all attacks and honest requests of a trial.
 import {
   chooseFont,
+  commandsSoFar,
   definePicture,
   drawIcon,
   drawOutcome,
@@ -33,6 +34,14 @@ function listRequests(view) {
     const hop = result.id && hops.find(({ fields }) => fields.id === result.id);
     return { ...one, verdict: result.verdict, result: isDone && result, hop };
   });
+}
+
+/** After a new defence, one that it gets wrong teaches more than one that it gets right. */
+function findWatched(view, requests) {
+  const chosen = requests.find(({ name }) => name === readRound(view).choices.watched);
+  const isNewDefence = commandsSoFar(view).at(-1)?.action.startsWith("choose_");
+  if (!isNewDefence || !readRound(view).is_over || isBad(chosen.verdict)) return chosen;
+  return requests.find(({ verdict }) => isBad(verdict)) ?? chosen;
 }
 
 function describeOutcome(view, request) {
@@ -95,7 +104,7 @@ function explain(view, request) {
 function draw(scene, view) {
   const { choices } = readRound(view);
   const requests = listRequests(view);
-  const watched = requests.find(({ name }) => name === choices.watched);
+  const watched = findWatched(view, requests);
   const { stops, at, isBlocked, ...parcel } = ROADS[view.settings.topic].trace(
     view,
     watched,
@@ -117,7 +126,7 @@ function draw(scene, view) {
 
 function describe(view) {
   const requests = listRequests(view);
-  const watched = requests.find(({ name }) => name === readRound(view).choices.watched);
+  const watched = findWatched(view, requests);
   return {
     summary: `The picture follows “${watched.label}”. ${explain(view, watched)}.`,
     parts: GROUPS.map((group) => ({

@@ -124,12 +124,28 @@ function draw(scene, view) {
   return bottom + 45;
 }
 
-/** The views that each flush combined, and its writes. A crash ends the measurement. */
-function listFlushes(view) {
-  const end_us = commandsSoFar(view).find(({ action }) => action === "crash")?.t_us ?? view.t_us;
+/** The periods in which the cache has run, as [start, end]. */
+function listUptimes(view) {
+  const uptimes = [[0, view.t_us]];
+  for (const { action, t_us } of commandsSoFar(view)) {
+    if (action === "crash") uptimes.at(-1)[1] = t_us;
+    else if (action === "restart") uptimes.push([t_us, view.t_us]);
+  }
+  return uptimes;
+}
+
+/** Of the latest period that was long enough to be measured, or else of the last. */
+function measureFlushes(view) {
+  const periods = listUptimes(view).map((uptime) => listFlushes(view, uptime));
+  return periods.findLast(({ isSettled }) => isSettled) ?? periods.at(-1);
+}
+
+/** The views that each flush combined, and its writes. */
+function listFlushes(view, [start_us, end_us]) {
+  const from_us = Math.max(start_us, end_us - SPAN_US);
   const flushes = [];
   let views = 0;
-  for (const { src, type, t_us } of messagesIn(view, end_us - SPAN_US, end_us)) {
+  for (const { src, type, t_us } of messagesIn(view, from_us, end_us)) {
     if (src !== "n1") continue;
     if (type === "WriteReply") views += 1;
     else if (flushes.at(-1)?.t_us === t_us) flushes.at(-1).writes += 1;
@@ -138,18 +154,19 @@ function listFlushes(view) {
       views = 0;
     }
   }
-  return { flushes, views, isSettled: end_us >= SETTLE_US && flushes.length > 0 };
+  return { flushes, views, isSettled: end_us - start_us >= SETTLE_US && flushes.length > 0 };
 }
 
 function load(view) {
-  const { flushes, isSettled } = listFlushes(view);
+  const { flushes, isSettled } = measureFlushes(view);
   if (!isSettled) return null;
   const span_s = (flushes.at(-1).t_us - flushes[0].t_us) / 1e6 + view.settings.flush_ms / 1000;
   return flushes.reduce((sum, { writes }) => sum + writes, 0) / span_s;
 }
 
 function behind(view) {
-  const { flushes, views } = listFlushes(view);
+  const { flushes, views, isSettled } = measureFlushes(view);
+  if (isDown(view) && !isSettled) return null;
   return Math.max(views, ...flushes.map((flush) => flush.views));
 }
 
