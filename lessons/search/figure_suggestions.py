@@ -17,6 +17,7 @@ from labs import catalog, runs
 from labs.pages.gallery import list_offered_figures
 from lessons.access import readers
 from lessons.concepts import own_concepts
+from lessons.content.blocks import PictureBlock
 from lessons.content.concepts import Concept
 from lessons.content.pages import section_at
 from lessons.content.text import Text, parse
@@ -61,14 +62,16 @@ def find_figures(
     having = entries.filter(key__in={key for _, key in shown})
     ranked = queries.rank_entries(terms, any_term, text, having)[:ENTRIES_MAX]
     rows = SearchEntry.objects.only("kind", "key", "title", "words").in_bulk(ranked)
-    for entry in (rows[pk] for pk in ranked if pk in rows):
+    for rank, entry in enumerate(rows[pk] for pk in ranked if pk in rows):
         figures = shown.get((entry.kind, entry.key))
-        if figures and is_named(entry, text):
+        if figures and is_named(entry, text, is_best=not rank):
             yield from figures
 
 
-def is_named(entry: SearchEntry, text: str) -> bool:
-    """One word is a name only in the slide's title. Anywhere else it takes two."""
+def is_named(entry: SearchEntry, text: str, *, is_best: bool) -> bool:
+    """A single word, such as "roles", has many meanings. It therefore counts only for the best
+    result, and only in the slide's title.
+    """
     names = queries.list_entry_names(entry)
     stems = queries.stem_words(sorted(queries.split_words(text).union(*names)))
 
@@ -76,7 +79,10 @@ def is_named(entry: SearchEntry, text: str) -> bool:
         return {one for word in words for one in stems.get(word, ())}
 
     title, whole = (stem(queries.split_words(part)) for part in (text.partition(". ")[0], text))
-    return any(name and name <= (title if len(name) == 1 else whole) for name in map(stem, names))
+    return any(
+        name <= whole if len(name) > 1 else is_best and bool(name & title)
+        for name in map(stem, names)
+    )
 
 
 def map_figures(user: Any) -> dict[Place, list[Suggestion]]:
@@ -94,6 +100,8 @@ def map_figures(user: Any) -> dict[Place, list[Suggestion]]:
     concepts = own_concepts.list_concepts()
     for lesson in readers.list_readable(user):
         text = parse(lesson.published.source) if lesson.published else Text()
+        if any(isinstance(part, PictureBlock) and part.is_slide for part in text.parts):
+            continue  # a page of slides is about much more than its figure
         sections = map_sections(text, offered)
         for id, figures in sections.items():
             shown[SearchEntry.Kind.SECTION, f"{lesson.number}#{id}"] = figures

@@ -21,18 +21,23 @@ def nest(levels):
 
 
 def test_pasted_code_and_the_lines_of_a_cell(ines, live_site, lesson):
-    open_editor(ines, live_site, lesson, f"{EMPTY}\n| Kind |\n|---|\n| read |\n\nSo:\n")
+    open_editor(ines, live_site, lesson, f"{EMPTY}\n| Kind |\n|---|\n| read |\n| kept |\n\nSo:\n")
     ines.get_by_role("cell", name="read").click()
     ines.keyboard.press("End")
     ines.keyboard.press("Shift+Enter")
     ines.keyboard.type("write")
+    transfer(ines, texts={"text/plain": "s\nscan"})
     go_to_end(ines)
     transfer(ines, texts={"text/plain": CODE, "text/html": VS_CODE})
-    has_text(ines, f"| read<br>write |\n\nSo:\n\n```\n{CODE}\n```")
+    has_text(ines, f"| read<br>writes<br>scan |\n| kept |\n\nSo:\n\n```\n{CODE}\n```")
     settle(ines)
     ines.get_by_role("button", name="Paste it as text instead").click()
     expect(ines.get_by_role("heading", name="renew early")).to_be_visible()
     assert "```" not in text_of(ines)
+    go_to_end(ines)
+    transfer(ines, texts={"text/plain": "# seeds\n__a__"})
+    ines.get_by_role("button", name="Paste it as code instead").click()
+    has_text(ines, "```\n# seeds\n__a__\n```")
 
 
 @pytest.mark.full

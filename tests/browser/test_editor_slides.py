@@ -44,11 +44,12 @@ def list_parts(source):
 
 
 def test_a_slide_that_is_left_out_leaves_no_trace(ines, live_site):
-    overview = start_lesson(ines, live_site, pdf(*DECK))
+    overview = start_lesson(ines, live_site, pdf(*DECK, slide("Exam answers")))
+    expect(overview.locator("[data-out]")).to_contain_text("Seems private")
     overview.get_by_role("button", name="New page here, at slide 2").click()
     overview.get_by_role("checkbox", name="Slide 2: Key").uncheck()
     expect(overview.get_by_role("checkbox", name="Slide 2: Key")).to_be_focused()
-    expect(overview.get_by_role("status").last).to_contain_text("2 slides on 2 pages · 1 left out")
+    expect(overview.get_by_role("status").last).to_contain_text("2 slides on 2 pages · 2 left out")
     source = text_of(ines)
     assert [page.title for page in divide(parse(source))] == ["Raft", "Sagas"]
     assert "key" not in source.lower()

@@ -98,10 +98,14 @@ def test_an_edited_block_keeps_its_spelling():
 def test_code_on_the_clipboard_is_told_from_markdown_and_prose():
     code = "# renew early\ndef renew(lease):\n    if lease.left < 2:\n        __send__(lease)"
     notes, yaml = "## Leases\n\n- *Renew* early\n- Or lose it", "# peers\nraft:\n  size: 3"
+    shell = "# start it\netcd --name a \\\n  --data-dir /a\netcdctl get __key__"
     cases = [  # the text, whether an editor copied it, VS Code's mode, and the result
         (f"{code}\n", False, "", f"```\n{code}\n```"),
         (code, True, "python", f"```python\n{code}\n```"),
         (yaml, True, "", f"```\n{yaml}\n```"),
+        (yaml, False, "", f"```\n{yaml}\n```"),
+        (shell, False, "", f"```\n{shell}\n```"),
+        ("- leader: takes writes\n  - follower: copies them", False, "", None),
         ("\tfor {\r\n\t\tx++\r\n\t}", True, "go", "```go\nfor {\n\tx++\n}\n```"),
         ("  __send__(a)\n", True, "python", "`__send__(a)`"),
         (code, True, "markdown", None),

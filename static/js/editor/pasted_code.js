@@ -17,7 +17,10 @@ const STATEMENTS = [
   /^[\w.]+\(.*\);?$/,
   /^[\])}]+[;,]?$|[\s)]\{$|[=(].*;$/,
   /^(SELECT|FROM|WHERE|UPDATE|INSERT|DELETE|CREATE|BEGIN|COMMIT)\b|^\$ [a-z.][^$]*$/,
+  /\s\\$|^([a-z.][\w./-]*( \S+)* )?--?[a-z][\w-]*([ =].*[^.])?$/, // a command with options
+  /^(sudo|cd|ls|echo|curl|git|docker|psql|pip|npm|ssh|\w+ctl|\w+-cli) .*[^.]$/,
 ];
+const YAML_LINE = /^\s*(- \S.*|[a-z][\w./-]*:( .*)?)$/;
 
 /** Gives it as Markdown, or null if it is not code. @param {DataTransfer} clipboard */
 export function readCode(clipboard) {
@@ -26,6 +29,11 @@ export function readCode(clipboard) {
   const mode = /"mode":\s*"([\w+#-]+)"/.exec(clipboard.getData("vscode-editor-data"))?.[1];
   const language = mode && !PROSE_MODES.includes(mode) ? (LANGUAGES[mode] ?? mode) : "";
   if (!text.trim() || !(language || isCode(text, body, mode))) return null;
+  return writeCode(text, language);
+}
+
+/** As Markdown. @param {string} text */
+export function writeCode(text, language = "") {
   const code = removeIndentation(text);
   if (!code.includes("\n"))
     return writeWords([{ type: "text", text: code, marks: [{ type: "code" }] }]);
@@ -40,11 +48,19 @@ function isCode(text, body, mode) {
   const lines = text.split("\n").map((line) => line.trim());
   const others = lines.filter((line) => line && !COMMENT.test(line));
   const statements = others.filter((line) => STATEMENTS.some((form) => form.test(line)));
-  const readsAsCode = statements.length > 1 && statements.length >= 0.6 * others.length;
+  const readsAsCode =
+    (statements.length > 1 && statements.length >= 0.6 * others.length) || isYaml(text);
   if (!isPreformatted(body)) return readsAsCode && !body.querySelector("p, li, td, h1, h2, h3");
   // Editors also show Markdown and prose in a monospace font.
   const sentences = others.filter((line) => /\p{L} \p{L}+[.?!]$/u.test(line));
   return readsAsCode || !(mode || MARKDOWN.test(text) || sentences.length >= others.length / 2);
+}
+
+/** Only with nested keys, because anything flatter could be notes. @param {string} text */
+function isYaml(text) {
+  const lines = text.split("\n").filter((line) => line.trim() && !line.trim().startsWith("#"));
+  const isNested = lines.some((line) => /^ +(- )?[\w./-]+:( |$)/.test(line));
+  return isNested && /^[a-z]/.test(lines[0]) && lines.every((line) => YAML_LINE.test(line));
 }
 
 /** Whether all of its text is in one element that keeps spaces. @param {HTMLElement} body */

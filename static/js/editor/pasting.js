@@ -7,7 +7,7 @@ import { followLines } from "./findings.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 import { OWN_TYPE } from "./page/clipboard.js";
 import { writeLink } from "./page/parts.js";
-import { readCode } from "./pasted_code.js";
+import { readCode, writeCode } from "./pasted_code.js";
 import { slidesDialog } from "./slides/tools.js";
 
 const MARKUP = /^(#{1,6} |:{3,}|:[a-z_]+:|```|---$|\||\s*[-*] \S|!\[)|\]\(|\*\*\w/m;
@@ -54,11 +54,22 @@ function pasteOnPage(editor, clipboard) {
   const { surface } = editor;
   const plain = clipboard.getData("text/plain").replace(/\r\n?/g, "\n");
   if (surface.tiptap.isActive("codeBlock")) return false;
-  if (surface.tiptap.isActive("table") && /[\t\n]/.test(plain)) return pasteCells(surface, plain);
+  if (surface.tiptap.isActive("table") && /[\t\n]/.test(plain)) {
+    const isRange = plain.includes("\t") || /<table/i.test(clipboard.getData("text/html"));
+    return isRange ? pasteCells(surface, plain) : pasteLinesInCell(surface, plain);
+  }
   if (editor.selected && /^https?:\/\/\S+$/.test(plain)) writeLink(surface.view, "", plain);
   else if (pasted(editor, clipboard)) return true;
+  else if (plain.trim().includes("\n")) insertLines(editor, plain);
   else insertText(editor, plain);
   return true;
+}
+
+/** They could be a script or a configuration that `readCode` has not recognised. */
+function insertLines(editor, plain) {
+  insertText(editor, plain);
+  const pasteAgain = () => insertMarkdown(editor, writeCode(plain), plain);
+  offerOtherPaste(editor, "Pasted as Markdown. ", "Paste it as code instead", pasteAgain);
 }
 
 function insertText(editor, plain) {
@@ -67,12 +78,21 @@ function insertText(editor, plain) {
   else insertPlain(editor, plain);
 }
 
+const breakLines = (text) =>
+  text
+    .split("\n")
+    .flatMap((line) => [el("br"), line])
+    .slice(1);
+
+function pasteLinesInCell({ view }, plain) {
+  return view.pasteHTML(el("span", {}, ...breakLines(plain.trimEnd())).outerHTML);
+}
+
 /** From the cursor's cell on, and the table grows. Spreadsheets quote a cell of several lines. */
 function pasteCells({ view }, plain) {
   const rows = [el("tr")];
   for (const [, quoted, bare, end] of `${plain.trimEnd()}\n`.matchAll(CELL)) {
-    const lines = (quoted?.replaceAll('""', '"') ?? bare).split("\n");
-    rows.at(-1).append(el("td", {}, ...lines.flatMap((line) => [el("br"), line]).slice(1)));
+    rows.at(-1).append(el("td", {}, ...breakLines(quoted?.replaceAll('""', '"') ?? bare)));
     if (end === "\n") rows.push(el("tr"));
   }
   return view.pasteHTML(el("table", {}, ...rows.slice(0, -1)).outerHTML);
@@ -80,9 +100,16 @@ function pasteCells({ view }, plain) {
 
 function insertCode(editor, code, plain) {
   insertMarkdown(editor, code, plain);
-  const undo = offerUndo(editor, "Paste it as text instead", () => insertText(editor, plain));
-  editor.tell("Pasted as code. ", undo);
+  const pasteAgain = () => insertText(editor, plain);
+  offerOtherPaste(editor, "Pasted as code. ", "Paste it as text instead", pasteAgain);
   return true;
+}
+
+/** The notice goes with its button, or it would seem to be about a later paste. */
+function offerOtherPaste(editor, words, label, pasteAgain) {
+  const notice = el("span", {}, words, offerUndo(editor, label, pasteAgain));
+  editor.tell(notice);
+  editor.source.onChange(() => notice.isConnected && !notice.children.length && editor.tell());
 }
 
 /** A button that takes back the last step, and then pastes in another way. */

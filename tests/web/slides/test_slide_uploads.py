@@ -120,6 +120,7 @@ SUGGESTIONS = {
     "Consistent hashing. Keys and servers on a ring. Adding a shard moves few keys.": "sharding",
     "Read and write quorums. If R + W > N the sets overlap.": "replication",
     "Organisation. Homework 3 is due on Friday. The midterm is in two weeks.": None,
+    "Roles. Follower. Candidate. Leader.": None,
     "": None,
 }
 

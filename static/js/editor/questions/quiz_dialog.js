@@ -41,7 +41,7 @@ export function quizFields(options) {
   };
   const title = makeFormattedField(options.title, { change: set("title") });
   return [
-    field("Title of the quiz", title, "Questions in place need one before a class can set them."),
+    field("Title of the quiz", title, "A class can set these questions only if they have one."),
     field("Use", select(USES, options.exam ?? "", changeUse)),
     field("Readers see", display),
   ];

@@ -46,6 +46,7 @@ export function drawSlide(overview, item, number, isFirst) {
   const marks = [
     isOut && el("span", {}, "Left out"),
     slide.hasNotes && el("span", { "data-type": "warning" }, "Speaker notes"),
+    slide.seemsPrivate && el("span", { "data-type": "warning" }, "Seems private"),
     slide.steps.length > 1 && el("span", {}, count(slide.steps.length, "step")),
   ];
   return el(

@@ -9,18 +9,21 @@ import { assignSuggestions, fetchSuggestions } from "./suggestions.js";
 
 const HELP =
   "Untick the slides that readers should not get, and add live figures and questions after any " +
-  "slide. Readers see a slide’s last step, and Present shows all of them.";
+  "slide. Readers see a slide’s last step, and Present shows all of them. Slides that " +
+  "you leave out are not kept, so insert the PDF again to add one later.";
 const NOTES = "speaker notes beside the slide, and readers see all that is on a page.";
 
 let last = null; // {arrangement, text}, so that slides can be put back until the text is edited
 
-/** `parts` are slides to insert. After an import, those with speaker notes start unticked. */
+/** `parts` are slides to insert. After an import, those that seem private start unticked. */
 export function openOverview(editor, { parts = null, isImported = Boolean(parts) } = {}) {
   const isResumed = !parts && last?.text === editor.value;
   const arrangement = isResumed ? last.arrangement : new Arrangement(editor);
   const slides = parts ? arrangement.insert(parts) : arrangement.slides;
   const noted = slides.filter(({ slide }) => slide.hasNotes);
   if (isImported && noted.length && noted.length * 2 <= slides.length) arrangement.leaveOut(noted);
+  const hidden = slides.filter(({ slide }) => slide.seemsPrivate);
+  if (isImported && hidden.length && hidden.length < slides.length) arrangement.leaveOut(hidden);
   return new Overview(editor, arrangement, parts && slides[0]).dialog;
 }
 

@@ -3,15 +3,22 @@ import { picture, readPicture } from "../markup.js";
 
 const NAME = /^slide-(with-notes-)?[0-9a-f]{16}\.webp$/;
 const TITLE_MAX = 80;
+// "Solution: a quorum" is an ordinary title, so one such word is not enough.
+const PRIVATE_TITLE = new RegExp(
+  "^(answers|solutions)$|\\b(exam|quiz|homework|exercise|model|sample) (answer|solution)|answer key" +
+    "|\\b(staff|instructors?|teachers?|TAs?) only|do not (show|share|distribute)",
+  "i",
+);
 
-/** {steps, name, alt, title, hasNotes}, where the last step is the slide itself; or null. */
+/** {steps, name, alt, title, hasNotes, seemsPrivate} of its last step; or null. */
 export function readSlide(source = "") {
   const steps = source.split("\n").map(readPicture);
   if (!steps.every((step) => NAME.test(step?.name))) return null;
   const { name, alt } = steps.at(-1);
   const title = alt.split(/(?<=\D[.?!]|\d\d\.|\s\d\.) /)[0].replace(/\.$/, "");
   const hasNotes = steps.some((step) => NAME.exec(step.name)[1]);
-  return { steps, name, alt, hasNotes, title: shorten(title) };
+  const seemsPrivate = PRIVATE_TITLE.test(title);
+  return { steps, name, alt, hasNotes, seemsPrivate, title: shorten(title) };
 }
 
 function shorten(title) {
