@@ -6,7 +6,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
@@ -28,7 +28,10 @@ from lessons.authoring import figure_gallery
 @require_GET
 @never_cache
 def lecture(request: HttpRequest, pk: int) -> HttpResponse:
-    school_class, may = require_member(request, pk)
+    try:
+        school_class, may = require_member(request, pk)
+    except Http404:  # the QR code brings newcomers here, who must not learn which classes exist
+        return render(request, "lectures/not_a_member.html", status=404)
     found = presenting.lecture_of(pk)
     if found is not None and (shift := found.shift):
         return redirect(shift) if shift.user == request.user else render_night(request, shift)

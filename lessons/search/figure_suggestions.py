@@ -69,8 +69,8 @@ def find_figures(
 
 
 def is_named(entry: SearchEntry, text: str, *, is_best: bool) -> bool:
-    """A single word, such as "roles", has many meanings. It therefore counts only for the best
-    result, and only in the slide's title.
+    """A single word, such as "roles", has many meanings. Like two words of a longer name, it counts
+    only for the best result, and only in the slide's title.
     """
     names = queries.list_entry_names(entry)
     stems = queries.stem_words(sorted(queries.split_words(text).union(*names)))
@@ -80,8 +80,8 @@ def is_named(entry: SearchEntry, text: str, *, is_best: bool) -> bool:
 
     title, whole = (stem(queries.split_words(part)) for part in (text.partition(". ")[0], text))
     return any(
-        name <= whole if len(name) > 1 else is_best and bool(name & title)
-        for name in map(stem, names)
+        (len(name) > 1 and name <= whole) or (is_best and len(name & title) >= min(2, len(name)))
+        for name in filter(None, map(stem, names))
     )
 
 

@@ -118,12 +118,12 @@ def test_code_on_the_clipboard_is_told_from_markdown_and_prose():
     script = """async (cases) => {
       const { readCode } = await import("/static/js/editor/pasted_code.js");
       return cases.map(([text, isFromEditor, mode]) => {
-        const html = `<div style="font-family: Menlo, monospace; white-space: pre">${text}</div>`;
-        const data = {
-          "text/plain": text,
-          "text/html": isFromEditor ? html : "",
-          "vscode-editor-data": mode && JSON.stringify({ mode }),
-        };
+        // Node has no DOM, so this is the clipboard's HTML: one listing, or nothing.
+        const listing = { tagName: "PRE", textContent: text, getAttribute: () => null };
+        const querySelectorAll = () => (isFromEditor ? [listing] : []);
+        const body = { textContent: text, querySelectorAll, querySelector: () => null };
+        globalThis.DOMParser = class { parseFromString = () => ({ body }) };
+        const data = { "text/plain": text, "vscode-editor-data": mode && JSON.stringify({ mode }) };
         return readCode({ getData: (type) => data[type] });
       });
     }"""

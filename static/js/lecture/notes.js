@@ -68,6 +68,7 @@ function receive(frame) {
   if (frame.kind === "cue") {
     follow(frame.lecture);
     showGuide(0, frame.task ?? "");
+    if (!frame.lecture) showGuide(1, "");
   }
   if (frame.kind === "heat") {
     const counts = /** @type {number[][]} */ (frame.cells).map((cell) => cell[2]);

@@ -18,7 +18,10 @@ export function makeMoreButton({ page, viewer }, extras, findFrame) {
     findFrame().classList.toggle("expanded", isOpen);
     if (page.exportUrl)
       import("../export/menu.js").then(
-        ({ addExportMenu }) => addExportMenu(extras),
+        ({ addExportMenu }) => {
+          addExportMenu(extras);
+          if (isOpen) extras.scrollIntoView({ block: "nearest" });
+        },
         () => viewer.tell("The menu could not be loaded. Reload the page.", "refused"),
       );
   });
