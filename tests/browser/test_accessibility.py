@@ -117,6 +117,14 @@ def test_a_paused_part_holds_its_request_until_it_is_resumed(page, served):
     expect(page.get_by_role("button", name="Pause updates")).to_be_focused()
 
 
+def test_a_refused_form_comes_back_with_the_focus_on_its_mistake(page, served):
+    page.goto(f"{served}/accounts/signup/")
+    for field in page.locator("main input[required]").all():
+        field.fill("two words, 93")
+    page.get_by_role("button", name="Sign up").click()
+    expect(page.locator("[name=username][aria-invalid=true]")).to_be_focused()
+
+
 def test_only_an_old_browser_is_told_to_update(page, served):
     page.goto(f"{served}/accounts/login/")
     expect(page.get_by_text("too old")).to_have_count(0)

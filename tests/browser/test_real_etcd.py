@@ -126,10 +126,12 @@ def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_ca
         expect(line).to_be_disabled()
         expect(strip).to_have_attribute("data-phase", "watch")  # the reader has put no price
         expect(lab.get_by_text("you see a recording of an earlier run")).to_be_in_viewport()
+        expect(output).to_have_attribute("aria-live", "off")
 
         journal.report("etcd-1", "healthy", versions="etcd 3.4")
         recorder.add(journal.cut_chunk())
         expect(line).to_be_enabled(**PATIENT)
+        expect(lab.locator(".real-announcement")).to_have_text("Your cluster is ready.")
         expect(lab.locator(".real-badge")).to_contain_text("Live")
         expect(lab.locator(".real-progress")).to_be_hidden()
         expect(output).to_be_empty()

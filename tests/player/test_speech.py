@@ -48,7 +48,10 @@ def test_the_numbers_are_sentences_and_a_countdown_has_a_value_when_paused(engin
     assert "- term" not in tree
     assert "- status" not in tree
     # Orca reads by the lines of the layout, even where that is one pixel wide.
-    expect(page.locator(".figure-description li").first).to_have_css("white-space", "nowrap")
+    for text in ("p", "li"):
+        expect(page.locator(f".figure-description {text}").first).to_have_css(
+            "white-space", "nowrap"
+        )
 
     block = BLOCKS["raft-raft-first"]
     engine_reader.open(block.lab, figure_in(block))

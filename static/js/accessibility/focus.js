@@ -67,6 +67,15 @@ function followKey({ key, target }) {
   if (key === "Tab") uncoverAfterScrolling();
 }
 
+/** A form that the site has refused comes back as a new page, on which nothing else says so. */
+function focusRefusedField() {
+  if (document.activeElement !== document.body) return;
+  document
+    .querySelector("form[method=post] :is(input, select, textarea)[aria-invalid=true]")
+    ?.focus();
+}
+
+addEventListener("DOMContentLoaded", focusRefusedField);
 addEventListener("keydown", followKey, true);
 addEventListener("focusin", introduceQuestion);
 addEventListener("scroll", () => timer && uncoverAfterScrolling(), true);

@@ -171,6 +171,8 @@ class Console {
     if (notes !== this.shown || isReady !== this.isLive) {
       Object.assign(this, { shown: notes, isLive: isReady });
       this.input.disabled = this.run.disabled = !isReady;
+      // A screen reader would present a recording's commands as the reader's own.
+      this.output.element.ariaLive = isReady ? "polite" : "off";
       this.showActivity(isReady ? notes : []);
       this.output.show(notes);
       if (!isReady && !isStarting && notes.length) this.choose(this);

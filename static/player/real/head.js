@@ -1,12 +1,16 @@
 // The head of a real lab: whether this is a cluster or a recording, and how to start or end one.
 
 import { button, el, setAttribute, setText } from "../dom.js";
+import { LiveRegion } from "../live_region.js";
 import { sentence } from "../text/descriptions.js";
 import { EventList } from "./event_list.js";
 
 const WARN_S = 60; // before an idle cluster stops
 const WARN_MIN = 5; // before a cluster has used up its time
 const TROUBLE_US = 8_000_000;
+const MEANWHILE = "Please wait for your cluster. Meanwhile, the figure plays a recording.";
+const READY = "Your cluster is ready.";
+const OVER = "This is now a recording. To act again, choose Start a real cluster.";
 const TOLD = ["healthy", "trouble"];
 
 export class Head {
@@ -27,7 +31,9 @@ export class Head {
       start: button("Start a real cluster", () => this.start(), "primary"),
     };
     this.bar = el("div", { class: "real-buttons" }, ...Object.values(this.buttons));
-    this.element = el("div", { class: "real-head" }, this.badge, status, this.bar, this.words);
+    this.region = new LiveRegion("real-announcement");
+    const parts = [this.badge, status, this.bar, this.words, this.region.element];
+    this.element = el("div", { class: "real-head" }, ...parts);
   }
 
   /**
@@ -68,6 +74,15 @@ export class Head {
       start: !isLive && !isUntouched && !page.whyNot && session.rights.act,
     };
     for (const [name, one] of Object.entries(this.buttons)) one.hidden = !shown[name];
+    if (acts) this.announce(READY);
+    else if (showsRecording && runs.isStarting) this.announce(MEANWHILE);
+    else if (shown.start && this.announced) this.announce(OVER);
+  }
+
+  /** Only the badge shows whose cluster the picture is of, so each change is also spoken. */
+  announce(words) {
+    if (words !== this.announced) this.region.say(words);
+    this.announced = words;
   }
 
   liveWords({ until_us }, events, idle_s) {

@@ -25,7 +25,7 @@ export class StartupProgress {
   constructor() {
     this.notes = new EventList((/** @type {Fields} */ { name }) => name === "starting");
     this.words = el("b", { "aria-live": "polite", "aria-atomic": "true" });
-    this.bar = el("progress", { "aria-label": "Start of the cluster" });
+    this.bar = el("progress", { "aria-hidden": "true" }); // Orca would speak each percentage
     this.amount = el("span");
     this.meanwhile = el("p", {}, MEANWHILE);
     const parts = [this.words, this.bar, this.amount, this.meanwhile];

@@ -152,7 +152,10 @@ function drawRow(scene, view, transfer, area) {
     if (key === next && !scene.isExported) {
       rect(scene, chip, { tone: "ink", fill: "solid", radius: 16 });
       text(scene, x, y, `Lock ${key}`, { tone: "inverse", strong: true });
-      const tap = { action: "take_lock", args: { worker: id } };
+      const { holder } = readLease(view, key);
+      const outcome =
+        holder && holder !== id ? `waits for ${key}, held by ${holder}` : `locks ${key}`;
+      const tap = { action: "take_lock", args: { worker: id }, confirmation: `${id} ${outcome}.` };
       offerTap(scene, view, `lock ${id}`, { ...tap, area: chip, label: `${id}: lock ${key}` });
       continue;
     }

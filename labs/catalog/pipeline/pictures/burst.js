@@ -126,7 +126,7 @@ function describe(view) {
     `The broker's queue holds ${room}${isBounded(view) ? ` of ${view.settings.room}` : ", with no limit"}.`,
     `The oldest order has waited for ${(broker.state.oldest_us / 1e6).toFixed(1)} s.`,
   ];
-  return { summary: sentences.join(" ") };
+  return { summary: sentences.join(" "), parts: [] };
 }
 
 export default definePicture(

@@ -114,8 +114,9 @@ export class Picture {
         .filter((_, use) => twins[use % twins.length] === button);
       button.classList.toggle("scene-offered", owner === this.owner);
       button.querySelector(".scene-badge")?.remove();
-      if (steps.length) button.append(drawBadge(button, this.isOrdered ? steps.join(",") : "✓"));
       makeButton(button, this.isOrdered ? undefined : steps.length > 0);
+      if (steps.length) button.append(drawBadge(button, this.isOrdered ? steps.join(",") : "✓"));
+      if (steps.length && this.isOrdered) button.ariaLabel += `, step ${steps.join(" and ")}`;
       // Chromium tells screen readers of an SVG button even while it is not displayed.
       button.setAttribute("aria-hidden", String(owner !== this.owner));
       if (owner !== this.owner) button.removeAttribute("tabindex");

@@ -38,7 +38,7 @@ export function drawButton(scene, view, key, tap) {
   const { x, y } = centre(tap.area);
   rect(scene, tap.area, { tone: "ink", fill: "solid", radius: tap.area.height / 2 });
   text(scene, x, y, tap.label, { tone: "inverse", strong: true, room: tap.area.width - 8 });
-  offerTap(scene, view, key, tap);
+  offerTap(scene, view, key, { ...tap, label: tap.label.replace(/^[←→] | [←→]$/g, "") });
 }
 
 /**
