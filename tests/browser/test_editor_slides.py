@@ -89,7 +89,7 @@ def test_figures_and_questions_go_between_the_slides(ines, live_site):
     dialog.get_by_label("Alternative text").fill("Two phases")
     confirm(dialog, "Save")
     press(ines, "Publish")
-    text = parse(Lesson.objects.get().published.source)
+    text = parse(Lesson.objects.latest("pk").published.source)
     assert [page.title for page in divide(text)] == ["Raft", "Long transactions"]
     assert [(one.alt, len(one.steps)) for one in text.parts if one.kind == "picture"] == [
         ("Two phases", 1),

@@ -56,7 +56,7 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     expect(picture).not_to_contain_text("leader")
     for text in (vote, last):
         picture.get_by_role("button", name=text).press("Enter")
-    expect(page.get_by_text("You have reached the goal")).to_be_visible(timeout=WAIT_MS)
+    expect(page.locator(".puzzle-status")).to_contain_text("reached the goal", timeout=WAIT_MS)
     expect(picture.get_by_role("button", name=last)).to_be_focused()
     make_move(page, vote)
     expect(page.get_by_text("Undo one first")).to_be_visible()

@@ -46,7 +46,8 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
     assert not Run.objects.filter(lab="etcd").exists()
     expect(lab.locator(".real-words")).to_contain_text("The first step starts real servers")
     lab.locator(".figure-picture").click()  # as a finger does that scrolls the page
-    expect(lab.locator("lab-run button:visible")).to_have_text(["Start", "Open in the workbench"])
+    buttons = lab.locator("lab-run button:visible:not(.figure-more)")
+    expect(buttons).to_have_text(["Start", "Open in the workbench"])
     press(strip, "Start")
     expect(lab.locator(".real-badge")).to_contain_text("Live: etcd", **PATIENT)
     run("etcdctl put price 20", on="leader")

@@ -227,7 +227,7 @@ FIGURES = (
     Figure(
         name="burst",
         title="Backpressure",
-        task="Turn on backpressure, and size the buffer and the queue. Who is refused, and who waits?",
+        task="Turn on backpressure, and size both queues. Who is refused, and who waits?",
         alt="Orders wait in the shop's buffer and then in the broker's queue, before payment.",
         scenario="burst",
         controls=(
