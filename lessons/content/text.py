@@ -29,6 +29,7 @@ from lessons.content import (
 from lessons.content import front_matter as front
 from lessons.content.bank_references import read_references
 from lessons.content.expiry import expiring_cache
+from lessons.content.heading_ids import slug
 from lessons.content.markdown import (
     MARKDOWN,
     QUESTION_MARKDOWN,
@@ -321,10 +322,6 @@ def take_id(inline: Token, text: Text) -> str:
     return next(
         name for name in chain([base], (f"{base}-{n}" for n in count(2))) if name not in taken
     )
-
-
-def slug(words: str) -> str:
-    return "-".join(re.findall(r"[a-z0-9]+", words.lower()))[:60].strip("-") or "section"
 
 
 def plain(inline: Token) -> str:

@@ -6,8 +6,6 @@ Mermaid leaves colours and scripts to HTML, which an SVG image with plain text d
 import re
 from xml.etree.ElementTree import Element
 
-from PIL import ImageColor
-
 from lessons.diagrams.descriptions import read_words, select
 from lessons.diagrams.notation import END, SUB, SUP
 
@@ -34,6 +32,8 @@ def read_style(styles: str, name: str) -> str:
 
 
 def is_dark(colour: str) -> bool:
+    from PIL import ImageColor  # Django's setup should not wait for Pillow
+
     try:
         red, green, blue, *alpha = ImageColor.getrgb(colour)
     except ValueError:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from lessons.content import text_limits
-from lessons.content.text import slug
+from lessons.content.heading_ids import slug
 from lessons.conversion import limits, process
 from lessons.conversion.refusal import Refused
 from lessons.pasting.report import list_without_places

@@ -1,6 +1,6 @@
 """The page editor derives a heading's id as the site does, or links to it would break."""
 
-from lessons.content.text import slug
+from lessons.content.heading_ids import slug
 from tests.javascript.node import evaluate
 
 DERIVE = """async (headings) => {

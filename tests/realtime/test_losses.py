@@ -15,6 +15,7 @@ from django.conf import settings
 from django.contrib.auth import get_user_model
 from websockets.exceptions import ConnectionClosed
 
+from academy.monitoring.workers import HEARTBEATS
 from labs import runs
 from labs.live import stream
 from tests import isolation, redis_outages
@@ -197,7 +198,8 @@ def test_only_queues_have_no_expiry(live_site, alice, run, eventually):
                 answer, lambda answer=answer: watcher.read(ANSWER_S)["kind"] == answer, 2 * ANSWER_S
             )
         with redis.Redis.from_url(settings.REDIS_CHUNKS_URL) as server:
-            assert [key for key in server.keys("*") if server.ttl(key) == -1] == []
+            lasting = {key.decode() for key in server.keys("*") if server.ttl(key) == -1}
+        assert lasting <= {HEARTBEATS}  # one small entry for each worker, written now and then
 
 
 def test_a_command_while_redis_is_emptied(live_site, alice, run, eventually):

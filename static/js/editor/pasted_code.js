@@ -10,7 +10,7 @@ const FENCE = /^ {0,3}(```|~~~|:::|\$\$)/m;
 const MARKDOWN = /^(#{2,6} |[-*>] \S|\d+\. |\|.*\|$)|\]\(\S+\)|(?<![\w*])\*\*\w[^*\n]*\*\*/m;
 const COMMENT = /^(#|\/\/|\/?\*[*/]|\/\*|-- )/;
 const STATEMENTS = [
-  /^(async )?(def|class|if|elif|else|for|while|try|except|finally|with|match|case)\b.*:$/,
+  /^(async )?(def|class|if|elif|else|for .+ in|while|try|except|finally|with|match|case)\b.*:$/,
   /^(return|raise|yield|await|pass|break|continue|defer|package)\b( .*[^.])?$/,
   /^(import [\w."{(*]|from [\w.]+ import |(let|const|var) \w+ ?[=:]).*[^.]$/,
   /^[\w.[\]]+(, \w+)* ?[-+*:|]?= ?.*[^.]$/,

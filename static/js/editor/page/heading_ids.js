@@ -3,7 +3,7 @@
 
 const WRITABLE = /^[a-z][a-z0-9-]{0,60}$/;
 
-/** As `slug` in lessons/content/text.py. */
+/** As `slug` in lessons/content/heading_ids.py. */
 function slugify(words) {
   const joined = (words.toLowerCase().match(/[a-z0-9]+/g) ?? []).join("-");
   return joined.slice(0, 60).replace(/-$/, "") || "section";
