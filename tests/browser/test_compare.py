@@ -193,7 +193,7 @@ def test_by_keyboard_alone(lab):
     press("d")
     both_at(page, branch.branched_at_us)
     assert same_story(page) is False
-    expect(page.locator("lab-compare [aria-live=polite]")).to_contain_text(
+    expect(page.locator("lab-compare div[aria-live=polite]")).to_contain_text(
         re.compile("the runs diverge|values differ"), timeout=10_000
     )
     press("Shift+ArrowLeft")
