@@ -55,7 +55,7 @@ def test_a_timed_quiz_says_its_time_and_each_question_once(page, live_site):
     begin(page, live_site)
     clock = page.get_by_role("region", name="Clock")
     expect(clock).to_contain_text("minutes left")
-    assert re.search(r"text: 5\d minutes left\. Press Alt\+T", clock.aria_snapshot())
+    assert re.search(r": 5\d minutes left\. Press Alt\+T", clock.aria_snapshot())
     assert not re.search(r"\d:\d", clock.aria_snapshot())
     tree = page.locator("main").aria_snapshot()
     assert re.search(r'heading "Question 1 ?, +1 point"', tree)

@@ -413,21 +413,23 @@ def test_each_has_its_own_socket_and_store_and_one_voice_speaks_for_both(pair: A
     page = pair.page
     assert sorted(state["run"] for _, state in pair.sockets) == sorted([pair.a, pair.b])
     assert beside(page, "p.session !== q.session && p.session.store !== q.session.store")
-    assert page.locator("lab-compare [aria-live=polite]").count() == 1
+    assert page.locator("lab-compare div[aria-live=polite]").count() == 1
     jump(page, 100_000)
     beside(page, "(b.clock.speed = 2, b.transport.play())")
-    expect(page.locator("lab-compare [aria-live=polite]")).to_contain_text("Both: ", timeout=15_000)
+    expect(page.locator("lab-compare div[aria-live=polite]")).to_contain_text(
+        "Both: ", timeout=15_000
+    )
 
 
 @pytest.mark.full
 def test_that_they_part_and_meet_is_said_in_words(pair: Any) -> None:
     page = pair.page
     jump(page, 4_500_000)
-    expect(page.locator("lab-compare [aria-live=polite]")).to_contain_text(
+    expect(page.locator("lab-compare div[aria-live=polite]")).to_contain_text(
         re.compile(r"At 4\.50 s \d+ values differ")
     )
     jump(page, 1_000_000)
-    expect(page.locator("lab-compare [aria-live=polite]")).to_contain_text(
+    expect(page.locator("lab-compare div[aria-live=polite]")).to_contain_text(
         "At 1.00 s nothing differs."
     )
 

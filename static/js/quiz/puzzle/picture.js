@@ -114,9 +114,11 @@ export class Picture {
         .filter((_, use) => twins[use % twins.length] === button);
       button.classList.toggle("scene-offered", owner === this.owner);
       button.querySelector(".scene-badge")?.remove();
-      makeButton(button, this.isOrdered ? undefined : steps.length > 0);
       if (steps.length) button.append(drawBadge(button, this.isOrdered ? steps.join(",") : "✓"));
-      if (steps.length && this.isOrdered) button.ariaLabel += `, step ${steps.join(" and ")}`;
+      makeButton(button, this.isOrdered ? undefined : steps.length > 0);
+      // "Cleo reads 1 2" would not tell the move's own number from its place in the order.
+      if (steps.length && this.isOrdered)
+        button.ariaLabel = `${button.ariaLabel}`.replace(new RegExp(` (${steps})$`), ", #$1");
       // Chromium tells screen readers of an SVG button even while it is not displayed.
       button.setAttribute("aria-hidden", String(owner !== this.owner));
       if (owner !== this.owner) button.removeAttribute("tabindex");
