@@ -48,7 +48,7 @@ def test_the_numbers_are_sentences_and_a_countdown_has_a_value_when_paused(engin
     assert "- term" not in tree
     assert "- status" not in tree
     # Orca reads by the lines of the layout, even where that is one pixel wide.
-    for text in ("p", "li"):
+    for text in ("p", "td"):
         expect(page.locator(f".figure-description {text}").first).to_have_css(
             "white-space", "nowrap"
         )
