@@ -165,9 +165,9 @@ def test_the_editor_gets_the_progress_and_then_the_usual_reply(send, fifo):
         {"progress": "Reading the file"},
         {"progress": "Converting picture 7"},
     ]
-    fifo.write_bytes(b"%PDF-1.7")
+    fifo.write_bytes(b"{\\rtf1")
     *_, last = lines
-    assert last["status"] == 422 and "This is a PDF" in json.loads(last["body"])["text"]
+    assert last["status"] == 422 and "This is an RTF" in json.loads(last["body"])["text"]
 
 
 def test_a_client_that_leaves_ends_its_conversion(send, fifo, eventually):

@@ -365,8 +365,8 @@ def test_the_command_prints_the_text_and_the_remarks_without_a_database(tmp_path
     printed = json.loads(read(str(file), "--json"))
     assert printed["text"].startswith("What is a quorum?\n\n![Three servers](media:picture-")
     assert read(str(file)) == f"{printed['text']}\n\nRemarks:\n- {HIDDEN_AFTER_QUESTION}\n"
-    file.write_bytes(b"%PDF-1.7")
-    with pytest.raises(CommandError, match=r"Notes\.docx: This is a PDF"):
+    file.write_bytes(b"{\\rtf1")
+    with pytest.raises(CommandError, match=r"Notes\.docx: This is an RTF"):
         read(str(file))
     with pytest.raises(CommandError, match="cannot be read"):
         read(str(tmp_path / "missing.txt"))

@@ -111,7 +111,7 @@ def test_what_a_lesson_cannot_show_is_named(convert):
     ("data", "said"),
     [
         (b"\xd0\xcf\x11\xe0\xa1\xb1", "old Word document"),
-        (b"%PDF-1.7", "PDF"),
+        (b"{\\rtf1", "RTF"),
         (documents.zipped({"content.xml": "<a/>"}), "not a Word document"),
         (documents.docx()[:-200], "damaged"),
         (documents.zipped({"word/document.xml": "<w:"}), "damaged"),
