@@ -171,7 +171,7 @@ class Writer(MarkdownConverter):
 
     def convert_li(self, el: Tag, text: str, parent_tags: Parents) -> str:
         if "_inline" in parent_tags:
-            return set_apart(f"• {text.strip()}", parent_tags)
+            return set_apart(f"• {text.strip().lstrip(CELL_BREAK).lstrip()}", parent_tags)
         tight = re.sub(rf"\n\n(?={ITEM})", "\n", text.strip())
         bullet = f"{el.get('data-bullet', '-')} "
         indented = re.sub(r"\n(?=.)", "\n" + " " * len(bullet), tight)
