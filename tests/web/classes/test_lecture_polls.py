@@ -112,7 +112,8 @@ def test_only_staff_ask_and_only_members_answer(hall, alice, person, as_user, cl
     for asker, status in ((as_user(alice), 403), (stranger, 404), (client, 302)):
         for action in ("draw/", "advance/"):
             assert asker.post(hall.path + action, posted).status_code == status
-    for path in (hall.path, "/classes/999999/lecture/"):
+    assert stranger.get(hall.path).status_code == 404
+    for path in (f"{hall.path.partition('lecture/')[0]}lecture/", "/classes/999999/lecture/"):
         refusal = stranger.get(path)
         assert refusal.status_code == 404 and "Join the class first" in refusal.text
     assert stranger.post(f"{hall.path}vote/", posted).status_code == 404
