@@ -26,7 +26,9 @@ class SeatAction(Action):
 
 
 class Reply(SeatAction):
-    key, title, is_for_assistants = "reply", "Reply", True
+    key = "reply"
+    title = "Reply"
+    is_for_assistants = True
     undo = "You can replace the reply in the inbox."
     template = "invigilation/reply.html"
 
@@ -60,8 +62,10 @@ class ReviewForm(forms.Form):
 
 
 class Review(SeatAction):
-    key, title = "review", "Review the answers from another device"
-    button, restores_result = "Save the decision", True
+    key = "review"
+    title = "Review the answers from another device"
+    button = "Save the decision"
+    restores_result = True
     hint = "A ticked answer replaces the saved one. The others stay in the log and do not count."
     template = "invigilation/review.html"
 
@@ -109,8 +113,11 @@ class AddLostTime(attempts.AddTime):
 
 
 class Admit(SeatAction):
-    key, title, is_for_assistants = "admit", "Admit", True
-    form_class, lets_write = forms.Form, True
+    key = "admit"
+    title = "Admit"
+    is_for_assistants = True
+    form_class = forms.Form
+    lets_write = True
     undo = "You can withdraw the admission until it is used."
     hint = (
         "The student can begin or change device once without the code, from any address. "
@@ -129,8 +136,11 @@ class Admit(SeatAction):
 
 
 class WithdrawAdmission(SeatAction):
-    key, title, is_for_assistants = "unadmit", "Withdraw the admission", True
-    form_class, undo = forms.Form, "You can admit the student again."
+    key = "unadmit"
+    title = "Withdraw the admission"
+    is_for_assistants = True
+    form_class = forms.Form
+    undo = "You can admit the student again."
 
     def fits(self) -> bool:
         return self.standing.may_enter and self.standing.is_admitted

@@ -40,7 +40,10 @@ class AttemptAction(Action):
 
 
 class AddTime(AttemptAction):
-    key, title, form_class, lets_write = "time", "Add time", extra_time.ExtraTimeForm, True
+    key = "time"
+    title = "Add time"
+    form_class = extra_time.ExtraTimeForm
+    lets_write = True
     hint = (
         "The student's clock changes within seconds, even past the closing time, and the work does "
         "not become late. A longer time limit also holds for further attempts."
@@ -60,7 +63,8 @@ class AddTime(AttemptAction):
 
 
 class End(AttemptAction):
-    key, title = "end", "End the attempt"
+    key = "end"
+    title = "End the attempt"
     hint = "The saved answers are submitted and marked."
     undo = "You can reopen the attempt later."
 
@@ -73,7 +77,9 @@ class End(AttemptAction):
 
 
 class Reopen(AttemptAction):
-    key, title, form_class = "reopen", "Reopen", ReopenForm
+    key = "reopen"
+    title = "Reopen"
+    form_class = ReopenForm
     is_for_assistants = lets_write = suggests_lifting = True
     hint = (
         "The student continues with the same questions and answers, even after the closing time. "
@@ -149,7 +155,9 @@ class GoBack(AttemptAction):
 
 
 class Exclude(AttemptAction):
-    key, title, button = "void", "Exclude this attempt", "Exclude it"
+    key = "void"
+    title = "Exclude this attempt"
+    button = "Exclude it"
     hint = "It no longer counts for the grade or as an attempt, but keeps its answers and marks."
     undo = "You can include it again."
 
@@ -180,8 +188,11 @@ class Exclude(AttemptAction):
 
 
 class Include(AttemptAction):
-    key, title, button = "restore", "Include this attempt again", "Let it count"
-    undo, restores_result = "You can exclude it again.", True
+    key = "restore"
+    title = "Include this attempt again"
+    button = "Let it count"
+    undo = "You can exclude it again."
+    restores_result = True
 
     @cached_property
     def target(self) -> Attempt | None:

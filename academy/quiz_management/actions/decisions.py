@@ -16,7 +16,9 @@ class DecisionForm(forms.Form):
 
 
 class Excuse(Action):
-    key, title, form_class = "excuse", "Excuse", DecisionForm
+    key = "excuse"
+    title = "Excuse"
+    form_class = DecisionForm
     hint = "The student's grade is calculated without this assessment."
     undo = "You can count it again."
 
@@ -33,7 +35,9 @@ class Excuse(Action):
 
 
 class LiftExcuse(Action):
-    key, title, form_class = "unexcuse", "Count it again", DecisionForm
+    key = "unexcuse"
+    title = "Count it again"
+    form_class = DecisionForm
     undo = "You can excuse the student again."
 
     def fits(self) -> bool:
@@ -45,7 +49,9 @@ class LiftExcuse(Action):
 
 
 class LiftMark(Action):
-    key, title, form_class = "lift", "Lift the mark by hand", DecisionForm
+    key = "lift"
+    title = "Lift the mark by hand"
+    form_class = DecisionForm
     hint = "The student's own work counts again. To keep the mark, set it again under Grades."
     undo = "The mark stays in the log, and you can set it again."
 

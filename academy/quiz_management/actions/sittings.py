@@ -53,7 +53,10 @@ class FactorForm(forms.Form):
 
 
 class AllowExtraTime(RuleAction):
-    key, title, form_class, lets_write = "factor", "Allow extra time", FactorForm, True
+    key = "factor"
+    title = "Allow extra time"
+    form_class = FactorForm
+    lets_write = True
     hint = "This applies only to this assessment. The student's closing time moves with the limit."
 
     def fits(self) -> bool:
@@ -104,7 +107,8 @@ class MakeUpForm(forms.Form):
 
 
 class SetMakeUp(RuleAction):
-    key, title = "make_up", "Set a make-up"
+    key = "make_up"
+    title = "Set a make-up"
     lets_write = suggests_lifting = True
     undo = "You can cancel it until the student begins."
     template = "assessments/actions/make_up.html"
@@ -135,7 +139,8 @@ class SetMakeUp(RuleAction):
 
 
 class CancelMakeUp(RuleAction):
-    key, title = "cancel_make_up", "Cancel the make-up"
+    key = "cancel_make_up"
+    title = "Cancel the make-up"
     hint = "The student's earlier dates apply again. A lifted mark or excuse does not come back."
     undo = "You can set another one."
 
@@ -153,7 +158,8 @@ class CancelMakeUp(RuleAction):
 
 
 class ChangeRules(RuleAction):
-    key, lets_write = "rules", True
+    key = "rules"
+    lets_write = True
 
     def build_form(self) -> OverrideForm:
         own = self.standing.override
