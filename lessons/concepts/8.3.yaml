@@ -64,7 +64,7 @@
   terms: [synchronous replication]
   search: [wait until the copy is written, no data loss when the primary dies, semi-synchronous, synchronous_standby_names]
   section: sync
-  labs: [replication, postgresql]
+  labs: [tradeoffs, replication, postgresql]
   needs: [leader-follower, latency-distance]
   definition: >-
     The leader acknowledges a write only after its followers have stored it. A failover then loses no acknowledged write, but each write waits for the slowest of these followers and blocks if it is down.
@@ -82,7 +82,7 @@
   terms: [quorum, read repair]
   search: [quorum, N R W, how many copies must answer, read and write quorum, leaderless replication, replication factor, sloppy quorum, hinted handoff, anti-entropy, Merkle tree, tunable consistency, "quorum replication: n, r, w"]
   section: quorum
-  labs: [replication]
+  labs: [tradeoffs, replication]
   needs: [replication-sync, replication-async]
   definition: >-
     With $N$ replicas, a write waits for $W$ of them and a read asks $R$. If $R + W > N$, every read reaches at least one replica that has the newest acknowledged write.

@@ -118,7 +118,7 @@ def test_only_authors_may_ask(client, as_user, alice, author, address):
 SUGGESTIONS = {
     "Leader election. A follower times out and becomes a candidate.": "raft",
     "Consistent hashing. Keys and servers on a ring. Adding a shard moves few keys.": "sharding",
-    "Read and write quorums. If R + W > N the sets overlap.": "replication",
+    "Read and write quorums. If R + W > N the sets overlap.": "tradeoffs",
     "Organisation. Homework 3 is due on Friday. The midterm is in two weeks.": None,
     "Roles. Follower. Candidate. Leader.": None,
     "": None,
