@@ -59,7 +59,7 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     expect(page.locator(".puzzle-status")).to_contain_text("reached the goal", timeout=WAIT_MS)
     expect(picture.get_by_role("button", name=last)).to_be_focused()
     make_move(page, vote)
-    expect(page.get_by_text("Undo one first")).to_be_visible()
+    expect(page.locator(".puzzle-status")).to_contain_text("Undo one first")
 
     steps.last.click()
     page.get_by_role("button", name="Move earlier").click()

@@ -25,7 +25,7 @@ CONVERTED = [
     ("2<sup>64</sup> H~2~O 2^10^ <kbd>q</kbd> ++ctrl+c++ :tada:", "2⁶⁴ H₂O 2¹⁰ `q` `ctrl+c` 🎉"),
     ("List<T>, <vote, 3>, a<b and c>d <b>e</b>", r"List\<T>, \<vote, 3>, a\<b and c>d **e**"),
     ("a<br>b\nc", "a\\\nb c"),
-    ("| a<br>b |\n|---|", "| a<br>b |\n|---|"),
+    (TABLE + "| c<br>d | e |", TABLE + "| c<br>d | e |"),
     ("- [x] a\n- [ ] b", "- ☑ a\n- ☐ b"),
     (
         "[a][b] www.example.org\n\n[b]: https://b.org",
