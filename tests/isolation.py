@@ -17,6 +17,7 @@ from academy.brand.memory import brand_memory
 from academy.celery import app
 from academy.models import Brand
 from academy.monitoring.alerts import state as alert_state
+from academy.web import rush
 from labs.live import redis_client
 
 URLS = ("REDIS_BROKER_URL", "REDIS_CHUNKS_URL")
@@ -68,5 +69,6 @@ def empty_memory():
     for name in list(locmem._caches):
         locmem.LocMemCache(name, {}).clear()
     alert_state.memory.clear()
+    rush.ends_at_s = 0
     # It never expires by itself, so the number of a page's queries does not depend on the time.
     brand_memory.last, brand_memory.loaded_s = Brand(), float("inf")

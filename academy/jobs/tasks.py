@@ -9,6 +9,7 @@ from django.db.models.functions import Now
 from academy.jobs import broker, worker
 from academy.jobs.models import Job
 from academy.jobs.queue import KINDS
+from academy.web import rush
 from labs.budget.guard import forbid_simulation
 from labs.queries import compile_once
 
@@ -30,6 +31,8 @@ FORMER_TASKS = (
 @shared_task
 def work(queue: str) -> None:
     """One job for each message, so that the other tasks of the Celery queue get their turn."""
+    if queue == "grading" and rush.is_on():
+        return  # the sweeper wakes this worker again
     if worker.work(queue):
         broker.wake(queue)
 
@@ -45,6 +48,8 @@ def sweep() -> None:
     retries that have become due.
     """
     wake_workers()
+    if rush.is_on():
+        return
     with forbid_simulation():  # a job that needs a replay fails here, and its own worker retries it
         worker.help_with_quick_jobs()
 

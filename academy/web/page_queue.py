@@ -4,8 +4,6 @@ Django under ASGI gives every request a thread. A class that hands in together w
 them, which would wait for database connections until they fail, and take the interpreter from the
 labs' sockets. So requests wait for a slot, by `priorities` and then in order of arrival.
 A view that waits for something slow gives its slot up meanwhile, with `step_aside`.
-
-Labs take a share of the processors that no slot limits, so they pause while a class queues here.
 """
 
 from __future__ import annotations
@@ -17,29 +15,20 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from django.db import connection
 
-from academy.web import arrivals, busy, lifespan, priorities
+from academy.web import arrivals, busy, lifespan, priorities, rush
 from academy.web.priorities import ANSWER, Priority
-
-if TYPE_CHECKING:
-    from labs.models import Run
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer
 STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a bare 500
 UNQUEUED = ("/healthz", "/readyz", "/statusz", "/metrics")  # a monitor needs its answer at once
-URGENT_WAITERS_MAX = 8  # about half a second of work; beyond it, labs pause
-GRADED_PLACES = ("attempt:", "design:")  # of the runs that a student may need for an answer
+URGENT_WAITERS_MAX = 8  # about half a second of work; more of them are a `rush`
 
 urgent_waiters: set[asyncio.Future[None]] = set()  # their slots, in this process
-
-
-def must_yield(run: Run) -> bool:
-    """Whether no worker may be asked for more of this run now. It is `LABS_MUST_YIELD`."""
-    return len(urgent_waiters) > URGENT_WAITERS_MAX and not run.place.startswith(GRADED_PLACES)
 
 
 class PageQueue:
@@ -98,6 +87,8 @@ class PageQueue:
         try:
             is_read = scope["method"] in ("GET", "HEAD")
             try:
+                if len(urgent_waiters) > URGENT_WAITERS_MAX:
+                    await rush.prolong()
                 await asyncio.wait(
                     {turn.slot, gone} if is_read else {turn.slot},
                     timeout=priority.wait_s_max,

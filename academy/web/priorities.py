@@ -15,7 +15,7 @@ class Priority:
     rank: int  # lower goes first
     wait_s_max: float  # after that, the site replies that it is busy
     keeps_place: bool = False  # or else it has the browser send the request again: see `busy`
-    is_urgent: bool = False  # labs pause for a queue of these: see `page_queue.must_yield`
+    is_urgent: bool = False  # labs and marking pause for a queue of these: see `rush`
 
 
 ANSWER = Priority(0, 300, is_urgent=True)  # it still counts if the browser has given up by then

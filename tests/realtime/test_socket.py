@@ -8,7 +8,7 @@ import pytest
 from django.contrib.auth import get_user_model
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
-from academy.web import page_queue
+from academy.web import rush
 from labs import consumers, runs
 from labs.live import admission, quotas, stream
 from labs.runs import copies
@@ -114,7 +114,7 @@ def test_a_run_waits_while_a_class_queues_and_then_goes_on(live_site, alice, run
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
         with monkeypatch.context() as patch:
-            patch.setattr(page_queue, "URGENT_WAITERS_MAX", -1)
+            patch.setattr(rush, "ends_at_s", float("inf"))
             assert tab.act(0, 0, node="n1")["kind"] == "accepted"
             tab.say("need", until_us=2_000_000)
             tab.until(lambda frame: frame["kind"] == "busy")

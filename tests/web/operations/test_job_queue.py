@@ -22,6 +22,8 @@ from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.models import Attempt, GradeEvent, RegradeRun
 from academy.studio import judgements
 from academy.studio.models import Judgement
+from academy.web import rush
+from labs.live import redis_client
 from labs.studio.brief_text import parse_brief
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
@@ -238,6 +240,18 @@ def test_quick_marks_go_between_the_replays_of_an_attempt(hand_in, alice, bob):
     assert state(quick) == "graded" and replayed.count() == 1
     work_off("grading")
     assert state(slow) == "graded"
+
+
+def test_marking_waits_while_a_class_queues(hand_in, alice):
+    attempt = hand_in(alice, played=False)
+    Job.objects.update(due_at=Now() - worker.OVERDUE)
+    redis_client.connection().set(rush.KEY, 1)
+    tasks.work("grading")
+    tasks.sweep()
+    assert state(attempt) == "submitted" and tasks.sweep.has_work()
+    redis_client.connection().delete(rush.KEY)
+    tasks.work("grading")
+    assert state(attempt) == "graded"
 
 
 def test_the_sweeper_makes_quick_marks_while_the_workers_replay(hand_in, alice, bob):

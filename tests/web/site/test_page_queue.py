@@ -10,8 +10,9 @@ from dataclasses import replace
 import pytest
 from django.urls import resolve
 
-from academy.web import arrivals, page_queue, priorities
+from academy.web import arrivals, page_queue, priorities, rush
 from academy.web.priorities import ANSWER, BEGIN, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
+from labs.live import redis_client
 from labs.models import Run
 
 ATTEMPT = uuid.UUID(int=7)
@@ -128,12 +129,14 @@ async def test_labs_pause_while_a_class_queues_unless_they_are_graded(method, pa
         site.ask(path, method)
     await site.wait_until_begun(path)
     await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX)
-    assert not page_queue.must_yield(free)
+    assert not rush.must_yield(free) and not rush.is_on()
     site.ask(path, method)
     await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX + 1)
-    assert (page_queue.must_yield(free), page_queue.must_yield(graded)) == (pauses, False)
+    await until(lambda: rush.is_on() == pauses)
     await site.close()
+    assert (rush.must_yield(free), rush.must_yield(graded)) == (pauses, False)
     assert not page_queue.urgent_waiters
+    assert redis_client.connection().ttl(rush.KEY) in (range(4) if pauses else [-2])
 
 
 async def test_a_page_that_still_waits_when_the_process_stops_tries_again_by_itself():
