@@ -34,6 +34,7 @@ from academy.quizzes.models import (
 from academy.quizzes.models.attempts import LAB_FAULT, NOT_USED_UP
 from academy.quizzes.schedules.curves import Curve
 from academy.site.refusals import Refused
+from labs.budget.guard import SimulationForbidden
 from labs.queries import compile_once, match_any
 from labs.runs.faults import LabFaulty
 from lessons.item_bank import question_store
@@ -305,7 +306,7 @@ def automatic(item: AttemptItem, final: ResponseEvent) -> GradeEvent:
 
 def grade_together(pks: Collection[uuid.UUID]) -> list[uuid.UUID]:
     """Mark attempts in as many statements as one would take. Returns those that are left, because
-    an answer waits for a judge or could not be marked.
+    an answer waits for a judge, needs a simulation that the sweeper may not run, or has failed.
     """
     mine = list(Attempt.objects.filter(pk__in=pks, state=State.SUBMITTED))
     made: list[GradeEvent] = []
@@ -317,7 +318,7 @@ def grade_together(pks: Collection[uuid.UUID]) -> list[uuid.UUID]:
                 for row in rows[attempt.pk]
                 if row.final is not None and not row.is_marked and not waits_for_staff(row, attempt)
             ]
-        except (judges.Pending, LabFaulty):
+        except (judges.Pending, LabFaulty, SimulationForbidden):
             continue
         except Exception:  # `grade` finds out which question it is
             logger.exception("attempt %s cannot be marked together with others", attempt.pk)

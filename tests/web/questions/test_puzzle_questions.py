@@ -15,6 +15,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule, State
 from academy.quizzes.regrades import modes
 from labs import catalog
+from labs.budget.guard import forbid_simulation
 from labs.catalog.raft.node import RaftNode
 from labs.catalog.raft.puzzles import TwoLeaders
 from labs.engine.puzzles.scene import Rect, Scene
@@ -78,6 +79,15 @@ def test_a_solution_is_marked_reviewed_regraded_and_exported(item, alice, as_use
     assert verdict in row.grade.feedback[0][2]
     assert row.final.answer[0] in client.get(f"/attempts/{item.attempt_id}/", follow=True).text
     assert row.final.answer[0] in "".join(export.pieces(alice))
+
+
+def test_the_sweeper_leaves_a_puzzle_to_a_worker_without_an_error(item, alice, caplog):
+    sent = {1: lifecycle.Sent(answer=list_solution(item.dealt), base_rev=0)}
+    lifecycle.submit(item.attempt_id, alice, item.attempt.submit_key, sent)
+    with forbid_simulation():
+        assert marks.grade_together([item.attempt_id]) == [item.attempt_id]
+    assert not [record for record in caplog.records if record.levelname == "ERROR"]
+    assert marks.grade_together([item.attempt_id]) == []
 
 
 def test_an_answer_that_hits_a_fault_waits_for_staff(item, monkeypatch):
