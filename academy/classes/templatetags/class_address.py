@@ -7,6 +7,7 @@ from typing import Any
 from django import template
 from django.http import HttpRequest
 from django.urls import reverse
+from django.utils.html import format_html
 
 from academy.runtime.paths import TYPED
 from academy.runtime.site_address import is_loopback, read_host
@@ -18,6 +19,14 @@ register = template.Library()
 @register.simple_tag
 def public_url(request: HttpRequest, view: str, *arguments: Any) -> str:
     return build_public_url(request, reverse(view, args=arguments))
+
+
+@register.simple_tag
+def join_address(request: HttpRequest) -> str:
+    """In a narrow column, it breaks before its path and not inside a word."""
+    path = reverse("classes:join")
+    site = build_public_url(request, path).removesuffix(path)
+    return format_html('<span class="join-address">{}<wbr>{}</span>', site, path)
 
 
 @register.inclusion_tag("classes/reach.html")

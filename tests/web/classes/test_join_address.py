@@ -18,7 +18,7 @@ def test_an_instructor_at_the_machine_sees_the_students_address(
     school_class.invitations.create(name="Nora")
     people = client.get(reverse("classes:people", args=[school_class.pk]), HTTP_HOST="localhost")
     links = client.post(reverse("classes:links", args=[school_class.pk]), HTTP_HOST="localhost")
-    assert f"{address}/classes/join/" in people.text
+    assert f"{address}<wbr>/classes/join/" in people.text
     assert f"{address}/classes/invited/" in links.text
     assert ("QR code" in people.text) == (address in (LAN, PUBLIC))
     for page in (people.text, links.text):
