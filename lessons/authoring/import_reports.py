@@ -1,4 +1,4 @@
-"""What remains to do after an import: its report, which stays with the draft, the pictures that
+"""Lists the work that an import leaves: its report, which stays with the draft, the pictures that
 are missing, and the slides that show speaker notes.
 """
 

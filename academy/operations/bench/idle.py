@@ -1,4 +1,4 @@
-"""What a site costs while nobody uses it. This process is its launcher, and counts with it."""
+"""Measures the CPU time and memory of an idle site, including this process as its launcher."""
 
 import json
 import os
