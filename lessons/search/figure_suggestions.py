@@ -19,7 +19,7 @@ from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content.blocks import PictureBlock
 from lessons.content.concepts import Concept
-from lessons.content.pages import section_at
+from lessons.content.pages import find_anchors, section_at
 from lessons.content.text import Text, parse
 from lessons.course import embeds
 from lessons.models import SearchEntry
@@ -105,9 +105,10 @@ def map_figures(user: Any) -> dict[Place, list[Suggestion]]:
         sections = map_sections(text, offered)
         for id, figures in sections.items():
             shown[SearchEntry.Kind.SECTION, f"{lesson.number}#{id}"] = figures
+        homes = {anchor: id for id, anchor in find_anchors(text) if id in sections}
         for concept in concepts:
-            if concept.lesson == lesson.number and concept.section in sections:
-                shown[SearchEntry.Kind.CONCEPT, concept.slug] = find_nearest(concept, sections)
+            if concept.lesson == lesson.number and (home := homes.get(concept.section)):
+                shown[SearchEntry.Kind.CONCEPT, concept.slug] = find_near(concept, home, sections)
     return {place: figures for place, figures in shown.items() if figures}
 
 
@@ -119,9 +120,9 @@ def map_sections(text: Text, offered: dict[tuple[str, str], Suggestion]) -> Sect
     return sections
 
 
-def find_nearest(concept: Concept, sections: Sections) -> list[Suggestion]:
+def find_near(concept: Concept, home: str, sections: Sections) -> list[Suggestion]:
     """The figures of its own section, or else those of its labs in a neighbouring one."""
-    groups, own = list(sections.values()), list(sections).index(concept.section)
+    groups, own = list(sections.values()), list(sections).index(home)
     near = (groups[own + step] for step in (1, -1, 2, -2) if 0 <= own + step < len(groups))
     fitting = ([one for one in figures if one.lab in concept.labs] for figures in near)
     return groups[own] or next(filter(None, fitting), [])
