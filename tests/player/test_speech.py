@@ -83,6 +83,27 @@ def test_a_guide_speaks_each_step_once_and_leads_to_its_button(engine_reader):
     ]
 
 
+@pytest.mark.parametrize(
+    ("name", "targets"),
+    [
+        ("locks-transfers", ["lock Ana", "lock Tom", "lock Ana"]),
+        ("raft-raft-partition", ["pay Ana"]),
+    ],
+)
+def test_a_button_keeps_the_focus_while_its_actor_waits(engine_reader, name, targets):
+    """A move of the focus would cut off the words that say what the press did."""
+    reader, page = engine_reader, engine_reader.page
+    reader.open(BLOCKS[name].lab, figure_in(BLOCKS[name]))
+    reader.advance(2_000_000)
+    page.keyboard.press("Tab")
+    for target in targets:
+        reader.advance(500_000)
+        page.locator(f'[data-target="{target}"]').focus()
+        reader.click(f'[data-target="{target}"]')
+    reader.advance(5_000 if name.startswith("raft") else 500_000)
+    expect(page.locator(f'[data-target="{target}"]:focus')).to_be_disabled()
+
+
 def test_a_button_that_is_disabled_keeps_the_focus(engine_reader):
     reader, page = engine_reader, engine_reader.page
     block = next(one for one in BLOCKS.values() if figure_in(one)["picture"] == "drills")

@@ -146,6 +146,7 @@ function drawRow(scene, view, transfer, area) {
   const middle = area.x + area.width / 2 - (view.narrow ? 2 : 0);
   const canAsk = role === "idle" || role === "holding";
   const next = canAsk && order.find((key) => role === "idle" || !held.includes(key));
+  if (!next) scene.disableTarget(`lock ${id}`);
   for (const [index, key] of order.entries()) {
     const chip = around({ x: middle + (index ? 54 : -54), y }, 64, 32);
     const { x } = centre(chip);

@@ -187,7 +187,10 @@ export function drawArcs(scene, view, server, row) {
  * @param {Area} area
  */
 export function offerPayment(scene, view, name, area) {
-  if (scene.isExported || listPayments(view, name).at(-1)?.outcome === "waiting") return;
+  if (scene.isExported || listPayments(view, name).at(-1)?.outcome === "waiting") {
+    scene.disableTarget(`pay ${name}`);
+    return;
+  }
   const label = `Let ${name} pay`;
   const { x, y } = centre(area);
   rect(scene, area, { tone: "ink", fill: "solid", radius: area.height / 2 });
