@@ -139,25 +139,18 @@ def test_a_site_of_ece786c4_keeps_its(subject, plan):
     assert plan[subject] == PLAN[subject]
 
 
-def test_a_site_of_0_4_0_keeps_its_exam_and_its_final_grades(site, empty_database):
-    made = HERE / "made_with_0.4.0"
+@pytest.mark.parametrize(
+    ("release", "module"),
+    [
+        ("0.4.0", "upgraded_exam"),
+        ("0.5.0", "upgraded_room"),
+        ("0.6.0", "upgraded_course"),
+        ("0.7.0", "upgraded_slides"),
+    ],
+)
+def test_a_site_keeps_what_was_new_in_its_release(release, module, site, empty_database):
+    made = HERE / f"made_with_{release}"
     site(ROOT, "restore", made / "site.backup")
     count_kept_rows(made / "site.backup", empty_database)
     expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
-    assert ask(site, ROOT, "upgraded_exam", found="survey()")["found"] == expected
-
-
-def test_a_site_of_0_5_0_keeps_its_room_its_puzzles_and_its_own_files(site, empty_database):
-    made = HERE / "made_with_0.5.0"
-    site(ROOT, "restore", made / "site.backup")
-    count_kept_rows(made / "site.backup", empty_database)
-    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
-    assert ask(site, ROOT, "upgraded_room", found="survey()")["found"] == expected
-
-
-def test_a_site_of_0_6_0_keeps_its_name_its_notes_and_its_added_pages(site, empty_database):
-    made = HERE / "made_with_0.6.0"
-    site(ROOT, "restore", made / "site.backup")
-    count_kept_rows(made / "site.backup", empty_database)
-    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
-    assert ask(site, ROOT, "upgraded_course", found="survey()")["found"] == expected
+    assert ask(site, ROOT, module, found="survey()")["found"] == expected
