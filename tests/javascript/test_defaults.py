@@ -31,6 +31,7 @@ NEED_A_SETUP = {
     "raft": {"deliver_held", "drop_held"},
     "sharding": {"move_famous", "copy_famous", "drop_copy", "step_by_hand"},
     "studio": {"stall"},
+    "transactions": {"compensate", "close_order"},
 }
 # what the three undoing kinds of actions need: something stopped, paused, cut
 TROUBLE = (("crash", {"node": -2}), ("pause", {"node": -1}), ("cut", {"a": -3, "b": -2}))
