@@ -49,12 +49,13 @@ function patchChildren(parent, outlines) {
   for (const [index, [tag, content, attributes]] of outlines.entries()) {
     const old = parent.children[index];
     const child = old?.localName === tag ? old : el(tag, attributes);
-    if (child !== old) parent.insertBefore(child, old ?? null);
     if (Array.isArray(content)) patchChildren(child, content);
     else {
       setAttribute(child, "translate", CODE_START.test(content) && "no");
       setText(child, String(content).replace(SYMBOLS, ""));
     }
+    // Only when it is complete, so that a new row or table is a single change.
+    if (child !== old) parent.insertBefore(child, old ?? null);
   }
   while (parent.children.length > outlines.length) parent.lastElementChild.remove();
 }

@@ -34,7 +34,7 @@ export class SteadyText {
       texts.length !== written.length ||
       changed.some(([at, text]) => text === seen[at] || !hasSameWords(text, written[at]));
     const isStale = now_ms >= this.written_ms + STALE_MS;
-    if (playing && !jumped && !isStale && !(hasNews && now_ms >= this.rests_until_ms)) return false;
+    if (playing && !jumped && (now_ms < this.rests_until_ms || !(hasNews || isStale))) return false;
     const rest_ms = playing && written.length ? (1000 * changed.length) / CHANGES_PER_S : 0;
     Object.assign(this, { written: texts, written_ms: now_ms, rests_until_ms: now_ms + rest_ms });
     return true;
