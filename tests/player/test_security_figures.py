@@ -77,7 +77,6 @@ GATES = [
     ("access", "ssrf", "redirects", "off"),
     ("access", "stride", "gateway_checks", "login"),
     ("access", "webhooks", "webhooks", "signed"),
-    ("access", "restart", "kept", "store"),
     ("access", "cors", "cors", "allowlist"),
     ("access", "csrf", "csrf Token", "token"),
     ("identity", "factors", "method", "totp"),
