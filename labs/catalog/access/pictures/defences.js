@@ -62,7 +62,8 @@ function describeScore(view, { title, score, bad }) {
 function drawCard(scene, view, area, request, isWatched) {
   const { name, label, is_attack, verdict, result } = request;
   const tone = result ? (isBad(verdict) ? "bad" : "ok") : "wire";
-  const outcome = describeOutcome(view, request);
+  const outcome =
+    scene.isExported && verdict === "idle" ? "not sent" : describeOutcome(view, request);
   rect(scene, area, { tone, radius: 8 });
   if (isWatched) rect(scene, area, { tone: "ink", fill: "none", thick: true, radius: 8 });
   const indent = view.narrow ? 7 : 44;

@@ -72,7 +72,8 @@ function drawPage(scene, view, sheet, screen) {
   const { x } = centre(sheet);
   const share = habit && `${habit.percent} %${view.narrow ? "" : " of visitors"}`;
   text(scene, x, 10, screen.name, { strong: true });
-  text(scene, x, 27, share ?? (view.narrow ? "drag" : "drag the screen"), CAPTION);
+  if (share) text(scene, x, 27, share, CAPTION);
+  else if (!scene.isExported) text(scene, x, 27, view.narrow ? "drag" : "drag the screen", CAPTION);
   for (let row = 0; row < rows; row++) {
     const cell = {
       x: sheet.x + 3,
