@@ -27,7 +27,7 @@ GUIDES = {
     ("8.3", "valkey-reshard"): [
         ["b1> SET price 20"],
         ["The client is redirected", "Move slot 3311 to B"],
-        ["Move slot 3311 to A"],
+        ["At a MOVED, when all keys have left", "Move slot 3311 to A"],
     ],
     ("8.3", "valkey-shard"): [
         ["Kill the primary of C"],
