@@ -17,7 +17,8 @@ def check_height(lab, name):
     player = lab.locator("lab-run")
     if shots := os.environ.get("FIGURE_SHOTS"):
         player.screenshot(path=f"{shots}/{name}.png")
-    assert player.bounding_box()["height"] <= PHONE_HEIGHT
+    height = player.bounding_box()["height"]
+    assert height <= PHONE_HEIGHT, f"{name} is {height} px high with:\n{player.inner_text()}"
 
 
 def press(within, name):
