@@ -1,5 +1,5 @@
 """A customer buys a ticket now and then. If a server refuses or does not answer, the customer asks
-the next one.
+the next one, but starts the next purchase at the usual server again.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ class Customer(ClosedLoopClient):
         return Operation("buy", "seat", None)
 
     def begin(self, ctx: Context) -> None:
+        self.memory.server = self.config.servers[0]
         if self.memory.says == NOTHING:
             self.memory.says = "wants a ticket"
         super().begin(ctx)

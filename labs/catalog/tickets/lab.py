@@ -77,6 +77,7 @@ LAB = Lab(
     summary="One, two or three servers sell the seats of a concert. See why three are better than "
     "two.",
     lessons=("8.0",),
+    version=2,
     settings=SETTINGS,
     scenarios=(
         Scenario(

@@ -2,9 +2,12 @@
 
 import pytest
 
+from labs.catalog.tickets.figures import FIGURES
+from labs.catalog.tickets.lab import LAB
 from labs.catalog.tickets.messages import Buy, Question, Ticket, Vote
 from labs.catalog.tickets.node import ServerConfig, TicketServer
-from labs.engine.testing import RecordingContext
+from labs.engine.actions import at
+from labs.engine.testing import RecordingContext, play
 
 TIMEOUT_US = 1_200_000
 
@@ -48,3 +51,10 @@ def test_the_next_seat_is_one_that_nobody_voted_on(ctx):
     seller.on_message("s3", Vote(1, "Ana", False, 4), ctx)
     seller.on_timer("next seat", ctx)
     assert ctx.sent[-1] == ("s3", Question(10, "Ana"))
+
+
+@pytest.mark.parametrize("cut_s", [3, 20, 75, 300])
+def test_two_servers_sell_a_seat_twice_however_late_their_link_is_cut(cut_s):
+    script = (at(cut_s, "partition", nodes=["s1"]),)
+    played = play(LAB, (cut_s + 10) * 1_000_000, script, FIGURES[0].parameters, 1)
+    assert "one-buyer" in played.violations()
