@@ -225,5 +225,5 @@ def build(shift: Shift, at: str, tab: str, is_brief: bool = False) -> dict[str, 
         "spare_cores": max(0, compute_quota(variant) - count_cores(variant, design)),
         "in_force": list_changes_in_force(shift),
         "has_post_mortem": bool(shift.post_mortem),
-        "hints": variant.incident.hints,
+        "hints": () if shift.attempt and shift.attempt.quiz.is_exam else variant.incident.hints,
     }

@@ -53,6 +53,7 @@ def player_context(
     fresh: bool = False,
     opens_at_us: int | None = None,
     figure: Mapping[str, Any] | None = None,
+    with_hints: bool = True,
 ) -> dict[str, Any]:
     """The lab as data, its first chunk, and the run this user left here, if any (with `fresh`
     none). With `opens_at_us`, the run stands still at that moment at first. A `figure` of
@@ -89,7 +90,7 @@ def player_context(
     context = {
         "lab": lab,
         "brief_html": brief_html(lab.brief),
-        "lab_json": _lab_json(lab),
+        "lab_json": _lab_json(lab, with_hints),
         **view_context(lab, figure),
         "poster_json": _for_script(poster),
         "opening_json": _for_script(msgspec.json.encode(opening).decode()) if opening else "",
@@ -169,8 +170,10 @@ def _beginning_url(slug: str, scenario: str, parameters: Mapping[str, Any] | Non
 
 
 @cache
-def _lab_json(lab: Lab) -> str:
+def _lab_json(lab: Lab, with_hints: bool) -> str:
     info = {**LATER_FIELDS, **lab.info(), "panels": panels_of(lab)}
+    if not with_hints:
+        info["challenges"] = [{**challenge, "hints": []} for challenge in info["challenges"]]
     used = {name: info[name] for name in info if name not in UNUSED}
     return _for_script(json.dumps(used, separators=(",", ":")))
 

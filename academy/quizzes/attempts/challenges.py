@@ -228,6 +228,7 @@ def shown(item: AttemptItem, view: Mapping[str, Any]) -> Mapping[str, Any]:
         "runs": found,
         "counting": counting(found, view["run"]),
         "counted": counted(found, {"run": view["run"]}, {}),
+        **({"hints": []} if item.attempt.quiz.is_exam else {}),
     }
 
 

@@ -74,6 +74,7 @@ def lab(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
                 name=run.lab,
                 run=run,
                 figure=figure,
+                with_hints=False,  # the question prints them, except in an exam
             )
             page |= player | {
                 "player": player,

@@ -238,6 +238,24 @@ def test_a_bug_gives_half_for_the_schedule_and_half_for_the_repair(
     assert "One way to do it" in as_user(instructor).get(f"{staff_list()}{hers.pk}/").text
 
 
+@pytest.mark.parametrize("is_exam", [False, True])
+def test_only_an_exam_has_no_hints(begin, as_user, alice, monkeypatch, is_exam):
+    bug = first_bug(monkeypatch)
+    hers, _ = begin("bug", bug.slug)
+    Quiz.objects.update(is_exam=is_exam)
+    challenges.begin(hers.items.get(), alice)
+    words = max(re.findall(r"[\w ]+", bug.hints[-1]), key=len)
+    for page in ("", "1/lab/"):
+        assert (words in as_user(alice).get(f"/attempts/{hers.pk}/{page}").text) != is_exam
+
+
+@pytest.mark.parametrize("is_exam", [False, True])
+def test_only_an_exams_editor_has_no_hints(begin, as_user, alice, is_exam):
+    hers, _ = begin("exercise", "broadcast")
+    Quiz.objects.update(is_exam=is_exam)
+    assert ("Hint 1 of" in as_user(alice).get(editor(hers)).text) != is_exam
+
+
 def staff_list():
     schedule = QuizSchedule.objects.get()
     return f"/classes/{schedule.school_class_id}/quizzes/{schedule.pk}/attempts/"

@@ -17,6 +17,7 @@ from academy.quizzes.models.schedules import When
 from academy.web import priorities
 from labs.studio.incidents import judge
 from lessons.content.route_lines import Line
+from lessons.models import Quiz
 from tests.job_cases import work_off
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -94,6 +95,17 @@ def test_both_marks_reach_the_gradebook_and_a_retry_is_another_night(
     assert (retry.variant.seed != shift.variant.seed, retry.actions) == (True, [])
     lifecycle.submit(retry.attempt_id, alice, retry.attempt.submit_key, {})
     assert "2 of 2 attempts" in begin(hers, schedule).text
+
+
+def test_only_an_exam_has_no_hints(schedule, hers):
+    begin(hers, schedule)
+    work_off("live")
+    shift = Shift.objects.get()
+    assert shift.variant.incident.hints
+    for is_exam in (False, True):
+        Quiz.objects.update(is_exam=is_exam)
+        page = hers.get(shift.get_absolute_url())
+        assert page.context["hints"] == (() if is_exam else shift.variant.incident.hints)
 
 
 def test_the_deadline_marks_the_restoration_and_a_reopened_night_goes_on(
