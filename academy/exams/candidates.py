@@ -18,12 +18,20 @@ from lessons.models import Question, QuestionVersion
 from lessons.questions import registry
 from lessons.questions.model import QuestionType
 
+TASK_TYPES = frozenset({"bug", "challenge", "design", "exercise", "oncall"})
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Candidate(ranking.Candidate):
     @property
     def kind(self) -> QuestionType:
         return registry.type_of(self.question.type)
+
+    @property
+    def has_public_task(self) -> bool:
+        """Even a private question may only name something that the site offers for practice."""
+        has_own_brief = self.version.spec.get("studio_brief") == self.uid
+        return self.question.type in TASK_TYPES and not has_own_brief
 
     @property
     def profile(self) -> Hashable:

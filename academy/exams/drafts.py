@@ -125,6 +125,10 @@ class Draft:
     def has_built_in_questions(self) -> bool:
         return not course_files.built_in_questions().isdisjoint(self.questions)
 
+    @property
+    def public_task_types(self) -> set[str]:
+        return {asked.question.type for asked in self.questions.values() if asked.has_public_task}
+
     @cached_property
     def covered_concepts(self) -> list[Concept]:
         slugs = {slug for candidate in self.sample for slug in candidate.version.concepts}

@@ -64,7 +64,8 @@ class Programs(QuestionType):
 
     can_check = False
     ways_head = "Result"
-    slowness = 10
+    skill = "reasoning"
+    slowness = 20
 
     def choose(self, raw: Raw, known: Collection[str]) -> Answers:
         slug = raw.options.get(self.name, "")

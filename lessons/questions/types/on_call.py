@@ -33,7 +33,8 @@ class OnCall(QuestionType):
     has_fields = False
     grader_version = judge.VERSION
     ways_head = "Right"
-    slowness = 10
+    skill = "reasoning"
+    slowness = 20
 
     def parse(self, raw: Raw) -> Answers:
         answers = Answers(prompt=raw.body)

@@ -43,7 +43,8 @@ class StudioDesign(QuestionType):
     can_check = False
     has_fields = False
     ways_head = "Met"
-    slowness = 10
+    skill = "reasoning"
+    slowness = 20
 
     def parse(self, raw: Raw) -> Answers:
         answers = Answers(prompt=BLOCK.sub("", raw.body))
@@ -52,7 +53,9 @@ class StudioDesign(QuestionType):
         line, expected = raw.line, f"a block ```brief, or :brief: with one of {', '.join(known)}."
         try:
             if len(blocks) + bool(slug) != 1:
-                raise ParameterError("The question needs exactly one brief.")
+                raise ParameterError(
+                    "The question needs exactly one brief. Choose one, or write one in its text."
+                )
             if slug and slug not in known:
                 raise ParameterError(f"There is no brief {slug[:40]!r}.")
             brief = library.briefs()[slug] if slug else own_brief(raw.uid, blocks[0]["text"])

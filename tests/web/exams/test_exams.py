@@ -29,6 +29,7 @@ from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
+from tests import exercise_cases, studio_cases
 from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD, write_puzzle
 from tests.web.exams.exam_steps import SET, locate, store_alone
 from tests.web.exams.small_bank import publish, publish_small_bank, write_sum
@@ -94,6 +95,29 @@ def test_a_class_without_a_plan_chooses_pages_and_is_told_what_runs_short(school
     page = ines.post(new, sent | {"pages": "9.1/a"}, follow=True)
     assert "<b>25 %</b>" in page.text and "do not fill the time" in page.text
     assert "Asked three times or more" in page.text
+
+
+def test_an_exam_of_practical_work_fills_its_hour_and_names_its_public_tasks(
+    school, instructor, ines
+):
+    exam = editing.create_exam(school, instructor, title="Final", minutes=60, parts=[])
+
+    def add(uid, text):
+        question_store.store_questions(None, [question_store.read_block(text)[0]])
+        Question.objects.filter(uid=uid).update(
+            stands_alone=True, is_private=True, owner=instructor
+        )
+        ines.post(locate(exam, "add"), {"uid": uid})
+        return ines.get(locate(exam)).text
+
+    assert "public task" not in add(studio_cases.SLUG, studio_cases.QUESTION)
+    page = add("q-code", exercise_cases.question())
+    assert "rehearse a public task" in page and "which brief" not in page
+    text = exercise_cases.question("design", "").replace(":design: ", ":brief: ticket-sale")
+    page = add("q-sale", text.replace("q-code", "q-sale"))
+    assert "which brief" in page and "which brief" in ines.get(locate(exam, "set")).text
+    assert read(exam).estimated_minutes == 60
+    assert "do not fill the time" not in page and "misses the aim" not in page
 
 
 def test_questions_are_pinned_swapped_removed_and_added(exam, ines):
