@@ -56,7 +56,7 @@ SEEDS = int(os.environ.get("SEEDS", repeats(1, 20)))
 
 def list_paces():
     """A reader is a seed for pauses. Long ones cost time, so without READERS each guide gets one
-    quick reader and each lab the slowest one. CI plays one guide of each lab with a quick reader.
+    quick reader and the slowest one. CI plays one guide of each lab with a quick reader.
     """
     cases = [
         pytest.param(*case.values, number, id=f"{case.id}-reader{number}")
@@ -68,7 +68,7 @@ def list_paces():
         return cases
     slowest = [
         pytest.param(*case.values, 1, id=f"{case.id}-reader1", marks=pytest.mark.full)
-        for case in {case.values[1].lab: case for case in GUIDES}.values()
+        for case in GUIDES
     ]
     return [*covering(cases, lambda guide, block, number: {block.lab}), *slowest]
 
