@@ -1,3 +1,3 @@
 """The version of the package, which `python -m academy.operations.release` raises."""
 
-VERSION = "0.7.0"
+VERSION = "0.7.1"
