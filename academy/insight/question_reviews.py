@@ -30,6 +30,7 @@ class Review:
     number: str  # such as "3.2" in a pool, and empty if it is no longer asked
     points: Decimal
     spread: effects.Spread
+    unmarked: int  # answers that `spread` lacks
     wrong: list[wrong_answers.Group]  # the most frequent
     doubts: list[str]
     regrades: list[RegradeRun]
@@ -60,6 +61,7 @@ def review_questions(schedule: QuizSchedule, questions: Sequence[marking.Progres
                 number=numbers.get(uid, ""),
                 points=question_store.get_points(versions[uid], layouts.deal_points(slots, uid)),
                 spread=spread,
+                unmarked=len(answers[uid]) - len(grades),
                 wrong=wrong[:WRONG_SHOWN],
                 doubts=doubts[uid],
                 regrades=regrades,

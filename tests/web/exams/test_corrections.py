@@ -42,6 +42,7 @@ from tests.rule_cases import (
     read_grades,
     read_node_key,
     store_key,
+    submit,
     undo,
 )
 from tests.web.exams.exam_steps import SET, locate, part
@@ -426,6 +427,20 @@ def test_applying_a_key_can_correct_its_lesson(exam, desk, instructor):
 
 
 # Regrades on the site
+
+
+def test_marking_counts_the_answers_that_have_no_mark_yet(exam, desk, students):
+    midterm = set_exam(exam)
+
+    def read_review():
+        desk.open(part(midterm, "questions"))
+        return read_texts(desk, "#question-q-votes > div")[1]
+
+    assert read_review() == "There are no answers yet."
+    submit(begin(midterm, students[0]), votes="b")
+    assert read_review() == "1 answer is not marked yet."
+    finish(begin(midterm, students[1]), votes="b")
+    assert read_review() == "100 % of the points 2 right, 0 wrong or blank"
 
 
 def test_the_mean_of_a_preview_leaves_out_a_partly_marked_attempt(exam, students):
