@@ -194,7 +194,7 @@ def parse_table(data: bytes) -> tables.ParsedTable:
     cells do.
     """
     table = read_table(data)
-    places = {head: at for at, head in enumerate(table.heads) if has_marks(table, at)}
+    places = locate_marks(table)
     others = [head for at, head in enumerate(table.heads) if at not in places.values()]
     problems = [report_repeated_heading(table.line, head) for head in others if head in places]
     people = []
@@ -214,6 +214,16 @@ def parse_table(data: bytes) -> tables.ParsedTable:
     if problems:
         raise tables.TableRefused(*problems[:PROBLEMS_MAX])
     return tables.ParsedTable(people=people, notes=[*table.notes, *describe_ignored(others)])
+
+
+def locate_marks(table: Marks) -> dict[str, int]:
+    """By heading. If no column has only marks, those with some are taken, so that the refusal names
+    the cells that are in the way.
+    """
+    heads = list(enumerate(table.heads))
+    return {head: at for at, head in heads if has_marks(table, at)} or {
+        head: at for at, head in heads if any(may_be_mark(row.cells[at]) for row in table.rows)
+    }
 
 
 def has_marks(table: Marks, at: int) -> bool:

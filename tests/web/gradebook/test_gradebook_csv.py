@@ -560,6 +560,7 @@ def test_the_command_prints_what_was_understood_without_a_gradebook(capsys, tmp_
         ("username,Essay:50\nmia,51", "line 2: Essay:50: 51 is out of range"),
         ("username,Essay:50\nmia,good", "line 2: Essay:50: 'good' is not a number of points"),
         ("username,Remarks\nmia,good", "line 1: No column has marks"),
+        ("username,Points\nmia,7\nzoe,n/a", "line 3: .*'n/a' is not a number"),
         ("username,Essay,Essay\nmia,1,2", "line 1: 'Essay' appears twice in the headings"),
         ("username,Essay\n", "line 1: The table names no students"),
         ("username,Essay:50,Quorums:100\nmia,37,5,80", "line 2: This line has 4 cells"),
