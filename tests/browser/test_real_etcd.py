@@ -13,9 +13,13 @@ from labs.runs import real_queue, recordings
 from labs.sandbox.jail import Availability
 from tests.browser.real_labs import PATIENT, PHONE, check_height, press
 from tests.course import address_of
-from tests.lab_page import log_in
+from tests.lab_page import log_in, player, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+AFTER_THE_CUT = """() => {
+  const key = Object.keys(sessionStorage).find((key) => key.includes("guide /"));
+  sessionStorage.setItem(key, JSON.stringify({ done: 1, order: [0] }));
+}"""
 
 
 def open_guide(page, site):
@@ -136,6 +140,23 @@ def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_ca
         expect(lab.locator(".real-badge")).to_contain_text("Live")
         expect(lab.locator(".real-progress")).to_be_hidden()
         expect(output).to_be_empty()
+        assert_guide_sees_an_election_during_a_reload(page, live_site, journal, recorder)
+
+
+def assert_guide_sees_an_election_during_a_reload(page, site, journal, recorder):
+    """The page's last frame has moved the playhead past the election, without drawing it."""
+    guide = page.locator('[data-guide="etcd-stale"]')
+    expect(guide).to_have_attribute("data-waiting", "4", **PATIENT)
+    player(page, "void (p.frames.draw = () => false)")
+    journal.report("etcd-2", "became_leader", term=3)
+    journal.began_ns -= 3 * 10**9
+    recorder.add(journal.cut_chunk())
+    until(page, f"p.session.store.until_us >= {journal.frontier_us}")
+    player(page, "p.runs.keepUp()")
+    page.goto(f"{site}/healthz")
+    page.evaluate(AFTER_THE_CUT)
+    open_guide(page, site)
+    expect(guide).to_have_attribute("data-waiting", "3")
 
 
 def test_in_the_queue_a_student_cannot_act_and_can_leave(

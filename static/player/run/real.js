@@ -71,8 +71,13 @@ export class RealRuns extends Runs {
     super.resume(run, 0, left);
     this.clock.seek(t_us);
     this.following = true;
-    const { session } = this;
-    session.welcomed.promise.then(() => session.takesCommands && this.goLive());
+    const { session, playback } = this;
+    session.welcomed.promise.then(() => {
+      if (!session.takesCommands) return;
+      // The cluster went on during the reload, and a guide may be waiting for what it did.
+      if (left.seen_us) playback.tellFrom(left.seen_us + 1);
+      this.goLive();
+    });
   }
 
   /** Where the address would bring another run after a reload, it has to name this one. */
