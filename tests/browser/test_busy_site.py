@@ -1,5 +1,6 @@
 """What a browser does while the site is too busy to reply."""
 
+import re
 import uuid
 from urllib.parse import parse_qs
 
@@ -85,6 +86,9 @@ def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_sit
             unanswered.append(route)
             route.fetch()
 
+    # An update from the site would set the page's clock back while the test moves it forward.
+    alice.route_web_socket(re.compile("/ws/attempts/"), lambda socket: None)
+    alice.route("**/clock/*", lambda route: route.abort())
     alice.clock.install()
     begin(alice, live_site)
     alice.route("**/drafts/", swallow_first_reply)
