@@ -107,45 +107,53 @@ def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, dj
     assert errors == []
 
 
-def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_can_answer(
-    page, live_site, django_user_model, monkeypatch
-):
+@pytest.fixture
+def starting(page, live_site, django_user_model, monkeypatch):
+    """The figure of a cluster that was asked for, with its journal and its recorder."""
     monkeypatch.setattr(real_queue, "status", lambda: Availability("server"))
     monkeypatch.setattr(tasks.hold_real_cluster, "delay", lambda: None)  # the test is the worker
     log_in(page, live_site, django_user_model.objects.create_user("alice"))
     lab, strip = open_guide(page, live_site)
-    line, output = lab.get_by_label("Command for Console"), lab.locator(".console-output")
     press(strip, "Start")
     expect(lab.locator("lab-run")).to_have_attribute("data-run", re.compile(".+"), **PATIENT)
     run = Run.objects.get(lab="etcd")
     journal = Journal(registry.labs()["etcd"], run.parameters)
     journal.began_ns -= 10 * 10**9
     with recordings.Recorder(run, 120) as recorder:
-        amount = {"done": 6_000_000, "total": 24_000_000}
-        journal.report("etcd-1", "starting", stage="downloading", program="etcd", **amount)
-        recorder.add(journal.cut_chunk())
-        expect(lab.locator(".real-progress")).to_contain_text("6 of 24 MB", **PATIENT)
-        expect(lab.locator(".real-progress progress")).to_have_js_property("value", 0.25)
-        expect(output).to_contain_text(re.compile(r"put price 20\s*OK"), **PATIENT)
-        expect(lab.locator(".real-badge")).to_contain_text("Recording")
-        expect(line).to_be_disabled()
-        expect(strip).to_have_attribute("data-phase", "watch")  # the reader has put no price
-        expect(lab.get_by_text("you see a recording of an earlier run")).to_be_in_viewport()
-        expect(output).to_have_attribute("aria-live", "off")
-
-        journal.report("etcd-1", "healthy", versions="etcd 3.4")
-        recorder.add(journal.cut_chunk())
-        expect(line).to_be_enabled(**PATIENT)
-        expect(lab.locator(".real-announcement")).to_have_text("Your cluster is ready.")
-        expect(lab.locator(".real-badge")).to_contain_text("Live")
-        expect(lab.locator(".real-progress")).to_be_hidden()
-        expect(output).to_be_empty()
-        assert_guide_sees_an_election_during_a_reload(page, live_site, journal, recorder)
+        yield lab, journal, recorder
 
 
-def assert_guide_sees_an_election_during_a_reload(page, site, journal, recorder):
+def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_can_answer(starting):
+    lab, journal, recorder = starting
+    strip, output = lab.locator(".guide-strip"), lab.locator(".console-output")
+    line = lab.get_by_label("Command for Console")
+    amount = {"done": 6_000_000, "total": 24_000_000}
+    journal.report("etcd-1", "starting", stage="downloading", program="etcd", **amount)
+    recorder.add(journal.cut_chunk())
+    expect(lab.locator(".real-progress")).to_contain_text("6 of 24 MB", **PATIENT)
+    expect(lab.locator(".real-progress progress")).to_have_js_property("value", 0.25)
+    expect(output).to_contain_text(re.compile(r"put price 20\s*OK"), **PATIENT)
+    expect(lab.locator(".real-badge")).to_contain_text("Recording")
+    expect(line).to_be_disabled()
+    expect(strip).to_have_attribute("data-phase", "watch")  # the reader has put no price
+    expect(lab.get_by_text("you see a recording of an earlier run")).to_be_in_viewport()
+    expect(output).to_have_attribute("aria-live", "off")
+
+    journal.report("etcd-1", "healthy", versions="etcd 3.4")
+    recorder.add(journal.cut_chunk())
+    expect(line).to_be_enabled(**PATIENT)
+    expect(lab.locator(".real-announcement")).to_have_text("Your cluster is ready.")
+    expect(lab.locator(".real-badge")).to_contain_text("Live")
+    expect(lab.locator(".real-progress")).to_be_hidden()
+    expect(output).to_be_empty()
+
+
+def test_a_guide_sees_an_election_that_happens_during_a_reload(page, live_site, starting):
     """The page's last frame has moved the playhead past the election, without drawing it."""
+    _, journal, recorder = starting
     guide = page.locator('[data-guide="etcd-stale"]')
+    journal.report("etcd-1", "healthy", versions="etcd 3.4")
+    recorder.add(journal.cut_chunk())
     expect(guide).to_have_attribute("data-waiting", "4", **PATIENT)
     player(page, "void (p.frames.draw = () => false)")
     journal.report("etcd-2", "became_leader", term=3)
@@ -153,9 +161,9 @@ def assert_guide_sees_an_election_during_a_reload(page, site, journal, recorder)
     recorder.add(journal.cut_chunk())
     until(page, f"p.session.store.until_us >= {journal.frontier_us}")
     player(page, "p.runs.keepUp()")
-    page.goto(f"{site}/healthz")
+    page.goto(f"{live_site}/healthz")
     page.evaluate(AFTER_THE_CUT)
-    open_guide(page, site)
+    open_guide(page, live_site)
     expect(guide).to_have_attribute("data-waiting", "3")
 
 
