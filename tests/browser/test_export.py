@@ -13,22 +13,26 @@ from tests.lab_page import player, scrub, until
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 # In a page without a content policy, because the site's allows no video from memory.
+# "seeked" can come while the video still shows its old frame, so this waits for the frame itself.
 PLAY = """async (data) => {
   const video = document.createElement("video");
-  const wait = (type) => new Promise((resolve, reject) => {
-    video.addEventListener(type, resolve);
+  const waitForFrame = (from_s) => new Promise((resolve, reject) => {
+    const check = (_, { mediaTime }) =>
+      mediaTime >= from_s ? resolve() : video.requestVideoFrameCallback(check);
+    video.requestVideoFrameCallback(check);
     video.onerror = () => reject(new Error(video.error.message));
   });
-  video.src = `data:video/mp4;base64,${data}`;
-  await wait("loadeddata");
-  const frames = [];
-  for (const time of [0.01, video.duration - 0.01]) {
-    video.currentTime = time;
-    await wait("seeked");
+  const readPixels = () => {
     const context = new OffscreenCanvas(200, 100).getContext("2d");
     context.drawImage(video, 0, 0, 200, 100);
-    frames.push([...context.getImageData(0, 0, 200, 100).data]);
-  }
+    return [...context.getImageData(0, 0, 200, 100).data];
+  };
+  video.src = `data:video/mp4;base64,${data}`;
+  await waitForFrame(0);
+  const frames = [readPixels()];
+  video.currentTime = video.duration - 0.01;
+  await waitForFrame(video.duration - 0.1);
+  frames.push(readPixels());
   const changed = frames[0].filter((value, i) => Math.abs(value - frames[1][i]) > 30).length;
   return { length_s: video.duration, corner: frames[1].slice(0, 3), changed };
 }"""
