@@ -278,7 +278,9 @@ def worker(workers_of_the_run, transactional_db, isolate):
     def is_idle():
         broker.delete(*QUEUES)
         VariantStock.objects.update(runs_wanted=0)
-        return workers_of_the_run("active") == [] and not broker.exists(*QUEUES)
+        # A task that was handed to a killed process stays reserved until Celery replaces that.
+        has_no_task = all(workers_of_the_run(state) == [] for state in ("reserved", "active"))
+        return has_no_task and not broker.exists(*QUEUES)
 
     with redis.Redis.from_url(os.environ["REDIS_WORKER_BROKER_URL"]) as broker:
         wait_for("an idle worker", is_idle)
