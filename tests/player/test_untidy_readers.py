@@ -18,6 +18,9 @@ from tests.player.guide_steps import (
 from tests.player.readers import BrowserReader
 from tests.player.solver import Solver
 
+# A function, because the CSP forbids evaluating a bare expression again on each poll.
+FIGURE_IS_UNCOVERED = "(px) => document.querySelector('lab-run').getBoundingClientRect().top > -px"
+
 
 def open_solver(reader, name):
     open_course_guide(reader, name)
@@ -143,7 +146,7 @@ def test_going_on_uncovers_a_picture_that_was_scrolled_under_the_strip(stage):
       scrollBy({ top: top + 60, behavior: "instant" });
     }""")
     page.get_by_role("button", name="Next", exact=True).dispatch_event("click")
-    page.wait_for_function("document.querySelector('lab-run').getBoundingClientRect().top > -2")
+    page.wait_for_function(FIGURE_IS_UNCOVERED, arg=2)
 
 
 def test_a_long_result_does_not_cover_the_picture(stage):
@@ -161,4 +164,4 @@ def test_a_long_result_does_not_cover_the_picture(stage):
     }""")
     assert reader.advance(4_000_000, 0)
     expect(page.locator(".guide-strip")).to_have_attribute("data-phase", "result")
-    page.wait_for_function("document.querySelector('lab-run').getBoundingClientRect().top > -3")
+    page.wait_for_function(FIGURE_IS_UNCOVERED, arg=3)
