@@ -115,7 +115,11 @@ def test_checks_are_chosen_by_the_files_that_they_read():
     def choose(file):
         return {check.name for check in checks.select_checks([file])}
 
-    assert choose("static/js/dates.js") == {"JavaScript", "types of JavaScript"}
+    assert choose("static/js/dates.js") == {
+        "JavaScript",
+        "new JavaScript has types",
+        "types of JavaScript",
+    }
     assert choose("tests/tiers.py") == {"lint", "format"}
     assert choose("academy/lti/models.py") >= {"layers", "types", "migrations are complete"}
 

@@ -39,6 +39,11 @@ STAGES = {
         Check("format", tool("ruff", "format", "--check", "."), ("*.py", "*.md", "deploy/*")),
         Check("JavaScript", [*BIOME, "static", "labs", "tests/javascript"], ("*.js", ".ci/*")),
         Check(
+            "new JavaScript has types",
+            tool("python", "-m", "academy.operations.testing.script_types"),
+            ("*.js", ".ci/*"),
+        ),
+        Check(
             "format of templates and CSS",
             tool("python", "-m", "academy.operations.testing.formatting", "--check"),
             ("templates/*", "*.css", ".ci/*"),

@@ -31,7 +31,7 @@ TESTS = ROOT / "tests"
 # Everything else in tests/ gets the servers. A test in another place has to ask for them.
 WITHOUT_SERVERS = (
     *("engine", "exercises", "javascript", "maelstrom", "parts", "real", "studio", "tables"),
-    *("test_changed.py", "test_docs.py", "test_formatting.py"),
+    *("test_changed.py", "test_docs.py", "test_formatting.py", "test_script_types.py"),
 )
 CONTROLLER = "ACADEMY_TEST_CONTROLLER"  # the id of the process that owns the servers
 # What a running site, or a pytest that started this one, may have left in the environment.
