@@ -27,6 +27,7 @@ from django.urls import reverse
 from academy.classes.models import Membership
 from academy.gradebook.standings import ClassStandings, Summary
 from academy.learning import choices
+from academy.learning.completion import ALWAYS, NEVER
 from academy.learning.models import RouteChoice
 from academy.learning.plan_route import (
     PlanRoute,
@@ -52,11 +53,12 @@ from lessons.course.outlines import Shape
 from lessons.item_bank.quiz_places import name_anchor
 from lessons.models import Lesson
 from lessons.progress import tracking
-from lessons.routes.files import DEFAULT, Route, list_routes
+from lessons.routes.files import DEFAULT, Edition, Route, list_routes
 from lessons.routes.steps import (
     EVERYTHING,
     Outline,
     Step,
+    list_edition_pages,
     list_steps,
     make_page_step,
     name_page,
@@ -189,23 +191,29 @@ class Path:
 
     def list_new_steps(self, route: Route) -> list[Step]:
         """A student who has read the pages of a route's former edition stays finished. These are
-        the pages and quizzes that it has gained since, and each joins their steps once it is done.
+        the steps that it has gained since, and each joins their steps once it is done.
         """
-        finished = []
-        for lines in route.former_editions if self.user.is_authenticated else ():
-            former = replace(route, lines=lines)
-            # A lesson that the site has added is no part of an edition, and stays required.
-            named = list_steps(replace(former, other_lessons="none"), self.course)
-            if all(self.is_done(step) for step in named if step.kind == "page"):
-                finished.append({(one.lesson, one.page) for one in list_steps(former, self.course)})
-        if not finished:
-            return []
-        return [
-            step
-            for step in list_steps(route, self.course)
-            if step.page and any((step.lesson, step.page) not in pages for pages in finished)
-            if not self.is_done(step)
-        ]
+        editions = route.former_editions if self.user.is_authenticated else ()
+        gained = {line for edition in editions for line in self.find_additions(route, edition)}
+        steps = list_steps(route, self.course) if gained else ()
+        return [step for step in steps if step.line in gained and not self.is_done(step)]
+
+    def find_additions(self, route: Route, edition: Edition) -> set[Line]:
+        """What the route has gained since this edition, or nothing if the student has not read it.
+        Whoever did one of its later tasks on the way follows the present route, and keeps them all.
+        """
+        former = replace(route, lines=edition.pages or route.lines)
+        pages = list_edition_pages(former, self.course)
+        if not pages or not all(map(self.is_done, pages)):
+            return set()
+        steps = list_steps(route, self.course)
+        known = {(step.lesson, step.page) for step in list_steps(former, self.course)}
+        gained = [step for step in steps if step.page and (step.lesson, step.page) not in known]
+        tasks = [step for step in steps if step.line in edition.later_tasks]
+        finished_at = max(self.find_done_at(step) or ALWAYS for step in pages)
+        if all((self.find_done_at(step) or NEVER) > finished_at for step in tasks):
+            gained += tasks
+        return {step.line for step in gained}
 
     # --- what has been done ---
 
@@ -240,7 +248,10 @@ class Path:
             return False
         if graded := self.list_graded(step):
             return all(map(self.has_submitted, graded))
-        return bool(self.completion.find_goal(step, self.shapes).reached_at(self.user.pk))
+        return bool(self.find_done_at(step))
+
+    def find_done_at(self, step: Step) -> datetime | None:
+        return self.completion.find_goal(step, self.shapes).reached_at(self.user.pk)
 
     def map_questions(self, step: Step) -> dict[str, bool]:
         """By its anchor, whether each question in a page has been answered, rightly or not."""

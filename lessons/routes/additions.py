@@ -31,7 +31,8 @@ def update_lines(route: Route, shapes: Mapping[str, Shape]) -> Iterator[Line]:
 
 
 def follow_line(line: Line, route: Route, shapes: Mapping[str, Shape]) -> list[str]:
-    keys = [make_key(line, lines) for lines in (route.lines, *reversed(route.former_editions))]
+    former = (edition.pages for edition in reversed(route.former_editions) if edition.pages)
+    keys = [make_key(line, lines) for lines in (route.lines, *former)]
     stored = (shape.route_additions for shape in shapes.values())
     newest = (next((by_key[key] for key in keys if key in by_key), []) for by_key in stored)
     added = (name for names in newest for name in names)

@@ -1,6 +1,6 @@
 """Reads the routes, `lessons/routes/SLUG.yaml`. docs/extending/routes.md describes the format."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -18,6 +18,15 @@ DEFAULT = "essentials"
 SLUG_MAX = 60
 
 OtherLessons = Literal["none", "main", "all"]
+WrittenLine = Annotated[dict[Kind, str], msgspec.Meta(min_length=1, max_length=1)]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Edition:
+    """A route as it was before a revision."""
+
+    pages: tuple[Line, ...] = ()  # empty if they are the present ones
+    later_tasks: frozenset[Line] = frozenset()  # which the route has gained since
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,21 +38,32 @@ class Route:
     # What the route takes from lessons that no line names: nothing, everything but their optional
     # pages, or everything. Unless it is "none", lessons come in the site's order.
     other_lessons: OtherLessons = "none"
-    former_editions: tuple[tuple[Line, ...], ...] = ()  # its pages before each revision
+    former_editions: tuple[Edition, ...] = ()  # oldest first
 
 
 class RouteFile(msgspec.Struct, kw_only=True, forbid_unknown_fields=True):
     title: str
     summary: str
     other_lessons: OtherLessons = "none"
-    steps: list[Annotated[dict[Kind, str], msgspec.Meta(min_length=1, max_length=1)]] | None = None
+    steps: list[WrittenLine] | None = None
     former_pages: tuple[str, ...] | dict[Any, tuple[str, ...]] = ()  # one edition, or each by name
+    tasks_added_after: dict[Any, list[WrittenLine]] = {}  # by the name of an edition
 
-    def list_editions(self) -> list[tuple[str, ...]]:
-        former = self.former_pages
-        return [
-            pages for pages in (former.values() if isinstance(former, dict) else [former]) if pages
-        ]
+    def list_editions(self) -> Iterator[Edition]:
+        former, added = self.former_pages, self.tasks_added_after
+        pages = former if isinstance(former, dict) else {None: former}
+        names = [*{**pages, **added}]
+        for position, name in enumerate(names):
+            later = [line for since in names[position:] for line in added.get(since, ())]
+            if pages.get(name) or added.get(name):
+                yield Edition(
+                    pages=tuple(Line("page", page) for page in pages.get(name, ())),
+                    later_tasks=frozenset(read_lines(later)),
+                )
+
+
+def read_lines(written: Iterable[WrittenLine]) -> tuple[Line, ...]:
+    return tuple(Line(*pair) for line in written for pair in line.items())
 
 
 def read_route(path: Path) -> Route:
@@ -54,11 +74,9 @@ def read_route(path: Path) -> Route:
         slug=path.stem,
         title=written.title,
         summary=written.summary,
-        lines=tuple(Line(*pair) for step in written.steps or () for pair in step.items()),
+        lines=read_lines(written.steps or ()),
         other_lessons=written.other_lessons,
-        former_editions=tuple(
-            tuple(Line("page", name) for name in pages) for pages in written.list_editions()
-        ),
+        former_editions=tuple(written.list_editions()),
     )
 
 

@@ -19,6 +19,7 @@ from labs.pages.cards import Kind as CardKind
 from labs.runs import known_labs
 from labs.studio import library
 from labs.studio.incidents.files import load_library
+from lessons.content.course_files import is_built_in
 from lessons.content.pages import Page
 from lessons.content.quiz_display import Display, make_title
 from lessons.content.reader_text import QUESTION_S
@@ -104,6 +105,15 @@ def list_steps(route: Route, course: tuple[Outline, ...]) -> tuple[Step, ...]:
     for step in steps:
         unique.setdefault(step.line, step)
     return tuple(unique.values())
+
+
+def list_edition_pages(former: Route, course: tuple[Outline, ...]) -> list[Step]:
+    """The pages of a former edition. A lesson that the site has added is no part of it."""
+    if any(line.kind == "page" for line in former.lines):
+        steps = list_steps(replace(former, other_lessons="none"), course)
+    else:
+        steps = tuple(step for step in list_steps(former, course) if is_built_in(step.lesson))
+    return [step for step in steps if step.kind == "page"]
 
 
 def find_vacated_lessons(lines: Sequence[Line], shapes: Mapping[str, Shape]) -> set[str]:

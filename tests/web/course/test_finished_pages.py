@@ -102,8 +102,8 @@ def test_whatever_was_finished_in_0_6_0_stays_finished(taught, monkeypatch):
     assert len(essentials.former_editions) >= 2
     readers = [(read_pages(name, [name]), make_route(name)) for name in pages]
     readers += [
-        (read_pages(f"edition {n}", [line.name for line in lines]), essentials)
-        for n, lines in enumerate(essentials.former_editions[:2])
+        (read_pages(f"edition {n}", [line.name for line in edition.pages]), essentials)
+        for n, edition in enumerate(essentials.former_editions[:2])
     ]
     readers.append((read_pages("everything", pages), list_routes()["whole-module"]))
     students = []

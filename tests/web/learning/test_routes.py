@@ -27,6 +27,8 @@ from lessons.models import Lesson, Quiz, SectionRead
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.routes import checks, files
+from lessons.routes import steps as steps_module
+from lessons.routes.files import Edition
 from lessons.routes.steps import count_minutes, list_steps
 from tests.course import put_course
 from tests.web.course.course_text import LESSONS
@@ -223,7 +225,8 @@ def test_the_end_says_what_was_shown_and_what_was_skipped(as_user, client, alice
 def test_whoever_read_the_former_pages_stays_finished(as_user, alice, bob, lessons, monkeypatch):
     former = make_route("", "page 9.1/c", "page 9.2/a").lines
     route = make_route("essentials", "page 9.1/a", "page 9.2/a", "page 9.2/b")
-    route = replace(route, former_editions=(former, make_route("", "page 9.3/a").lines))
+    editions = (Edition(pages=former), Edition(pages=make_route("", "page 9.3/a").lines))
+    route = replace(route, former_editions=editions)
     monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": route}, ()))
     for user, lesson, section in (alice, 0, "c"), (alice, 1, "a"), (bob, 1, "a"):
         tracking.record_reading(user, lessons[lesson], sections={section})
@@ -240,7 +243,8 @@ def test_a_page_that_a_site_split_off_stays_on_the_revised_route(lessons):
     former = make_route("", "page 9.2/a").lines
     Lesson.objects.filter(number="9.2").update(route_additions={"9.2/a a": ["9.2/b"]})
     later = make_route("", "page 9.2/c", "page 9.2/a").lines
-    route = make_route("essentials", "page 9.2/a", "page 9.2/c", former_editions=(former, later))
+    editions = (Edition(pages=former), Edition(pages=later))
+    route = make_route("essentials", "page 9.2/a", "page 9.2/c", former_editions=editions)
     steps = Path(AnonymousUser()).list_steps_of(route)
     assert [step.name for step in steps] == ["9.2/a", "9.2/b", "9.2/c"]
 
@@ -257,7 +261,47 @@ def test_former_pages_are_one_edition_or_several(tmp_path, written, editions):
     path = tmp_path / "short.yaml"
     path.write_text(f"title: Short\nsummary: Short.\nformer_pages: {written}\n")
     read = files.read_route(path).former_editions
-    assert [[line.name for line in lines] for lines in read] == editions
+    assert [[line.name for line in edition.pages] for edition in read] == editions
+
+
+def test_an_edition_lacks_the_tasks_of_every_later_revision(tmp_path):
+    path = tmp_path / "short.yaml"
+    path.write_text(
+        "title: Short\nsummary: Short.\nformer_pages: {1: [9.1/a], 2: [9.1/b]}\n"
+        "tasks_added_after: {2: [brief: shop], 3: [exercise: echo]}\n"
+    )
+    read = files.read_route(path).former_editions
+    assert [len(edition.pages) for edition in read] == [1, 1, 0]
+    later = [sorted(line.name for line in edition.later_tasks) for edition in read]
+    assert later == [["echo", "shop"], ["echo", "shop"], ["echo"]]
+
+
+def pass_exercise(user, slug):
+    Achievement.objects.create(user=user, slug=slug, kind=Achievement.Kind.HOLDS)
+
+
+@pytest.mark.parametrize("other_lessons", ["none", "all"])
+def test_later_tasks_are_optional_only_for_whoever_finished_without_them(
+    alice, bob, lessons, monkeypatch, other_lessons
+):
+    tasks = make_route("", "exercise echo", "exercise broadcast").lines
+    pages = make_route("", "page 9.1/a").lines if other_lessons == "none" else ()
+    edition = Edition(later_tasks=frozenset(tasks))
+    route = make_route("essentials", other_lessons=other_lessons, former_editions=(edition,))
+    route = replace(route, lines=(*pages, *tasks))
+    monkeypatch.setattr(steps_module, "is_built_in", lambda number: number == "9.1")
+
+    def list_tasks(user):
+        return [step.name for step in Path(user).list_steps_of(route) if step.kind == "exercise"]
+
+    assert list_tasks(alice) == ["echo", "broadcast"]
+    pass_exercise(bob, "echo")
+    for user in alice, bob:
+        tracking.record_reading(user, lessons[0], sections=set("abcd"))
+    assert list_tasks(alice) == [] and list_tasks(bob) == ["echo", "broadcast"]
+    pass_exercise(alice, "echo")
+    assert list_tasks(alice) == ["echo"]
+    assert [step.name for step in Path(alice).list_new_steps(route)] == ["broadcast"]
 
 
 # --- choosing a route ---
