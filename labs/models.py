@@ -11,6 +11,8 @@ from django.conf import settings
 from django.db import models
 from django.utils import timezone
 
+from labs.places import PlaceField
+
 
 class Run(models.Model):
     """A run is a function of lab, version, parameters, seed and command log. Its revision is the
@@ -59,7 +61,7 @@ class Run(models.Model):
         editable=False,
         help_text="Of a shared copy.",
     )
-    place = models.CharField(
+    place = PlaceField(
         max_length=120,
         blank=True,
         help_text="Where it was started: a lesson's lab block, or the lab's own page.",
@@ -167,7 +169,7 @@ class LabTried(models.Model):
         settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="labs_tried"
     )
     lab = models.CharField(max_length=40)
-    place = models.CharField(max_length=120)
+    place = PlaceField(max_length=120)
     tried_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

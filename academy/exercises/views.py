@@ -28,6 +28,7 @@ from labs.exercises.starter_folders import build_folder
 from labs.live import sandbox_workers
 from labs.pages.cards import Card, in_course_order
 from labs.pages.player import player_context
+from labs.places import Kind, Place
 from labs.sandbox.student import INTERFACE
 from lessons.questions.programs import find_module
 
@@ -86,7 +87,7 @@ def editor_context(workspace: Workspace) -> dict[str, Any]:
     }
     if workspace.bug and not workspace.item:
         slug = workspace.bug.lab.slug
-        page |= player_context(workspace.user, slug, place=f"lab:{slug}")
+        page |= player_context(workspace.user, slug, place=Place.at(Kind.LAB, slug))
         page["schedule"] = workspace.submissions.filter(kind=schedule).first()
     return page
 

@@ -24,6 +24,7 @@ from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.rooms.writers import Writing, find_writing
 from academy.studio.models import Design
 from labs.models import Run
+from labs.places import Kind, match_places
 
 CLOSED = "You are writing an exam, so the rest of the site is closed until you submit it."
 ID = r"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
@@ -83,8 +84,8 @@ def select_runs(attempt: uuid.UUID) -> QuerySet[Run]:
     """Those of its challenges, designs and programs, with their branches."""
     designs = Design.objects.filter(item__attempt=attempt).values_list("pk", flat=True)
     belongs = Q(pk__in=Submission.objects.filter(item__attempt=attempt).values("run"))
-    for place in (f"attempt:{attempt}:", *(f"design:{pk}" for pk in designs)):
-        belongs |= Q(place__startswith=place) | Q(parent__place__startswith=place)
+    for kind, key in ((Kind.ATTEMPT, attempt), *((Kind.DESIGN, pk) for pk in designs)):
+        belongs |= match_places(kind, key) | match_places(kind, key, "parent__place")
     return Run.objects.filter(belongs, owner__attempts=attempt)
 
 

@@ -42,6 +42,7 @@ from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.visibility import Viewer
+from labs.places import Place
 from labs.queries import compile_once, take_first
 from lessons.access import readers
 from lessons.concepts import own_concepts
@@ -228,7 +229,7 @@ class Path:
         done, user = self.completion, self.user.pk
         if self.read or done.answered[user] or self.choice or done.challenges[user]:
             return True
-        return any(NUMBER.match(place) for place, _ in done.tried[user])
+        return any(NUMBER.match(Place(place).page) for place, _ in done.tried[user])
 
     @cached_property
     def last_place(self) -> tuple[str, str] | None:

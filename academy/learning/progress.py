@@ -19,6 +19,7 @@ from academy.learning.summaries import Summary
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
+from labs.places import Kind, Place
 from labs.runs import known_labs
 from lessons.content.concepts import Concept
 from lessons.routes.steps import EVERYTHING, drop_cardless, list_cards, list_steps, make_card_step
@@ -102,7 +103,7 @@ class Progress:
         if not user.is_authenticated:
             return []
         tried = self.path.completion.tried[user.pk]
-        played = {lab: place for place, lab in tried if place == f"lab:{lab}"}
+        played = {lab: place for place, lab in tried if place == Place.at(Kind.LAB, lab)}
         passes = ChallengePassed.objects.filter(user=user, taken_on=True)
         first = {(one.lab, one.challenge): one for one in passes.order_by("-passed_at", "-pk")}
         runs = Run.objects.filter(owner=user, place__in=played.values(), share_key=None)

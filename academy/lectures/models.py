@@ -9,8 +9,7 @@ from django.db import models
 
 from academy.classes.models import SchoolClass
 from labs.models import Run
-
-PLACE = "lecture:"
+from labs.places import Kind, Place
 
 
 class Lecture(models.Model):
@@ -37,6 +36,6 @@ class Lecture(models.Model):
         return self.place
 
     @property
-    def place(self) -> str:
+    def place(self) -> Place:
         """The place of every run that is started or branched in this lecture."""
-        return f"{PLACE}{self.pk}"
+        return Place.at(Kind.LECTURE, self.pk)

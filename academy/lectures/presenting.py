@@ -20,11 +20,12 @@ from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
 from academy.jobs.advisory_lock import lock_until_commit
 from academy.lectures import cues, polls
-from academy.lectures.models import PLACE, Lecture
+from academy.lectures.models import Lecture
 from academy.oncall import shifts
 from academy.quizzes.attempts import challenges
 from labs import runs
 from labs.models import Run
+from labs.places import Kind
 from labs.runs import copies, recordings
 from labs.runs.rights import why_embargoed
 from lessons.content.blocks import LabBlock
@@ -138,7 +139,7 @@ def may_watch(user: Any, run: Run) -> bool:
 
 
 def attends(user: Any, run: Run) -> bool:
-    if not run.place.startswith(PLACE) or not access.is_somebody(user):
+    if run.place.kind != Kind.LECTURE or not access.is_somebody(user):
         return False
     own = Membership.objects.agreed().filter(user=user).values("school_class")
     shown = ongoing().filter(run__place=run.place, run__owner=run.owner_id)

@@ -217,7 +217,7 @@ def runs(user: User) -> Rows:
     running = Attempt.objects.filter(user=user, state=State.IN_PROGRESS).values_list(
         "pk", flat=True
     )
-    secret = tuple(f"attempt:{pk}:" for pk in running)
+    secret = set(running)
     for run in (
         Run.objects.filter(owner=user)
         .select_related("parent")
@@ -226,7 +226,7 @@ def runs(user: User) -> Rows:
         .iterator(ROWS)
     ):
         told = row(run) | {"shared": run.shared}
-        if secret and run.place.startswith(secret):
+        if run.place.attempt in secret:
             told["withheld"] = ["seed", "parameters"]
         else:
             told |= {"seed": run.seed, "parameters": run.parameters}

@@ -25,6 +25,7 @@ from labs.models import Run
 from labs.pages.compare import viewable
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
+from labs.places import Kind, Place
 from labs.studio.problems import problems
 
 UNTOUCHED_RUNS_MAX = 5  # of one design, so that pressing "Run" does not fill the quota of runs
@@ -101,7 +102,7 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
         LAB.slug,
         parameters=parameters(design, workspace.task.brief),
         seed=asked.get("seed"),
-        place=f"design:{workspace.design.pk}",
+        place=Place.at(Kind.DESIGN, workspace.design.pk),
     )
     untouched = Run.objects.filter(
         owner=made.owner, place=made.place, revision=0, name="", branches=None

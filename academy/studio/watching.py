@@ -28,6 +28,7 @@ from labs.catalog.studio.board import parameters
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import read, read_design
 from labs.models import Run
+from labs.places import Kind, Place
 from labs.studio.judge import as_judged
 
 NO_SUCH_DAY = "The verdict has no such missed scenario."
@@ -39,7 +40,7 @@ def of_design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     found = judgements.newest(workspace)
     if found is None:
         raise Http404(NO_SUCH_DAY)
-    brief, place = read(found.brief, Brief), f"design:{workspace.design.pk}"
+    brief, place = read(found.brief, Brief), Place.at(Kind.DESIGN, workspace.design.pk)
     return watch(request, found.drawing, brief, found.verdict, place, back=workspace.url)
 
 

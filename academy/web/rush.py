@@ -17,7 +17,6 @@ from labs.models import Run
 KEY = "rush"
 LASTS_S = 3
 RENEW_S = 1
-GRADED_PLACES = ("attempt:", "design:")  # of the runs that a student may need for an answer
 
 ends_at_s = 0.0  # in this web process, on the monotonic clock
 
@@ -34,7 +33,7 @@ async def prolong() -> None:
 
 def must_yield(run: Run) -> bool:
     """Whether no worker may be asked for more of this run now. It is `LABS_MUST_YIELD`."""
-    return time.monotonic() < ends_at_s and not run.place.startswith(GRADED_PLACES)
+    return time.monotonic() < ends_at_s and not run.place.is_graded
 
 
 def is_on() -> bool:

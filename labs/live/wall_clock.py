@@ -17,6 +17,7 @@ from labs.budget import overruns
 from labs.engine.chunks import Chunk
 from labs.engine.commands import Command
 from labs.models import Recording, Run
+from labs.places import Kind, Place
 from labs.runs import faults, recordings
 from labs.sandbox.host import Cluster, WallClockRun
 from labs.sandbox.jail import JailError
@@ -58,7 +59,7 @@ def create(
         parameters=settings,
         seed=seed,
         scenario=chosen.name,
-        place=f"lab:{slug}",
+        place=Place.at(Kind.LAB, slug),
         host=Run.Host.WALL_CLOCK,
         waiting_s=(ahead + 1) * TURN_S,
     )

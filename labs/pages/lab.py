@@ -30,6 +30,7 @@ from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.pages.stills import fetch_still
 from labs.pages.subjects import encode_subjects, find_subject
+from labs.places import Kind, Place
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
 
@@ -69,7 +70,7 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
     is_exploring = any(name in request.GET for name in ("scenario", "figure", "play"))
     if not is_exploring and (graded := import_string(settings.LABS_DIVERT)(request, "lab", slug)):
         return graded
-    asked, place = request.GET.get("scenario"), f"lab:{slug}"
+    asked, place = request.GET.get("scenario"), Place.at(Kind.LAB, slug)
     try:
         found, figure = runs.resolve(slug, None, None)[0], None
         wanted = request.GET.get("challenge")

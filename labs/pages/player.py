@@ -31,6 +31,7 @@ from labs.pages.panels import (
 from labs.pages.pictures import describe_figure, is_static
 from labs.pages.stills import find_opening
 from labs.pages.subjects import encode_subjects
+from labs.places import Place
 from labs.real import demonstrations
 from labs.real.definition import RealLab
 from labs.runs import posters
@@ -39,7 +40,6 @@ from labs.runs.rights import why_embargoed
 # What the player expects of a lab, and the labs of the first release do not say.
 LATER_FIELDS: dict[str, Any] = {"outcomes": [], "labels": {}}
 UNUSED = ("brief", "figures", "measures", "givens", "puzzles", "story")  # by the player
-QUESTION_PLACES = ("attempt:", "checked:", "review:")  # where a run belongs to a question
 
 
 def player_context(
@@ -101,7 +101,7 @@ def player_context(
         "parent_id": str(run.parent_id) if run and run.parent_id else "",
         "recorded": recorded,
         "opens_at_us": "" if opens_at_us is None else str(opens_at_us),
-        "place": place,
+        "place": Place(place),
         "name": name or slug,
         "create_url": reverse("labs:create_run", args=[slug]),
         "beginning_url": _beginning_url(slug, chosen.name, parameters),
@@ -128,7 +128,7 @@ def player_context(
 
 def may_export(place: str, run: Run | None) -> bool:
     """Whether the menu offers a picture, a film and a link, which could pass an answer on."""
-    return not (place.startswith(QUESTION_PLACES) or (run and why_embargoed(run)))
+    return not (Place(place).is_of_question or (run and why_embargoed(run)))
 
 
 def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:

@@ -26,6 +26,7 @@ from labs.models import Run
 from labs.pages.gallery import build_page_context
 from labs.pages.json_api import body_of, json_view, seen
 from labs.pages.player import player_context
+from labs.places import Kind, Place
 from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
 from labs.runs.rights import rights, why_embargoed
 
@@ -197,7 +198,7 @@ def shared(request: HttpRequest, key: str) -> HttpResponse:
     if not known_labs.can_show(run):
         raise Http404("The lab of this run is no longer here.")
     player = player_context(
-        request.user, run.lab, run.scenario, place=f"shared:{key}", name=run.lab, run=run
+        request.user, run.lab, run.scenario, place=Place.at(Kind.SHARED, key), name=run.lab, run=run
     )
     return render(
         request, "labs/lab.html", build_page_context(player) | {"share_key": key, "shared": run}

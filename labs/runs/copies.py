@@ -14,6 +14,7 @@ from django.db import transaction
 
 from labs import runs
 from labs.models import Run
+from labs.places import Kind, Place
 from labs.runs import RunRequestRefused, recordings
 from labs.runs.rights import rights, why_embargoed
 
@@ -41,7 +42,7 @@ def copy(
     runs.check_room(user)
     changes: dict[str, Any] = {} if seed is None else {"seed": runs.check_seed(seed)}
     if run.shared:
-        changes["place"] = f"lab:{run.lab}"
+        changes["place"] = Place.at(Kind.LAB, run.lab)
     return runs.copy_of(run, user, Run.Origin.COPY, at_us, **changes)
 
 

@@ -15,6 +15,7 @@ from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.errors import ParameterError
 from labs.exercises import recording_file, registry
 from labs.models import Run, RunCommand
+from labs.places import Kind, Place
 from labs.releases import run_file
 from labs.releases.run_file import FILE_BYTES_MAX, FORMAT_VERSION
 from labs.runs import RunRequestRefused, faults, known_labs, recordings
@@ -77,7 +78,7 @@ def read(user: Any, data: bytes) -> Run:
         name=file.name.strip(),
         origin=Run.Origin.IMPORT,
         revision=len(log),
-        place=f"lab:{file.lab}",
+        place=Place.at(Kind.LAB, file.lab),
     )
     RunCommand.objects.bulk_create(
         RunCommand(run=run, seq=one.seq, at_us=one.at_us, action=one.action, args=one.args)

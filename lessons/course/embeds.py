@@ -18,6 +18,7 @@ from labs import runs
 from labs.engine.errors import LabError
 from labs.pages import bundles, stills
 from labs.pages.player import player_context
+from labs.places import Place
 from labs.runs import posters
 from lessons.content.blocks import (
     Block,
@@ -102,9 +103,9 @@ def choose_template(part: Prose | Block) -> str:
     return f"lessons/blocks/{'lost_figure' if is_lost else part.kind}.html"
 
 
-def name_place(page: str, name: str) -> str:
+def name_place(page: str, name: str) -> Place:
     """Returns the `place` that is stored with a run started in this block of this page."""
-    return f"{page}#{name}"
+    return Place.in_page(page, name)
 
 
 def render_player(

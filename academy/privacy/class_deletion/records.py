@@ -15,6 +15,7 @@ from academy.jobs.models import Job
 from academy.mail.models import Message
 from academy.privacy import erasure
 from labs.models import Run
+from labs.places import Kind
 from lessons.models import Question
 
 VIA_ITEM = "item__attempt__school_class"
@@ -30,11 +31,11 @@ PATHS = {
     "studio.Judgement": "exhibit__seat__school_class",
 }
 # Texts such as "mark:17" name a row. These tables give the model for each prefix.
-RUN_PLACES = {
-    "attempt": "quizzes.Attempt",
-    "checked": "quizzes.AttemptItem",
-    "design": "studio.Design",
-    "review": "quizzes.AttemptItem",
+RUN_PLACES: dict[str, str] = {
+    Kind.ATTEMPT: "quizzes.Attempt",
+    Kind.CHECKED: "quizzes.AttemptItem",
+    Kind.DESIGN: "studio.Design",
+    Kind.REVIEW: "quizzes.AttemptItem",
 }
 DRAFT_KEYS = {
     "announcement": "classes.SchoolClass",

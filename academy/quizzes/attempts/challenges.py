@@ -40,6 +40,7 @@ from labs import runs
 from labs.engine.definition import Action, Lab
 from labs.models import ChallengePassed, Run, RunCommand
 from labs.pages import challenge_figures
+from labs.places import Kind, Place
 from labs.replay import challenges
 from labs.runs import known_labs
 from lessons.item_bank import question_store
@@ -152,20 +153,16 @@ def lab_of(item: AttemptItem) -> Lab | None:
     return (first and runs.code_of(first)) or challenges.lab_for(item.dealt)
 
 
-def place_of(item: AttemptItem) -> str:
+def place_of(item: AttemptItem) -> Place:
     """Where a run says it was started."""
-    return f"attempt:{item.attempt_id}:{item.slot}"
+    return Place.at(Kind.ATTEMPT, item.attempt_id, item.slot)
 
 
 def class_of(run: Run) -> int | None:
     """The class in which the run was played for an attempt; None for any other run."""
-    kind, _, rest = run.place.partition(":")
-    if kind != "attempt":
+    if run.place.attempt is None:
         return None
-    try:
-        found = Attempt.objects.filter(pk=uuid.UUID(rest.partition(":")[0]), user=run.owner_id)
-    except ValueError:  # a browser may name any place
-        return None
+    found = Attempt.objects.filter(pk=run.place.attempt, user=run.owner_id)
     return found.values_list("school_class", flat=True).first()
 
 

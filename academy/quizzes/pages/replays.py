@@ -21,6 +21,7 @@ from labs import runs
 from labs.engine.errors import LabError
 from labs.models import Run
 from labs.pages.player import player_context
+from labs.places import Kind, Place
 from labs.replay import predictions
 
 
@@ -47,8 +48,10 @@ def replay_prediction(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpRes
     row, facts = find_feedback(item)
     if "measured" not in facts:
         raise Http404("There is no run to play.")
-    # practice can deal another run for the same question
-    place = f"review:{item.pk}" if item.attempt.is_over else f"checked:{item.pk}:{facts['seed']}"
+    if item.attempt.is_over:
+        place = Place.at(Kind.REVIEW, item.pk)
+    else:  # practice can deal another run for the same question
+        place = Place.at(Kind.CHECKED, item.pk, facts["seed"])
     copies = Run.objects.filter(owner=request.user.pk, place=place, share_key=None)
     run = copies.filter(origin=Run.Origin.COPY).last()  # not one begun from it
     if request.method == "POST":

@@ -13,7 +13,6 @@ released. `visibility` says what follows for one person.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
@@ -38,9 +37,6 @@ from labs.queries import compile_once, fetch_rows
 from lessons.access.rights import may_write
 from lessons.models import Quiz
 
-# Of a run: where `challenges` says it was begun. Browsers name places too, so it may be anything.
-ID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-PLACE = re.compile(rf"attempt:(?P<attempt>{ID}):(?P<slot>[0-9]{{1,4}})")
 SAME_TERM = timedelta(days=14)  # between two sections, where a class has no last day
 TRAITS = """
 SELECT array_agg(q.uid) FILTER (WHERE q.is_private),
@@ -213,10 +209,10 @@ def is_of_later_term(schedule: QuizSchedule, attempt: Attempt, at: datetime) -> 
 
 def of_run(run: Run) -> str:
     """Why a run, or what a shared copy was made of, is not passed on now; "" where it may be."""
-    place = PLACE.fullmatch(run.place or (run.parent.place if run.parent else ""))
-    if place is None:
+    place = run.place or (run.parent or run).place
+    if place.attempt is None or place.slot is None:
         return ""
-    items = AttemptItem.objects.filter(attempt__pk=place["attempt"], slot=place["slot"])
+    items = AttemptItem.objects.filter(attempt__pk=place.attempt, slot=place.slot)
     uid = items.values_list("question_version__question__uid", flat=True).first()
     return ANSWERS if uid in embargoed(timezone.now()) else ""
 

@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import template
-from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
@@ -16,6 +15,7 @@ from academy.studio.models import Design, Judgement
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import HOURS
 from labs.engine import regions
+from labs.places import Place
 from labs.queries import compile_once, take_first
 from labs.studio.verdict import split_why
 
@@ -58,9 +58,9 @@ def way_to_studio(user: Any, lab: str, place: str) -> str:
     """For the pages of runs: a link to the user's design that a run was started from."""
     if lab != LAB.slug:
         return ""
-    try:
-        design = Design.objects.get(user=user.pk, pk=place.removeprefix("design:"))
-    except (Design.DoesNotExist, ValidationError):
+    wanted = Place(place).design
+    design = Design.objects.filter(user=user.pk, pk=wanted).first() if wanted else None
+    if design is None:
         return format_html(' · <a href="{}">Briefs and your designs</a>', reverse("studio:studio"))
     return format_html(' · <a href="{}">Back to “{}”</a>', design.get_absolute_url(), design)
 
