@@ -1,5 +1,7 @@
 """A brief that is judged quickly, designs for it, and requests as the studio's pages make them."""
 
+from django.apps import apps
+
 from labs.catalog.studio.design import Change, Component, Design, Wire, changed, plain
 from labs.catalog.studio.free_play import FIRST_DESIGN
 from labs.studio import fixes
@@ -127,3 +129,9 @@ def drawn(client, drawing=STRONG, brief=SLUG):
 
 def judge_all():
     work_off("default")
+
+
+def pass_brief(user, slug, **fields):
+    """Stores a first pass without asking the judge."""
+    passed = {"drawing": STRONG, "verdict": {"mark_percent": 100, "met": True}} | fields
+    return apps.get_model("studio.FirstPass").objects.create(user=user, slug=slug, **passed)

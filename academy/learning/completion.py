@@ -20,7 +20,7 @@ from django.db.models import FloatField, Func, Min, OuterRef, Q, QuerySet, Subqu
 from academy.exercises.models import Achievement
 from academy.oncall.models import SOLVED, Shift
 from academy.quizzes.models import OVER, Attempt, AttemptItem
-from academy.studio.models import Judgement
+from academy.studio.models import FirstPass
 from labs.models import ChallengePassed, LabTried
 from labs.queries import compile_once, match_any
 from labs.runs import known_labs
@@ -112,12 +112,7 @@ class Completion:
     exercises = define_first_times(
         Achievement.objects.filter(kind=Achievement.Kind.HOLDS), "reached_at", "slug"
     )
-    # For designs that were accepted outside a quiz.
-    briefs = define_first_times(
-        Judgement.objects.filter(kind=Judgement.Kind.DESIGN, item=None, verdict__met=True),
-        "created_at",
-        "brief__slug",
-    )
+    briefs = define_first_times(FirstPass.objects.all(), "passed_at", "slug")
     # For incidents that were solved outside a quiz.
     incidents = define_first_times(Shift.objects.filter(SOLVED, attempt=None), "asked_at", "slug")
 

@@ -429,6 +429,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "achievements": partial(simple, "exercises.Achievement", "user"),
     "designs": partial(simple, "studio.Design", "user"),
     "judgements": judgements,
+    "briefs_passed": partial(simple, "studio.FirstPass", "user"),
     "exhibits": partial(simple, "studio.Exhibit", "user"),
     "shifts": shifts,
     "pending_jobs": partial(simple, "jobs.Job", "user"),

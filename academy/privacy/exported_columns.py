@@ -434,6 +434,10 @@ SHAPES: dict[str, ExportedColumns] = {
     "studio.Exhibit": ExportedColumns(
         told=("seat", "slug", "drawing", "named", "created_at"), left={"id": OURS}
     ),
+    "studio.FirstPass": ExportedColumns(
+        told=("slug", "passed_at", "drawing", "verdict"),
+        left={"id": OURS, "brief": "has the hidden days"},
+    ),
     "studio.Judgement": ExportedColumns(
         told=("kind", "drawing", "state", "verdict", "created_at"),
         left=dict.fromkeys(("id", "progress", "conditions", "runs"), OURS)

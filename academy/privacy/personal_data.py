@@ -153,6 +153,7 @@ OF_ACCOUNTS = (
     Line("socialaccount.SocialAccount", "user", "single_sign_on", DELETED),
     Line("studio.Design", "user", "designs", DELETED, "one that was handed in stays as an answer"),
     Line("studio.Exhibit", "user", "exhibits", DELETED),
+    Line("studio.FirstPass", "user", "briefs_passed", DELETED),
     Line("oncall.Shift", "user", "shifts", DELETED),
     Line("studio.Judgement", "user", "judgements", DELETED, "a mark keeps its own verdict"),
 )
@@ -342,6 +343,7 @@ WORDS = (
     Words("learning.SharedReport", "name", "deleted"),
     Words("learning.SharedReport", "content", "deleted"),
     Words("studio.Exhibit", "drawing", "deleted"),
+    Words("studio.FirstPass", "drawing", "deleted"),
     Words("studio.Judgement", "drawing", "deleted"),
 )
 

@@ -16,6 +16,7 @@ from academy.jobs.queue import Again, job_kind
 from academy.judging.models import State
 from academy.judging.requests import lock_user
 from academy.quizzes.attempts.endings import ask_for_marks
+from academy.studio import passes
 from academy.studio.judgements import conditions
 from academy.studio.models import Judgement
 from labs.catalog.studio.brief import Brief
@@ -76,5 +77,7 @@ def turn(judgement: Judgement) -> dict[str, Any]:
 def finish(judgement: Judgement, verdict: dict[str, Any]) -> None:
     lock_user(judgement.user_id)  # before the row, as in a request and in an erasure
     stored = judgement.while_open.update(state=State.DONE, verdict=verdict, runs={}, progress={})
+    if stored:
+        passes.record(judgement, verdict)
     if stored and judgement.item:
         ask_for_marks([judgement.item.attempt_id])

@@ -99,3 +99,22 @@ class Judgement(Drawn, JudgeRequest):
 
     def __str__(self) -> str:
         return f"Judgement of a {self.kind}: {self.state}"
+
+
+class FirstPass(Drawn):
+    """When a student first passed a brief, and the newest design that passed it. Both stay when
+    that design changes or goes.
+    """
+
+    slug = models.CharField(max_length=40)  # of the brief
+    passed_at = models.DateTimeField(default=timezone.now)  # when the judge was asked
+    brief = models.JSONField(default=dict)  # may have hidden days, so it never leaves the server
+    verdict = models.JSONField(default=dict)
+
+    class Meta:
+        ordering = ["-passed_at"]
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["user", "slug"], name="first_pass_once")]
+
+    def __str__(self) -> str:
+        return f"The first pass of {self.slug}"

@@ -17,7 +17,7 @@ from academy.quizzes.attempts import endings
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.attempts import asks
 from academy.quizzes.pages.drafts import item_of
-from academy.studio import board, briefs, estimates, gallery_entries, judgements
+from academy.studio import board, briefs, estimates, gallery_entries, judgements, passes
 from academy.studio.models import Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
 from labs.pages.cards import Card, in_course_order
@@ -27,24 +27,26 @@ from labs.pages.cards import Card, in_course_order
 @never_cache
 def studio(request: HttpRequest) -> HttpResponse:
     tasks = briefs.offered(request.user)
-    designs = listed(request.user, tasks)
+    designs, passed = listed(request.user, tasks), passes.list_passed(request.user)
     page = {
-        "cards": in_course_order(card(task, designs) for task in tasks.values()),
+        "cards": in_course_order(card(task, designs, passed) for task in tasks.values()),
         "designs": [row for row in designs if row[0].item_id is None],
         "enrolments": gallery_entries.enrolments_of(request.user),
     }
     return render(request, "studio/studio.html", page)
 
 
-def card(task: briefs.Task, designs: list[tuple[Any, ...]]) -> Card:
-    """Its state is that of the best of the user's designs, which are given as `listed` does."""
+def card(task: briefs.Task, designs: list[tuple[Any, ...]], passed: set[str]) -> Card:
+    """Until the brief is `passed`, its state is that of the best of the `listed` designs."""
     slug = task.brief.slug
     verdicts = [verdict or {} for design, _, verdict in designs if design.slug == slug]
     best = max((one["mark_percent"] for one in verdicts if one.get("days")), default=None)
-    if best is None:
+    if slug in passed:
+        state = "Passed"
+    elif best is None:
         state = "Started" if verdicts else ""
     else:
-        state = "Passed" if best == 100 else f"Best design: {best} %"
+        state = f"Best design: {best} %"
     return Card(
         kind="brief",
         slug=slug,
@@ -52,7 +54,7 @@ def card(task: briefs.Task, designs: list[tuple[Any, ...]]) -> Card:
         title=task.brief.title,
         summary=f"{opening(task.story)} The budget is ${task.brief.budget_dollars:,} a month.",
         state=state,
-        done=best == 100,
+        done=slug in passed,
     )
 
 

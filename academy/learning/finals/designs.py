@@ -11,15 +11,16 @@ from academy.quizzes.marking import mastery
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import closing
 from academy.studio.diagrams import lay_out
-from academy.studio.models import Judgement
+from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio.design import read_design
 
 MEASURES = ("p99_ms", "p99_ms_max", "availability_percent", "availability_percent_min")
 
 
-def find_judgement(summary: Summary) -> Judgement | None:
+def find_judgement(summary: Summary) -> Judgement | FirstPass | None:
     """The newest accepted design, preferably for one of the route's briefs. A graded design counts
-    once its mark is released and no class can submit to that quiz any more.
+    once its mark is released and no class can submit to that quiz any more. A first pass stands in
+    for a design that has changed since.
     """
     path = summary.path
     still_open = closing.select_open(
@@ -35,10 +36,16 @@ def find_judgement(summary: Summary) -> Judgement | None:
         is_practice | is_released, user=path.user, verdict__met=True
     )
     briefs = [step.name for step in summary.steps if step.kind == "brief"]
-    return accepted.filter(brief__slug__in=briefs).first() or accepted.first()
+    passed = FirstPass.objects.filter(user=path.user)
+    return (
+        accepted.filter(brief__slug__in=briefs).first()
+        or passed.filter(slug__in=briefs).first()
+        or accepted.first()
+        or passed.first()
+    )
 
 
-def describe_design(judgement: Judgement) -> dict[str, Any]:
+def describe_design(judgement: Judgement | FirstPass) -> dict[str, Any]:
     """Takes only the names of the brief, which may have hidden scenarios."""
     verdict = judgement.verdict
     scenarios = verdict.get("days", [])

@@ -7,7 +7,7 @@ from django import template
 from academy.exercises import progress
 from academy.exercises import views as exercise_views
 from academy.learning.paths import find_path
-from academy.studio import briefs
+from academy.studio import briefs, passes
 from academy.studio import views as studio_views
 from labs.pages.cards import Card
 from labs.studio import library
@@ -31,7 +31,8 @@ def brief_card(context: Any, slug: str, sentence: str) -> dict[str, Any]:
     if slug not in library.briefs():
         return {"label": "Design brief"}
     user, task = context.request.user, briefs.Task(library.briefs()[slug])
-    card = studio_views.card(task, studio_views.listed(user, {slug: task}, slug=slug))
+    designs = studio_views.listed(user, {slug: task}, slug=slug)
+    card = studio_views.card(task, designs, passes.list_passed(user))
     return describe_card(context, card, "Design brief", sentence)
 
 

@@ -23,6 +23,7 @@ from lessons.authoring import checklist, drafts
 from lessons.content import concepts, reader_text
 from lessons.content.text import parse
 from lessons.publishing import revisions
+from tests.studio_cases import pass_brief
 
 pytestmark = pytest.mark.django_db
 GALLERIES = {"lab": "/labs/", "exercise": "/exercises/", "brief": "/studio/"}
@@ -134,7 +135,8 @@ def test_an_exercise_shows_its_student_that_it_is_passed(as_user, alice, bob):
 
 
 def test_a_brief_shows_its_student_their_best_design(as_user, alice, bob):
-    for slug, mark in [("shop", 100), ("shop", 25), ("news", 0), ("bank", None)]:
+    pass_brief(alice, "shop")
+    for slug, mark in [("shop", 25), ("news", 0), ("bank", None)]:
         design = Design.objects.create(user=alice, slug=slug, name=slug)
         if mark is not None:
             Judgement.objects.create(

@@ -15,7 +15,6 @@ from academy.quizzes.marking import marks, mastery
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
-from academy.studio.models import Judgement
 from labs.exercises import registry
 from labs.models import ChallengePassed
 from labs.pages.cards import listings
@@ -25,6 +24,7 @@ from lessons.progress import tracking
 from lessons.publishing import revisions
 from tests.course import put_course
 from tests.quiz_source import ELECT, RIGHT, VOTES, WHICH, quiz_of
+from tests.studio_cases import pass_brief
 
 DAY = datetime.timedelta(days=1)
 VARIED = """\
@@ -224,8 +224,7 @@ def test_every_exercise_names_concepts_that_exist():
 def test_the_map_shows_the_askers_own_mastery_of_a_design(as_user, client, alice):
     put_course(searchable=False)
     asked = Question.objects.filter(current__spec__has_key="studio_brief").first().current
-    brief = {"slug": asked.spec["studio_brief"]}
-    Judgement.objects.create(user=alice, kind="design", brief=brief, verdict={"met": True})
+    pass_brief(alice, asked.spec["studio_brief"])
     box = f'data-concept="{asked.concepts[0]}" data-level="on-the-way"'
     address = f"/concepts/map/?concept={asked.concepts[0]}"
     assert box in as_user(alice).get(address).text

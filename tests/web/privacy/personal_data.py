@@ -40,7 +40,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.schedules import policy
-from academy.studio.models import Design, Exhibit, Judgement
+from academy.studio.models import Design, Exhibit, FirstPass, Judgement
 from labs import runs
 from labs.models import ChallengePassed, LabFault, LabTried, Run
 from labs.runs import copies, recordings
@@ -196,6 +196,7 @@ def plant_classes(user, scheduled, alice):
         brief={},
         **drawn,
     )
+    FirstPass.objects.create(**drawn, slug="planted-brief")
     shift = Shift.objects.create(user=user, slug="planted-incident", night={})
     Lecture.objects.create(
         school_class=first.school_class, run=user.runs.first(), shift=shift, presenter=user

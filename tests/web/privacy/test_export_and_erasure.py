@@ -248,6 +248,7 @@ MARKERS = {
     "designs": ["planted-drawing"],
     "judgements": ["planted-drawing"],
     "exhibits": ["planted-drawing"],
+    "briefs_passed": ["planted-brief", "planted-drawing"],
     "shifts": ["planted-incident"],
     "pending_jobs": ["planted-job"],
     "sections_read": ["planted-section"],
