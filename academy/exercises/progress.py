@@ -12,7 +12,7 @@ from academy.exercises.models import Achievement, Submission, Version
 from academy.exercises.workspaces import ON_TRACK, Workspace
 from academy.quizzes.attempts import challenges
 from labs.exercises import registry
-from labs.exercises.definition import Exercise
+from labs.exercises.definition import Exercise, Tier
 from labs.queries import compile_once
 
 
@@ -35,11 +35,24 @@ class ExerciseProgress:
         return any(one.kind == Achievement.Kind.BROKEN for one in self.reached)
 
     @property
+    def tiers(self) -> tuple[Tier, ...]:
+        return self.exercise.tiers if self.exercise.shows_tiers else ()
+
+    @property
+    def tier(self) -> Tier | None:
+        """The best one that was reached."""
+        names = {one.tier for one in self.reached}
+        return next((tier for tier in reversed(self.tiers) if tier.name in names), None)
+
+    @property
+    def next_tier(self) -> Tier | None:
+        reached = self.tiers.index(self.tier) + 1 if self.tier else 0
+        return next(iter(self.tiers[reached:]), None)
+
+    @property
     def words(self) -> str:
         if self.passed:
-            names = {one.tier for one in self.reached if self.exercise.shows_tiers}
-            tiers = [tier.name for tier in self.exercise.tiers if tier.name in names]
-            return ", ".join(["Passed", *tiers[-1:]])
+            return f"Passed, {self.tier.name}" if self.tier else "Passed"
         if self.broken:
             return "Not fixed yet"
         return "Started" if self.begun else ""

@@ -1,5 +1,5 @@
 """The data of the page "Your progress", apart from the summary of the route: the student's classes,
-their work off the route, their labs and their mastery.
+their work off the route, their exercises, nights on call and labs, and their mastery.
 
 Only its owner sees the page. Whether something is done is decided by `Path` and `Assignment`, and
 never here.
@@ -13,9 +13,11 @@ from functools import cached_property
 from uuid import UUID
 
 from academy.classes.models import SchoolClass
+from academy.exercises.progress import ExerciseProgress, standings
 from academy.learning.agendas import UNFOLDED_MAX, Agenda, Group, list_agendas
 from academy.learning.paths import Path
 from academy.learning.summaries import Summary
+from academy.oncall.models import Shift
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
@@ -44,6 +46,13 @@ class LabWork:
     challenge_count: int
     passed: Sequence[tuple[str, ChallengePassed]]  # each challenge's title, and its first pass
     last_run: UUID | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Night:
+    card: Card
+    shift: Shift
+    is_solved: bool  # on this night or another
 
 
 @dataclass(frozen=True)
@@ -77,22 +86,39 @@ class Progress:
 
     @cached_property
     def off_route(self) -> Summary:
-        """The pages and tasks that are done although the route leaves them out. Labs are listed
-        apart, with their challenges.
+        """The pages and tasks that are done although the route leaves them out. Labs, exercises
+        and incidents are listed apart, with their results.
         """
         path = self.path
         on_route = {step.line for step in path.steps}
         in_pages = (
             step for step in drop_cardless(list_steps(EVERYTHING, path.course)) if step.page
         )
-        # Any solved incident stands in for the introductory one, which is not listed for that.
-        solved = path.completion.incidents[path.user.pk]
-        incidents = (card for card in list_cards("incident").values() if card.slug in solved)
-        cards = [*list_cards("exercise").values(), *list_cards("brief").values(), *incidents]
+        cards = list_cards("brief").values()
         others = (
             one for one in (*in_pages, *map(make_card_step, cards)) if one.line not in on_route
         )
         return Summary(path=path, route=EVERYTHING, steps=list(filter(path.is_done, others)))
+
+    @cached_property
+    def exercises(self) -> list[ExerciseProgress]:
+        """Those that the student has begun, in the order of the track."""
+        user = self.path.user
+        return [one for one in standings(user).values() if one.words] if user.pk else []
+
+    @cached_property
+    def nights(self) -> list[Night]:
+        """For each incident, the newest night outside a quiz that has a post-mortem."""
+        cards = list_cards("incident")
+        written = Shift.objects.filter(user=self.path.user.pk, attempt=None, slug__in=cards)
+        newest = written.exclude(post_mortem={}).order_by("slug", "-created_at").distinct("slug")
+        shifts = {shift.slug: shift for shift in newest.only("slug", "attempt", "verdict")}
+        solved = self.path.completion.incidents[self.path.user.pk]
+        return [
+            Night(card=card, shift=shifts[slug], is_solved=slug in solved)
+            for slug, card in cards.items()
+            if slug in shifts
+        ]
 
     @cached_property
     def labs(self) -> list[LabWork]:

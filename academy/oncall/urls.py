@@ -8,6 +8,7 @@ of_a_shift = [
     path("", views.show_shift, name="shift"),
     path("act/", views.act, name="act"),
     path("post-mortem/", views.write_post_mortem, name="post_mortem"),
+    path("leave/", views.leave_judging, name="leave"),
     path("watch/", views.watch, name="watch"),
 ]
 

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.http import urlencode
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -25,6 +26,7 @@ from academy.quizzes.pages import assignments
 from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
+from academy.web.local_addresses import keep_local
 from labs import runs
 from labs.catalog.studio import LAB, board
 from labs.engine.errors import ParameterError
@@ -91,7 +93,7 @@ def show_incident(request: HttpRequest, slug: str) -> HttpResponse:
     if graded := assignments.divert(request, "incident", slug):
         return graded
     own = Shift.objects.filter(user=request.user.pk, slug=slug, attempt=None)
-    nights = own.values("id", "created_at", "verdict")[:LISTED_MAX]
+    nights = own.values("id", "created_at", "post_mortem", "verdict")[:LISTED_MAX]
     page = {"slug": slug, "title": incident.title, "summary": incident.summary, "nights": nights}
     return render(
         request, "oncall/incident.html", page | {"is_introductory": incident.introductory}
@@ -178,6 +180,15 @@ def write_post_mortem(
         page["questions"] = forms.list_questions(shift.variant, request.POST)
         return pages.render_page(request, "short_post_mortem", shift, page)
     return pages.render_page(request, "post_mortem", shift, page)
+
+
+@require_POST
+def leave_judging(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> HttpResponse:
+    """Leads on while the post-mortem is judged, with a link back to its debrief."""
+    shift = find_shift(request.user, id, pk)
+    words = 'Your post-mortem is being judged. <a href="{}">Open its debrief</a> when you like.'
+    messages.info(request, format_html(words, shift.get_absolute_url()))
+    return redirect(keep_local(request.POST.get("next", "")) or "progress")
 
 
 @require_POST

@@ -9,7 +9,6 @@ from django.apps import apps
 from django.core.management import CommandError, call_command
 
 from academy.jobs.models import Job
-from academy.learning import paths
 from academy.learning.completion import Completion
 from academy.oncall import charts, console, shifts
 from academy.oncall.models import Shift
@@ -128,16 +127,26 @@ def test_a_chart_is_described_by_its_steps():
     assert described == "0 % from 02:45, then 48 to 52 % from 02:48, then 0 to 1 % from 02:52"
 
 
-def test_a_student_is_told_how_to_go_on_while_waiting(hers, shift, monkeypatch):
+def test_a_student_is_told_how_to_go_on_while_waiting(hers, shift):
     url = shift.get_absolute_url()
     hers.post(f"{url}act/", {"turn": 0, "what": "wait"})
     shift.refresh_from_db()
     shift.readings["metrics"][files.USERS]["errors"][-2:] = [20, 0]
     shift.save()
     assert "The error rate has fallen" in hers.get(url).text
-    monkeypatch.setattr(paths.Path, "find_turn", lambda path, line: paths.Turn())
+
+
+def test_whoever_reads_on_during_the_judging_is_led_back(hers, shift, as_user, bob):
+    url = shift.get_absolute_url()
     Shift.objects.update(post_mortem={"trigger": 0})
-    assert 'rel="next"' in hers.get(url).text
+    assert "Read on in the meantime" in hers.get(url).text
+    onward = hers.post(f"{url}leave/", {"next": "/labs/"}, follow=True)
+    assert onward.redirect_chain == [("/labs/", 302)] and f'<a href="{url}">' in onward.text
+    assert f'<a href="{url}">The debrief' in hers.get("/progress/").text
+    assert "Debrief of the night" in hers.get("/on-call/incidents/shop/").text
+    assert hers.post(f"{url}leave/", {"next": "//elsewhere.example/"})["Location"] == "/progress/"
+    assert as_user(bob).post(f"{url}leave/").status_code == 404
+    assert url not in as_user(bob).get("/progress/").text
 
 
 def test_nothing_tells_the_trigger_from_a_decoy_before_the_debrief(hers, alice, shift):

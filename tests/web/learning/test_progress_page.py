@@ -18,6 +18,7 @@ from labs.runs import known_labs
 from lessons.models import Audience, Lesson, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
+from tests.studio_cases import pass_brief
 from tests.web.learning.small_course import (
     follow_continue,
     next_on,
@@ -86,13 +87,28 @@ def test_a_visitor_has_one_continue_too(client, lessons, bookmark, url):
 
 def test_work_outside_the_route_is_listed_apart(hers, alice, lessons):
     tracking.record_reading(alice, lessons[1], ["a", "d"])
-    Achievement.objects.create(user=alice, slug="unique-ids", kind="holds")
+    pass_brief(alice, "bank")
     assert select(hers, "#next") == ["1 of 6 pages read, 0 of 5 tasks done"]
     assert select(hers, "#off-route .path-standing") == ["1 page and 1 task"]
     page, task = select(hers, "#off-route .done a")
-    assert page == "9.2 Page d" and task.endswith("(exercise)")
+    assert page == "9.2 Page d" and task.endswith("(design)")
     Lesson.objects.filter(number="9.2").update(audience=Audience.DATED)
     assert select(hers, "#off-route .done a") == [task]
+
+
+def test_each_exercise_has_its_best_tier_and_the_next_one(hers, alice, bob):
+    reached = [("echo", "Gold"), ("broadcast", "Silver"), ("broadcast", "Bronze")]
+    for slug, tier in (*reached, ("counter", "Gold"), ("cache", "")):
+        Achievement.objects.create(user=alice, slug=slug, kind="holds", tier=tier)
+    Achievement.objects.create(user=bob, slug="lock", kind="holds")
+    results = "[aria-labelledby=exercises] li"
+    assert select(hers, f"{results} .path-chip") == ["Passed", "Silver", "Gold", "Passed"]
+    assert select(hers, f"{results} .path-label") == [
+        "Next: Gold, for at most 2 messages per operation and a latency of 500 ms.",
+        "This is the best tier.",
+        "Next: Bronze, for at most 2 messages per operation and a latency of 500 ms.",
+    ]
+    assert select(hers, "#off-route") == [] and "Nothing yet" not in select(hers, "main")[0]
 
 
 def test_a_plan_lists_each_lesson_once_with_what_is_done(hers, alice, taught, lessons):
