@@ -10,6 +10,7 @@ import yaml
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Component, Design, read_design
 from labs.catalog.studio.free_play import FIRST_DESIGN, FREE_PLAY
+from labs.studio import shop
 from labs.studio.brief_text import parse_brief
 
 FOLDER = Path(__file__).parent
@@ -17,16 +18,23 @@ FOLDER = Path(__file__).parent
 
 @cache
 def briefs() -> dict[str, Brief]:
-    """By slug, in the order of their files; free play is the last."""
+    """By slug, in the order of their files; then the shop's chapters, and free play last."""
     files = sorted(FOLDER.glob("briefs/*.yaml"))
     written = (parse_brief(file.read_text(encoding="utf-8")) for file in files)
-    return {brief.slug: brief for brief in (*written, FREE_PLAY)}
+    return {brief.slug: brief for brief in (*written, *shop.list_chapters(), FREE_PLAY)}
+
+
+def list_standalone() -> list[str]:
+    """The slugs of the briefs that are neither free play nor a chapter of the shop."""
+    return [slug for slug, one in briefs().items() if one != FREE_PLAY and not one.chapter]
 
 
 def starter(brief: Brief) -> Design:
     """What is on the board at first."""
     if brief == FREE_PLAY:
         return FIRST_DESIGN
+    if brief.chapter:
+        return shop.make_start(brief)
     people = Component(id="people", part="people", name="Clients", region=brief.users[0].region)
     return Design(boxes=(people,))
 
@@ -34,5 +42,7 @@ def starter(brief: Brief) -> Design:
 @cache
 def reference(slug: str) -> Design:
     """Raises KeyError for an unknown brief."""
+    if briefs()[slug].chapter:
+        return shop.read_solution(slug).design
     file = FOLDER / "references" / f"{briefs()[slug].slug}.yaml"
     return read_design(yaml.safe_load(file.read_text(encoding="utf-8")))

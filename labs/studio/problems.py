@@ -15,6 +15,7 @@ from labs.catalog.studio.wiring import SINKS, Task, Wiring, accepts, cache_ttl_s
 from labs.engine.errors import ParameterError
 from labs.studio import fixes
 from labs.studio.advice import advice, removal
+from labs.studio.locks import find_locked
 from labs.studio.verdict import Problem
 
 # need -> the type of component that meets it, and its name in a sentence
@@ -28,7 +29,7 @@ WANTED = {
 def problems(design: Design, brief: Brief) -> list[Problem]:
     """Those that block come first. Problems with the same fix are told once."""
     wiring = Wiring(design, brief)
-    found: list[Problem] = []
+    found = list(find_locked(design, brief))
     for rule in (_nobody, _unused, _too_large, _dead_ends, _split_data, _uncounted, advice):
         for problem in rule(design, wiring):
             if all(problem.fix != known.fix for known in found):

@@ -352,6 +352,7 @@ SYSTEMS = {
             ("brief", "design"): [
                 (plain(brief), plain(library.reference(slug)))
                 for slug, brief in library.briefs().items()
+                if not brief.chapter
             ]
         },
         f"{CALLS} took_over",

@@ -2,7 +2,7 @@
 
 import pytest
 
-from labs.studio.library import briefs
+from labs.studio.library import briefs, list_standalone
 from labs.studio.scenario_run import play
 from tests.brief_recipes import Recipe, draw_design, find_recipes
 from tests.studio_cases import SIMPLE_BRIEF
@@ -13,7 +13,7 @@ GOOD_PERCENT = 70
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("slug", list(briefs())[:-1])
+@pytest.mark.parametrize("slug", list_standalone())
 def test_no_blind_recipe_earns_a_good_mark(slug):
     assert list(find_recipes(briefs()[slug], GOOD_PERCENT)) == []
 

@@ -12,7 +12,7 @@ from labs.catalog.studio.design import Change, Wire, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.studio.judge import judge, mark_percent
-from labs.studio.library import briefs, reference
+from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.problems import problems
 from labs.studio.scenario_run import play
 from tests.studio_cases import drawing, lacking
@@ -21,12 +21,12 @@ from tests.tiers import repeats, sample
 pytestmark = pytest.mark.slow
 
 FEW, MANY = range(1, 3), range(1, 51)
-WITH_STORY = list(briefs())[:-1]
+WITH_STORY = list_standalone()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", [repeats(FEW, MANY)], ids=len)
-@pytest.mark.parametrize("slug", briefs())
+@pytest.mark.parametrize("slug", [*WITH_STORY, "free-play"])
 def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
     brief, runs = briefs()[slug], {}
     verdict = judge(reference(slug), brief, seeds, explain=False, known=runs)

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.design import Change, changed, plain
 from labs.engine.testing import play
-from labs.studio.library import briefs, reference
+from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.scenario_run import play as play_scenario
 from tests.studio_cases import SIMPLE_BRIEF, SIMPLE_DESIGN
 
@@ -29,7 +29,7 @@ def shown(played):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", briefs())
+@pytest.mark.parametrize("slug", [*list_standalone(), "free-play"])
 def test_a_reference_design_keeps_every_promise_on_an_ordinary_day_and_a_hard_one(slug):
     brief = briefs()[slug]
     played = run(reference(slug), brief, 40 + brief.days[-1].seconds, (25 * S, *REHEARSE))

@@ -13,6 +13,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta
 
+from labs.catalog.studio.chapter import Chapter
 from labs.catalog.studio.design import Document, Id, Title, check_among
 from labs.catalog.studio.palette import ALL, COMPONENT_TYPES, READS, WRITES
 from labs.engine import regions
@@ -175,6 +176,7 @@ class Brief(Document, frozen=True, kw_only=True):
     objectives: Objectives = Objectives()
     budget_dollars: Annotated[int, Meta(ge=1, le=10**9)]
     days: Annotated[tuple[Scenario, ...], Meta(max_length=6)] = ()
+    chapter: Chapter | msgspec.UnsetType = msgspec.UNSET
 
     def __post_init__(self) -> None:
         providers = [provider.name for provider in self.providers]
@@ -198,6 +200,9 @@ class Brief(Document, frozen=True, kw_only=True):
             raise ValueError(
                 f"The scenarios have more hours_per_month than the {MONTH_HOURS} of a month"
             )
+        if self.chapter:
+            names = [ORDINARY, *(scenario.name for scenario in self.days)]
+            check_among("The chapter's `trouble`", self.chapter.trouble, names)
         self._check_load()
 
     def _check_load(self) -> None:
@@ -223,9 +228,9 @@ class Brief(Document, frozen=True, kw_only=True):
         return msgspec.structs.replace(self, days=tuple(d for d in self.days if not d.hidden))
 
     def without_words(self) -> Brief:
-        """Only what decides a verdict: no title and no story."""
+        """Only what decides a verdict: no title, no story and no chapter."""
         days = tuple(msgspec.structs.replace(day, title="") for day in self.days)
-        return msgspec.structs.replace(self, title="", story="", days=days)
+        return msgspec.structs.replace(self, title="", story="", days=days, chapter=msgspec.UNSET)
 
     def busiest_hour(self) -> int:
         return max(range(HOURS), key=lambda h: sum(c.peak_per_s * c.percent(h) for c in self.users))

@@ -26,6 +26,7 @@ from lessons.publishing import revisions
 from tests.studio_cases import pass_brief
 
 pytestmark = pytest.mark.django_db
+CHAPTERS = {slug for slug, brief in library.briefs().items() if brief.chapter}
 GALLERIES = {"lab": "/labs/", "exercise": "/exercises/", "brief": "/studio/"}
 
 
@@ -52,8 +53,8 @@ def test_everything_in_the_course_has_a_listing_and_a_picture_of_its_own():
     for kind, listed in listings().items():
         assert set(listed) == slugs[kind], "Give it a card.yaml, or a line in cards.yaml."
         assert {one.lesson for one in listed.values()} <= lessons
-        pictures = [find_drawing(kind, slug) for slug in listed]
-        assert len({*pictures, find_drawing(kind, "nowhere")}) == len(listed) + 1
+        pictures = [find_drawing(kind, slug) for slug in listed if slug not in CHAPTERS]
+        assert len({*pictures, find_drawing(kind, "nowhere")}) == len(pictures) + 1
         for shape in (shape for picture in pictures for shape in fromstring(picture).iter()):
             assert not {"style", "fill", "stroke"} & set(shape.attrib), "It must follow the theme."
 

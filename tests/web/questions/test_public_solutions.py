@@ -15,7 +15,7 @@ from academy.quizzes.attempts import lifecycle
 from labs.catalog.studio.design import Design, plain
 from labs.catalog.studio.free_play import FIRST_DESIGN
 from labs.exercises import registry
-from labs.studio.library import briefs, reference
+from labs.studio.library import list_standalone, reference
 from lessons.content.route_lines import Line
 from lessons.questions.model import Program
 
@@ -49,7 +49,7 @@ def test_another_right_solution_is_far_from_the_reference(slug):
     assert compare(slug, source) < 10
 
 
-@pytest.mark.parametrize("slug", list(briefs())[:-1])
+@pytest.mark.parametrize("slug", list_standalone())
 def test_an_imported_reference_is_a_copy_and_the_same_architecture_is_not(slug):
     design = reference(slug)
     disguised = tuple(replace(box, name="Mine", x=box.y, y=box.x) for box in design.boxes)

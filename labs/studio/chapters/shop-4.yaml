@@ -1,0 +1,56 @@
+slug: shop-4
+title: Pay by card
+story: >-
+  Customers now pay by card, and the shop calls the payment provider while they wait. On the last
+  evening of the month, half the country is paying for something. The provider slows to a crawl, and
+  your customers stare at a spinner.
+chapter:
+  lesson: "8.4"
+  trouble: slow-payment
+  task: >-
+    Confirm orders quickly even while payments are slow. A card may be charged up to 30 seconds
+    after its order was confirmed, but it must be charged exactly once, even if a machine stops.
+  hints:
+    - >-
+      The customer needs to know that the order is stored, but need not wait for the charge.
+      Something must hold that job until it is done.
+    - >-
+      A queue holds jobs, and workers do them. A job that was not acknowledged is delivered again,
+      so the provider must be able to recognise a repeated charge.
+    - >-
+      Add a Queue and Workers, and wire Shop to Queue, Queue to Workers, and Workers to Payment.
+      Then select Payment and give it an Idempotency key for each order.
+  concepts: [propagation-delay, idempotency, delivery-guarantees]
+  parts: [queue, workers]
+  settings: [queue.at_once, workers.machines, workers.size]
+  survives: "slow payments, without charging anybody twice"
+  teaser: Customers start to pay by card, and the payment provider cannot keep up.
+  delivers:
+    boxes:
+      - {id: payment, part: provider, name: Payment, x: 240, y: 280, settings: {provider: payment}}
+    wires:
+      - {id: service-payment, source: service, target: payment}
+users:
+  - {region: washington, peak_per_s: 20}
+requests:
+  - {name: page, share: 3, work_ms: 20, data_ms: 100, keys: 10, stale_s: 600,
+     must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
+  - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500, providers: [payment],
+     later_s: 30, later_only: [payment]}
+providers:
+  - {name: reviews, work_ms: 30, optional: true}
+  - {name: payment, work_ms: 150, at_once: 8}
+objectives: {p99_ms: 800, availability_percent: 99}
+budget_dollars: 490
+days:
+  - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
+  - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
+     incidents: [{what: spike, times: 4}]}
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+     incidents: [{what: slow, of: reviews, times: 50}]}
+  - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
+     p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,
+     of: database}]}
+  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
+     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}

@@ -1,0 +1,48 @@
+slug: shop-5
+title: Two leaders
+story: >-
+  A switch fails, and the database's machines can no longer hear each other. Both are healthy, and
+  the shop still reaches both. The follower concludes that the leader is dead, and takes over. The
+  leader has noticed nothing.
+chapter:
+  lesson: "8.5"
+  trouble: database-crash
+  task: >-
+    Lose no confirmed order when the database's leader is cut off from its followers. Orders may
+    fail for a moment, but after four seconds the shop must take them again.
+  hints:
+    - >-
+      A follower cannot tell a dead leader from a broken link. What must a machine have before it
+      may lead, so that there can never be two?
+    - >-
+      A majority of two is both of them, so two machines that need a majority stop as soon as one is
+      missing.
+    - >-
+      Select Database, set Replicas to 2, and let it fail over by majority.
+  concepts: [split-brain, majority, raft-election]
+  survives: a network partition
+  teaser: A switch fails, and your database suddenly has two leaders.
+users:
+  - {region: washington, peak_per_s: 20}
+requests:
+  - {name: page, share: 3, work_ms: 20, data_ms: 100, keys: 10, stale_s: 600,
+     must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
+  - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500, providers: [payment],
+     later_s: 30, later_only: [payment]}
+providers:
+  - {name: reviews, work_ms: 30, optional: true}
+  - {name: payment, work_ms: 150, at_once: 8}
+objectives: {p99_ms: 800, availability_percent: 99}
+budget_dollars: 560
+days:
+  - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
+  - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
+     incidents: [{what: spike, times: 4}]}
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+     incidents: [{what: slow, of: reviews, times: 50}]}
+  - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
+     p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,
+     of: database}]}
+  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
+     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}

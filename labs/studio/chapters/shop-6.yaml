@@ -1,0 +1,48 @@
+slug: shop-6
+title: Nobody may notice
+story: >-
+  The shop recovers from a crash within seconds, and you were proud of that. Then a customer
+  writes: “I pressed Buy and got an error, so I bought my tea elsewhere.” Tonight another machine
+  stops, and you count how many such customers there are.
+chapter:
+  lesson: "8.6"
+  trouble: crash
+  task: >-
+    When a machine of the shop or of the database stops, 99 % of the requests must still succeed. A
+    customer may wait up to three seconds, and no order may be stored or charged twice.
+  hints:
+    - >-
+      A request to a dead machine gets no answer. Another machine could serve it, if the caller gave
+      up early enough and tried again.
+    - >-
+      Retry in one layer only, where it covers both kinds of crash. The timeout must be longer than
+      a healthy request takes, and all attempts together must outlast a failover.
+    - >-
+      Select the wire from Load balancer to Shop. Set Timeout to 700 ms and Attempts to 4.
+  concepts: [failure-as-input, timeouts, retries, idempotency]
+  settings: [wire.attempts, wire.backoff, wire.budget_percent, wire.breaker_failures]
+  survives: a crash that no customer notices
+  teaser: A customer sees one error during a crash, and buys her tea elsewhere.
+users:
+  - {region: washington, peak_per_s: 20}
+requests:
+  - {name: page, share: 3, work_ms: 20, data_ms: 100, keys: 10, stale_s: 600,
+     must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
+  - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500, providers: [payment],
+     later_s: 30, later_only: [payment]}
+providers:
+  - {name: reviews, work_ms: 30, optional: true}
+  - {name: payment, work_ms: 150, at_once: 8}
+objectives: {p99_ms: 800, availability_percent: 99}
+budget_dollars: 560
+days:
+  - {name: crash, title: A machine stops, hidden: false, seconds: 8, p99_ms: 3000,
+     incidents: [{what: crash, of: service}]}
+  - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
+     incidents: [{what: spike, times: 4}]}
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+     incidents: [{what: slow, of: reviews, times: 50}]}
+  - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 8,
+     p99_ms: 3000, incidents: [{what: crash, of: database}]}
+  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
+     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}

@@ -1,0 +1,49 @@
+slug: shop-7
+title: The sale and the power cut
+story: >-
+  Pages now recommend teas to each customer, which triples their work. On the monthly sale day the
+  crowd grows by the hour, until it is six times the usual peak. And you have just learned that all
+  your machines stand in one data centre, which can lose power.
+chapter:
+  lesson: "8.7"
+  trouble: sale
+  task: >-
+    Get through the sale without paying for its machines all month. The shop must also keep selling
+    when any one zone goes dark.
+  hints:
+    - >-
+      The sale needs many machines for a few hours, and you pay only for those that run. A power cut
+      needs machines that already run somewhere else.
+    - >-
+      Let the number of the shop's machines follow the load. Then spread the shop and the database
+      over zones, so that the database keeps its majority whichever zone fails.
+    - >-
+      Change the type of Shop to Autoscaled fleet, set Most machines to 10, and give it the zones a
+      and b. Give Database the zones a, b and c.
+  concepts: [cloud, regions-zones]
+  parts: [fleet]
+  settings: [fleet.machines, fleet.most, fleet.busy_percent, fleet.size, fleet.zones, service.zones,
+    workers.zones, cache.zones, database.zones, wire.rule]
+  survives: a sale day and the loss of a zone
+  teaser: A sale brings six times the crowd, and a data centre loses power.
+users:
+  - {region: washington, peak_per_s: 20}
+requests:
+  - {name: page, share: 3, work_ms: 90, data_ms: 100, keys: 10, stale_s: 600,
+     must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
+  - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500, providers: [payment],
+     later_s: 30, later_only: [payment]}
+providers:
+  - {name: reviews, work_ms: 30, optional: true}
+  - {name: payment, work_ms: 150, at_once: 8}
+objectives: {p99_ms: 800, availability_percent: 99}
+budget_dollars: 620
+days:
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+     incidents: [{what: slow, of: reviews, times: 50}]}
+  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
+     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
+  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 1500,
+     availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
+  - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
+     incidents: [{what: dead-zone}]}

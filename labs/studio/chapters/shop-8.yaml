@@ -1,0 +1,47 @@
+slug: shop-8
+title: The bots
+story: >-
+  A rival wants your prices. Two bots start to crawl the shop, with many times the traffic of all
+  your customers together. They ask for pages that nobody else wants, so the cache has none of them.
+chapter:
+  lesson: "8.8"
+  trouble: bots
+  task: >-
+    Keep serving your customers while the bots are there, and do not pay for serving the bots.
+  hints:
+    - >-
+      More machines would only serve the bots faster. What tells a bot from a customer?
+    - >-
+      A customer sends a request now and then, and each bot sends more than a hundred a second.
+      Refuse the excess of each user before it costs any work.
+    - >-
+      Add a Rate limiter between Customers and Load balancer, and remove the wire that bypasses it.
+      Keep Limit per on user, and set Limit to 2.
+  concepts: [rate-limiting]
+  parts: [gateway]
+  settings: [gateway.per, gateway.requests, gateway.burst]
+  survives: a flood of bots
+  teaser: Two bots discover your shop, and they never get tired.
+users:
+  - {region: washington, peak_per_s: 20}
+requests:
+  - {name: page, share: 3, work_ms: 90, data_ms: 100, keys: 10, stale_s: 600,
+     must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
+  - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500, providers: [payment],
+     later_s: 30, later_only: [payment]}
+providers:
+  - {name: reviews, work_ms: 30, optional: true}
+  - {name: payment, work_ms: 150, at_once: 8}
+objectives: {p99_ms: 800, availability_percent: 99}
+budget_dollars: 780
+days:
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+     incidents: [{what: slow, of: reviews, times: 50}]}
+  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
+     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
+  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 1500,
+     availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
+  - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
+     incidents: [{what: dead-zone}]}
+  - {name: bots, title: The bots arrive, hidden: false, seconds: 6, incidents: [{what: flood,
+     times: 15}]}

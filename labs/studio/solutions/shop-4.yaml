@@ -1,0 +1,52 @@
+reasons: >-
+  The shop stores the order, puts its payment into a queue and answers at once. While the provider
+  is slow, the backlog grows and no customer waits. The queue delivers each job at least once, so
+  every charge carries its order's idempotency key, and the provider ignores a repetition.
+cost: >-
+  You pay for a queue and a worker, and a customer can now get a confirmation for an order whose
+  card is declined later.
+design:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
+       synchronous: true}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}
+alternative_reasons: >-
+  With more jobs in flight and a longer timeout, fewer slow payments are given up and sent again.
+  The key is still needed, because a worker can stop between a charge and its acknowledgement.
+alternative:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
+       synchronous: true}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280, settings: {at_once: 12}}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers, settings: {timeout_ms: 8000}}
+    - {id: workers-payment, source: workers, target: payment, settings: {timeout_ms: 8000}}

@@ -1,0 +1,54 @@
+reasons: >-
+  The fleet adds machines as the crowd grows and returns them afterwards, so the sale costs only its
+  hours. Its two permanent machines stand in different zones, because a new one would start too late
+  after a power cut. The database has a vote in each of three zones, so any two are a majority.
+cost: >-
+  The bill now depends on the traffic, and a crowd that arrives faster than machines can start still
+  has to wait.
+design:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}
+alternative_reasons: >-
+  Three permanent machines in three zones lose only a third of their capacity in a power cut, and
+  have more headroom when the sale begins. You pay for the third machine all month.
+alternative:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}

@@ -1,0 +1,56 @@
+reasons: >-
+  The rate limiter keeps a token bucket for each user, so the bots use up their own tokens and
+  nobody else's. It stands at the front, where a refused request has cost almost nothing. One limit
+  for all requests would refuse customers as often as bots.
+cost: >-
+  Every request passes one more component, which you pay for all month, and an attacker with
+  thousands of addresses stays below the limit.
+design:
+  boxes:
+    - {id: people, part: people, name: Customers, x: -240, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 2}}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}
+    - {id: people-limiter, source: people, target: limiter}
+    - {id: limiter-balancer, source: limiter, target: balancer}
+alternative_reasons: >-
+  The rate limiter can balance the load too, so it can replace the load balancer. That saves a hop
+  and some money, but one component now has two jobs.
+alternative:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true}}
+    - {id: balancer, part: gateway, name: Rate limiter, x: 240, y: 0, settings: {requests: 2}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}

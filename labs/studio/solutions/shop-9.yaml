@@ -1,0 +1,63 @@
+reasons: >-
+  A large photo needs several round trips, and no machine makes the way to Sydney shorter, so a CDN
+  serves the photos from nearby. The other bottleneck was the database's leader, which must apply
+  every order. We doubled its cores, which is the simplest remedy as long as a larger machine
+  exists.
+cost: >-
+  All three machines of the database double in price, and a photo that you replace stays in the CDN
+  until it expires.
+design:
+  boxes:
+    - {id: people, part: people, name: Customers, x: -480, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true, size: medium}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 2}}
+    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}
+    - {id: limiter-balancer, source: limiter, target: balancer}
+    - {id: people-cdn, source: people, target: cdn}
+    - {id: cdn-limiter, source: cdn, target: limiter}
+alternative_reasons: >-
+  Two shards of small machines have as many cores for writes, at the same price. You can keep adding
+  shards when no larger machine exists, but a query across all orders must now ask each of them.
+alternative:
+  boxes:
+    - {id: people, part: people, name: Customers, x: -480, y: 0}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
+       most: 10}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
+       settings: {replicas: 2, synchronous: true, shards: 2}}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 2}}
+    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: shop-cache, source: shop, target: cache}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: shop-queue, source: shop, target: queue}
+    - {id: queue-workers, source: queue, target: workers}
+    - {id: workers-payment, source: workers, target: payment}
+    - {id: limiter-balancer, source: limiter, target: balancer}
+    - {id: people-cdn, source: people, target: cdn}
+    - {id: cdn-limiter, source: cdn, target: limiter}
