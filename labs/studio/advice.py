@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, Component, Design, Wire
-from labs.catalog.studio.palette import ALL
+from labs.catalog.studio.palette import ALL, MAJORITY, NONE
 from labs.catalog.studio.placement import one_way_us, placements_of
 from labs.catalog.studio.wiring import SERVICES, Wiring, cache_ttl_s, carries
 from labs.studio import fixes
@@ -22,7 +22,7 @@ IDLE = {
 
 
 def advice(design: Design, wiring: Wiring) -> Iterator[Problem]:
-    for rule in (_wires, _one_address, _idle, _few_machines):
+    for rule in (_wires, _one_address, _idle, _few_machines, _find_idle_witnesses):
         yield from (replace(problem, blocks=False) for problem in rule(design, wiring))
 
 
@@ -142,3 +142,12 @@ def _few_machines(design: Design, wiring: Wiring) -> Iterator[Problem]:
             continue
         fix = Change(boxes=(component.having(**more),))
         yield Problem(text=text, box=component.id, fix_title=title, fix=fix)
+
+
+def _find_idle_witnesses(design: Design, wiring: Wiring) -> Iterator[Problem]:
+    for database in wiring.of_type("database"):
+        leader = wiring.origin(database)
+        if database["witness"] != NONE and leader["failover"] != MAJORITY:
+            text = f"{leader.title} fails over by timeout, so nobody asks the witness for its vote."
+            fix = Change(boxes=(leader.having(failover=MAJORITY),))
+            yield Problem(text=text, box=leader.id, fix_title="Fail over by majority", fix=fix)

@@ -34,7 +34,7 @@ from labs.studio.problems import problems
 from labs.studio.scenario_run import ScenarioRun, play
 from labs.studio.verdict import ComponentResult, DesignVerdict, Progress, ScenarioResult
 
-REWORDINGS = 4  # versions of the lab that left stored verdicts valid
+REWORDINGS = 5  # versions of the lab that left stored verdicts valid
 VERSION = LAB.version - REWORDINGS  # rises whenever stored verdicts have to be judged again
 SEEDS = (1, 2, 3)
 PARTIAL_CREDIT_PERCENT = 50  # shared among the scenarios, while one of them fails
@@ -87,9 +87,10 @@ def mark_percent(results: Sequence[ScenarioResult], cost_dollars: int, budget_do
 
 
 def as_judged(design: Design) -> Design:
-    """The people come as the brief says, whatever their settings."""
+    """The people come as the brief says, whatever their load is set to."""
     components = (
-        replace(one, settings={}) if one.part == "people" else one for one in design.boxes
+        replace(one, settings={k: v for k, v in one.settings.items() if k != "load_percent"})
+        for one in design.boxes
     )
     return replace(design, boxes=tuple(components))
 

@@ -11,7 +11,7 @@ from msgspec.structs import asdict
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import ORDINARY, Brief, Scenario
 from labs.catalog.studio.design import Design
-from labs.catalog.studio.invariants import lost_writes
+from labs.catalog.studio.harm import Harm
 from labs.catalog.studio.load_generator import CLIENT_TIMEOUT_US, LoadGenerator
 from labs.catalog.studio.meter import LOOKS_PER_S, month_bill
 from labs.catalog.studio.scenarios import begin, nodes
@@ -72,7 +72,7 @@ def play(design: Design, brief: Brief, scenario: Scenario, seed: int, turn: int 
     result = _result(simulation, turn, whole, lost)
     if result.met:
         return ScenarioRun(result, components)
-    evidence = Evidence(design, servers, simulation.stats, result)
+    evidence = Evidence(design, servers, simulation.stats, result, Harm.measure(simulation))
     return ScenarioRun(result, components, suspects(evidence))
 
 
@@ -117,11 +117,12 @@ def _result(
     simulation: _CountingSimulation, turn: int, whole: bool, setting: list[str]
 ) -> ScenarioResult:
     stats, scenario = simulation.stats, simulation.stats.scenario
-    lost = sum(lost_writes(simulation).values())
+    harm = Harm.measure(simulation)
+    lost, anomalies = harm.lost, harm.list_anomalies()
     late = sum(queue.late(limits.RUN_US_MAX) for queue in nodes(simulation, Queue))
     missed = [] if whole else ["The run was stopped, because the design sent too many messages."]
-    missed += stats.missed(lost, late, with_reason=False)
-    is_harmful = not whole or late or (lost and stats.objectives.no_lost_writes)
+    missed += anomalies + stats.missed(lost, late, with_reason=False)
+    is_harmful = not whole or late or anomalies or (lost and stats.objectives.no_lost_writes)
     credit = 0 if is_harmful else min(99, int(100 * max(0, 2 - stats.overshoot())))
     return ScenarioResult(
         name=scenario.name,

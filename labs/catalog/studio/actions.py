@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from labs.catalog.studio import scenarios
+from labs.catalog.studio import partitions, scenarios
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.database import Database
 from labs.catalog.studio.design import (
@@ -236,4 +237,11 @@ ACTIONS = (
     Action(name="zone_up", title="Bring a zone back", apply=recovery, args=ZONE),
     Action(name="region_down", title="Lose a region", apply=outage, args=REGION),
     Action(name="region_up", title="Bring a region back", apply=recovery, args=REGION),
+    Action(name="zone_cut", title="Cut a zone off", apply=partitions.cut_zone, args=ZONE),
+    Action(name="region_cut", title="Cut a region off", apply=partitions.cut_region, args=REGION),
+    Action(name="leader_cut", title="Cut the leaders off", apply=partitions.cut_leaders),
+)
+LINK_FAULTS = tuple(
+    replace(fault, apply=partitions.heal) if fault.name == "heal" else fault
+    for fault in faults.SAMPLED_LINK_FAULTS
 )

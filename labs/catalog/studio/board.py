@@ -6,7 +6,7 @@ from typing import Any
 
 from labs.catalog.studio import design
 from labs.catalog.studio.brief import DATA, FILE, JOB, Brief, RequestKind
-from labs.catalog.studio.palette import COMPONENT_TYPES, WIRE, ZONES, ComponentType
+from labs.catalog.studio.palette import COMPONENT_TYPES, OFFERED_BY, WIRE, ZONES, ComponentType
 from labs.catalog.studio.prices import quote
 from labs.engine import regions
 from labs.engine.definition import Parameter
@@ -44,6 +44,7 @@ def palette(brief: Brief) -> Any:
         return [
             _fields(one, SETTING) | {"choices": [*one.choices, *named.get(one.name, ())]}
             for one in settings
+            if one.name not in OFFERED_BY or getattr(brief.objectives, OFFERED_BY[one.name])
         ]
 
     def offered(part: ComponentType) -> dict[str, Any]:
@@ -75,6 +76,7 @@ def facts(brief: Brief) -> list[str]:
     return [_about(kind, shares, brief.sample) for kind in brief.requests] + [
         f"The provider {one.name} takes {one.work_ms} ms and serves {one.at_once} requests at once."
         + (" It is optional, so a fallback is acceptable." if one.optional else "")
+        + (" It charges the customer even if the caller has timed out." if one.charges else "")
         for one in brief.providers
     ]
 

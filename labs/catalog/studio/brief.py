@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from labs.catalog.studio.chapter import Chapter
 from labs.catalog.studio.design import Document, Id, Title, check_among
@@ -37,6 +37,8 @@ Milliseconds = Annotated[int, Meta(ge=0, le=5_000)]
 Seconds = Annotated[int, Meta(ge=0, le=60)]
 Bytes = Annotated[int, Meta(ge=0, le=100_000_000)]
 Percent = Annotated[float, Meta(ge=0, le=100)]
+# UNSET is false and is not encoded, so a brief that omits the field keeps its stored verdicts.
+Demand = bool | UnsetType
 Hours = Annotated[
     tuple[Annotated[int, Meta(ge=0, le=100)], ...], Meta(min_length=HOURS, max_length=HOURS)
 ]
@@ -112,18 +114,24 @@ class Provider(Document, frozen=True, kw_only=True):
     work_ms: Milliseconds = 100
     at_once: Annotated[int, Meta(ge=1, le=500)] = 100
     optional: bool = False
+    charges: Demand = UNSET
 
 
 class Objectives(Document, frozen=True, kw_only=True):
     p99_ms: Annotated[int, Meta(ge=1, le=5_000)] = 1_000
     availability_percent: Percent = 99.0
     no_lost_writes: bool = True
+    no_duplicates: Demand = UNSET
+    no_split_brain: Demand = UNSET
 
 
 class Incident(Document, frozen=True, kw_only=True):
     """`of` names a type of component or a provider. `for_s` 0: until the scenario ends."""
 
-    what: Literal["spike", "flood", "slow", "crash", "dead-zone", "dead-region"]
+    what: Literal[
+        "spike", "flood", "slow", "crash", "dead-zone", "dead-region",
+        "cut-leader", "cut-zone", "cut-region",
+    ]  # fmt: skip
     at_s: Seconds = 2
     for_s: Seconds = 0
     times: Annotated[int, Meta(ge=2, le=50)] = 2
@@ -167,6 +175,7 @@ class Brief(Document, frozen=True, kw_only=True):
     slug: Id = "own"
     title: Title
     story: Text = ""
+    not_judged: Text | UnsetType = UNSET
     scale: Annotated[int, Meta(ge=1, le=10_000)] = 1
     sample: Annotated[int, Meta(ge=1, le=1_000)] = 1
     users: Annotated[tuple[Crowd, ...], Meta(min_length=1, max_length=6)]
@@ -176,7 +185,7 @@ class Brief(Document, frozen=True, kw_only=True):
     objectives: Objectives = Objectives()
     budget_dollars: Annotated[int, Meta(ge=1, le=10**9)]
     days: Annotated[tuple[Scenario, ...], Meta(max_length=6)] = ()
-    chapter: Chapter | msgspec.UnsetType = msgspec.UNSET
+    chapter: Chapter | UnsetType = UNSET
 
     def __post_init__(self) -> None:
         providers = [provider.name for provider in self.providers]
@@ -191,6 +200,8 @@ class Brief(Document, frozen=True, kw_only=True):
         for kind in self.requests:
             for name in kind.providers:
                 check_among(f"A provider of {kind.name}", name, providers)
+        if any(one.charges for one in self.providers) and not self.objectives.no_duplicates:
+            raise ValueError("A provider has charges, so the objectives need no_duplicates: true")
         for scenario in self.days:
             for incident in scenario.incidents:
                 if incident.what in ("slow", "crash"):
@@ -230,7 +241,9 @@ class Brief(Document, frozen=True, kw_only=True):
     def without_words(self) -> Brief:
         """Only what decides a verdict: no title, no story and no chapter."""
         days = tuple(msgspec.structs.replace(day, title="") for day in self.days)
-        return msgspec.structs.replace(self, title="", story="", days=days, chapter=msgspec.UNSET)
+        return msgspec.structs.replace(
+            self, title="", story="", not_judged=UNSET, days=days, chapter=UNSET
+        )
 
     def busiest_hour(self) -> int:
         return max(range(HOURS), key=lambda h: sum(c.peak_per_s * c.percent(h) for c in self.users))

@@ -15,8 +15,9 @@ from labs.catalog.studio.database import Database
 from labs.catalog.studio.design import CONNECTIONS_MAX, NODES_MAX, Component, Design
 from labs.catalog.studio.edge import NameServer, RateLimiter
 from labs.catalog.studio.load_generator import LoadGenerator
-from labs.catalog.studio.palette import CORES, KEYS_PER_CORE, QUEUE
-from labs.catalog.studio.placement import Placement, one_way_us, placements_of
+from labs.catalog.studio.majority import MajorityDatabase, Witness
+from labs.catalog.studio.palette import CORES, KEYS_PER_CORE, MAJORITY, PER_OPERATION, QUEUE
+from labs.catalog.studio.placement import WITNESS, Placement, one_way_us, placements_of
 from labs.catalog.studio.routing import Routing
 from labs.catalog.studio.server import STORE, StudioServer, StudioServerConfig
 from labs.catalog.studio.services import (
@@ -26,7 +27,7 @@ from labs.catalog.studio.services import (
     ReportingFunctions,
     Service,
 )
-from labs.catalog.studio.stores import ObjectStore, Queue
+from labs.catalog.studio.stores import ObjectStore, PaymentProvider, Queue
 from labs.catalog.studio.wiring import SERVICES, Task, Wiring, cache_ttl_s
 from labs.engine.definition import Setup
 from labs.engine.errors import ParameterError
@@ -70,6 +71,7 @@ NODE_SPECS = {
     "workers": NodeSpec(Service, pricing.SERVER),
     "cache": NodeSpec(CacheServer, pricing.SERVER),
     "database": NodeSpec(Database, pricing.DATABASE),
+    WITNESS: NodeSpec(Witness, pricing.SERVER),
     "objects": NodeSpec(ObjectStore, pricing.OBJECT_STORE, 30_000, 100),
     "provider": NodeSpec(StudioServer),
 }
@@ -95,6 +97,10 @@ def create_node(config: StudioServerConfig) -> StudioServer:
     peak_per_s = sum(crowd.peak_per_s for crowd in config.brief.users)
     if config.role == "functions" and peak_per_s <= REPORTED_PER_S_MAX:
         return ReportingFunctions(config)
+    if config.role == "provider" and _provider(config.component, config.brief).charges:
+        return PaymentProvider(config)
+    if config.role == "database" and config.component["failover"] == MAJORITY:
+        return MajorityDatabase(config)
     return NODE_SPECS[config.role].node(config)
 
 
@@ -126,7 +132,8 @@ def _configs(
     brief = wiring.brief
     component = replace(component, name="", x=0, y=0)  # these mean nothing to a run
     if component.part == "database":
-        component = component.having(synchronous=wiring.origin(component)["synchronous"])
+        origin = wiring.origin(component)
+        component = component.having(synchronous=origin["synchronous"], failover=origin["failover"])
     tasks = [task for task in wiring.tasks if wiring.serves(component, task, complete=False)]
     steps = {one.name: tuple(step.name for step in wiring.steps(component, one)) for one in tasks}
     if component.part == "cache":
@@ -144,6 +151,9 @@ def _configs(
         "steps": {RESOLVE: ()} if component.part == "dns" else steps,
         "ttls_us": {task.name: s * 10**6 for task in tasks if (s := cache_ttl_s(component, task))},
         "keys_max": CDN_KEYS if component.part == "cdn" else KEYS_PER_CORE * workers,
+        "deduplicates": any(
+            users["idempotency_key"] == PER_OPERATION for users in wiring.of_type("people")
+        ),
         "people": tuple(
             one.id for users in wiring.of_type("people") for one in placements[users.id]
         ),
@@ -161,6 +171,7 @@ def _configs(
             ways=routing.ways,
             lookups=routing.lookups,
             group=routing.group,
+            witnesses=routing.witnesses,
             ttl_us=routing.ttl_us,
         )
 
@@ -198,4 +209,6 @@ def price_of(placement: Placement, cores: int) -> pricing.Price:
     price = NODE_SPECS[placement.role].price
     if not placement.zone:
         return price
+    if placement.role == WITNESS:
+        cores = CORES["small"]
     return replace(price, hour_microdollars=price.hour_microdollars * cores // pricing.SERVER_CORES)

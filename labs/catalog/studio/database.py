@@ -9,12 +9,13 @@ follower answers for a second, the leader continues alone, so it prefers availab
 
 Followers that miss the heartbeat take over with a higher term. Their timeouts are staggered, so
 they need no vote. Every replica adopts the log of the highest term, which loses any write that only
-the old leader had.
+the old leader had. `majority` has the failover that avoids this.
 
 A stalled follower still receives the log but does not apply it, so its answers grow older.
 
 The log holds no data. It counts writes by the leader that took them, because that is enough to tell
-how many acknowledged writes a failover lost.
+how many acknowledged writes a failover lost. If the brief forbids duplicates, it also lists the
+recent operations, so an idempotency key is replicated and lost together with its write.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from labs.catalog.studio.effects import Effects
 from labs.catalog.studio.meter import daily
 from labs.catalog.studio.server import STALE, StudioServer, StudioServerConfig
 from labs.engine.node import Context
@@ -41,6 +43,7 @@ class Log(msgspec.Struct, frozen=True, array_like=True):
     size_bytes: int = 0
     billed_bytes: int = 0
     looks: int = 0
+    effects: Effects = Effects()
 
     @property
     def length(self) -> int:
@@ -61,15 +64,19 @@ class Replicated(msgspec.Struct, frozen=True, array_like=True, tag="Replicated")
 class Database(StudioServer):
     """It has a call for each other replica. Timers besides those of its base: `elect`."""
 
+    without_leader = "no leader"  # why it refuses a request
+
     class Disk(StudioServer.Disk):
         leader: str = ""
         term: int = 0
         log: Log = Log()
         acknowledged: int = 0
         stalled_us: int = 0  # when it stopped applying the log; 0: it has not
+        reigns: dict[int, tuple[int, int]] = {}  # by term: its first and last look as the leader
 
     class Memory(StudioServer.Memory):
         waiting: dict[int, int] = {}  # job -> length of the log with its write
+        repeats: dict[int, bool] = {}  # the waiting jobs whose write was in the log already
         acked_us: int = 0
 
     disk: Disk
@@ -119,7 +126,7 @@ class Database(StudioServer):
         memory, others, now_us = self.memory, self.others(), ctx.monotonic_us
         memory.arrived = id = memory.arrived + 1
         if self.disk.leader not in others or src in others:
-            self.refuse(src, request, "no leader", ctx)
+            self.refuse(src, request, self.without_leader, ctx)
             return
         memory.jobs[id] = Job(src, request, now_us, open=1)
         until_us = now_us + (request.left_us or FOREVER_US)
@@ -134,17 +141,26 @@ class Database(StudioServer):
         elif self.leads():
             self.write(id, job.request.trace, 0 if kind.file else kind.stored_bytes, ctx)
         else:
-            self.fail(id, "no leader", ctx)
+            self.fail(id, self.without_leader, ctx)
 
     def write(self, id: int, trace: int, size_bytes: int, ctx: Context) -> None:
+        """A repeated write is acknowledged like the first, when the log is replicated."""
         log = self.disk.log
-        writes = log.writes | {ctx.me: log.writes.get(ctx.me, 0) + 1}
-        log = self.disk.log = replace(log, writes=writes, size_bytes=log.size_bytes + size_bytes)
-        self.memory.waiting[id] = log.length
+        if self.config.deduplicates and trace in log.effects.recent:
+            self.memory.repeats[id] = True
+        else:
+            writes = log.writes | {ctx.me: log.writes.get(ctx.me, 0) + 1}
+            log = replace(log, writes=writes, size_bytes=log.size_bytes + size_bytes)
+            if self.config.brief.objectives.no_duplicates:
+                log = replace(log, effects=log.effects.add(trace))
+        self.disk.log, self.memory.waiting[id] = log, log.length
+        self.commit(0 if log.effects.recent else trace, ctx)  # too large to record in a trace
+
+    def commit(self, trace: int, ctx: Context) -> None:
         if self.config.component["synchronous"]:
             self.replicate(trace, ctx)
         if not self.config.component["synchronous"] or self.is_alone(ctx):
-            self.acknowledge(log.length, ctx)
+            self.acknowledge(self.disk.log.length, ctx)
 
     def is_alone(self, ctx: Context) -> bool:
         return len(self.config.group) == 1 or ctx.monotonic_us - self.memory.acked_us > SILENCE_US
@@ -153,8 +169,13 @@ class Database(StudioServer):
         waiting = self.memory.waiting
         for id in [id for id in waiting if waiting[id] <= length]:
             del waiting[id]
-            self.disk.acknowledged += 1
+            self.disk.acknowledged += not self.memory.repeats.pop(id, False)
             self.finish(id, self.memory.jobs[id], ctx)
+
+    def fail_waiting(self, ctx: Context) -> None:
+        while self.memory.waiting:
+            self.fail(self.memory.waiting.popitem()[0], self.without_leader, ctx)
+        self.memory.repeats.clear()
 
     def replicate(self, trace: int, ctx: Context) -> None:
         for other in self.others():
@@ -168,8 +189,7 @@ class Database(StudioServer):
             return  # of two leaders in one term, the first of the group stays
         if (src, update.term) != (disk.leader, disk.term) or update.log.length >= disk.log.length:
             disk.leader, disk.term, disk.log = src, update.term, update.log
-        while self.memory.waiting:
-            self.fail(self.memory.waiting.popitem()[0], "no leader", ctx)
+        self.fail_waiting(ctx)
         self.await_leader(ctx)
         ctx.send(src, Replicated(update.trace, update.log.length))
 
@@ -184,15 +204,22 @@ class Database(StudioServer):
 
     def look(self, ctx: Context) -> None:
         if self.leads():
-            log = self.disk.log
-            self.disk.log = replace(log, billed_bytes=log.size_bytes, looks=log.looks + 1)
-            self.replicate(0, ctx)
-            if self.is_alone(ctx):
-                self.acknowledge(log.length, ctx)
+            disk, log, now_us = self.disk, self.disk.log, ctx.monotonic_us
+            disk.log = replace(log, billed_bytes=log.size_bytes, looks=log.looks + 1)
+            if self.config.brief.objectives.no_split_brain:
+                since_us, _ = disk.reigns.get(disk.term, (now_us, now_us))
+                disk.reigns = disk.reigns | {disk.term: (since_us, now_us)}
+            self.beat(ctx)
         super().look(ctx)
+
+    def beat(self, ctx: Context) -> None:
+        self.replicate(0, ctx)
+        if self.is_alone(ctx):
+            self.acknowledge(self.disk.log.length, ctx)
 
     def daily_bytes(self) -> int:
         return daily(self.disk.log.billed_bytes, self.disk.log.looks, self.config.brief)
 
     def snapshot(self) -> dict[str, Any]:
-        return super().snapshot() | ({} if self.leads() else {"role": "replica"})
+        is_follower = self.config.role == "database" and not self.leads()
+        return super().snapshot() | ({"role": "replica"} if is_follower else {})

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import combinations
+
 from labs.catalog.studio.database import Database
 from labs.catalog.studio.scenarios import nodes
-from labs.catalog.studio.stores import Queue
+from labs.catalog.studio.stores import PaymentProvider, Queue
 from labs.engine.checkers import Invariant, Violation
 from labs.engine.simulation import Simulation
 from labs.parts.servers.server import LOOK_US
@@ -25,6 +27,34 @@ def late_jobs(simulation: Simulation) -> dict[str, int]:
     return {queue.config.id: queue.late(simulation.now_us) for queue in nodes(simulation, Queue)}
 
 
+def list_shards(simulation: Simulation) -> list[list[Database]]:
+    """The replicas of each shard."""
+    copies = {node.config.id: node for node in nodes(simulation, Database)}
+    groups = dict.fromkeys(copy.config.group for copy in copies.values())
+    return [[copies[id] for id in group] for group in groups]
+
+
+def count_stored_twice(simulation: Simulation) -> dict[str, int]:
+    """By the newest leader of each shard, because only its log survives."""
+    shards = list_shards(simulation)
+    newest = (max(shard, key=lambda one: (one.leads(), one.disk.term)) for shard in shards)
+    return {one.config.id: one.disk.log.effects.duplicates for one in newest}
+
+
+def count_charged_twice(simulation: Simulation) -> dict[str, int]:
+    providers = nodes(simulation, PaymentProvider)
+    return {one.config.id: one.disk.charges.duplicates for one in providers}
+
+
+def count_split_brains(simulation: Simulation) -> dict[str, int]:
+    """By the first replica of each shard: how often two of them led at the same time."""
+    counts = {}
+    for shard in list_shards(simulation):
+        reigns = sorted(reign for one in shard for reign in one.disk.reigns.values())
+        counts[shard[0].config.id] = sum(a[1] > b[0] for a, b in combinations(reigns, 2))
+    return counts
+
+
 def _first(counts: dict[str, int], text: str) -> Violation | None:
     return next((Violation(text.format(id, n), [id], []) for id, n in counts.items() if n), None)
 
@@ -41,6 +71,32 @@ class NothingLost(Invariant):
         if not simulation.parameters["brief"]["objectives"]["no_lost_writes"]:
             return None
         return _first(lost_writes(simulation), "The new leader lacks {1} of the writes of {0}.")
+
+
+class NoDuplicates(Invariant):
+    name = "no-duplicates"
+    title = "No write is repeated"
+    failure = "A write took effect twice"
+    text = "each operation is stored and charged only once, if the brief demands it"
+    watches = frozenset()
+    every_us = LOOK_US
+
+    def tick(self, simulation: Simulation) -> Violation | None:
+        charged = _first(count_charged_twice(simulation), "{0} charged {1} of the customers twice.")
+        stored = _first(count_stored_twice(simulation), "{0} stored {1} of the writes twice.")
+        return charged or stored
+
+
+class OneLeader(Invariant):
+    name = "one-leader"
+    title = "A shard has one leader"
+    failure = "Split brain"
+    text = "no two replicas of a shard lead at the same time, if the brief demands it"
+    watches = frozenset()
+    every_us = LOOK_US
+
+    def tick(self, simulation: Simulation) -> Violation | None:
+        return _first(count_split_brains(simulation), "The shard of {0} has two leaders.")
 
 
 class JobsInTime(Invariant):

@@ -39,6 +39,7 @@ class LoadGenerator(StudioServer):
     class Disk(StudioServer.Disk):
         usual_load: bool = True  # the run has had the load of ordinary days so far
         rehearsal: dict[str, str] = {}  # what is shown of the last one
+        harm: dict[str, str] = {}  # what is shown of the harm to all users
 
     class Memory(StudioServer.Memory):
         asked: dict[int, tuple[str, int]] = {}  # operation -> its kind, and when it began
@@ -201,4 +202,5 @@ class LoadGenerator(StudioServer):
             "failed": memory.failed,
             "usual_load": self.disk.usual_load,
             **self.disk.rehearsal,
+            **self.disk.harm,
         }

@@ -13,7 +13,7 @@ from typing import Any
 import msgspec
 
 from labs.catalog.studio.brief import ORDINARY, Brief, Scenario
-from labs.catalog.studio.invariants import late_jobs, lost_writes
+from labs.catalog.studio.harm import Harm, describe_harm
 from labs.catalog.studio.load_generator import CLIENT_TIMEOUT_US, LoadGenerator
 from labs.catalog.studio.scenarios import nodes
 from labs.catalog.studio.stats import ORDINARY_DAY, ScenarioStats
@@ -27,12 +27,12 @@ RECOVERY_US = CLIENT_TIMEOUT_US  # after a rehearsal. The judge does not look at
 
 
 class ActiveScenario(msgspec.Struct):
-    """`harm`: the lost writes and late jobs of the run before it."""
+    """`harm`: that of the run before it."""
 
     stats: ScenarioStats
     from_us: int
     until_us: int
-    harm: tuple[int, int]
+    harm: Harm
 
     def is_over(self, simulation: Simulation) -> bool:
         """Whether its requests have ended, and its jobs are done or late."""
@@ -70,7 +70,7 @@ class ObjectivesMet(Invariant):
         state, until_us = self.state, from_us + scenario.seconds * 10**6
         stats = ScenarioStats.of(brief, scenario)
         state.active = [one for one in state.active if one.until_us <= from_us]
-        state.active.append(ActiveScenario(stats, from_us, until_us, _harm(simulation)))
+        state.active.append(ActiveScenario(stats, from_us, until_us, Harm.measure(simulation)))
         state.next_scenario_us = until_us + (0 if scenario.name == ORDINARY else RECOVERY_US)
 
     def ended(
@@ -105,6 +105,8 @@ class ObjectivesMet(Invariant):
                     simulation.note(generators[0].config.id, "rehearsed", {"result": text})
             if is_over:
                 self.state.active.remove(active)
+        if generators:
+            _show_harm(simulation, generators[0])
         return violation
 
 
@@ -112,8 +114,11 @@ def _title(active: ActiveScenario) -> str:
     return active.stats.scenario.title or active.stats.scenario.name
 
 
-def _harm(simulation: Simulation) -> tuple[int, int]:
-    return sum(lost_writes(simulation).values()), sum(late_jobs(simulation).values())
+def _show_harm(simulation: Simulation, generator: LoadGenerator) -> None:
+    """A run that harms nobody has no such fields."""
+    harm = describe_harm(simulation, generator.config.brief)
+    if harm["harm"] or generator.disk.harm:
+        generator.disk.harm = harm
 
 
 def _interim(active: ActiveScenario, missed: list[str]) -> tuple[str, str]:
@@ -125,10 +130,9 @@ def _interim(active: ActiveScenario, missed: list[str]) -> tuple[str, str]:
 
 def _result(simulation: Simulation, active: ActiveScenario) -> tuple[str, str]:
     stats, wanted = active.stats, active.stats.objectives
-    harm = (
-        max(0, now - before) for now, before in zip(_harm(simulation), active.harm, strict=True)
-    )
-    if missed := stats.missed(*harm) if stats.asked else ["Nobody sent a request."]:
+    harm = Harm.measure(simulation).subtract(active.harm)
+    missed = [*harm.list_anomalies(), *stats.missed(harm.lost, harm.late)]
+    if missed := missed if stats.asked else ["Nobody sent a request."]:
         return "missed", " ".join([f"“{_title(active)}” failed.", *missed])
     return "met", (
         f"“{_title(active)}” had a p99 of {stats.p99_ms():,} ms (limit {wanted.p99_ms:,}), and "

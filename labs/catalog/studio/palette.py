@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Literal
 
+from labs.engine import regions
 from labs.engine.definition import Parameter
 from labs.engine.parameters import number, rule
 from labs.parts.balancing import algorithms
@@ -21,6 +22,14 @@ THREADS_PER_CORE = 16
 KEYS_PER_CORE = 250
 ALL, READS, WRITES = "all", "reads", "writes"
 NAMED_BY_BRIEF = ("carries", "provider")  # settings to whose choices a brief adds
+NONE, PER_ATTEMPT, PER_OPERATION = "none", "per-attempt", "per-operation"
+TIMEOUT, MAJORITY = "timeout", "majority"
+# settings that the board offers only if the brief has this objective
+OFFERED_BY = {
+    "idempotency_key": "no_duplicates",
+    "failover": "no_split_brain",
+    "witness": "no_split_brain",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,6 +115,14 @@ _TYPES = (
                 1000,
                 "%",
                 "Scales the traffic in your own runs. The judge always uses 100 %.",
+            ),
+            choice(
+                "idempotency_key",
+                "Idempotency key",
+                (NONE, PER_ATTEMPT, PER_OPERATION),
+                "Databases and providers skip a write whose key they have seen. Either every "
+                "sender makes a new key for each attempt, or the client makes one for the whole "
+                "operation, such as an order.",
             ),
         ),
     ),
@@ -314,6 +331,21 @@ _TYPES = (
                 "synchronous",
                 "Synchronous replication",
                 "Acknowledges a write once a replica has it. Otherwise a failover can lose it.",
+            ),
+            choice(
+                "failover",
+                "Failover by",
+                (TIMEOUT, MAJORITY),
+                "By timeout, a replica takes over when the leader is silent. By majority, most "
+                "votes must elect the leader and confirm each write, which makes replication "
+                "synchronous. Each machine of a shard has one vote.",
+            ),
+            choice(
+                "witness",
+                "Witness",
+                (NONE, *regions.NAMES),
+                "A small machine for each shard, which votes but stores no data. In the "
+                "database's own region, it takes a zone that has no replica.",
             ),
             rule(
                 "replica_reads",

@@ -15,6 +15,7 @@ ROLES = {
     if name != "people"
 } | {
     "replica": panels.make_role("Replica", "hexagon"),
+    "witness": panels.make_role("Witness", "hexagon", "candidate"),
     "spare": panels.make_role("Not rented", "circle"),
     "autoscaler": panels.make_role("Autoscaler", "octagon", "candidate"),
 }
@@ -26,7 +27,7 @@ TOPOLOGY = {
         ("dns", "cdn", "balancer", "gateway"),
         ("service", "fleet", "functions"),
         ("cache", "queue", "workers"),
-        ("database", "replica", "objects", "provider"),
+        ("database", "replica", "witness", "objects", "provider"),
     ),
     "picture": "studio/picture.js",
     "palette": palette(FREE_PLAY),
@@ -85,4 +86,5 @@ NOTES = {
     ),
     ("rehearsed", "result", "{result}"),
     ("took_over", "election", "{node} takes over as the leader of its shard"),
+    ("stepped_down", "election", "{node} has lost its majority, and steps down"),
 )

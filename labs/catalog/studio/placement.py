@@ -6,9 +6,11 @@ from typing import NamedTuple
 
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Component
+from labs.catalog.studio.palette import NONE, ZONES
 from labs.engine import regions
 
 LAST_MILE_US = 10_000  # from people to the network of their region: our choice
+WITNESS = "witness"
 
 
 class Placement(NamedTuple):
@@ -21,7 +23,7 @@ class Placement(NamedTuple):
 
 
 def placements_of(component: Component, brief: Brief) -> list[Placement]:
-    """Those of a database are in the order of its shards."""
+    """Those of a database are in the order of its shards, and its witnesses come last."""
 
     def machine(name: object, turn: int) -> Placement:
         return Placement(
@@ -37,15 +39,25 @@ def placements_of(component: Component, brief: Brief) -> list[Placement]:
     if component.type.placed == "region":
         return [Placement(component.id, component.part, component.region)]
     if component.part == "database":
-        return [
-            machine(f"{shard + 1}-{copy + 1}", shard + copy)
+        copies = range(component["replicas"] + 1)
+        shards = [
+            [machine(f"{shard + 1}-{copy + 1}", shard + copy) for copy in copies]
             for shard in range(component["shards"])
-            for copy in range(component["replicas"] + 1)
         ]
+        return [*(one for shard in shards for one in shard), *_place_witnesses(component, shards)]
     if component.part == "fleet":
         machines = [machine(n + 1, n) for n in range(max(component["machines"], component["most"]))]
         return [*machines, Placement(f"{component.id}.Autoscaler", "autoscaler", component.region)]
     return [machine(n + 1, n) for n in range(component["machines"])]
+
+
+def _place_witnesses(database: Component, shards: list[list[Placement]]) -> list[Placement]:
+    """Each goes to the zone that has the fewest replicas of its shard."""
+    region, witnesses = database["witness"], []
+    for number, shard in enumerate(shards if region != NONE else (), 1):
+        zone = min(ZONES, key=[one.zone for one in shard if one.region == region].count)
+        witnesses.append(Placement(f"{database.id}.{number}-Witness", WITNESS, region, zone))
+    return witnesses
 
 
 def one_way_us(src: Placement, dst: Placement) -> int:

@@ -10,8 +10,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Component, Wire
-from labs.catalog.studio.palette import PROXIES
-from labs.catalog.studio.placement import Placement, one_way_us
+from labs.catalog.studio.palette import MAJORITY, PROXIES
+from labs.catalog.studio.placement import WITNESS, Placement, one_way_us
 from labs.catalog.studio.server import Route
 from labs.catalog.studio.wiring import Task, Wiring, cache_ttl_s
 from labs.engine import regions
@@ -40,6 +40,7 @@ class Routing:
         self.ways: dict[str, tuple[tuple[int, ...], ...]] = {}
         self.lookups: dict[str, int] = {}
         self.ttl_us = 0
+        self.witnesses: tuple[str, ...] = ()
         self.group = tuple(one.id for one in self._servers(component))
         if component.part == "database":
             self._join_shard()
@@ -58,12 +59,15 @@ class Routing:
         return [one for one in servers if one.role == component.part]
 
     def _join_shard(self) -> None:
-        wiring = self.wiring
-        shard = self.group.index(self.placement.id) // (self.component["replicas"] + 1)
+        wiring, origin = self.wiring, self.wiring.origin(self.component)
+        shard = int(self.placement.id.partition(".")[2].partition("-")[0]) - 1
         self.group = ()
-        for id in wiring.downstream(wiring.origin(self.component).id):
+        for id in wiring.downstream(origin.id):
             copies = wiring.components[id]["replicas"] + 1
             self.group += tuple(one.id for one in self.placements[id][shard * copies :][:copies])
+            if origin["failover"] == MAJORITY:
+                witnesses = [one.id for one in self.placements[id] if one.role == WITNESS]
+                self.witnesses += tuple(witnesses[shard : shard + 1])
         others = [id for id in self.group if id != self.placement.id]
         self.calls = [Call(servers=(id,), policy=TO_LEADER) for id in others]
         self.routes = [Route(name=id) for id in others]

@@ -13,10 +13,17 @@ from labs.engine import regions
 from labs.engine.event_queue import CHAOS
 from labs.engine.simulation import Simulation
 
-EVERY = "every"
-VICTIMS = {"dead-zone": "Zone", "dead-region": "The region", "crash": "The machine"}
-M = TypeVar("M", bound=StudioServer)
 Command = tuple[str, dict[str, Any]]
+EVERY = "every"
+VICTIMS = {
+    "crash": "The machine {} was lost.",
+    "dead-zone": "Zone {} was lost.",
+    "dead-region": "The region {} was lost.",
+    "cut-zone": "Zone {} was cut off from the others.",
+    "cut-region": "The region {} was cut off from the others.",
+}
+HEAL: Command = ("heal", {})
+M = TypeVar("M", bound=StudioServer)
 
 
 def nodes(simulation: Simulation, kind: type[M]) -> Iterator[M]:
@@ -29,11 +36,11 @@ def is_regional(config: StudioServerConfig) -> bool:
 
 
 def victims(incident: Incident, configs: list[StudioServerConfig]) -> list[str]:
-    """What an incident can stop: each zone, region or component in use has its turn."""
+    """What an incident can hit: each zone, region or component in use has its turn."""
     match incident.what:
-        case "dead-zone":
+        case "dead-zone" | "cut-zone":
             return sorted({one.zone for one in configs if one.zone})
-        case "dead-region":
+        case "dead-region" | "cut-region":
             return sorted({one.region for one in configs if is_regional(one)})
         case "crash":  # of a service, only a machine can stop, and functions have none
             meant = [one for one in configs if _is_named(one, incident.of)]
@@ -60,8 +67,8 @@ def begin(simulation: Simulation, scenario: Scenario, turn: int) -> list[str]:
         seconds = min(incident.for_s or left_s, left_s)
         possible = victims(incident, configs) or [""]
         if victim := possible[turn % len(possible)]:
-            name = regions.PLACES[victim][0] if incident.what == "dead-region" else victim
-            losses.append(f"{VICTIMS[incident.what]} {name} was lost.")
+            name = regions.PLACES[victim][0] if incident.what.endswith("region") else victim
+            losses.append(VICTIMS[incident.what].format(name))
         commands = _commands(incident, seconds, configs, victim)
         for at_s, command in zip((incident.at_s, incident.at_s + seconds), commands, strict=False):
             simulation.push(now_us + at_s * 10**6, CHAOS, simulation.applied, list(command))
@@ -82,6 +89,12 @@ def _commands(
             return [(name, {"zone": victim, "region": EVERY}) for name in ("zone_down", "zone_up")]
         case "dead-region":
             return [(name, {"region": victim}) for name in ("region_down", "region_up")]
+        case "cut-leader":
+            return [("leader_cut", {}), HEAL]
+        case "cut-zone":
+            return [("zone_cut", {"zone": victim, "region": EVERY}), HEAL]
+        case "cut-region":
+            return [("region_cut", {"region": victim}), HEAL] if victim else []
     load = {"times": incident.times, "seconds": seconds, "rise_s": incident.rise_s}
     return [(incident.what, load)]
 

@@ -66,7 +66,7 @@ class Diagnostics(msgspec.Struct):
 
 class StudioServerConfig(ServerConfig, frozen=True, kw_only=True):
     """The dicts are by the name of a task. `ways` has indexes of calls in tiers, the best first.
-    `group`: the servers of its shard or fleet.
+    `group`: the servers of its shard or fleet, without the `witnesses` that vote in that shard.
     """
 
     id: str
@@ -82,6 +82,8 @@ class StudioServerConfig(ServerConfig, frozen=True, kw_only=True):
     ttls_us: dict[str, int]
     people: tuple[str, ...]
     group: tuple[str, ...] = ()
+    witnesses: tuple[str, ...] = ()
+    deduplicates: bool = False  # the clients send one idempotency key for each operation
     ttl_us: int = 0  # of the name that people look up
     keys_max: int = 0
     lookups: dict[str, int] = {}  # the call to a cache that is asked first (cache-aside)
@@ -94,6 +96,7 @@ class StudioServer(Server):
         meter: Meter = Meter()
         queue_most: int = 0
         totals: dict[str, int] = {}
+        cut_off: bool | None = None  # by a partition; None: it has never been
 
     class Memory(Server.Memory):
         counts: dict[str, int] = {}  # for the meter, since the last look
@@ -325,7 +328,7 @@ class StudioServer(Server):
 
     def snapshot(self) -> dict[str, Any]:
         rate_per_s, failed_per_s, busy_percent, queue, dropped = self.memory.told
-        config = self.config
+        config, cut_off = self.config, self.disk.cut_off
         return {
             "box": config.component.id,
             "role": config.role,
@@ -337,6 +340,7 @@ class StudioServer(Server):
             "dropped": dropped,
             "slower": self.disk.slower_percent // 100,
             "breaker": self.breaker(),
+            **({} if cut_off is None else {"cut_off": cut_off}),
         } | (self.disk.totals or self.totals())
 
 

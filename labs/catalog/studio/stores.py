@@ -1,9 +1,10 @@
-"""Stores that are rented as a service: for files, and for jobs."""
+"""Stores that are rented as a service: for files, for payments, and for jobs."""
 
 from __future__ import annotations
 
 import msgspec
 
+from labs.catalog.studio.effects import Effects
 from labs.catalog.studio.server import StudioServer
 from labs.engine.node import Context
 from labs.parts.calls.rpc_client import FOREVER_US
@@ -16,6 +17,22 @@ class ObjectStore(StudioServer):
         kind = self.config.kinds[job.request.kind]
         self.count("writes", kind.writes)
         self.count("written_bytes", kind.stored_bytes)
+        self.finish(id, job, ctx)
+
+
+class PaymentProvider(StudioServer):
+    """It charges for every write that it finishes, even if the caller has given up by then."""
+
+    class Disk(StudioServer.Disk):
+        charges: Effects = Effects()
+
+    disk: Disk
+
+    def serve(self, id: int, job: Job, ctx: Context) -> None:
+        request, charges = job.request, self.disk.charges
+        is_known = self.config.deduplicates and request.trace in charges.recent
+        if self.config.kinds[request.kind].writes and not is_known:
+            self.disk.charges = charges.add(request.trace)
         self.finish(id, job, ctx)
 
 

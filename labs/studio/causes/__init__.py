@@ -7,14 +7,18 @@ that follow from it. The judge tests a suspect by playing the same run with its 
 
 from __future__ import annotations
 
-from labs.studio.causes import calls, load, outages
+from labs.studio.causes import calls, consistency, load, outages
 from labs.studio.causes.evidence import Evidence as Evidence
 from labs.studio.causes.remedies import Suspect as Suspect
 
 RULES = (
+    consistency.find_split_brain,
+    consistency.find_duplicates,
+    consistency.find_lost_majority,
     outages.lost_writes,
     outages.lost_region,
     outages.single_points,
+    consistency.find_stranded_services,
     load.limiters,
     load.flood,
     calls.providers,

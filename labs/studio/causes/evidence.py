@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from labs.catalog.studio import scenarios
 from labs.catalog.studio.design import Component, Design, Wire
+from labs.catalog.studio.harm import Harm
 from labs.catalog.studio.server import Diagnostics, StudioServer
 from labs.catalog.studio.stats import ScenarioStats
 from labs.catalog.studio.wiring import Wiring
@@ -25,8 +26,9 @@ class Evidence:
         servers: list[StudioServer],
         stats: ScenarioStats,
         result: ScenarioResult,
+        harm: Harm,
     ) -> None:
-        self.design, self.stats, self.result = design, stats, result
+        self.design, self.stats, self.result, self.harm = design, stats, result, harm
         wiring = self.wiring = Wiring(design, servers[0].config.brief)
         self.servers: dict[str, list[StudioServer]] = {id: [] for id in wiring.components}
         for server in servers:
@@ -42,7 +44,7 @@ class Evidence:
     def _stopped(self, servers: list[StudioServer]) -> set[str]:
         configs, ids = [server.config for server in servers], set()
         for incident in self.stats.scenario.incidents:
-            if possible := scenarios.victims(incident, configs):
+            if incident.what in LOST_BY and (possible := scenarios.victims(incident, configs)):
                 victim, field = possible[self.result.turn % len(possible)], LOST_BY[incident.what]
                 hit = (one for one in configs if getattr(one, field) == victim)
                 ids |= {one.id for one in hit if field == "id" or scenarios.is_regional(one)}
