@@ -378,10 +378,19 @@ class Path:
             return step
         return replace(step, url=self.shapes[step.lesson].address(step.lesson, unread[0]))
 
+    @property
+    def has_unread_pages(self) -> bool:
+        pages = (step for step in self.steps if step.kind == "page")
+        return self.user.is_authenticated and not all(map(self.is_done, pages))
+
     def find_turn(self, line: Line) -> Turn:
+        """The route's last task can be opened from its gallery, long before the final is due."""
         at = next((n for n, step in enumerate(self.steps) if step.line == line), None)
         if at is not None:
-            return self.turn_between(self.steps[:at], self.steps[at + 1 :])
+            turn = self.turn_between(self.steps[:at], self.steps[at + 1 :])
+            if turn.next or line.kind in ("page", "quiz") or not self.has_unread_pages:
+                return turn
+            return replace(turn, next=self.next, is_resuming=True)
         if self.plan and (earlier := self.plan.list_before(line)) is not None:
             before = [step for step in self.steps if step.line in earlier]
             return self.turn_between(before, [one for one in self.steps if one.line not in earlier])

@@ -61,9 +61,13 @@ def follow_continue(client):
 
 
 def walk(client, address="/"):
-    """The addresses that Next leads to before the end of the route."""
+    """The addresses that Next leads to before the end of the route. It reads no page, so the last
+    task leads a student back to the first one.
+    """
     seen = []
     while (address := next_on(client, address)) != END:
+        if seen[:1] == [address] and not seen[-1].startswith(("/lessons/", "/quizzes/")):
+            break
         assert address not in seen
         seen.append(address)
     return seen

@@ -25,7 +25,7 @@ from lessons.routes import files
 from tests.course import put_course
 from tests.quiz_source import RIGHT
 from tests.web.learning.final_steps import VARIED, begin, list_uids, write_quiz
-from tests.web.learning.small_course import END, make_route, next_on, write_lesson
+from tests.web.learning.small_course import END, make_route, next_on, submit_blank, write_lesson
 from tests.web.planning.plan_steps import make_plan
 
 FIXED = {"VARIABLE\n": "", "FAULTS": "2", "VOTES": "3"}
@@ -94,6 +94,15 @@ def test_next_and_the_home_page_lead_to_the_final_and_then_to_the_results(hers):
     assert "Next: The final, 20 min" in hers.get("/quizzes/two/").text
     take_final(hers)
     assert "Next: Your results" in hers.get("/quizzes/two/").text
+
+
+def test_an_early_final_warns_of_unread_pages_and_leaves_a_lesson_done(hers, alice):
+    hers.post("/lessons/9.1/read/")
+    submit_blank(alice, "one")
+    assert "the 1 page that you have not read yet" in hers.get(END).text
+    take_final(hers, knows="nothing")
+    page = hers.get("/path/").text
+    assert page.count('"path-chip done">done') == 1 and page.count("Final: not passed yet") == 2
 
 
 @pytest.mark.quick

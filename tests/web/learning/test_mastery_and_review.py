@@ -229,6 +229,9 @@ def test_the_map_shows_the_askers_own_mastery_of_a_design(as_user, client, alice
     address = f"/concepts/map/?concept={asked.concepts[0]}"
     assert box in as_user(alice).get(address).text
     assert box not in client.get(address).text
+    designs = Question.objects.filter(current__spec__has_key="studio_brief")
+    credited = {slug for design in designs for slug in design.current.concepts}
+    assert "back-of-envelope" not in credited, "the judge does not look at the estimate"
 
 
 # --- review ---

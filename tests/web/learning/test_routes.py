@@ -134,6 +134,16 @@ def test_an_overview_leads_to_the_first_unread_page_of_the_route(as_user, client
     assert next_on(as_user(alice), "/lessons/9.2/") == SECOND[1]
 
 
+def test_the_last_task_leads_to_the_final_only_after_the_last_page(as_user, alice, lessons):
+    hers = as_user(alice)
+    for number in ("9.1", "9.2"):
+        hers.post(f"/lessons/{number}/read/")
+        turn = Path(alice).find_turn(Line("brief", "shop"))
+        assert turn.is_resuming and turn.url == next_on(hers, "/") != END
+    hers.post("/lessons/9.3/read/")
+    assert Path(alice).find_turn(Line("brief", "shop")).url == END
+
+
 def test_a_task_off_the_route_leads_to_where_the_student_is(as_user, alice, lessons):
     tracking.record_reading(alice, lessons[0], ["a"])
     for address in ("/exercises/lock/", "/labs/raft/", "/studio/briefs/bank/"):
