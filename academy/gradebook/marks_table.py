@@ -213,12 +213,13 @@ def parse_table(data: bytes) -> tables.ParsedTable:
         )
     if problems:
         raise tables.TableRefused(*problems[:PROBLEMS_MAX])
-    return tables.ParsedTable(people=people, notes=[*table.notes, *describe_ignored(others)])
+    notes = [*table.notes, *describe_ignored(others), *explain_ignored(table, places.values())]
+    return tables.ParsedTable(people=people, notes=notes)
 
 
 def locate_marks(table: Marks) -> dict[str, int]:
-    """By heading. If no column has only marks, those with some are taken, so that the refusal names
-    the cells that are in the way.
+    """By heading. A column in which half the cells are marks is taken, so that the refusal names
+    the others. If there is no such column, one mark is enough.
     """
     heads = list(enumerate(table.heads))
     return {head: at for at, head in heads if has_marks(table, at)} or {
@@ -228,9 +229,20 @@ def locate_marks(table: Marks) -> dict[str, int]:
 
 def has_marks(table: Marks, at: int) -> bool:
     filled = [row.cells[at] for row in table.rows if row.cells[at] not in BLANK]
-    return parse_heading(table.heads[at]) is not None or (
-        bool(filled) and all(map(may_be_mark, filled))
-    )
+    is_mostly_marks = 0 < len(filled) <= 2 * sum(map(may_be_mark, filled))
+    return is_mostly_marks or parse_heading(table.heads[at]) is not None
+
+
+def explain_ignored(table: Marks, taken: Container[int]) -> list[str]:
+    """For each ignored column that has some marks, names its first other cell."""
+    notes = []
+    for at, head in enumerate(table.heads):
+        filled = [row for row in table.rows if row.cells[at] not in BLANK]
+        odd = [row for row in filled if not may_be_mark(row.cells[at])]
+        if at not in taken and 0 < len(odd) < len(filled):
+            cell = f"{odd[0].cells[at][:20]!r} in line {odd[0].line}"
+            notes.append(f"Most cells of {head[:60]!r} are not marks, such as {cell}.")
+    return notes
 
 
 def is_excused(text: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from decimal import ROUND_HALF_UP, Decimal
 
 from academy.tables import Problem, numbers
@@ -10,6 +11,7 @@ CENT = Decimal("0.01")
 SHARE = Decimal("0.0001")
 SIGNS = ("+", "-", "−")  # nobody has points with one, and +5 may mean 5 more
 NOTHING = "–"
+SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?E[-+][0-9]+")  # as a spreadsheet writes it
 
 
 class Unreadable(ValueError):
@@ -53,6 +55,8 @@ def describe_mistake(written: str) -> str:
         return "has digits other than 0 to 9"
     if written.endswith("%"):
         return "is a percentage, and points are expected"
+    if SCIENTIFIC.fullmatch(written):
+        return "is in scientific notation, which may be rounded, so format its cell as a number"
     return "is not a number of points"
 
 

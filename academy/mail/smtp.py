@@ -8,8 +8,31 @@ from django.core.mail.backends import smtp
 
 from academy.web import outside
 
+WRONG_PASSWORD = 535
+
 
 class Watched(smtplib.SMTP):
+    refusal: smtplib.SMTPAuthenticationError | None = None
+
+    def login(self, *args: Any, **options: Any) -> tuple[int, bytes]:
+        """After a wrong password, smtplib tries the next method and reports only the last failure.
+        Many servers hang up by then, which would look like a fault that passes.
+        """
+        try:
+            return super().login(*args, **options)
+        except OSError as error:
+            if self.refusal:
+                raise self.refusal from error
+            raise
+
+    def auth(self, *args: Any, **options: Any) -> tuple[int, bytes]:
+        try:
+            return super().auth(*args, **options)
+        except smtplib.SMTPAuthenticationError as error:
+            if error.smtp_code == WRONG_PASSWORD:
+                self.refusal = error
+            raise
+
     def _get_socket(self, *args: Any) -> socket.socket:
         opened: socket.socket = super()._get_socket(*args)  # type: ignore[misc]
         outside.watch(opened)

@@ -26,7 +26,9 @@ class Autoscaler(autoscale.Autoscaler):
         self.full_since = self.short_since = inf
 
     def maybe_scale(self, req: Any = None) -> None:
-        """Celery calls this for each new task, and every `CHECK_S`."""
+        """Celery calls this for each new task, and every `CHECK_S`, also while the worker stops."""
+        if state.should_stop is not None:
+            return
         now, wanted = monotonic(), min(self.qty, self.max_concurrency)
         if worker_loop.needs_all_processes():
             wanted = self.max_concurrency

@@ -37,7 +37,6 @@ SILENT_S = 30
 COMMANDS_POLL_S = 0.03
 FIRST_POLLS_S, WAITING_POLL_S = (0.1, 0.2, 0.5, 1), 1
 WAKE_AGAIN_S = 2
-TYPICAL_RUN_S = 300  # for the estimate of a wait
 WORKER_STOPPING = "The cluster has stopped, because the site is restarting."
 
 _stopping: Any = None  # a flag that the worker's main process shares with its pool
@@ -85,7 +84,7 @@ def _look_at_queue(
     if is_first or cache.add("real:woken", 1, WAKE_AGAIN_S):
         with suppress(OperationalError):  # the next look tries again
             wake_worker()
-    eta_s = position * TYPICAL_RUN_S / max(1, real_queue.running_count())
+    eta_s = real_queue.estimate_wait_s(position)
     return {"kind": "queued", "position": position, "eta_ms": round(1000 * eta_s)}
 
 

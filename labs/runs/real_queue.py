@@ -15,10 +15,12 @@ from typing import Any
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.core.cache import cache
-from django.db.models import QuerySet
+from django.db.models import F, Max, QuerySet
+from django.db.models.functions import Greatest, Now
 from django.utils import timezone
 
 from labs.models import Recording, Run
+from labs.real import limits
 from labs.runs import recordings
 from labs.runs.checks import RunRequestRefused
 from labs.sandbox.jail import Availability
@@ -26,6 +28,7 @@ from labs.sandbox.jail import Availability
 WAITING_MAX = 100
 PLACE_KEPT_S = 60  # after the page has last renewed it
 ANNOUNCED_S = 60  # a worker that is started again within this time is not missed
+TYPICAL_RUN_S, LEFT_AFTER_S, WAKING_S = 300, 60, 10  # for the estimate of a wait
 READY_KEY, REFUSING_KEY = "real:ready", "real:refusing"
 
 REPLACED = "The cluster has stopped, because you started another one."
@@ -73,8 +76,27 @@ def waiting() -> QuerySet[Recording]:
     return _unfinished().filter(begun=False).order_by("run__created_at")
 
 
-def running_count() -> int:
-    return _unfinished().filter(begun=True).count()
+def estimate_wait_s(position: int) -> float:
+    """The running clusters free their processes in turn, and each run ahead takes the typical
+    time. If none runs, a worker is only waking up.
+    """
+    running = _unfinished().filter(begun=True, begun_at__isnull=False)
+    used_at = Greatest("begun_at", Max("run__commands__created_at"))
+    times = running.annotate(age=Now() - F("begun_at"), silence=Now() - used_at)
+    free_in_s = sorted(
+        estimate_rest_s(age.total_seconds(), silence.total_seconds())
+        for age, silence in times.values_list("age", "silence")
+    ) or [WAKING_S]
+    rounds, turn = divmod(position - 1, len(free_in_s))
+    return free_in_s[turn] + rounds * TYPICAL_RUN_S
+
+
+def estimate_rest_s(age_s: float, silence_s: float) -> float:
+    """Until a running cluster stops. One that has long had no command has probably been left."""
+    rest_s = limits.IDLE_S - silence_s
+    if silence_s < LEFT_AFTER_S:
+        rest_s = max(rest_s, TYPICAL_RUN_S - age_s)
+    return max(0, min(rest_s, limits.RUN_S - age_s))
 
 
 def keep_place(run_id: uuid.UUID) -> int | None:

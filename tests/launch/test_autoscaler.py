@@ -1,5 +1,9 @@
 """A worker has spare processes only while its tasks or the site's players need them."""
 
+import os
+import subprocess
+import sys
+
 import pytest
 from celery.worker import state
 
@@ -74,3 +78,31 @@ def test_only_a_worker_of_live_runs_grows_for_a_player_who_is_still_there(monkey
         redis.zadd(admission.SEEN, {"alice": seen_ms})
         sizes.append(pool.run(0))
     assert sizes == [0, 0, 2]
+
+
+RESTS_AT_ONCE = """
+from celery.__main__ import main
+from academy import preload_worker
+preload_worker.load()
+from academy.runtime import autoscaler
+autoscaler.KEEP_S, autoscaler.CHECK_S = 0, 0.01
+main()
+"""
+
+
+@pytest.mark.slow
+def test_a_real_worker_rests_without_a_traceback():
+    options = [
+        "--app",
+        "academy",
+        "worker",
+        "--queues",
+        "idle",
+        "--autoscale=1,0",
+        "--without-mingle",
+    ]
+    environment = {**os.environ, "REDIS_BROKER_URL": os.environ["REDIS_SPARE_URL"], MAY_REST: "1"}
+    command = [sys.executable, "-c", RESTS_AT_ONCE, *options]
+    worker = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120)
+    assert worker.returncode == RESTS, worker.stderr
+    assert "Traceback" not in worker.stdout + worker.stderr, worker.stdout + worker.stderr

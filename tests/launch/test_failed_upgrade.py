@@ -129,6 +129,15 @@ def test_a_migration_gives_way_to_a_reader_and_tries_again(db, monkeypatch):
     assert clock.sleep.call_count == schema.TRIES_MAX
 
 
+def test_a_migration_that_loses_a_deadlock_tries_again(monkeypatch):
+    deadlock = OperationalError()
+    deadlock.__cause__ = psycopg.errors.DeadlockDetected()
+    monkeypatch.setattr(schema, "try_to_migrate", migrate := Mock(side_effect=[deadlock, None]))
+    monkeypatch.setattr(schema, "PAUSE_S", 0)
+    schema.migrate_atomically()
+    assert migrate.call_count == 2
+
+
 def test_older_backups_are_rotated_only_after_a_success(site, monkeypatch):
     monkeypatch.setattr(attempt, "rotate_upgrade_backups", site.rotate)
     site.import_course.side_effect = [ValueError, None]

@@ -5,7 +5,8 @@ nor the new one can use. A restore migrates in the same way as an upgrade, so th
 backups cover both.
 
 Under Kubernetes, the old pods serve on meanwhile, and their queries queue behind an `ALTER` that
-waits for a long reader. So a migration waits only briefly for a lock, and then all begin again.
+waits for a long reader. So a migration waits only briefly for a lock, and then all begin again,
+as they do if PostgreSQL ends a deadlock with such a reader first.
 """
 
 import time
@@ -19,6 +20,7 @@ from django.db import OperationalError, connection, transaction
 
 LOCK_TIMEOUT_MS = 2000  # above deadlock_timeout, after which autovacuum gives way
 PAUSE_S, TRIES_MAX = 8, 30
+GAVE_WAY = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
 
 
 def migrate_atomically(on_step: Callable[[str], None] = lambda step: None) -> None:
@@ -26,7 +28,7 @@ def migrate_atomically(on_step: Callable[[str], None] = lambda step: None) -> No
         try:
             return try_to_migrate(on_step)
         except OperationalError as error:
-            if not isinstance(error.__cause__, psycopg.errors.LockNotAvailable):
+            if not isinstance(error.__cause__, GAVE_WAY):
                 raise
         time.sleep(PAUSE_S)
     return try_to_migrate(on_step)

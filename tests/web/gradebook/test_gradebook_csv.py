@@ -561,6 +561,8 @@ def test_the_command_prints_what_was_understood_without_a_gradebook(capsys, tmp_
         ("username,Essay:50\nmia,good", "line 2: Essay:50: 'good' is not a number of points"),
         ("username,Remarks\nmia,good", "line 1: No column has marks"),
         ("username,Points\nmia,7\nzoe,n/a", "line 3: .*'n/a' is not a number"),
+        ("username,Talk,Essay\nmia,1,7\nzoe,2,n/a", "line 3: Essay: 'n/a' is not a number"),
+        ("username,Talk,Essay\nmia,1,7\nzoe,2,1.25E+01", "line 3: Essay: .* scientific notation"),
         ("username,Essay,Essay\nmia,1,2", "line 1: 'Essay' appears twice in the headings"),
         ("username,Essay\n", "line 1: The table names no students"),
         ("username,Essay:50,Quorums:100\nmia,37,5,80", "line 2: This line has 4 cells"),
@@ -569,6 +571,13 @@ def test_the_command_prints_what_was_understood_without_a_gradebook(capsys, tmp_
 def test_the_command_takes_nothing_from_what_an_upload_refuses(capsys, tmp_path, text, said):
     with pytest.raises(CommandError, match=said):
         understood(capsys, tmp_path, text)
+
+
+def test_the_command_says_why_it_ignores_a_column_with_a_few_numbers(capsys, tmp_path):
+    text = "username,Talk,Essay\nmia,1,7\nzoe,2,n/a\nada,3,late"
+    people, warnings = understood(capsys, tmp_path, text)
+    assert "Essay" not in people[0]
+    assert "Most cells of 'Essay' are not marks, such as 'n/a' in line 3." in warnings
 
 
 # --- out and in again ---

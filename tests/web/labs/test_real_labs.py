@@ -117,6 +117,23 @@ def test_the_queue_is_in_order_has_one_place_for_each_user_and_is_bounded(person
     assert [real_queue.keep_place(one.pk) for one in (second, third)] == [None, 1]
 
 
+@pytest.mark.parametrize(
+    ("age_s", "silence_s", "wait_s"),
+    [(None, None, 10), (0, None, 300), (150, None, 30), (400, 10, 170), (880, 0, 20)],
+    ids=["none runs", "just begun", "left", "in use", "nearly out of time"],
+)
+def test_the_wait_follows_the_cluster_that_is_running(person, age_s, silence_s, wait_s):
+    now, ago = timezone.now(), lambda seconds: now - timedelta(seconds=seconds)
+    if age_s is not None:
+        run = runs.create(person("ana"), "etcd")
+        Recording.objects.filter(pk=run.pk).update(begun=True, begun_at=ago(age_s))
+    if silence_s is not None:
+        run.commands.create(seq=1, at_us=0, action="kill")
+        run.commands.update(created_at=ago(silence_s))
+    first, second = map(real_queue.estimate_wait_s, (1, 2))
+    assert (first, second) == pytest.approx((wait_s, wait_s + 300), abs=9)
+
+
 def test_the_owner_alone_acts_for_15_minutes_and_staff_watch(
     alice, bob, instructor, taught, as_user
 ):

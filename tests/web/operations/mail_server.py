@@ -16,6 +16,7 @@ SITE, PASSWORD = "https://academy.example.org", "smtp-password-1"
 class Inbox:
     def __init__(self):
         self.mails, self.refusals = [], {}
+        self.hangs_up = False  # after a wrong password
 
     async def handle_RCPT(self, server, session, envelope, address, options):
         envelope.rcpt_tos.append(address)
@@ -38,7 +39,10 @@ class Inbox:
 
 def serve_inbox(settings):
     def check(server, session, envelope, mechanism, login):
-        return AuthResult(success=login.password == PASSWORD.encode(), handled=False)
+        is_right = login.password == PASSWORD.encode()
+        if inbox.hangs_up and not is_right:
+            loop.call_soon(server.transport.close)
+        return AuthResult(success=is_right, handled=False)
 
     inbox, loop = Inbox(), asyncio.new_event_loop()
     options = {"authenticator": check, "auth_require_tls": False, "hostname": "mail", "loop": loop}

@@ -156,10 +156,13 @@ def test_only_mail_that_failed_is_sent_again(server, person, settings):
     assert state.load_state().ended == []
 
 
-@pytest.mark.parametrize("password", [None, "wrong"])
+@pytest.mark.parametrize(
+    ("password", "hangs_up"), [(None, False), ("wrong", False), ("wrong", True)]
+)
 def test_a_permanent_refusal_is_tried_again_only_once_a_day(
-    server, settings, monkeypatch, password
+    server, settings, monkeypatch, password, hangs_up
 ):
+    server.inbox.hangs_up = hangs_up
     monkeypatch.setattr(mail, "deliver", deliver := Mock(wraps=mail.deliver))
     server.free, server.inbox.refusals = GB, {"root@example.org": "550 No such user"}
     settings.EMAIL_HOST_PASSWORD = password or settings.EMAIL_HOST_PASSWORD
