@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-MAIN_LABS = {"raft", "sharding", "caching"}
+from academy.operations.testing.pytest_tiers import MAIN_LABS
 
 
 def repeats(usually, in_soak):

@@ -1,4 +1,4 @@
-# Runs the stages of .ci/run side by side, and the full tier every night.
+# Runs the stages of .ci/run side by side and without a budget, and the full tier every night.
 # Untried: it has never run on GitHub.
 name: CI
 
@@ -20,13 +20,18 @@ concurrency:
 jobs:
   stage:
     if: github.event_name != 'schedule'
-    name: ${{ matrix.stage }}
+    name: ${{ matrix.stage }} ${{ matrix.part }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, types, package, drill, quick, slow]
+        stage: [lint, types, package, drill, quick]
+        include:
+          - { stage: slow, part: 1/4 }
+          - { stage: slow, part: 2/4 }
+          - { stage: slow, part: 3/4 }
+          - { stage: slow, part: 4/4 }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -41,9 +46,11 @@ jobs:
       - name: Run the stage
         env:
           STAGE: ${{ matrix.stage }}
+          PART: ${{ matrix.part }}
         run: |
           chmod o+x "$HOME"
-          sudo env "PATH=$PATH" CHROMIUM=/usr/bin/google-chrome .ci/run "$STAGE"
+          sudo env "PATH=$PATH" CHROMIUM=/usr/bin/google-chrome ACADEMY_CI_MINUTES= \
+            .ci/run "$STAGE" ${PART:+"--part=$PART"}
 
   full:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

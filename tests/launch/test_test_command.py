@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from academy.operations.testing.ci_report import describe_growth
+from academy.operations.testing.ci_report import describe_growth, describe_tests
 from academy.operations.testing.pytest_durations import recorded_seconds
 from academy.operations.testing.pytest_parts import parse_part
 from academy.operations.testing.pytest_site import list_needs
@@ -120,7 +120,12 @@ def test_a_test_that_cannot_run_is_listed_with_its_remedy_and_fails_in_ci(run_py
 def test_the_workflow_runs_every_stage_of_ci(checkout):
     stages = re.search(r"^stages=\((.*)\)", (checkout / ".ci/run").read_text(), re.MULTILINE)[1]
     workflow = yaml.safe_load((checkout / ".github/workflows/ci.yml").read_text())
-    assert workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"] == stages.split()
+    matrix = workflow["jobs"]["stage"]["strategy"]["matrix"]
+    assert [*matrix["stage"], "slow"] == stages.split()
+    count = len(matrix["include"])
+    parts = [{"stage": "slow", "part": f"{number + 1}/{count}"} for number in range(count)]
+    assert matrix["include"] == parts
+    assert " ACADEMY_CI_MINUTES= " in workflow["jobs"]["stage"]["steps"][-1]["run"]
 
 
 @pytest.mark.parametrize(
@@ -147,9 +152,9 @@ def test_needs_follow_from_the_folder_and_the_fixtures(file, fixtures, needs, ch
     ("options", "tiers"),
     [
         ({}, "quick"),
-        ({"file_or_dir": ["tests/web"]}, "quick slow"),
-        ({"keyword": "raft"}, "quick slow"),
-        ({"lf": True}, "quick slow"),
+        ({"file_or_dir": ["tests/web"]}, "quick slow budgeted"),
+        ({"keyword": "raft"}, "quick slow budgeted"),
+        ({"lf": True}, "quick slow budgeted"),
         ({"file_or_dir": ["tests/web"], "tiers": "slow"}, "slow"),
     ],
 )
@@ -167,7 +172,7 @@ def test_engine_tests_run_without_servers_or_a_browser(manage):
 def run_tiers(tmp_path, checkout):
     """Runs the sample with only the plug-ins that choose tests. Returns those, and the output."""
     (tmp_path / "test_sample.py").write_text(SAMPLE)
-    names = ("tiers", "durations", "order", "parts", "cases")
+    names = ("tiers", "budget", "durations", "order", "parts", "cases")
     plug_ins = [f"-pacademy.operations.testing.pytest_{name}" for name in names]
 
     def run(tiers, *arguments):
@@ -328,3 +333,53 @@ def test_the_full_tier_is_shuffled_and_prints_the_seed_that_repeats_its_order(ru
     passed, output = run_tiers("quick slow full", "-pxdist.plugin", "-n1")
     seed = re.search(r"To repeat it, add: --shuffle (\d+)", output)[1]
     assert len(passed) == 8 and run_tiers("slow", "--shuffle", seed)[0] == passed
+
+
+BUDGET = """
+import pytest
+pytestmark = pytest.mark.budgeted
+def test_new(): pass
+@pytest.mark.quick
+@pytest.mark.budgeted
+def test_quick(): pass
+@pytest.mark.budgeted
+@pytest.mark.parametrize("lab", ["8.5-raft-split", "geo", "drafts"])
+def test_sweep(lab): pass
+"""
+
+
+@pytest.mark.parametrize(
+    ("deadline", "reached", "outcomes"),
+    [
+        (10**10, ["sweep[geo]", "sweep[drafts]"], {"passed": 5}),
+        (1, [], {"passed": 3, "skipped": 2, "unreached": 2}),
+    ],
+)
+def test_only_guards_start_after_the_deadline(run_tiers, tmp_path, deadline, reached, outcomes):
+    (tmp_path / "test_sample.py").write_text(BUDGET)
+    options = (f"--deadline={deadline}", "--tally=tally", "-pxdist.plugin", "-n1")
+    passed, _ = run_tiers("quick slow budgeted", *options)
+    assert passed == ["new", "quick", "sweep[8.5-raft-split]", *reached]
+    assert Counter((tmp_path / "tally").read_text().split()) == outcomes
+    assert (tmp_path / ".durations/budgeted.txt").exists() == bool(reached)
+
+
+def test_a_budgeted_run_without_tests_passes(run_tiers):
+    assert "7 deselected" in run_tiers("budgeted", "--budgeted")[1]
+
+
+def test_a_budgeted_run_mixes_the_files_with_a_browser_among_the_others(run_tiers, files, tmp_path):
+    for file in tmp_path.glob("test_*.py"):
+        marked = file.read_text().replace("def ", "@pytest.mark.budgeted\ndef ")
+        file.write_text(f"import pytest\n{marked}")
+    assert "page" not in run_tiers("budgeted", "--shuffle=3")[0][-1]
+
+
+def test_the_closing_lines_count_all_runs():
+    outcomes = Counter(passed=9, failed=1, error=1, skipped=4, unreached=3)
+    assert describe_tests({"slow": 3000, "budgeted": 900}, outcomes, total_s=4200) == [
+        "The guards ended after 55.0 minutes.",
+        "Budgeted tests that were not reached: 3. "
+        "To run the budgeted tests: python3 manage.py test --budgeted",
+        "tests: 9 passed, 2 failed, 4 skipped",
+    ]

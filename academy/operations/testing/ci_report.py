@@ -1,17 +1,20 @@
-"""The end of `.ci/run`: its minutes by stage, and the files of tests that grew most.
+"""The end of `.ci/run`: its minutes by stage, the files of tests that grew most, and what it ran.
 
-Run with `python -m`, a file with a line "STAGE SECONDS" for each stage, and the seconds in all.
+Run with `python -m`, a file with a line "STAGE SECONDS" for each stage, the file of pytest's
+`--tally`, and the seconds in all.
 """
 
 import sys
+import time
 from collections import Counter
 from pathlib import Path
 
 from academy.operations.launch.terminal import say
+from academy.operations.testing.pytest_budget import REMEDY
 from academy.operations.testing.pytest_durations import LEFT, RECORDED, read_seconds
 from academy.runtime.paths import ROOT
 
-TIERS = ("quick", "slow")
+TIERS = ("quick", "slow", "budgeted")
 FILES_MAX = 10
 GROWTH_MIN_S = 5
 
@@ -31,15 +34,42 @@ def describe_growth(now: Counter[str], recorded: Counter[str]) -> list[str]:
     ]
 
 
-def report(stages: str, total_s: int) -> None:
+def describe_tests(ended: dict[str, int], outcomes: Counter[str], total_s: int) -> list[str]:
+    """The last line counts all runs of pytest, since the last of them may have reached no test."""
+    lines = []
+    if "budgeted" in ended:
+        guards_s, unreached = total_s - ended["budgeted"], outcomes["unreached"]
+        lines += [
+            f"The guards ended after {guards_s / 60:.1f} minutes.",
+            f"Budgeted tests that were not reached: {unreached}. {REMEDY}"
+            if unreached
+            else "All budgeted tests were reached.",
+        ]
+    if outcomes:
+        failed = outcomes["failed"] + outcomes["error"]
+        lines.append(
+            f"tests: {outcomes['passed']} passed, {failed} failed, {outcomes['skipped']} skipped"
+        )
+    return lines
+
+
+def has_new_durations(tier: str, total_s: int) -> bool:
+    """A run that was narrowed or stopped leaves the list of an earlier one."""
+    path = ROOT / LEFT / f"{tier}.txt"
+    return path.exists() and path.stat().st_mtime >= time.time() - total_s
+
+
+def report(stages: str, tally: str, total_s: int) -> None:
     ended = {stage: int(seconds) for stage, seconds in map(str.split, stages.splitlines())}
     say("== minutes by stage; some run side by side")
     for stage, seconds in (ended | {"in all": total_s}).items():
         say(f"{seconds / 60:6.1f}  {stage}")
-    if tiers := [tier for tier in TIERS if tier in ended]:
+    if tiers := [tier for tier in TIERS if has_new_durations(tier, total_s)]:
         now, recorded = (read_seconds(ROOT / folder, tiers) for folder in (LEFT, RECORDED))
         say("\n".join(describe_growth(now, recorded)))
+    for line in describe_tests(ended, Counter(tally.split()), total_s):
+        say(line)
 
 
 if __name__ == "__main__":
-    report(Path(sys.argv[1]).read_text(), int(sys.argv[2]))
+    report(Path(sys.argv[1]).read_text(), Path(sys.argv[2]).read_text(), int(sys.argv[3]))

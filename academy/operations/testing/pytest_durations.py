@@ -15,6 +15,7 @@ from typing import Any
 
 import pytest
 
+from academy.operations.testing.pytest_budget import is_past_deadline
 from academy.operations.testing.pytest_tiers import VARIABLE, tier_of
 
 LEFT = Path(".durations")
@@ -89,7 +90,8 @@ class Durations:
         names = ["fixtures"]
         if is_whole(session, exitstatus):
             # The full tier widens some sweeps of the other tiers, so it does not measure those.
-            names += os.environ.get(VARIABLE, "").split()[-1:]
+            tiers = os.environ.get(VARIABLE, "").split()
+            names += tiers[-1:] if "full" in tiers else tiers
         folder = session.config.rootpath / LEFT
         for name in self.lists.keys() & names:
             with suppress(PermissionError):  # a run as root may have left it
@@ -108,7 +110,8 @@ class Durations:
 def is_whole(session: pytest.Session, exitstatus: int) -> bool:
     has_ended = exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED)
     is_selection = any(session.config.getoption(name, None) for name in SELECTORS)
-    return has_ended and not (is_selection or session.shouldfail or session.shouldstop)
+    was_stopped = session.shouldfail or session.shouldstop or is_past_deadline(session.config)
+    return has_ended and not (is_selection or was_stopped)
 
 
 def format_list(seconds: Mapping[str, float]) -> list[str]:
