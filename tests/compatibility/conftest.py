@@ -1,13 +1,11 @@
-import re
 import shutil
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 from academy.runtime.paths import ROOT
 from tests.compatibility.baselines import BASELINES
+from tests.compatibility.restored_site import site_on
 from tests.launch.conftest import empty_database as empty_database
 from tests.launch.conftest import manage as manage
 
@@ -25,6 +23,11 @@ def made():
     return MADE
 
 
+@pytest.fixture
+def site(empty_database, tmp_path):
+    return site_on(empty_database, tmp_path)
+
+
 @pytest.fixture(scope="session")
 def extended_checkout(tmp_path_factory):
     """A copy of this checkout with the labs, the exercise, the type of question and the lessons
@@ -35,18 +38,3 @@ def extended_checkout(tmp_path_factory):
     for made in (MADE, MADE_LATER, MADE_LAST):
         shutil.copytree(made / "checkout", place, dirs_exist_ok=True)
     return place
-
-
-@pytest.fixture(scope="session")
-def extended(extended_checkout):
-    """Runs pytest there, and gives how many tests passed."""
-    place = extended_checkout
-
-    def run(*arguments):
-        command = [sys.executable, "-m", "pytest", "-q", *arguments]
-        ended = subprocess.run(command, cwd=place, capture_output=True, text=True)
-        said = ended.stdout + ended.stderr
-        assert ended.returncode == 0, said
-        return int(re.search(r"(\d+) passed", said)[1])
-
-    return run

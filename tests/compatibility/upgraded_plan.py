@@ -1,6 +1,6 @@
 """What people see on the site of `made_with_ece786c4/`, and what happens when they carry on.
 
-`test_upgraded_site.py` runs `survey` in `manage.py shell`, and compares the result with what
+`test_upgraded_terms.py` runs `survey` in `manage.py shell`, and compares the result with what
 the same functions reported on that commit.
 """
 

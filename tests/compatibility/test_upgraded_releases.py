@@ -1,0 +1,31 @@
+"""The site of each numbered release is upgraded, and keeps what was new in it."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from academy.runtime.paths import ROOT
+from tests.compatibility.kept_rows import count_kept_rows
+from tests.compatibility.restored_site import ask
+
+pytestmark = pytest.mark.slow
+
+HERE = Path(__file__).parent
+
+
+@pytest.mark.parametrize(
+    ("release", "module"),
+    [
+        ("0.4.0", "upgraded_exam"),
+        ("0.5.0", "upgraded_room"),
+        ("0.6.0", "upgraded_course"),
+        ("0.7.0", "upgraded_slides"),
+    ],
+)
+def test_a_site_keeps_what_was_new_in_its_release(release, module, site, empty_database):
+    made = HERE / f"made_with_{release}"
+    site(ROOT, "restore", made / "site.backup")
+    count_kept_rows(made / "site.backup", empty_database)
+    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
+    assert ask(site, ROOT, module, found="survey()")["found"] == expected
