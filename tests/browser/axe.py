@@ -130,6 +130,18 @@ def in_the_dark(page, path):
     return violations(page, f"{path} in the dark", runOnly=ABOUT_COLOUR)
 
 
+def check_views(page, name, views):
+    """Of the open page, at each width and theme. A second theme at a width changes only colours."""
+    found, widths = [], set()
+    for width, theme in views:
+        change_view(page, width, theme)
+        rules = {"runOnly": ABOUT_COLOUR} if width in widths else {}
+        found += violations(page, f"{name} at {width} px, {theme}", **rules)
+        found += find_overflow(page, name)
+        widths.add(width)
+    return found
+
+
 def check_page(page, name):
     page.set_viewport_size({"width": 320, "height": 900})
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 320, name

@@ -16,6 +16,7 @@ from tests.browser.axe import (
     DESKTOP,
     PHONE,
     change_view,
+    check_views,
     find_overflow,
     in_the_dark,
     violations,
@@ -124,7 +125,7 @@ def test_no_page_has_a_grave_violation_or_is_wider_than_a_phone(page, site):
     found = check_pages(page, address, wide=[*PUBLIC, site["shared"]], narrow=NARROW)
     change_view(page, PHONE, "light")
     open_menu(page)
-    found += check_both_themes(page, "the open menu")
+    found += check_both_themes(page, "the open menu", PHONE)
     log_in(page, address, site["alice"])
     found += check_pages(page, address, wide=STUDENT)
     log_in(page, address, site["ines"])
@@ -144,18 +145,17 @@ def check_pages(page, address, wide, narrow=(), fitting=()):
         assert visit(page, address + path, width, "light") < 500, path
         found += find_overflow(page, path)
         if path in narrow:
-            found += check_both_themes(page, f"{path} on a phone")
+            found += check_both_themes(page, path, PHONE)
             open_menu(page)
             found += find_overflow(page, f"{path} with its menu")
             page.keyboard.press("Escape")
         if path in wide:
-            change_view(page, DESKTOP, "light")
-            found += check_both_themes(page, path)
+            found += check_both_themes(page, path, DESKTOP)
     return found
 
 
-def check_both_themes(page, name):
-    return violations(page, name) + in_the_dark(page, name)
+def check_both_themes(page, name, width):
+    return check_views(page, name, [(width, "light"), (width, "dark")])
 
 
 def open_menu(page):

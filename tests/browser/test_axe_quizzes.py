@@ -12,7 +12,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
-from tests.browser.axe import DESKTOP, PHONE, change_view, find_overflow, set_view, violations
+from tests.browser.axe import DESKTOP, PHONE, check_views, set_view
 from tests.lab_page import log_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -89,7 +89,5 @@ def test_quizzes_have_no_grave_violation_and_fit_a_phone(page, site):
         for path in site[pages]:
             set_view(page, PHONE, "dark")
             assert page.goto(site["address"] + path).status == 200, path
-            found += violations(page, f"{path} on a phone") + find_overflow(page, path)
-            change_view(page, DESKTOP, "light")
-            found += violations(page, path) + find_overflow(page, path)
+            found += check_views(page, path, [(PHONE, "dark"), (DESKTOP, "light")])
     assert found == []

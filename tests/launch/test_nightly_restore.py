@@ -22,6 +22,13 @@ from lessons.media import store
 User.objects.create_user("alice", password="a long password")
 store.attachment(b"%PDF-" + bytes(range(256)), "slides.pdf")
 """
+# What the site's clock would do within a minute.
+POLL = """
+from academy.celery import app
+entry = app.conf.beat_schedule["back-up"]
+assert entry["schedule"] <= 60
+app.send_task(entry["task"], **entry["options"])
+"""
 INSPECT = """
 import json, os
 from academy.accounts.models import User
@@ -38,11 +45,14 @@ def test_a_site_is_restored_whole_from_a_backup_that_it_made_by_itself(data, eve
         assert manage(data, "shell", "-c", WORK).returncode == 0
         assert not folder.exists()
         skip_warm_up(data)
+        assert manage(data, "shell", "-c", POLL).returncode == 0
         eventually("a backup", lambda: list(folder.glob("*.academy")), 400)
         before = everything(data.running()["DATABASE_URL"])
         (backup,) = eventually("its check", lambda: list(folder.glob("*[0-9].academy")), 400)
         assert stat.S_IMODE(backup.stat().st_mode) == 0o600
         assert query(data, SCRATCH_DATABASES) == 0
+        log = data.logs / "worker-background.log"
+        eventually("a tick of the site's clock", lambda: "Sending due task" in log.read_text(), 60)
         assert_a_stopped_check_cleans_up(data, eventually)
         assert_an_unrestorable_backup_fails(data)
         unchecked = sorted(folder.glob("nightly-*-unchecked.academy"))

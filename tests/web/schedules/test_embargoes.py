@@ -4,6 +4,7 @@ import datetime
 import html
 import re
 from decimal import Decimal
+from http import HTTPStatus
 from http.cookies import SimpleCookie
 from itertools import product
 
@@ -72,7 +73,10 @@ def texts(name="check-9-1", only_feedback=False):
 
 def told_by(response, known):
     """Which of the texts a response has, whatever it is written in."""
-    body = b"".join(response.streaming_content) if response.streaming else response.content
+    return find_texts(response.getvalue(), known)
+
+
+def find_texts(body, known):
     plain = html.unescape(body.decode(errors="replace").replace("\\n", " ").replace('\\"', '"'))
     shown = [" ".join(one.split()) for one in (plain, strip_tags(plain))]
     return {one for one in known if any(one in text for text in shown)}
@@ -177,6 +181,7 @@ def values(own):
 
 
 def addresses(own):
+    """A list of them for each route."""
     known = values(own)
     for name, parameters in list_url_patterns():
         assert set(parameters) <= set(known), f"{name} has a parameter without a value to try"
@@ -187,7 +192,7 @@ def addresses(own):
             except NoReverseMatch:
                 continue  # a number where an id stands
         assert made, f"{name} was not tried"
-        yield from sorted(made)
+        yield sorted(made)
 
 
 def posted(own):
@@ -212,21 +217,29 @@ class Undone(Exception):
 
 
 def responses(user, own):
-    """Of every page, read and posted to. What was posted is undone, so all stays as it was."""
+    """Of every page, read and posted to. What was posted is undone, so all stays as it was.
+
+    A route refuses a method whatever its values are, so it is asked only once with that method.
+    """
     client = Client()
     if user.is_authenticated:
         client.force_login(user)
     cookies, form = client.cookies.output(header=""), posted(own)
-    for address in addresses(own):
-        for headers in ({}, {"HX-Request": "true"}) if "/attempts/" in address else ({},):
-            client.cookies = SimpleCookie(cookies)
-            yield f"get {address}", client.get(address, headers=headers)
-            try:
+    for route in addresses(own):
+        variants = ({}, {"HX-Request": "true"}) if "/attempts/" in route[0] else ({},)
+        has_get = has_post = True
+        for address, headers in product(route, variants):
+            client.cookies, place = SimpleCookie(cookies), f"{'htmx ' * len(headers)}{address}"
+            if has_get:
+                response = client.get(address, headers=headers)
+                has_get = response.status_code != HTTPStatus.METHOD_NOT_ALLOWED
+                yield f"get {place}", response
+            if has_post:
                 with transaction.atomic():
-                    yield f"post {address}", client.post(address, form, headers=headers)
-                    raise Undone
-            except Undone:
-                pass
+                    response = client.post(address, form, headers=headers)
+                    has_post = response.status_code != HTTPStatus.METHOD_NOT_ALLOWED
+                    yield f"post {place}", response
+                    transaction.set_rollback(True)
 
 
 @pytest.mark.parametrize("who", ["stranger", "alice", "guest-1", "dora"])
@@ -302,7 +315,7 @@ def sitting(db, lesson_source, person, taught):
     return {user.username: (user, attempts) for user, attempts in own.items()}
 
 
-@pytest.mark.parametrize("who", ["guest", "early", "writing"])
+@pytest.mark.parametrize("who", ["guest", "writing"])
 def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     user, own = sitting[who]
     everything, feedback = texts("midterm"), texts("midterm", only_feedback=True)
@@ -313,15 +326,21 @@ def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     assert {place: found for place, found in leaks.items() if found} == {}
 
 
-def test_no_page_changes_with_the_marks_of_an_unreleased_exam(sitting):
-    """This finds a result in whatever form: a total, a level of mastery, a button or a reason."""
+def test_no_page_tells_a_question_or_a_mark_to_one_who_has_finished_early(sitting):
+    """A page that changes with the marks shows a result in whatever form: a total, a level of
+    mastery, a button or a reason.
+    """
+    known = texts("midterm")
 
     @transaction.atomic
     def read_pages():
         cache.clear()
+        bodies = {place: response.getvalue() for place, response in responses(*sitting["early"])}
+        leaks = {place: find_texts(body, known) for place, body in bodies.items()}
+        assert {place: found for place, found in leaks.items() if found} == {}
         pages = {
-            place: set(FLEETING.sub("", response.getvalue().decode(errors="replace")).splitlines())
-            for place, response in responses(*sitting["early"])
+            place: set(FLEETING.sub("", body.decode(errors="replace")).splitlines())
+            for place, body in bodies.items()
             if not place.endswith(NEVER_THE_SAME)
         }
         transaction.set_rollback(True)  # reading leaves traces in the data export
